@@ -13,21 +13,21 @@ import apidrive.wire.ChunkId;
  */
 public interface BlockList {
     /**
-     * What an administrator last decided about a chunk.
+     * The last decision of an administrator about a chunk.
      *
-     * @param version   microseconds since 1970 by the clock of the node where the administrator did it, and above the
-     *                  version that this node knew
-     * @param isBlocked false where the chunk was unblocked
+     * @param version   microseconds since 1970 by the clock of that administrator's node, and above the version that it
+     *                  knew
+     * @param isBlocked false if the chunk was unblocked
      */
     record Entry(ChunkId id, long version, boolean isBlocked) {
-        /** Returns the entry that counts; of two with one version that is the one that blocks. */
+        /** Returns the entry with the higher version; if the versions are equal, the one that blocks. */
         Entry newest(Entry other) {
             boolean isNewer = version == other.version ? isBlocked : version > other.version;
             return isNewer ? this : other;
         }
     }
 
-    /** Whether the chunk is blocked; asks only memory. */
+    /** Whether the chunk is blocked. Reads memory only. */
     boolean isBlocked(ChunkId id);
 
     /** Blocks or unblocks the chunk; returns the new entry, whose version is above the known one. */

@@ -6,23 +6,28 @@ import java.util.Set;
 
 import apidrive.wire.NodeId;
 
-/** Compares things that should agree, a page at a time. What is found is so at one moment. Threads share it. */
+/**
+ * Compares data that should agree, one page at a time. A finding may be out of date when it is returned. Thread-safe.
+ */
 public interface Check {
     /**
-     * What came of a page.
+     * The result of a page.
      *
-     * @param checked  things that were looked at
-     * @param unknown  of these could not be told, since servers were silent
-     * @param next     where to go on; empty at the end
-     * @param silent   servers that did not answer although they may know
+     * @param checked number of items that were checked
+     * @param unknown number of items that could not be checked because servers did not answer
+     * @param next    where the next page begins; empty at the end
+     * @param silent  servers that did not answer
      */
     record Page(long checked, long unknown, List<Finding> findings, Optional<String> next, Set<NodeId> silent) {
-        /** Of what this node knows by itself. */
+        /** The result of a check that needs no other servers. */
         public Page(long checked, List<Finding> findings, Optional<String> next) {
             this(checked, 0, findings, next, Set.of());
         }
     }
 
-    /** The page after {@code after}, the first for an empty text; throws MALFORMED for a text that was no page's {@code next}. */
+    /**
+     * Checks the page that begins at {@code after}, which is {@code next} of another page, or empty for the first one.
+     * Throws MALFORMED for other texts.
+     */
     Page look(String after);
 }

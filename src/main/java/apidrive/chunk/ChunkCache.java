@@ -13,20 +13,20 @@ import com.github.benmanes.caffeine.cache.Ticker;
 import apidrive.wire.ChunkId;
 
 /**
- * Chunks retrieved often, checked when they came in, within a bound of bytes and of time. Those retrieved most have a
- * {@link DirectAnswer} beside their bytes, which counts towards the bound.
+ * Caches chunks that clients retrieve often, with a limit for bytes and time. The chunks that are retrieved most also
+ * have a {@link DirectAnswer}, which counts towards the limit.
  */
 final class ChunkCache {
-    /** After so long a chunk is read again: an administrator may have deleted it by another WAR. */
+    /** After this time a chunk is read again, because an administrator may have deleted it through another process. */
     static final Duration LONGEST = Duration.ofMinutes(10);
     private static final int BESIDE_DATA = 256;  // bytes of heap an entry takes besides its data, about
-    private static final int HITS_A_COPY = 16;  // one in so many makes a copy: what is seldom retrieved hardly gets one
-    private static final int PART_DIRECT = 2;  // the half: a chunk's bytes and their copy
+    private static final int HITS_A_COPY = 16;  // one hit in 16 makes a copy, so rarely retrieved chunks seldom get one
+    private static final int PART_DIRECT = 2;  // half of the limit
 
     private final Cache<ChunkId, StoredChunk> chunks;
     private final DirectRoom room;
 
-    /** Holds at most {@code maxBytes}, in the heap and, up to the half of it, outside; 0 holds nothing. */
+    /** Caches at most {@code maxBytes}, up to half of them outside of the heap; 0 turns the cache off. */
     ChunkCache(long maxBytes) {
         this(maxBytes, Ticker.systemTicker());
     }
@@ -43,7 +43,7 @@ final class ChunkCache {
                 .build();
     }
 
-    /** The chunk, if it is here and a lease or a pin keeps it at {@code now}. */
+    /** Returns the chunk if it is cached, and a lease or a pin keeps it at {@code now}. */
     Optional<StoredChunk> get(ChunkId id, Instant now) {
         return Optional.ofNullable(chunks.getIfPresent(id)).filter(stored -> stored.isAlive(now))
                 .map(this::warmed);
@@ -77,7 +77,7 @@ final class ChunkCache {
         return stored.chunk().size() * (stored.direct().isPresent() ? PART_DIRECT : 1) + BESIDE_DATA;
     }
 
-    /** With a direct answer, at some hits, where there is room for one; not put back where it was changed or removed. */
+    /** Returns the chunk. At some hits, it also gets a direct answer if there is memory for it. */
     private StoredChunk warmed(StoredChunk hit) {
         if (hit.direct().isPresent() || ThreadLocalRandom.current().nextInt(HITS_A_COPY) > 0) {
             return hit;

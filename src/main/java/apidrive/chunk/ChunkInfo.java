@@ -6,6 +6,6 @@ import java.util.Optional;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Digest;
 
-/** What is known of a chunk: its size is 0 to 65,536 bytes; {@code leasedUntil} is empty if only objects keep it. */
+/** Describes a chunk. Its size is 0 to 65,536 bytes; {@code leasedUntil} is empty if only objects keep it. */
 public record ChunkInfo(ChunkId id, Digest digest, int size, Optional<Instant> leasedUntil) {
 }

@@ -9,8 +9,8 @@ import java.util.Optional;
 import apidrive.wire.ChunkId;
 
 /**
- * The chunks this node keeps. Threads may share it. Each method is one transaction, durable when it returns. What removes
- * chunks before their time is {@link Inventory}'s.
+ * Stores the chunks of this node. Thread-safe. Each method is one transaction, which is durable when the method
+ * returns. {@link Inventory} deletes chunks before they expire.
  */
 public interface ChunkStore {
     /** The most chunks one {@link #put} takes: 64 × 64 KiB = 4 MiB a transaction. */
@@ -34,7 +34,9 @@ public interface ChunkStore {
      */
     Map<ChunkId, GetResult> get(Collection<ChunkId> ids, Instant now);
 
-    /** What is known of the chunk; empty as in {@link #get}. Throws CHUNK_DAMAGED once damage has been found. */
+    /**
+     * Describes a chunk; empty in the same cases as {@link #get}. Throws CHUNK_DAMAGED if it is known to be damaged.
+     */
     Optional<ChunkInfo> info(ChunkId id, Instant now);
 
     /**
@@ -43,15 +45,16 @@ public interface ChunkStore {
      */
     Map<ChunkId, Instant> renew(Collection<ChunkId> ids, Lease.Term term, boolean wereRead);
 
-    /** Room offered and taken, as of the last commit. */
+    /** Returns how many slots there are, and how many are in use. */
     Slots slots();
 
     /**
-     * Makes room ahead and frees the slots of chunks that nothing keeps any more, one bounded step; whether more is at hand. A slot
-     * is freed at most an epoch (a thirtieth of the lifetime) after its lease ended.
+     * Creates partitions in advance, and frees slots of chunks that nothing keeps any more, one batch at a time.
+     * Returns whether there is more to do now. A slot is freed at most a thirtieth of the lifetime after its lease
+     * ended.
      */
     boolean sweep(Instant now);
 
-    /** Chunks that {@link #sweep} has yet to free, or to carry on because their lease was renewed. */
+    /** Returns how many chunks of due partitions {@link #sweep} still has to delete or move. */
     long due(Instant now);
 }

@@ -12,11 +12,11 @@ import java.util.UUID;
 import apidrive.sql.Sql;
 import apidrive.wire.ChunkId;
 
-/** Ids as columns of type {@code uuid} hold them, and arrays to bind: as many rows as one statement is to work on. */
+/** Converts ids from columns of type {@code uuid}, and values to arrays that a statement can bind. */
 final class Columns {
     /**
-     * One of an array of ids. A plan that fits fewer ids than PostgreSQL would guess is made anew at each execution; hidden in a
-     * subquery their number is guessed every time, so that one plan serves them all.
+     * Compares with an array of ids. The subquery hides the length of the array from PostgreSQL, so that one plan
+     * serves all executions. Otherwise it would make a new plan for each short array.
      */
     static final String AMONG = "= ANY (ARRAY (SELECT unnest(?::uuid[])))";
 

@@ -8,12 +8,12 @@ import apidrive.wire.Document;
 import apidrive.wire.Format;
 
 /**
- * The original's answer to a retrieve, in BSON, and in it the chunk's bytes: outside of the heap, from where the system
- * sends them without copying them first. Nobody can change it. Threads share it.
+ * The BSON answer to a retrieve request, with the bytes of the chunk, in memory outside of the heap: the system can
+ * send it without copying it first. Immutable.
  */
 public final class DirectAnswer {
     private static final int AROUND_DATA = Format.BSON.encode(document(new byte[0])).limit();
-    private static final int BEHIND_DATA = 1;  // the end of the document
+    private static final int BEHIND_DATA = 1;  // last byte of the document
 
     private final ByteBuffer bson;
     private final int size;
@@ -23,23 +23,23 @@ public final class DirectAnswer {
         this.size = size;
     }
 
-    /** The members of the original's answer: {@code Id} is null, and the data come last. */
+    /** Creates the document of the answer: {@code Id} is null, and the data is the last member. */
     public static Document document(byte[] data) {
         return new Document().with("Id", null).with("Data", data);
     }
 
-    /** Of this chunk, in memory from {@code room}; empty where there is none. */
+    /** Creates the answer for a chunk in memory from {@code room}; empty if there is too little. */
     static Optional<DirectAnswer> of(Chunk chunk, DirectRoom room) {
         return room.take(AROUND_DATA + chunk.size()).map(taken -> new DirectAnswer(
                 taken.put(Format.BSON.encode(document(chunk.data()))).flip().asReadOnlyBuffer(), chunk.size()));
     }
 
-    /** The whole document. */
+    /** Returns the whole document. */
     public ByteBuffer bson() {
         return bson.duplicate();
     }
 
-    /** The chunk's bytes alone. */
+    /** Returns only the bytes of the chunk. */
     public ByteBuffer bytes() {
         return bson.slice(bson.limit() - BEHIND_DATA - size, size);
     }

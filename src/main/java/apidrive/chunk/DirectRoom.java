@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Memory outside of the heap, within a bound that counts what the garbage collector has still to free: a buffer that was
- * freed by hand could be written over while the system sends it. Threads share it.
+ * Allocates memory outside of the heap, up to a limit. Memory counts until the garbage collector frees it: if it were
+ * freed earlier, it could be overwritten while the system sends it. Thread-safe.
  */
 final class DirectRoom {
     private static final Cleaner FREED = Cleaner.create();
@@ -16,12 +16,12 @@ final class DirectRoom {
     private final AtomicLong taken = new AtomicLong();
     private final long most;
 
-    /** Gives out at most {@code most} bytes at a time. */
+    /** {@code most} is the limit in bytes. */
     DirectRoom(long most) {
         this.most = most;
     }
 
-    /** A buffer of so many bytes, given back when nobody holds it or a part of it; empty where there is no room. */
+    /** Returns a buffer, which is freed when nothing refers to it any more; empty if the limit is reached. */
     Optional<ByteBuffer> take(int bytes) {
         AtomicLong count = taken;
         if (count.addAndGet(bytes) > most) {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import apidrive.job.Job;
 import apidrive.job.Progress;
 
-/** Makes partitions ahead of their need and empties those that are due. */
+/** Creates partitions in advance, and deletes those that are due. */
 public final class EpochJob implements Job {
     private static final int LOOKS_AN_EPOCH = 8;  // so that a slot is freed at most an eighth of an epoch late
     private static final Duration OFTENEST = Duration.ofSeconds(1);

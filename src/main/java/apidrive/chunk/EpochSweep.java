@@ -18,23 +18,25 @@ import apidrive.sql.SqlFailure;
 import apidrive.wire.ChunkId;
 
 /**
- * Empties epochs that are due: deletes the small rows of chunks that nothing keeps, carries the bytes of the others to the partition
- * where they belong by now, and drops the epoch. Several WARs on one database take turns.
+ * Deletes epochs that are due: it deletes the rows of chunks that nothing keeps, moves the bytes of the others to the
+ * partitions where they belong now, and drops the partition. Processes on one database take turns.
  */
 final class EpochSweep {
     private static final Logger LOG = LoggerFactory.getLogger(EpochSweep.class);
-    private static final int CARRIED = 64;  // chunks a transaction: 4 MiB that are written once more
+    private static final int CARRIED = 64;  // chunks a transaction: 4 MiB
     private static final int DELETED = 5_000;  // small rows a transaction
-    private static final long LOCK = 0x61_70_69_64_72_69_76_02L;  // an arbitrary key for this purpose alone
+    private static final long LOCK = 0x61_70_69_64_72_69_76_02L;  // any number that no other advisory lock uses
 
     private static final String TAKE_TURN = "SELECT pg_try_advisory_xact_lock(?)";
-    /** For the due partition alone, which is hardly read: beyond deadlock_timeout, after which autovacuum gives way. */
+    /**
+     * Only for the due partition, which is hardly read: longer than deadlock_timeout, after which autovacuum gives way.
+     */
     private static final String PATIENT_LOCKS = "SET LOCAL lock_timeout = '3s'";
     private static final String LOCK_PARTITION = "LOCK TABLE %s IN ACCESS EXCLUSIVE MODE";
     private static final String SHORT_LOCKS = "SET LOCAL lock_timeout = '200ms'";
     private static final String ANY_KEPT = """
             SELECT is_pinned, leased_until FROM apidrive.chunk WHERE epoch = ? AND (is_pinned OR leased_until > ?) LIMIT 1""";
-    /** The ids are asked for as one array, so that a due partition on another server sends those bytes alone. */
+    /** The ids are one array, so that a partition on another server sends only the bytes of these chunks. */
     private static final String CARRY = """
             WITH kept AS (
                 SELECT id FROM apidrive.chunk
@@ -54,7 +56,7 @@ final class EpochSweep {
     /** Chunks whose last pin was released while they had a lease: the index contains only these. */
     private static final String UNPINNED = """
             SELECT id FROM apidrive.chunk WHERE epoch = 0 AND NOT is_pinned AND leased_until <= ? LIMIT ? FOR UPDATE SKIP LOCKED""";
-    /** False when another WAR dropped the epoch since this one listed what is due. */
+    /** False if another process has dropped the epoch meanwhile. */
     private static final String IS_THERE = "SELECT EXISTS (SELECT FROM apidrive.chunk_epoch WHERE epoch = ?)";
     private static final String DROP = "SELECT apidrive.drop_epoch(?)";
 
@@ -63,7 +65,7 @@ final class EpochSweep {
 
     private final Database database;
     private final Epochs epochs;
-    private final Set<Integer> inVain = ConcurrentHashMap.newKeySet();  // epochs waited for since a step did nothing
+    private final Set<Integer> inVain = ConcurrentHashMap.newKeySet();  // locked epochs since a step last did nothing
 
     EpochSweep(Database database, Epochs epochs) {
         this.database = database;
@@ -71,10 +73,12 @@ final class EpochSweep {
     }
 
     /**
-     * Makes epochs ahead, then does one bounded piece of work on the first due epoch that lets it; whether there is
-     * more. An epoch that cannot be worked on now (its table is in use, or the disk has no room to carry) does not keep
-     * the next from being dropped; its failure is thrown when nothing else could be done either. A step waits patiently
-     * for one table in use at most, and for the same one again only after a step that could do nothing.
+     * Creates epochs in advance, then deletes or moves one batch of the first due epoch that allows it. Returns whether
+     * there is more to do.
+     *
+     * <p>If an epoch cannot be changed now, because its table is in use or the disk is full, the next one is tried. The
+     * failure is thrown only if no epoch could be changed. A step waits long for at most one table in use, and for the
+     * same one again only after a step that could do nothing.
      */
     boolean step(Instant now) {
         epochs.openAhead(now);
@@ -104,7 +108,10 @@ final class EpochSweep {
         return false;
     }
 
-    /** One piece of work on this epoch; false when another WAR has the turn or had it, or a row is in use. */
+    /**
+     * Deletes or moves one batch of this epoch. Returns false if another process does this or has done it, or a row is
+     * locked.
+     */
     private boolean work(Connection connection, Epochs.Epoch due, Instant now, boolean isPatient) throws SQLException {
         if (!is(connection, TAKE_TURN, LOCK) || !is(connection, IS_THERE, due.number())) {
             return false;
@@ -126,7 +133,7 @@ final class EpochSweep {
         return Sql.first(connection, sql, row -> row.getBoolean(1), value).orElseThrow();
     }
 
-    /** Frees their slots as well; returns how many. */
+    /** Deletes expired chunks and frees their slots; returns how many. */
     private static long deleteExpired(Connection connection, Epochs.Epoch due, Instant now) throws SQLException {
         Count gone = Sql.first(connection, DELETE_EXPIRED, row -> new Count(row.getLong(1), row.getLong(2)),
                 due.number(), now, DELETED).orElseThrow();
@@ -134,7 +141,10 @@ final class EpochSweep {
         return gone.chunks();
     }
 
-    /** Deletes chunks of the partition for pinned ones that have no pin any more and whose lease has ended; whether there were any. */
+    /**
+     * Deletes chunks in the partition for pinned chunks that have no pin any more and whose lease has ended. Returns
+     * whether there were any.
+     */
     private static boolean deleteUnpinned(Connection connection, Instant now) throws SQLException {
         List<ChunkId> expired = Columns.ids(connection, UNPINNED, now, CARRIED);
         return !expired.isEmpty() && !PostgresInventory.delete(connection, expired).isEmpty();
@@ -152,7 +162,10 @@ final class EpochSweep {
         return Sql.run(connection, sql, due.number(), isPinned, from, to.ends(), CARRIED, to.number(), to.number());
     }
 
-    /** The partition for one of the chunks that are still kept; empty if there is none, or if its epoch is not made yet. */
+    /**
+     * Returns the partition for one of the chunks that are still kept; empty if there is none, or if its epoch does not
+     * exist yet.
+     */
     private Optional<Epochs.Epoch> target(Connection connection, Epochs.Epoch due, Instant now) throws SQLException {
         return Sql.first(connection, ANY_KEPT, row -> row.getBoolean(1)
                 ? Optional.of(new Epochs.Epoch(Epochs.PINNED, now, now)) : epochs.find(Instants.instant(row, 2)),

@@ -15,7 +15,7 @@ import apidrive.sql.Sql;
 import apidrive.wire.ChunkId;
 import apidrive.wire.NodeId;
 
-/** The rows of chunks that are new here, within one transaction: what is known of each, its bytes, and what is owed of it. */
+/** Inserts the rows of new chunks within a transaction: the chunks, their bytes, and the nodes that lack a copy. */
 final class FreshRows {
     private static final String INSERT = """
             INSERT INTO apidrive.chunk (id, digest, size, copies, epoch, leased_until, is_pinned, pins, stored_at)
@@ -28,11 +28,11 @@ final class FreshRows {
             SELECT owed.chunk, owed.node, ?, ? FROM unnest(?, ?) AS owed (chunk, node)""";
     private static final String UNLESS_KNOWN = " ON CONFLICT DO NOTHING";
     /**
-     * Three statements in one exchange: each sees what was committed before it began, the sum thus after a row of
-     * slot_shard that nobody holds was taken, and what was left of chunks once they were inserted anew. Where there is no such row,
-     * nothing is counted, and the shard is null. One plan serves all of a transaction's statements, however few chunks they bring: to
-     * plan them each time takes as long as they do. What is left is looked up chunk by chunk (OFFSET keeps it so): a plan made while
-     * there was nothing would read all of it.
+     * Three statements in one round trip. Each sees what was committed before it began. The second inserts the chunks,
+     * and counts them in a row of slot_shard that no other transaction has locked; if there is none, nothing is
+     * counted, and the shard is null. The third reads the sum, and whether old bytes of these chunks are left. One
+     * generic plan serves all transactions, because planning takes as long as running the statement. OFFSET 0 makes
+     * PostgreSQL search for each chunk: a plan made for an empty table would read all of it.
      */
     private static final String INSERT_BESIDE_OTHERS = """
             SELECT pg_advisory_xact_lock_shared(?), set_config('plan_cache_mode', 'force_generic_plan', true);
@@ -53,10 +53,10 @@ final class FreshRows {
     private static final String INSERT_BYTES = "INSERT INTO %s (id, epoch, data) VALUES (?, ?, ?)";
 
     /**
-     * What one statement inserted.
+     * The result of an insert.
      *
-     * @param isCounted false where all counters were held by others
-     * @param used      slots, these among them
+     * @param isCounted false if other transactions had locked all counters
+     * @param used      number of slots in use, the new ones included
      */
     record Inserted(List<ChunkId> ids, boolean isCounted, long used) {
     }
@@ -69,14 +69,20 @@ final class FreshRows {
         this.term = term;
     }
 
-    /** Inserts what is new, counted by nobody, while no other transaction adds; returns which that is. */
+    /**
+     * Inserts those of the chunks that are new, and returns them. Does not count them; no other transaction may add
+     * chunks meanwhile.
+     */
     List<ChunkId> insert(List<Arrival> arrivals) throws SQLException {
         List<ChunkId> inserted = Columns.ids(connection, INSERT, rows(arrivals).toArray());
         Leftovers.clear(connection, inserted);
         return inserted;
     }
 
-    /** Inserts what is new beside other transactions that do, counts it, and notes what is owed of it. */
+    /**
+     * Inserts those of the chunks that are new, counts them, and notes which nodes lack them. Other transactions may
+     * add chunks meanwhile.
+     */
     Inserted insertBesideOthers(Collection<Arrival> arrivals) throws SQLException {
         List<ChunkId> inserted = new ArrayList<>();
         boolean owes = arrivals.stream().anyMatch(arrival -> !arrival.put().owed().isEmpty());
@@ -108,7 +114,7 @@ final class FreshRows {
         }
     }
 
-    /** Their bytes, each in the table of its epoch. */
+    /** Inserts the bytes of chunks into the partitions of their epochs. */
     void insertBytes(Collection<Arrival> arrivals) throws SQLException {
         Map<Integer, List<Arrival>> byEpoch = arrivals.stream()
                 .collect(Collectors.groupingBy(Arrival::epoch, TreeMap::new, Collectors.toList()));
@@ -117,7 +123,7 @@ final class FreshRows {
         }
     }
 
-    /** Notes what is owed of them, but for what is noted already. */
+    /** Notes which nodes lack the chunks, unless this is noted already. */
     void owe(Collection<Arrival> owing) throws SQLException {
         if (!owing.isEmpty()) {
             Sql.run(connection, OWE + UNLESS_KNOWN, owed(owing).toArray());

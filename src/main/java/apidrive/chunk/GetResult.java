@@ -7,9 +7,9 @@ import apidrive.problem.ProblemException;
 import apidrive.wire.ChunkId;
 
 /**
- * What became of one chunk that was asked for: its bytes, or why they are refused (then {@code stored} is null).
+ * The result for one requested chunk: its bytes, or the reason why there are none; then {@code stored} is null.
  *
- * @param told the refusal in words, where there is more to say than its problem does; null otherwise
+ * @param told an exception with more details than the problem; null if there is none
  */
 public record GetResult(StoredChunk stored, Optional<Problem> refusal, ProblemException told) {
     public static GetResult found(StoredChunk stored) {
@@ -24,12 +24,12 @@ public record GetResult(StoredChunk stored, Optional<Problem> refusal, ProblemEx
         return new GetResult(null, Optional.of(told.problem()), told);
     }
 
-    /** What to throw of the chunk that was asked for as {@code id}; empty where it was found. */
+    /** Returns the exception for the chunk that was requested as {@code id}; empty if the chunk was found. */
     public Optional<ProblemException> failure(ChunkId id) {
         return refusal.map(problem -> told != null ? told : Refusals.of(problem, id));
     }
 
-    /** The chunk that was asked for as {@code id}; throws the problem for which it is refused. */
+    /** Returns the chunk that was requested as {@code id}, or throws the reason why there is none. */
     public StoredChunk orThrow(ChunkId id) {
         failure(id).ifPresent(failure -> {
             throw failure;

@@ -22,7 +22,7 @@ import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Digest;
 
-/** One get on one connection: one statement for the rows, one for the bytes of each epoch that they name. */
+/** Reads chunks on one connection, with one statement for the rows and one for the bytes of each epoch. */
 final class GetWork {
     private static final Logger LOG = LoggerFactory.getLogger(GetWork.class);
     /** Between the two statements of a read its bytes may move to another epoch, or be repaired. */
@@ -97,7 +97,10 @@ final class GetWork {
         return matches;
     }
 
-    /** Left out are bytes that are not there, nor their whole epoch, and those that the server finds corrupt. */
+    /**
+     * Returns bytes by id. Leaves out missing bytes, also if the whole partition is missing, and those that PostgreSQL
+     * reports as corrupt.
+     */
     private Map<ChunkId, byte[]> bytes(int epoch, Collection<ChunkId> ids) throws SQLException {
         Map<ChunkId, byte[]> bytes = new HashMap<>();
         try {
@@ -105,7 +108,7 @@ final class GetWork {
                     row -> bytes.put(Columns.id(row, 1), row.getBytes(2)), Columns.uuids(connection, ids));
         } catch (SQLException e) {
             SqlFailure failure = new SqlFailure(e);
-            if (failure.isCorruption() && ids.size() > 1) {  // one of them; the others are sound
+            if (failure.isCorruption() && ids.size() > 1) {  // only some are corrupt
                 for (ChunkId id : ids) {
                     bytes.putAll(bytes(epoch, List.of(id)));
                 }

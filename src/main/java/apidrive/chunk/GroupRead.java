@@ -20,18 +20,21 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
 /**
- * Lets concurrent reads of one kind share statements, as {@link GroupCommit} does for writes. A read that finds a reader's
- * place free is done at once, on its own thread; the others wait, and whoever of them gets a place that falls free reads
- * for itself and for those behind it. Those who wait are bounded in number and time. Threads share it.
+ * Runs concurrent reads in shared statements, like {@link GroupCommit} for writes. If a place is free, a read runs at
+ * once on its own thread. The others wait; when a place becomes free, the first of them reads for itself and for those
+ * behind it. The queue is bounded, and so is the waiting time. Thread-safe.
  *
- * @param <K> what is asked for, an id of a chunk for instance
- * @param <V> what is there
+ * @param <K> the key, such as the id of a chunk
+ * @param <V> the value
  */
 public final class GroupRead<K, V> {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final Duration RETRY = Duration.ofSeconds(1);
 
-    /** Completed with the results that its ids are among, or, empty, when it is this one's turn to read. */
+    /**
+     * A read that waits. {@code turn} completes with the results of another read, or empty when this read must run
+     * itself.
+     */
     private record Waiting<K, V>(Collection<K> ids, CompletableFuture<Optional<Map<K, V>>> turn) {
     }
 
@@ -42,8 +45,8 @@ public final class GroupRead<K, V> {
     private int freePlaces;
 
     /**
-     * At most {@code readers} statements at once and {@code capacity} reads waiting; {@code statement} reads at most {@code most}, unless
-     * somebody asks for more at once.
+     * Runs at most {@code readers} statements at a time; at most {@code capacity} reads wait. {@code statement} reads
+     * at most {@code most} keys, unless one caller requests more.
      */
     public GroupRead(Function<Set<K>, Map<K, V>> statement, int most, int readers, int capacity) {
         this.statement = statement;
@@ -53,15 +56,15 @@ public final class GroupRead<K, V> {
     }
 
     /**
-     * What the statement says now of these; there may be more in the answer. Throws BUSY when too many wait or the turn does not
-     * come in 10 s.
+     * Returns the values of these keys, and perhaps others. Throws BUSY if too many reads wait, or this one has waited
+     * for 10 s.
      */
     public Map<K, V> get(Collection<K> ids) {
         Waiting<K, V> mine = new Waiting<>(ids, new CompletableFuture<>());
         return (takesPlace(mine) ? Optional.<Map<K, V>>empty() : await(mine)).orElseGet(() -> read(mine));
     }
 
-    /** Reads that wait now. */
+    /** Returns how many reads wait. */
     synchronized int waiting() {
         return queue.size();
     }
@@ -112,7 +115,7 @@ public final class GroupRead<K, V> {
         }
     }
 
-    /** Adds to the group those waiting, in their order, whose ids there is room for; returns all ids. */
+    /** Adds waiting reads to the group, in their order, as long as there is room for their keys. Returns all keys. */
     private synchronized Set<K> gather(List<Waiting<K, V>> group) {
         Set<K> ids = new LinkedHashSet<>(group.get(0).ids());
         while (!queue.isEmpty() && ids.size() + queue.peek().ids().size() <= most) {

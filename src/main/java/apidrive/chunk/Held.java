@@ -7,11 +7,11 @@ import java.util.UUID;
 import apidrive.wire.ChunkId;
 
 /**
- * A chunk that this node has, alive and undamaged.
+ * A chunk that this node has, not expired and not damaged.
  *
- * @param copies      how many copies the network is to have of it
+ * @param copies      copies that the network should have
  * @param leasedUntil end of its lease; in the past if it has none
- * @param pins        checksum of its pins as by {@link #checksum}; 0 if it has none
+ * @param pins        {@link #checksum} of its pins; 0 if it has none
  */
 public record Held(ChunkId id, int copies, Instant leasedUntil, long pins) {
     /** A chunk without pins. */

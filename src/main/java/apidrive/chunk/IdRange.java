@@ -11,9 +11,9 @@ import java.util.UUID;
 import apidrive.wire.ChunkId;
 import apidrive.wire.IdPrefix;
 
-/** Ids from {@code first} to {@code last}, both among them, in PostgreSQL's order. */
+/** Ids from {@code first} to {@code last}, both inclusive, in PostgreSQL's order. */
 record IdRange(UUID first, UUID last) {
-    /** The ids within prefixes of one length, ascending; prefixes that adjoin are one range. */
+    /** Returns the ranges of prefixes of one length, ascending. Adjacent prefixes are one range. */
     static List<IdRange> of(Collection<IdPrefix> within) {
         List<IdRange> ranges = new ArrayList<>();
         IdPrefix begin = null;
@@ -40,7 +40,7 @@ record IdRange(UUID first, UUID last) {
         return connection.createArrayOf("uuid", ranges.stream().map(IdRange::last).toArray());
     }
 
-    /** Whether none of it is above {@code id}. */
+    /** Whether no id of the range is above {@code id}. */
     boolean isBelow(ChunkId id) {
         return new ChunkId(last).compareTo(id) <= 0;
     }

@@ -14,11 +14,11 @@ import apidrive.sql.Instants;
 import apidrive.sql.Sql;
 
 /**
- * The time by which leases end. It stands still while the node is off, and ignores jumps of the database's clock, so neither ends
- * a lease. It shows the real time less all absences. {@link #tick} has to be called every 30 seconds. Thread-safe.
+ * The running time of the node, by which leases end. It stands still while the node is off, and ignores jumps of the
+ * database's clock, so neither ends a lease. {@link #tick} must be called every 30 seconds. Thread-safe.
  */
 public final class LeaseClock implements InstantSource {
-    /** After a longer time without a tick the node was off, or the database's clock jumped. */
+    /** After a longer time without a tick, the node was off, or the clock of the database has jumped. */
     static final Duration LONGEST_PAUSE = Duration.ofMinutes(2);
 
     private static final String LOCK = "SELECT pg_advisory_xact_lock(hashtext('apidrive.running_period'))";
@@ -58,7 +58,7 @@ public final class LeaseClock implements InstantSource {
         return time.plus(Duration.between(reading.time(), reading.real()));
     }
 
-    /** Writes down that the node runs, for all processes that share the database. */
+    /** Saves that the node runs, for all processes that share the database. */
     public void tick() {
         last = database.inTransaction(connection -> {
             try (Statement statement = connection.createStatement()) {

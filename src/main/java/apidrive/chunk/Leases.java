@@ -12,7 +12,7 @@ import apidrive.sql.Instants;
 import apidrive.sql.Sql;
 import apidrive.wire.ChunkId;
 
-/** The statements that extend leases: of many chunks to one time, and of each to a time of its own. */
+/** Statements that extend leases. */
 final class Leases {
     private static final String RENEW = """
             WITH due AS (
@@ -53,7 +53,7 @@ final class Leases {
                 puts.stream().map(Put::leasedUntil).toList(), puts.stream().map(put -> !put.pins().isEmpty()).toList(), now);
     }
 
-    /** As {@link #merge(Connection, Collection, Instant)} with what a peer said; adds no pins. */
+    /** Extends leases like {@link #merge(Connection, Collection, Instant)}, with values from a peer; adds no pins. */
     static void mergeHeld(Connection connection, Collection<Held> told, Instant now) throws SQLException {
         merge(connection, told.stream().map(Held::id).toList(), told.stream().map(Held::copies).toList(),
                 told.stream().map(Held::leasedUntil).toList(), told.stream().map(one -> false).toList(), now);

@@ -5,10 +5,10 @@ import java.time.Instant;
 
 import apidrive.job.Job;
 
-/** Deletes the bytes of chunks that were deleted, when their slots are long free. */
+/** Deletes the bytes of deleted chunks, whose slots are free already. */
 public final class LeftoverJob implements Job {
     private static final int BATCH = 250;  // chunks a transaction: 16 MiB of dead rows at most
-    private static final Duration PAUSE = Duration.ofMillis(20);  // between batches, for users
+    private static final Duration PAUSE = Duration.ofMillis(20);  // between batches, so that clients do not wait
     private static final Duration IDLE = Duration.ofSeconds(1);
 
     private final Leftovers leftovers;

@@ -14,12 +14,12 @@ import apidrive.sql.Sql;
 import apidrive.wire.ChunkId;
 
 /**
- * The bytes of chunks that were deleted: their slots are free, and they go a batch at a time, or when the same chunk is stored again.
- * Whose bytes are left has no row in {@code chunk}. There are about {@link #MOST} at once, beside what the slots hold; whoever deletes
- * more deletes the bytes himself.
+ * The bytes of chunks whose rows were deleted. Their slots are free; a job deletes the bytes in batches, or a store
+ * does if the same chunk comes again. There are about {@link #MOST} of them at most: after that, the transaction that
+ * deletes the rows deletes the bytes as well.
  */
 public final class Leftovers {
-    /** Chunks, of 64 KiB at most: 2 GiB. */
+    /** Number of chunks, up to 2 GiB. */
     public static final int MOST = 32_768;
 
     private static final String COUNT = "SELECT count(*) FROM (SELECT FROM apidrive.leftover LIMIT ?) AS bounded";
@@ -34,7 +34,7 @@ public final class Leftovers {
     private static final String ALL_EPOCHS = "apidrive.chunk_data";
     private static final String IS_THERE = "SELECT to_regclass(?) IS NOT NULL";
 
-    /** Where the bytes of a chunk without a row are. */
+    /** A deleted chunk, and the epoch of its bytes. */
     record Leftover(ChunkId id, int epoch) {
     }
 
@@ -44,12 +44,15 @@ public final class Leftovers {
         this.database = database;
     }
 
-    /** Deletes the bytes of at most {@code limit}; returns of how many. */
+    /** Deletes the bytes of at most {@code limit} chunks; returns how many. */
     public int delete(int limit) {
         return database.inTransactionByIndex(connection -> take(connection, TAKE, limit));
     }
 
-    /** The rows of these chunks go in this transaction, and their bytes after it, or with it where many are left already. */
+    /**
+     * Notes that this transaction deletes the rows of these chunks. If many bytes are left already, deletes the bytes
+     * as well.
+     */
     static void leave(Connection connection, List<Leftover> gone) throws SQLException {
         if (count(connection) + gone.size() > MOST) {
             deleteBytes(connection, gone);
@@ -59,7 +62,7 @@ public final class Leftovers {
                 Columns.integers(connection, gone.stream().map(Leftover::epoch).toList()));
     }
 
-    /** What is left of these goes in this transaction, which stores them anew. */
+    /** Deletes old bytes of chunks that this transaction stores again. */
     static void clear(Connection connection, Collection<ChunkId> ids) throws SQLException {
         take(connection, TAKE_THESE, Columns.uuids(connection, ids));
     }
@@ -84,7 +87,7 @@ public final class Leftovers {
                 left.removeAll(deleteBytes(connection, epoch.getValue(), table));
             }
         }
-        if (!left.isEmpty()) {  // the row named an epoch that is not theirs
+        if (!left.isEmpty()) {  // the row had the wrong epoch
             deleteBytes(connection, left, ALL_EPOCHS);
         }
     }

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 
 import apidrive.wire.ChunkId;
 
-/** The chunks of this node, as repair works on them. Threads share it. */
+/** The chunks of this node, for the jobs that repair copies. Thread-safe. */
 public interface OwnChunks {
     /**
      * Stores several chunks; returns one future for each, in order. It completes after the commit was flushed, and
@@ -21,27 +21,33 @@ public interface OwnChunks {
         return keep(List.of(put)).get(0);
     }
 
-    /** Those of at most {@link ChunkStore#MAX_GET} that are kept, checked; renews nothing. */
+    /**
+     * Returns those of at most {@link ChunkStore#MAX_GET} chunks that are kept, after verifying their bytes. Renews no
+     * leases.
+     */
     Map<ChunkId, GetResult> copies(Collection<ChunkId> ids);
 
-    /** Retrievals renewed the leases of these when little was left of them: other holders are to be told. */
+    /**
+     * Notes that retrievals renewed the leases of these chunks shortly before their end, so that other nodes must be
+     * told.
+     */
     void renewedLate(Collection<ChunkId> ids);
 
-    /** At most so many of those, and of what was retrieved here; whoever takes them tells. */
+    /** Returns at most {@code most} chunks whose late renewal other nodes must be told, and forgets them. */
     List<ChunkId> takeRenewedLate(int most);
 
-    /** As {@link Inventory#merge}. */
+    /** Extends leases like {@link Inventory#merge}. */
     void merge(Collection<Held> leases);
 
-    /** As {@link Inventory#release}. */
+    /** Deletes copies like {@link Inventory#release}. */
     int release(Collection<Held> copies);
 
-    /** What the clock shows now that leases go by. */
+    /** Returns the time by which leases end. */
     Instant now();
 
-    /** The chunks that this node neither takes nor gives. */
+    /** Returns the list of blocked chunks. */
     BlockList blocks();
 
-    /** For asking what is kept; what is done to it goes by the methods above. */
+    /** Returns the inventory, for reading. To change chunks, use the methods above. */
     Inventory inventory();
 }

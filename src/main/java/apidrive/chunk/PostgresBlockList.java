@@ -16,12 +16,12 @@ import apidrive.sql.Sql;
 import apidrive.wire.ChunkId;
 
 /**
- * The rows of {@code block_list}. As a job it deletes the bytes of blocked chunks, and reads what other WARs on the
- * same database changed.
+ * The rows of {@code block_list}. As a job it deletes the bytes of blocked chunks, and reads what other processes on
+ * the same database changed.
  *
- * <p>The bytes stay for a day because an entry may arrive after the chunk was unblocked and stored again: until the day
- * is over, the newer entry restores everything. The row of the chunk and its pins stay. A client that stores the
- * bytes after the chunk was unblocked repairs every object that contains it.
+ * <p>The bytes stay for a day, because a chunk may be unblocked while the entry is on its way: until the day is over,
+ * the newer entry restores everything. The row of the chunk and its pins always stay. A client that stores the bytes
+ * again after the chunk was unblocked repairs every object that contains it.
  */
 public final class PostgresBlockList implements BlockList, Job {
     static final Duration BYTES_STAY = Duration.ofDays(1);

@@ -39,7 +39,7 @@ public final class PostgresChunkStore implements ChunkStore {
     private final Epochs epochs;
     private final EpochSweep sweep;
 
-    /** A store that offers {@code slots} and whose partitions follow from {@code lease}. */
+    /** Creates a store with {@code slots} slots. The length of its partitions depends on {@code lease}. */
     public PostgresChunkStore(Database database, long slots, Lease lease) {
         this.database = database;
         this.ledger = new SlotLedger(slots);
@@ -49,7 +49,7 @@ public final class PostgresChunkStore implements ChunkStore {
 
     @Override
     public List<PutResult> put(List<Put> puts, Lease.Term term) {
-        Map<ChunkId, Arrival> arrivals = new TreeMap<>();  // ascending, so that two puts lock the same rows in one order
+        Map<ChunkId, Arrival> arrivals = new TreeMap<>();  // ascending, which avoids deadlocks
         Put.distinct(puts, term).forEach((id, put) -> arrivals.put(id, arrival(put)));
         Function<Put, PutResult> results = arrivals.isEmpty() ? put -> null : store(arrivals, term);
         return puts.stream().map(put -> !put.isAlive(term.now()) ? PutResult.refused(CHUNK_NOT_FOUND)
@@ -99,12 +99,12 @@ public final class PostgresChunkStore implements ChunkStore {
                 Sql.first(connection, COUNT_DUE, row -> row.getLong(1), now).orElseThrow());
     }
 
-    /** Makes the partitions that stores need from now on; a start does it before it serves. */
+    /** Creates the partitions that stores need. A node calls this before it serves requests. */
     public void openAhead(Instant now) {
         epochs.openAhead(now);
     }
 
-    /** Whether stores at {@code term} find their partition. */
+    /** Whether there is a partition for chunks that are stored at {@code term}. */
     public boolean isReady(Lease.Term term) {
         return epochs.at(term.until()).isPresent();
     }

@@ -5,7 +5,10 @@ import java.util.Optional;
 
 import apidrive.problem.Problem;
 
-/** What became of one chunk of a put: its lease ends at {@code leasedUntil}, or it was refused (then that is null). */
+/**
+ * The result of storing one chunk: the end of its lease, or the reason why it was refused; then {@code leasedUntil} is
+ * null.
+ */
 public record PutResult(Instant leasedUntil, Optional<Problem> refusal) {
     static PutResult kept(Instant leasedUntil) {
         return new PutResult(leasedUntil, Optional.empty());

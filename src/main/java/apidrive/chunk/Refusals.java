@@ -11,7 +11,7 @@ import apidrive.problem.Problem;
 import apidrive.problem.ProblemException;
 import apidrive.wire.ChunkId;
 
-/** What the refusal of one chunk means to whoever asked for it. */
+/** Creates exceptions for chunks that were refused. */
 public final class Refusals {
     private Refusals() {
     }

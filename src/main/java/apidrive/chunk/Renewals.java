@@ -13,8 +13,8 @@ import apidrive.job.Job;
 import apidrive.wire.ChunkId;
 
 /**
- * Gathers the leases that retrievals renew and writes many in one transaction, so that a retrieval waits for none. What
- * a crash loses, a second's worth, the next retrieval renews.
+ * Writes the leases that retrievals renew, many in one transaction, so that no retrieval waits for this. A crash loses
+ * the renewals of the last second; the next retrieval of the chunk renews its lease again.
  */
 final class Renewals implements Job {
     static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -34,8 +34,8 @@ final class Renewals implements Job {
     }
 
     /**
-     * The lease of a chunk that was retrieved now is to be renewed, and others are to be told of it if that is late; false when
-     * too many wait already, as while the database is away: then the next retrieval has to ask again.
+     * Notes that a retrieval renews the lease of this chunk. {@code isLate}: other nodes must be told. Returns false if
+     * too many renewals wait, for example while the database does not answer; the next retrieval then tries again.
      */
     boolean add(ChunkId id, boolean isLate) {
         if (pending.size() >= MOST && !pending.containsKey(id)) {
@@ -45,27 +45,30 @@ final class Renewals implements Job {
         return true;
     }
 
-    /** The leases of these are written, and others are to be told of them; whom there is no room for, sync tells. */
+    /**
+     * Notes that other nodes must be told of these renewals. If there is no room for some, {@code sync} tells them
+     * later.
+     */
     void addLate(Collection<ChunkId> ids) {
         if (late.size() < MOST) {
             late.addAll(ids);
         }
     }
 
-    /** At most so many of those of which others are to be told; they are no longer. */
+    /** Returns at most {@code most} chunks whose renewal other nodes must be told, and forgets them. */
     List<ChunkId> takeLate(int most) {
         List<ChunkId> some = late.stream().limit(most).toList();
         some.forEach(late::remove);
         return some;
     }
 
-    /** The chunk is gone: nothing is to be renewed. */
+    /** Forgets a chunk that was deleted. */
     void forget(ChunkId id) {
         pending.remove(id);
         late.remove(id);
     }
 
-    /** Leases that wait to be written. */
+    /** Returns how many leases wait to be written. */
     int waiting() {
         return pending.size();
     }
@@ -90,7 +93,7 @@ final class Renewals implements Job {
         return pending.size() >= BATCH ? Duration.ZERO : INTERVAL;
     }
 
-    /** Writes all that wait, before the node stops. */
+    /** Writes all waiting leases, before the node stops. */
     void flush() {
         while (!pending.isEmpty()) {
             step(clock.instant());

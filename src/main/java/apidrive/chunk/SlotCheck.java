@@ -9,9 +9,9 @@ import apidrive.sql.Database;
 import apidrive.sql.Sql;
 
 /**
- * Whether the counts of {@code slot_shard} are those of the chunks. One statement sees both as of one moment, at which every commit keeps
- * them equal, so that looking keeps nobody from storing; it reads every small row once, about a third of a second a million. Only who
- * sets them right waits for stores under way, and keeps new ones out meanwhile.
+ * Checks that the counts of {@code slot_shard} match the chunks. One statement reads both at the same moment, so stores
+ * can continue; it takes about a third of a second for a million chunks. Only a repair waits for running stores, and
+ * delays new ones.
  */
 public final class SlotCheck implements Check {
     private static final String COUNT = """

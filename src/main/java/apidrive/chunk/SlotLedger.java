@@ -10,16 +10,16 @@ import apidrive.sql.Sql;
 /**
  * Counts slots in the transaction that takes or frees them, and never lets more be taken than there are.
  *
- * <p>The count is split over the rows of {@code slot_shard}. A transaction that adds holds one of them from before it looks
- * at the sum until it commits, so at any moment at most {@link #SHARDS} transactions are about to add what others
- * cannot see, each at most {@link ChunkStore#MAX_PUT}. While the visible sum is further than that from the limit, they go
- * on side by side. Nearer, a transaction takes the exclusive lock, which waits for all others to end and keeps new ones
- * out, and the sum is exact.
+ * <p>The count is split over the rows of {@code slot_shard}. A transaction that adds chunks locks one of these rows
+ * before it reads the sum, until it commits. So at most {@link #SHARDS} transactions can have added chunks that the sum
+ * lacks, each at most {@link ChunkStore#MAX_PUT}. While the sum is further than that from the limit, they run in
+ * parallel. Otherwise a transaction takes an exclusive lock, which waits for all others and keeps new ones out; then
+ * the sum is exact.
  */
 final class SlotLedger {
     private static final int SHARDS = 16;  // rows of slot_shard
     private static final long MARGIN = (long) SHARDS * ChunkStore.MAX_PUT;
-    /** Key of the advisory lock, shared by those who add side by side: an arbitrary number for this purpose alone. */
+    /** Key of the advisory lock; any number that no other advisory lock uses. */
     static final long LOCK = 0x61_70_69_64_72_69_76_01L;
 
     private static final String LOCK_EXCLUSIVE = "SELECT pg_advisory_xact_lock(?)";
@@ -29,7 +29,7 @@ final class SlotLedger {
     private static final String USED = "SELECT COALESCE(sum(used), 0) FROM apidrive.slot_shard";
     private static final String ADD = "UPDATE apidrive.slot_shard SET used = used + ?, bytes = bytes + ? WHERE shard = ?";
 
-    /** Leave to add up to {@code room} slots, counted in {@code shard}. */
+    /** Permission to add up to {@code room} slots, which are counted in {@code shard}. */
     record Permit(int shard, long room) {
     }
 
@@ -44,25 +44,25 @@ final class SlotLedger {
     }
 
     /**
-     * Whether a transaction that holds the shared lock, and added at most MAX_PUT to a row that was free, may commit:
-     * {@code used} is the sum it saw afterwards. Nearer the limit only one at a time may add.
+     * Whether a transaction that holds the shared lock may commit after it added at most MAX_PUT chunks. {@code used}
+     * is the sum that it read afterwards. Closer to the limit, only one transaction at a time may add chunks.
      */
     boolean hasRoomBeside(long used) {
         return used + MARGIN <= total;
     }
 
-    /** Waits for every other transaction that adds; leave to add exactly what is free. */
+    /** Waits for every other transaction that adds chunks. Returns the permission to use all free slots. */
     Permit enterAlone(Connection connection) throws SQLException {
         lockAlone(connection);
         return new Permit(claim(connection), Math.max(0, total - used(connection)));
     }
 
-    /** Adds {@code count} slots within a permit, and what {@code bytes} they hold. */
+    /** Adds {@code count} slots with {@code bytes} bytes. */
     void add(Connection connection, Permit permit, long count, long bytes) throws SQLException {
         change(connection, permit.shard(), count, bytes);
     }
 
-    /** Takes {@code count} slots and their {@code bytes} away, or bytes alone; needs no permit. */
+    /** Subtracts {@code count} slots and {@code bytes} bytes. Needs no permit. */
     static void free(Connection connection, long count, long bytes) throws SQLException {
         if (count != 0 || bytes != 0) {
             change(connection, claim(connection), -count, -bytes);
@@ -73,7 +73,7 @@ final class SlotLedger {
         return Sql.first(connection, USED, row -> row.getLong(1)).orElseThrow();
     }
 
-    /** Any row that no other transaction holds; where all are held, waits for one. */
+    /** Locks and returns any row that no other transaction has locked; if there is none, waits for one. */
     private static int claim(Connection connection) throws SQLException {
         Optional<Integer> free = Sql.first(connection, CLAIM_FREE, row -> row.getInt(1));
         return free.isPresent() ? free.get() : Sql.first(connection, CLAIM, row -> row.getInt(1),

@@ -1,8 +1,8 @@
 package apidrive.chunk;
 
-/** Room for chunks: {@code total} offered, {@code used} taken. */
+/** The number of slots of a node, and how many are in use. */
 public record Slots(long total, long used) {
-    /** Room left, never negative, also when the setting was lowered below what is kept. */
+    /** Returns the number of free slots; 0 if the setting was lowered below the number in use. */
     public long free() {
         return Math.max(0, total - used);
     }

@@ -7,12 +7,12 @@ import java.util.Optional;
 import apidrive.wire.Chunk;
 
 /**
- * A chunk as it was read: its bytes match its id.
+ * A chunk that was read, and whose bytes match its id.
  *
- * @param copies      how many the network is to have, 1 to 8
+ * @param copies      copies that the network should have, 1 to 8
  * @param leasedUntil end of its lease, which retrievals renew; in the past if it has none
  * @param isPinned    whether an object contains it
- * @param direct      its answer outside of the heap; empty for a chunk that is not retrieved often
+ * @param direct      an answer outside of the heap; empty for a chunk that is not retrieved often
  */
 public record StoredChunk(Chunk chunk, int copies, Instant leasedUntil, boolean isPinned, Optional<DirectAnswer> direct) {
     public StoredChunk(Chunk chunk, int copies, Instant leasedUntil, boolean isPinned) {
@@ -24,12 +24,12 @@ public record StoredChunk(Chunk chunk, int copies, Instant leasedUntil, boolean 
         return isPinned || leasedUntil.isAfter(now);
     }
 
-    /** The same with a lease until then, and no direct answer. */
+    /** Returns the chunk with another end of its lease, and without a direct answer. */
     StoredChunk leasedUntil(Instant until) {
         return new StoredChunk(chunk, copies, until, isPinned, Optional.empty());
     }
 
-    /** The chunk's bytes from where they are sent best: read them, never write. */
+    /** Returns the bytes, from the direct answer if there is one. The caller must not change them. */
     public ByteBuffer bytes() {
         return direct.map(DirectAnswer::bytes).orElseGet(() -> ByteBuffer.wrap(chunk.data()));
     }

@@ -3,10 +3,10 @@ package apidrive.chunk;
 import apidrive.wire.IdPrefix;
 
 /**
- * A digest of the chunks in one part of all ids of which the same number of copies is wanted: two nodes with equal summaries
- * keep the same ones, but for one in 2^64 by accident.
+ * A checksum of the chunks in one part of the id space that should have the same number of copies. If two nodes have
+ * equal summaries, they have the same chunks there, except with a probability of 1 in 2^64.
  *
- * @param count how many there are, at least 1
+ * @param count number of chunks, at least 1
  * @param sum   the exclusive or of PostgreSQL's {@code uuid_hash_extended(id, 0)} of each
  */
 public record Summary(IdPrefix prefix, int copies, long count, long sum) {

@@ -15,12 +15,12 @@ import apidrive.sql.Sql;
 import apidrive.wire.IdPrefix;
 
 /**
- * Sums up parts of {@code chunk} in one statement. Where little of the table is asked for, that is found by ranges of the
- * primary key. Chunks lie in no order of their ids: ranges soon touch every page of the table, and reading it once from
- * end to end is faster. Of 1,000,000 rows, 640 of 1,024 parts took 1.4 s by ranges and 0.3 s from end to end.
+ * Computes summaries of {@code chunk} in one statement. If they cover a small part of the table, it searches the
+ * primary key. Because chunks are not stored in the order of their ids, reading the whole table is soon faster: for 640
+ * of 1,024 parts of 1,000,000 rows it took 0.3 s instead of 1.4 s.
  */
 final class SummaryQuery {
-    /** The part of all ids from which on the whole table is read: measured, there both ways take as long. */
+    /** The share of the id space from which on the whole table is read; measured, both ways take equally long there. */
     private static final double WHOLE = 1 / 8.0;
     private static final Comparator<Summary> ORDER = Comparator.comparing(Summary::prefix).thenComparing(Summary::copies);
 

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
-/** Lets a few through at a time and a bounded number wait; whoever comes beyond that is turned away at once. */
+/** A semaphore with a bounded queue: some calls run, some wait, and all others fail with BUSY at once. */
 final class Turnstile {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final Duration RETRY = Duration.ofSeconds(1);
@@ -17,13 +17,13 @@ final class Turnstile {
     private final int queue;
     private final AtomicInteger waiting = new AtomicInteger();
 
-    /** At most {@code width} at once and {@code queue} waiting. */
+    /** At most {@code width} calls run, and {@code queue} wait. */
     Turnstile(int width, int queue) {
         this.passing = new Semaphore(width);
         this.queue = queue;
     }
 
-    /** Runs {@code work} when it is its turn; throws BUSY when the queue is full or the turn does not come in 10 s. */
+    /** Runs {@code work} as soon as there is room. Throws BUSY if the queue is full, or after 10 s in it. */
     <T> T pass(Supplier<T> work) {
         if (!passing.tryAcquire()) {
             await();
@@ -35,7 +35,7 @@ final class Turnstile {
         }
     }
 
-    /** How many wait now. */
+    /** Returns how many calls wait. */
     int waiting() {
         return waiting.get();
     }

@@ -21,7 +21,7 @@ final class AdminOptions {
         return NodeQuery.administer(server, method, server.network(path), body, token(), limit);
     }
 
-    /** Likewise, of a page of what it compares. */
+    /** Asks the server to check a page of its files, objects, chunks or slots. Throws a {@link CommandFailure}. */
     Document fsck(Document page, Duration limit) throws InterruptedException {
         return NodeQuery.administer(server, "POST", server.fsck(), page, token(), limit);
     }

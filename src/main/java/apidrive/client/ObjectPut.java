@@ -55,7 +55,7 @@ final class ObjectPut {
     /**
      * Throws a {@link CommandFailure}.
      *
-     * @param journal says how far the upload came; the caller deletes it when the object has its name
+     * @param journal says how far the upload came; the caller deletes it when the object is stored
      */
     Done put(Path file, Path journal, Progress progress) throws IOException, InterruptedException {
         long length = Files.size(file);

@@ -5,7 +5,7 @@ import java.util.Optional;
 /**
  * The client that sent a request: what its rights depend on, and how the log of changes names it.
  *
- * @param name            name of the administrator's token; {@link #EVERYBODY} for all other clients
+ * @param name            name of the administrator's token, or of the protocol; {@link #EVERYBODY} for all other clients
  * @param client          the client's address; for IPv6 its /64 network
  * @param isAdministrator whether the caller may do everything
  * @param secret          SHA-256 of the secret that proves which files are the caller's, in lower-case hexadecimal

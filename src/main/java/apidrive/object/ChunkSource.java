@@ -6,9 +6,12 @@ import java.util.Map;
 import apidrive.chunk.GetResult;
 import apidrive.wire.ChunkId;
 
-/** Where the chunks of an object are read: in the whole network, or at this node alone. Threads share it. */
+/** Reads the chunks of an object, from the whole network or from this node only. Thread-safe. */
 @FunctionalInterface
 public interface ChunkSource {
-    /** What became of each of at most {@link apidrive.chunk.ChunkStore#MAX_GET} chunks, checked. Throws BUSY. */
+    /**
+     * Returns a result for each of at most {@link apidrive.chunk.ChunkStore#MAX_GET} chunks, after verifying its bytes.
+     * Throws BUSY.
+     */
     Map<ChunkId, GetResult> retrieve(Collection<ChunkId> ids);
 }

@@ -12,12 +12,11 @@ import apidrive.manifest.TreeWalk;
 import apidrive.wire.Digest;
 
 /**
- * The nodes of objects that were read moments ago, checked when they came in: whoever reads a short part of an object would else fetch
- * and check as much of its tree. Threads share it.
+ * Caches nodes of trees for a minute. Otherwise each read of a short range would fetch and check all nodes above it
+ * again. Thread-safe.
  */
 final class KnownNodes implements TreeWalk.Nodes {
     private static final int MOST = 64;  // of 64 KiB each, which have 8 GiB of objects below them
-    /** Then a node is retrieved again, which renews its lease as that of any chunk. */
     private static final Duration KEPT = Duration.ofMinutes(1);
 
     private final ChunkSource chunks;
@@ -32,7 +31,7 @@ final class KnownNodes implements TreeWalk.Nodes {
         this.nodes = Caffeine.newBuilder().maximumSize(MOST).expireAfterWrite(KEPT).ticker(ticker).executor(Runnable::run).build();
     }
 
-    /** As the network keeps it now; throws what a retrieval throws. */
+    /** Retrieves a node from the network. Throws what a retrieval throws. */
     @Override
     public byte[] chunk(Digest digest) {
         return ObjectReader.node(chunks, digest);

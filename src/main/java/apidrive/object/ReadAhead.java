@@ -22,9 +22,8 @@ import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 
 /**
- * Fetches leaves in order, some ahead of whoever takes them: in groups, each from as many holders as it takes, two groups at a
- * time. The first is one leaf, so that the first byte is not kept waiting, and the reader fetches it himself; the others are as large as
- * may be, for each is an exchange with whoever keeps them.
+ * Fetches leaves in order, before the reader needs them: in groups, two at a time. The first group is a single leaf, so
+ * that the first byte comes soon. The others are as large as allowed, because each group costs a call to other servers.
  */
 final class ReadAhead implements AutoCloseable {
     private static final int GROUPS = 2;
@@ -46,7 +45,7 @@ final class ReadAhead implements AutoCloseable {
     private int inGroup = 1;
     private volatile boolean isClosed;
 
-    /** At most {@code most} leaves are fetched that nobody has taken yet, and at least one; {@code executor} runs the fetching. */
+    /** {@code executor} fetches at most {@code most} leaves, and at least one, before the reader needs them. */
     ReadAhead(ChunkSource chunks, Iterator<Leaf> leaves, int most, Executor executor) {
         this.retrieval = new Retrieval(chunks, () -> !isClosed);
         this.leaves = leaves;
@@ -54,7 +53,7 @@ final class ReadAhead implements AutoCloseable {
         this.mostInGroup = Math.max(1, Math.min(ChunkStore.MAX_GET, most / GROUPS));
     }
 
-    /** Waits until the next leaf is here, without taking it; does nothing when there is none. Throws as {@link #next}. */
+    /** Waits until the next leaf is in memory; does nothing after the last one. Throws like {@link #next}. */
     void await() {
         fill();
         if (ready.isEmpty() && !groups.isEmpty()) {
@@ -65,13 +64,13 @@ final class ReadAhead implements AutoCloseable {
         }
     }
 
-    /** The next leaf; null after the last. Throws why it cannot be had. */
+    /** Returns the next leaf; null after the last. Throws if it cannot be read. */
     Fetched next() {
         await();
         return ready.poll();
     }
 
-    /** Nothing more is fetched. */
+    /** Stops fetching. */
     @Override
     public void close() {
         isClosed = true;
@@ -85,7 +84,7 @@ final class ReadAhead implements AutoCloseable {
             }
             FutureTask<Map<ChunkId, Chunk>> fetching = new FutureTask<>(() -> retrieval.of(ids(group)));
             if (!groups.isEmpty()) {
-                executor.execute(fetching);  // the first is the reader's own
+                executor.execute(fetching);  // the reader's thread fetches the first
             }
             groups.add(new Group(group, fetching));
             inGroup = mostInGroup;
@@ -106,7 +105,7 @@ final class ReadAhead implements AutoCloseable {
     }
 
     private static Map<ChunkId, Chunk> fetched(FutureTask<Map<ChunkId, Chunk>> fetching) {
-        fetching.run();  // here, unless somebody has begun
+        fetching.run();  // on this thread, unless another has begun
         try {
             return fetching.get();
         } catch (ExecutionException e) {

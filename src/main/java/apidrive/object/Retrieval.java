@@ -18,7 +18,7 @@ import apidrive.problem.ProblemException;
 import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 
-/** Chunks for a reader who is in the middle of an object: what meets a crowd, or a holder that is away, is asked for again. */
+/** Retrieves chunks of an object that is being read. If servers are busy or away, it tries again for some seconds. */
 final class Retrieval {
     private static final Duration PATIENCE = Duration.ofSeconds(8);
     private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
@@ -28,13 +28,15 @@ final class Retrieval {
     private final ChunkSource chunks;
     private final BooleanSupplier isWanted;
 
-    /** Stops asking where nobody reads any more. */
+    /** {@code isWanted} tells whether the reader still needs the chunks. */
     Retrieval(ChunkSource chunks, BooleanSupplier isWanted) {
         this.chunks = chunks;
         this.isWanted = isWanted;
     }
 
-    /** All of the chunks, at most {@link apidrive.chunk.ChunkStore#MAX_GET}; throws why one of them cannot be had. */
+    /**
+     * Returns the chunks, at most {@link apidrive.chunk.ChunkStore#MAX_GET}. Throws if one of them cannot be retrieved.
+     */
     Map<ChunkId, Chunk> of(Collection<ChunkId> ids) {
         Map<ChunkId, Chunk> found = new HashMap<>();
         long begun = System.nanoTime();
@@ -49,13 +51,13 @@ final class Retrieval {
             if (!passes || System.nanoTime() - begun > PATIENCE.toNanos()) {
                 throw refused;
             }
-            pause(ThreadLocalRandom.current().nextLong(pause / 2, pause + 1));  // or a crowd would come back as one
+            pause(ThreadLocalRandom.current().nextLong(pause / 2, pause + 1));  // random, to spread retries
             pause = Math.min(2 * pause, LONGEST_PAUSE.toMillis());
         }
         return found;
     }
 
-    /** Adds those that can be had to {@code found}; why one of the others cannot, null when there is none. */
+    /** Adds the chunks that it gets to {@code found}. Returns why it did not get another one; null if it got all. */
     private ProblemException retrieve(List<ChunkId> ids, Map<ChunkId, Chunk> found) {
         try {
             ProblemException first = null;

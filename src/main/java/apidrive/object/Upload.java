@@ -7,13 +7,13 @@ import java.util.OptionalLong;
 import apidrive.wire.ChunkId;
 
 /**
- * An upload that can be resumed, as it stands.
+ * The state of a resumable upload.
  *
- * @param received  bytes that have come, all of them durable
- * @param length    bytes of the object; empty while its uploader has not said
- * @param metadata  as the uploader sent it
- * @param expiresAt when it is given up, unless it goes on
- * @param root      the object, once it is whole
+ * @param received  number of durable bytes
+ * @param length    size of the object in bytes; empty until the client sends it
+ * @param metadata  as the client sent it
+ * @param expiresAt when the upload expires, unless it receives more bytes
+ * @param root      the object; empty until the upload is complete
  */
 public record Upload(long received, OptionalLong length, String metadata, Instant expiresAt, Optional<ChunkId> root) {
 }

@@ -14,9 +14,9 @@ import java.util.Optional;
 import apidrive.manifest.Label;
 import apidrive.wire.Lifetime;
 
-/** The field Upload-Metadata (tus 1.0, Creation): names, each followed by a space and a value in base64, with commas. */
+/** The header field Upload-Metadata (tus 1.0, Creation): pairs of a name and a value in base64, separated by commas. */
 public final class UploadMetadata {
-    /** What the common clients call them. */
+    /** Names that common clients use. */
     private static final List<String> TYPES = List.of("filetype", "type", "contentType", "content-type");
     private static final List<String> NAMES = List.of("filename", "name");
     private static final String LIFETIME = "lifetime";
@@ -24,13 +24,16 @@ public final class UploadMetadata {
     private UploadMetadata() {
     }
 
-    /** What the field, null for none, says of the object; throws MALFORMED. */
+    /** Returns the media type and file name in the field, which may be null. Throws MALFORMED. */
     public static Label label(String field) {
         Map<String, String> values = values(field);
         return Label.of(first(TYPES, values), first(NAMES, values));
     }
 
-    /** How long the object is to be kept, as {@link Lifetime} has it; empty where that is not said. Throws MALFORMED. */
+    /**
+     * Returns the lifetime of the object, which is written like {@link Lifetime}; empty if there is none. Throws
+     * MALFORMED.
+     */
     static Optional<Duration> lifetime(String field) {
         return Optional.ofNullable(values(field).get(LIFETIME)).map(Lifetime::parse);
     }

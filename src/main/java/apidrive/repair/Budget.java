@@ -5,16 +5,16 @@ import java.time.Instant;
 import java.util.function.DoubleSupplier;
 
 /**
- * The bytes a second that healing, sync and scrub may move together. It gives way while users wait longer than usual: their
- * latency is compared with the lowest seen lately, and the rate is halved while it is far above and creeps back when it is not
- * (additive increase, multiplicative decrease: Chiu and Jain 1989).
+ * Limits the bytes a second that healing, sync and scrub move together. It compares the latency of clients with the
+ * lowest recent value. While latency is far higher, the rate is halved; otherwise it slowly rises again (additive
+ * increase, multiplicative decrease: Chiu and Jain 1989).
  */
 public final class Budget {
-    private static final double LEAST = 1.0 / 32;  // of the rate: healing never stops altogether
+    private static final double LEAST = 1.0 / 32;  // of the rate: healing never stops completely
     private static final double STEP = 1.0 / 16;
     private static final double FAR_ABOVE = 3;
-    private static final double FORGETS = 1.02;  // by what the lowest latency seen rises with each look
-    private static final double NO_MATTER_MILLIS = 5;  // nobody waits for so little
+    private static final double FORGETS = 1.02;  // factor by which the lowest latency rises with each check
+    private static final double NO_MATTER_MILLIS = 5;  // lower latencies do not matter
     private static final Duration LOOK = Duration.ofSeconds(1);
     private static final Duration BURST = Duration.ofSeconds(1);
 
@@ -26,13 +26,13 @@ public final class Budget {
     private Instant last;
     private Instant looked;
 
-    /** {@code latencyMillis} is what users wait at present, NaN while there are none. */
+    /** {@code latencyMillis} returns the current latency of clients, NaN if there are none. */
     public Budget(double bytesPerSecond, DoubleSupplier latencyMillis) {
         this.bytesPerSecond = bytesPerSecond;
         this.latencyMillis = latencyMillis;
     }
 
-    /** How long to wait until anything may be moved; zero when it may now. */
+    /** Returns how long the caller must wait before it moves bytes; zero if it need not wait. */
     public synchronized Duration wait(Instant now) {
         refill(now);
         if (available > 0) {
@@ -41,13 +41,13 @@ public final class Budget {
         return Duration.ofNanos((long) ((1 - available) / rate() * 1e9)).plusMillis(1);
     }
 
-    /** So many bytes were moved; more than was available is paid for by waiting longer. */
+    /** Notes that bytes were moved. If this was more than the rate allows, later waits are longer. */
     public synchronized void spend(long bytes, Instant now) {
         refill(now);
         available -= bytes;
     }
 
-    /** Bytes a second at present, after what users' latency took away. */
+    /** Returns the current rate in bytes a second. */
     public synchronized double rate() {
         return bytesPerSecond * share;
     }

@@ -17,11 +17,12 @@ import apidrive.problem.Problem;
 import apidrive.wire.NodeId;
 
 /**
- * Carries fresh chunks to other nodes: those that are bound for the same one while a call is under way share the next, and
- * what nobody waits for travels with what somebody does. What waits is bounded, so that a slow node costs the others nothing.
+ * Sends new chunks to other nodes. Chunks that arrive while a call to their node is running share the next call. Chunks
+ * that no client waits for are sent together with others. Each queue is bounded, so that a slow node does not delay the
+ * others.
  */
 final class Couriers {
-    private static final int UNDER_WAY = 2;  // calls to one node at once: one travels while the other is being committed
+    private static final int UNDER_WAY = 2;  // calls to one node: one is sent while the other is being committed
     private static final int WORTH_ANOTHER = 4;  // chunks: a call and its transaction cost as much as some of them
     private static final int WAITING = 1_024;  // chunks for one node: 64 MiB
     private static final Duration RETRY = Duration.ofSeconds(1);
@@ -34,7 +35,7 @@ final class Couriers {
     private final Executor later;
     private final Map<NodeId, Courier> couriers = new ConcurrentHashMap<>();
 
-    /** {@code executor} begins calls, {@code later} what it is given {@link Spreading#LEISURE} after that. */
+    /** {@code executor} begins calls; {@code later} runs a task after {@link Spreading#LEISURE}. */
     Couriers(Peers peers, Executor executor, Executor later) {
         this.peers = peers;
         this.executor = executor;
@@ -42,19 +43,19 @@ final class Couriers {
     }
 
     /**
-     * Completes with why the node refused the chunk, empty when it keeps it durably, or with the failure of the call.
-     * Unless it {@code isAwaited} the chunk may be kept back for {@link Spreading#LEISURE}.
+     * Sends a chunk. Completes with the reason if the node refused it, and empty if its copy is durable; fails if the
+     * call fails. Unless {@code isAwaited}, the chunk may wait for {@link Spreading#LEISURE}.
      */
     CompletableFuture<Optional<Problem>> send(NodeId node, Replica replica, boolean isAwaited) {
         return couriers.computeIfAbsent(node, Courier::new).send(replica, isAwaited);
     }
 
-    /** Somebody waits now for what is on its way to the node. */
+    /** Sends the chunks that wait for this node now, because a client waits for them. */
     void hasten(NodeId node) {
         Optional.ofNullable(couriers.get(node)).ifPresent(Courier::hasten);
     }
 
-    /** Chunks that wait to be sent. */
+    /** Returns how many chunks wait to be sent. */
     int waiting() {
         return couriers.values().stream().mapToInt(Courier::waiting).sum();
     }
@@ -63,7 +64,7 @@ final class Couriers {
         private final NodeId node;
         private final Deque<Parcel> queue = new ArrayDeque<>();
         private int underWay;
-        private boolean isAwaited;  // something of the queue
+        private boolean isAwaited;  // whether a client waits for a chunk in the queue
         private boolean isTimed;
 
         private Courier(NodeId node) {
@@ -113,7 +114,7 @@ final class Couriers {
             executor.execute(this::next);
         }
 
-        /** Beside one that is under way it takes some chunks, whoever waits for them. */
+        /** Whether a call can begin. While another one is running, this needs several chunks. */
         private boolean isWorthACall() {
             return queue.size() >= WORTH_ANOTHER || isAwaited && underWay == 0;
         }
@@ -122,7 +123,7 @@ final class Couriers {
             return queue.size();
         }
 
-        /** Sends what waits; with the answer goes what has gathered meanwhile. */
+        /** Sends the waiting chunks; after the answer, sends those that have arrived meanwhile. */
         private void next() {
             List<Parcel> load = take();
             if (load.isEmpty()) {
@@ -146,7 +147,9 @@ final class Couriers {
             });
         }
 
-        /** What waits, at most a call's worth; empty when that is not worth one: then one call less is under way. */
+        /**
+         * Returns the chunks for the next call. If there are none, or too few, the number of running calls decreases.
+         */
         private synchronized List<Parcel> take() {
             List<Parcel> load = new ArrayList<>();
             if (isAwaited || queue.size() >= WORTH_ANOTHER) {

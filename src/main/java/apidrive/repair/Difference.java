@@ -12,9 +12,9 @@ import apidrive.chunk.Summary;
 import apidrive.wire.IdPrefix;
 
 /**
- * Where what a peer keeps may hold something that this node should keep and lacks. Of a chunk of which {@code n} copies are
- * wanted the first {@code n} of its ranking are the holders, so two nodes should agree on those chunks of which both are
- * holders, and anything else a peer keeps for us is worth a look.
+ * Finds the parts of the id space in which a peer may have chunks that this node should have and lacks. The first
+ * {@code n} nodes in the ranking of a chunk should have its {@code n} copies. So two nodes should have the same chunks
+ * among those that both should have. Chunks that only this node should have are always compared.
  */
 final class Difference {
     private static final int NOWHERE = Integer.MAX_VALUE;
@@ -31,8 +31,8 @@ final class Difference {
     }
 
     /**
-     * The prefixes of {@code there} to look into, ascending. {@code myRank} and {@code peersRank} tell each one's place in the
-     * ranking of a prefix, from 0; negative for none.
+     * Returns the prefixes of {@code there} to compare, ascending. {@code myRank} and {@code peersRank} return the
+     * positions of the nodes in the ranking of a prefix, from 0; negative if a node has none.
      */
     static List<IdPrefix> between(List<Summary> here, List<Summary> there, ToIntFunction<IdPrefix> myRank,
             ToIntFunction<IdPrefix> peersRank) {
@@ -50,7 +50,7 @@ final class Difference {
         return different;
     }
 
-    /** Whether the peer keeps chunks for us that it would not have to keep itself. */
+    /** Whether the peer has chunks that this node should have, but not the peer. */
     private static boolean isAnyFor(List<Summary> theirs, int rank, int shared) {
         return theirs.stream().anyMatch(summary -> summary.copies() > rank && summary.copies() <= shared);
     }

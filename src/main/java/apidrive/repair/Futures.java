@@ -3,12 +3,12 @@ package apidrive.repair;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** Waiting for what others work on. */
+/** Waits for futures. */
 final class Futures {
     private Futures() {
     }
 
-    /** The result; throws what it failed with, rather than that wrapped. */
+    /** Returns the result, or throws the exception that the future failed with, unwrapped. */
     static <T> T join(CompletableFuture<T> future) {
         try {
             return future.join();

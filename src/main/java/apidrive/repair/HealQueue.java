@@ -10,54 +10,57 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.NodeId;
 
 /**
- * Copies that are still to be made: rows of {@code heal}. Some are written in the transaction that stores a chunk, the others
- * by sync and scrub. Threads may share it; several WARs on one database take different tasks.
+ * Copies that must still be made: rows of {@code heal}. Some are written in the transaction that stores a chunk, the
+ * others by sync and scrub. Thread-safe; several processes on one database take different tasks.
  */
 public interface HealQueue {
-    /** More sources than this are kept, but count as this many. */
+    /** Tasks with more sources than this are not ordered by their number. */
     int MOST_SOURCES = 8;
-    /** Characters kept of an error. */
+    /** Longest error that is stored, in characters. */
     int MAX_ERROR = 200;
 
     /**
-     * {@code node} needs the chunk: this node is to send it there, or, where it is this node itself, to fetch it.
+     * A missing copy: this node must send the chunk to {@code node}, or fetch it if that is this node itself.
      *
-     * @param sources nodes known to keep it; may be empty. This node itself is passed over: it knows what it keeps
+     * @param sources other nodes known to have the chunk; may be empty
      */
     record Need(ChunkId chunk, NodeId node, Set<NodeId> sources) {
     }
 
-    /** A need that was taken; {@code attempts} counts this one as well, 1 or more. */
+    /** A missing copy to be made now; {@code attempts} is 1 for the first attempt. */
     record Task(Need need, int attempts) {
     }
 
     /**
-     * How much there is to do.
+     * The size of the queue.
      *
-     * @param chunks  distinct chunks that lack a copy
-     * @param needs   copies to be made
-     * @param failing those of them of which an attempt failed
-     * @param oldest  how long the oldest has waited; zero where there is none
+     * @param chunks  number of chunks that lack copies
+     * @param needs   number of missing copies
+     * @param failing number of these that an attempt failed to make
+     * @param oldest  age of the oldest one; zero if there is none
      */
     record Backlog(long chunks, long needs, long failing, Duration oldest) {
     }
 
-    /** Adds needs, due at once; the sources of one that is known are joined, all else of it stays. */
+    /** Adds missing copies, which are due at once. If one is known already, only its sources are added. */
     void add(Collection<Need> needs, Instant now);
 
     /**
-     * Takes at most {@code limit} tasks that are due, those with the fewest known sources first, then what has been due
-     * longest; they are due again after {@code claim} unless they are {@link #done} or {@link #failed}.
+     * Takes at most {@code limit} tasks that are due, those with the fewest known sources first, then those that have
+     * been due longest. They are due again after {@code claim}, unless {@link #done} or {@link #failed} is called.
      */
     List<Task> take(Instant now, int limit, Duration claim);
 
-    /** These copies are made, or not needed any more. */
+    /** Removes copies that were made or are not needed any more. */
     void done(Collection<Need> needs);
 
-    /** These could not be made; they are due again at {@code dueAt}. {@code error} is cut at {@link #MAX_ERROR} characters. */
+    /**
+     * Notes that these copies could not be made. They are due again at {@code dueAt}. {@code error} is cut at {@link
+     * #MAX_ERROR} characters.
+     */
     void failed(Collection<Need> needs, String error, Instant dueAt);
 
-    /** What is due later than {@code latest} is due then: the clock was set back since it was put off. */
+    /** Sets later due times to {@code latest}, because the clock was set back. */
     void hasten(Instant latest);
 
     Backlog backlog(Instant now);

@@ -19,13 +19,12 @@ import apidrive.sql.Sql;
 import apidrive.wire.IdPrefix;
 import apidrive.wire.NodeId;
 
-/** What the database knows of chunks that are kept here or lack a copy, many together of which the same is known. */
+/** Reads which chunks this node has, and which chunks are known to lack copies, grouped by equal properties. */
 public final class KnownChunks {
     /**
-     * Each table is read once: what is named twice PostgreSQL would first write to disk, all the small rows. Nodes
-     * and sources stand in the arrays as often as they come, for to sort those of each chunk costs more than it
-     * saves. A copy that another node has been owed only for seconds does not count as missing: after each store the
-     * last copy is still on its way.
+     * Each table is read once: PostgreSQL would write a table that is named twice to a temporary file. The arrays may
+     * have nodes and sources several times, because sorting them costs more than it saves. A copy that another node has
+     * lacked only for seconds does not count as missing: after each store, the last copy is still on its way.
      */
     private static final String KNOWN = """
             WITH needed AS (
@@ -40,18 +39,18 @@ public final class KnownChunks {
               FROM needed FULL JOIN kept USING (id)
              WHERE nodes IS NOT NULL OR is_pinned OR leased_until > ?
              GROUP BY 1, 2, 3, 4""";
-    private static final int PAGE = 1_000;  // groups that are in memory at once: there may be as many as chunks
-    /** The leading 20 bits of an id, of which a part has some or all. */
+    private static final int PAGE = 1_000;  // groups in memory: there may be as many as chunks
+    /** The leading 20 bits of an id, of which the leading bits of a part are taken. */
     private static final String PART =
             "((get_byte(uuid_send(id), 0) << 12) | (get_byte(uuid_send(id), 1) << 4) | (get_byte(uuid_send(id), 2) >> 4)) >> ";
 
     /**
-     * Chunks of which the same is known; of others the same may be as well.
+     * Chunks with equal properties. Several groups may have the same properties.
      *
-     * @param nodes   those that need one
-     * @param sources other nodes known to keep them
-     * @param copies  copies that there are to be; empty where this node keeps none of them sound
-     * @param chunks  how many they are
+     * @param nodes   nodes that lack a copy
+     * @param sources other nodes known to have one
+     * @param copies  copies that the network should have; empty if this node has no undamaged copy
+     * @param chunks  number of chunks
      */
     public record Group(IdPrefix part, Set<NodeId> nodes, Set<NodeId> sources, Optional<Integer> copies, long chunks) {
     }
@@ -59,15 +58,15 @@ public final class KnownChunks {
     private final Database database;
     private final NodeId self;
 
-    /** What the database of the node {@code self} knows. */
+    /** {@code self} is the node of this database. */
     public KnownChunks(Database database, NodeId self) {
         this.database = database;
         this.self = self;
     }
 
     /**
-     * Tells a listener of all of them, one after another, in parts of {@code bits}; it is made anew should the transaction begin
-     * again. Reads the whole queue and every small row once.
+     * Passes all groups to a listener, in parts of {@code bits} bits. If the transaction is repeated, it gets a new
+     * listener. Reads the whole queue and all rows of chunks once.
      */
     public <T extends Consumer<Group>> T tell(int bits, Instant now, Supplier<T> listener) {
         return database.inTransaction(connection -> {

@@ -9,11 +9,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Runs each task some time after it was handed over, all after the same, on one thread; up to an eighth late. Handing over is
- * no more than joining a queue, and seldom wakes anybody: most of these tasks find nothing to do.
+ * Runs each task after the same delay, or up to an eighth later, on one thread. Adding a task is cheap and seldom wakes
+ * the thread, because most of these tasks find nothing to do.
  */
 public final class Later implements Executor, AutoCloseable {
-    private static final int TICKS = 8;  // in a delay
+    private static final int TICKS = 8;  // checks in each delay
 
     private record Waiting(Runnable task, long dueNanos) {
     }
@@ -27,7 +27,7 @@ public final class Later implements Executor, AutoCloseable {
         return thread;
     });
 
-    /** Tasks must be short, and throw nothing. */
+    /** Tasks must be short, and must not throw. */
     public Later(Duration delay) {
         this.delayNanos = delay.toNanos();
     }
@@ -38,7 +38,7 @@ public final class Later implements Executor, AutoCloseable {
         lookLater();
     }
 
-    /** What waits is forgotten. */
+    /** Discards the waiting tasks. */
     @Override
     public void close() {
         timer.shutdownNow();
@@ -49,7 +49,7 @@ public final class Later implements Executor, AutoCloseable {
             try {
                 timer.schedule(this::runDue, delayNanos / TICKS, TimeUnit.NANOSECONDS);
             } catch (RejectedExecutionException e) {
-                queue.clear();  // it is closed
+                queue.clear();  // closed
             }
         }
     }

@@ -7,10 +7,10 @@ import apidrive.chunk.Held;
 import apidrive.wire.ChunkId;
 
 /**
- * A chunk that a node has, as it tells its peers.
+ * A chunk of a node, as it describes it to its peers.
  *
- * @param copies how many copies the network is to have of it
- * @param left   how long its lease goes on; zero if it has none
+ * @param copies copies that the network should have
+ * @param left   remaining time of its lease; zero if it has none
  * @param pins   as {@link Held#pins}
  */
 public record Leased(ChunkId id, int copies, Duration left, long pins) {
@@ -24,12 +24,12 @@ public record Leased(ChunkId id, int copies, Duration left, long pins) {
         return new Leased(held.id(), held.copies(), left.isNegative() ? Duration.ZERO : left, held.pins());
     }
 
-    /** Whether the other node lacks something of this: wanted copies, or more than {@code by} of the lease. */
+    /** Whether this has more wanted copies than the other, or a lease that is longer by more than {@code by}. */
     boolean isMore(Leased other, Duration by) {
         return copies > other.copies() || left.compareTo(other.left().plus(by)) > 0;
     }
 
-    /** Whether the other node may lack pins. */
+    /** Whether the pins differ. */
     boolean hasOtherPins(Leased other) {
         return pins != 0 && pins != other.pins();
     }

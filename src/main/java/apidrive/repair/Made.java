@@ -3,6 +3,6 @@ package apidrive.repair;
 import apidrive.wire.ChunkId;
 import apidrive.wire.NodeId;
 
-/** A copy that was owed, and which the node keeps by now. */
+/** A copy that was noted as missing, and that the node has now. */
 public record Made(ChunkId id, NodeId node) {
 }

@@ -19,22 +19,28 @@ import apidrive.peer.Observed;
 import apidrive.placement.Placement;
 import apidrive.wire.NodeId;
 
-/** The network that the table of members shows. What follows from all of them is made again only when it changes. */
+/**
+ * The network as the table of members shows it. Values that depend on all members are computed again only when the
+ * table changes.
+ */
 public final class MembersNetwork implements Network {
-    /** What follows from the whole table at one of its revisions, and the addresses that were asked for since. */
+    /** Values computed from one revision of the table, and the URLs that were requested since. */
     private record View(long version, long revision, long madeNanos, Placement placement, Set<NodeId> reachable, Set<NodeId> away, int size,
             Map<NodeId, Optional<URI>> urls) {
         private View(long version, long revision, Placement placement, Set<NodeId> reachable, Set<NodeId> away, int size) {
             this(version, revision, System.nanoTime(), placement, reachable, away, size, new ConcurrentHashMap<>());
         }
 
-        /** Of a large network a view may be a second old: to look at all of it takes a while, and something always changes. */
+        /**
+         * Whether the view can still be used. In a large network it may be a second old, because something always
+         * changes there.
+         */
         private boolean isGood(long now) {
             return revision == now || reachable.size() > LARGE && System.nanoTime() - madeNanos < LARGE_FOR_NANOS;
         }
     }
 
-    /** In this time the other servers hear of a death and count their chunks. */
+    /** Within this time, the other servers learn of a failure and count their chunks. */
     private static final Duration COUNTING = Duration.ofSeconds(10);
     private static final int LARGE = 4_096;
     private static final long LARGE_FOR_NANOS = 1_000_000_000;
@@ -46,7 +52,7 @@ public final class MembersNetwork implements Network {
     private final Supplier<Declared> declared;
     private volatile View view = new View(-1, -1, Placement.of(0, List.of()), Set.of(), Set.of(), 1);
 
-    /** {@code declared} is this node's own state. */
+    /** {@code declared} returns this node's own state. */
     public MembersNetwork(NodeId self, MemberTable members, int partitionBits, boolean isClosed, Supplier<Declared> declared) {
         this.self = self;
         this.members = members;
@@ -110,21 +116,19 @@ public final class MembersNetwork implements Network {
         return isClosed;
     }
 
-    /**
-     * How long until the chunks of the first dead server get new holders; empty while there is none that has yet to
-     * be replaced.
-     */
+    /** Returns the time until other servers replace the first dead one; empty if none is waiting for this. */
     public Optional<Duration> untilRepair() {
         return members.untilReplaced();
     }
 
-    /** What the other servers that can be reached count of the chunks that have fewer copies than wanted. */
+    /** Returns how many chunks with too few copies the other servers that answer have counted. */
     public double lackingElsewhere() {
         return members.lacking();
     }
 
     /**
-     * Whether {@link #lackingElsewhere} has what every server found after the last death; until then it is too low.
+     * Whether {@link #lackingElsewhere} includes the counts of all servers since the last failure; until then it is too
+     * low.
      */
     public boolean isCounted() {
         return members.isToldSinceDeath(COUNTING);

@@ -7,38 +7,38 @@ import java.util.Optional;
 import apidrive.placement.Placement;
 import apidrive.wire.NodeId;
 
-/** The network as this node sees it now. Threads share it. */
+/** The network as this node sees it now. Thread-safe. */
 public interface Network {
     /** This node. */
     NodeId self();
 
-    /** Where chunks belong; the same object while nothing that matters to it has changed. */
+    /** Returns the placement of chunks; the same object as long as it does not change. */
     Placement placement();
 
-    /** Whether the node is thought to answer: neither dead nor left. This node itself is. */
+    /** Whether the node seems to answer: it is neither dead nor has it left. True for this node. */
     boolean isReachable(NodeId node);
 
-    /** The other nodes that are thought to answer, in no order. */
+    /** Returns the other nodes that seem to answer, in no order. */
     Collection<NodeId> reachable();
 
-    /** The other nodes that do not answer and may come back, in no order. */
+    /** Returns the other nodes that do not answer but may come back, in no order. */
     Collection<NodeId> away();
 
-    /** Nodes that a promise counts on: all that take chunks, whether they answer now or not, this one included; at least 1. */
+    /** Returns the number of nodes that store chunks, including this one and those that do not answer; at least 1. */
     int size();
 
-    /** How others reach the node; empty where it is not known any more. */
+    /** Returns the URL of a node; empty if the node is unknown. */
     Optional<URI> url(NodeId node);
 
-    /** How busy the node last said it was, 0 idle to 1 full; 0 where it never said. */
+    /** Returns the last known load of a node, from 0 (idle) to 1 (full); 0 if unknown. */
     double load(NodeId node);
 
-    /** Whether this node takes new chunks: it neither drains nor is read-only. */
+    /** Whether this node stores new chunks: it is neither draining nor read-only. */
     boolean takesChunks();
 
-    /** Whether this node is to hand over what it keeps, so that it may be switched off. */
+    /** Whether this node is draining: others must get its chunks before it is switched off. */
     boolean isDraining();
 
-    /** Whether its members share a key, so that one may tell another to delete. */
+    /** Whether the network is closed: its nodes share a key and trust each other. */
     boolean isClosed();
 }

@@ -3,14 +3,14 @@ package apidrive.repair;
 import java.time.Duration;
 import java.time.Instant;
 
-/** How often something happens a second, of late: what is a minute old counts a third of what is new. */
+/** Measures how often something happens per second. Events of a minute ago count a third of new ones. */
 final class Pace {
     private static final double MINUTE = 60;
 
     private double rate;
     private Instant last = Instant.EPOCH;
 
-    /** So many happened at {@code now}. */
+    /** Adds {@code count} events at {@code now}. */
     synchronized void add(long count, Instant now) {
         age(now);
         rate += count / MINUTE;

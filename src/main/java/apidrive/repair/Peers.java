@@ -2,8 +2,8 @@ package apidrive.repair;
 
 import apidrive.wire.NodeId;
 
-/** The way to the other nodes' shelves. */
+/** Returns the shelves of other nodes. */
 public interface Peers {
-    /** The shelf of that node; whether it can be reached shows when it is used. */
+    /** Returns the shelf of a node. Only its methods show whether the node answers. */
     Shelf shelf(NodeId node);
 }

@@ -28,8 +28,8 @@ final class PinSender {
     }
 
     /**
-     * Sends a peer the longer leases, the greater numbers of copies and the pins of chunks that it has as well; returns
-     * those that lack pins all the same. A lease that is longer by at most {@code little} is not sent. Throws
+     * Sends longer leases, higher numbers of copies, and pins of chunks to a peer that has the chunks, too. Returns the
+     * chunks that still lack pins there. A lease that is longer by at most {@code little} is not sent. Throws
      * ProblemException.
      */
     Set<ChunkId> update(Shelf shelf, Collection<Held> chunks, Map<ChunkId, Leased> there, Duration little,

@@ -25,8 +25,8 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.NodeId;
 
 /**
- * Needs as rows of {@code heal}; the chunk package writes there as well what a store owes. Rows are locked first and changed where they
- * are: to join them leaves the planner to walk all of the queue for each.
+ * The rows of {@code heal}. Stores write rows there, too ({@code apidrive.chunk}). A statement locks rows first, and
+ * then updates them by their physical position (ctid): with a join, PostgreSQL may read the whole queue for each row.
  */
 public final class PostgresHealQueue implements HealQueue {
     private static final String ADD = """
@@ -35,7 +35,7 @@ public final class PostgresHealQueue implements HealQueue {
                 ON CONFLICT (chunk, node) DO UPDATE
                SET sources = ARRAY(SELECT DISTINCT unnest(heal.sources || EXCLUDED.sources))
              WHERE NOT heal.sources @> EXCLUDED.sources""";
-    /** One look into the index for each number of sources, from the fewest on, as far as it takes. */
+    /** Searches the index once for each number of sources, beginning with the lowest, until there are enough tasks. */
     private static final String TAKE = """
             SELECT due.place, due.due_at, due.chunk, due.node, due.sources, due.attempts + 1
               FROM generate_series(0, 8) AS number
@@ -59,19 +59,20 @@ public final class PostgresHealQueue implements HealQueue {
                    count(last_error), min(made_at)
               FROM apidrive.heal""";
 
-    /** A task and since when it was due. */
+    /** A task, and the time since which it has been due. */
     private record Due(Task task, Instant since) {
         int sources() {
             return Math.min(task.need().sources().size(), MOST_SOURCES);
         }
     }
 
-    private static final Comparator<Need> ORDER = Comparator.comparing(Need::chunk).thenComparing(Need::node);  // of locking rows
+    /** All statements lock rows in this order. */
+    private static final Comparator<Need> ORDER = Comparator.comparing(Need::chunk).thenComparing(Need::node);
 
     private final Database database;
     private final NodeId self;
 
-    /** The queue of the node {@code self}, which is never noted as a source: it knows what it keeps. */
+    /** The queue of the node {@code self}, which is never stored as a source. */
     public PostgresHealQueue(Database database, NodeId self) {
         this.database = database;
         this.self = self;
@@ -133,7 +134,7 @@ public final class PostgresHealQueue implements HealQueue {
         }).orElseThrow());
     }
 
-    /** Each chunk and node once, with all their sources; ascending, so that two transactions lock rows in one order. */
+    /** Merges needs with the same chunk and node, and sorts them, which avoids deadlocks. */
     private List<Need> distinct(Collection<Need> needs) {
         record Key(ChunkId chunk, NodeId node) {
         }
@@ -145,7 +146,7 @@ public final class PostgresHealQueue implements HealQueue {
                 .sorted(ORDER).toList();
     }
 
-    /** Where the rows of {@code needs} are, which nobody else changes from here on. */
+    /** Locks the rows of {@code needs}, and returns their positions. */
     private static List<String> lock(Connection connection, Collection<Need> needs) throws SQLException {
         List<Need> ordered = needs.stream().sorted(ORDER).toList();
         return Sql.rows(connection, LOCK, row -> row.getString(1), chunks(connection, ordered),

@@ -10,7 +10,7 @@ import apidrive.chunk.Lease;
 import apidrive.chunk.OwnChunks;
 import apidrive.job.Job;
 
-/** What keeps the network's copies in order, as this node does its part: its jobs, and what can be asked of them. */
+/** The jobs of this node that repair and move copies, and their status. */
 public final class Repair {
     private static final Duration GOOD_FOR = Duration.ofSeconds(2);
 
@@ -24,8 +24,8 @@ public final class Repair {
     private Instant counted;
 
     /**
-     * {@code bytesPerSecond} is the most that healing and scrub move together while users do not wait;
-     * {@code latencyMillis} tells how long they do, NaN while there are none.
+     * {@code bytesPerSecond} limits what healing and scrub move together while clients do not wait; {@code
+     * latencyMillis} returns the current latency of clients, NaN if there are none.
      */
     public Repair(Network network, Peers peers, OwnChunks own, HealQueue queue, Lease lease, Scrub.Reader reader,
             Scrub.Bookmark bookmark, double bytesPerSecond, DoubleSupplier latencyMillis) {
@@ -37,12 +37,12 @@ public final class Repair {
         this.scrub = new Scrub(network, own, reader, queue, budget, bookmark);
     }
 
-    /** The jobs that are to run while the node does. */
+    /** Returns the jobs. */
     public List<Job> jobs() {
         return List.of(sync, heal, handover, scrub);
     }
 
-    /** How much there is to heal, as of a few seconds ago: to count it reads the whole queue. */
+    /** Returns the size of the heal queue, which is a few seconds old because counting reads the whole queue. */
     public synchronized HealQueue.Backlog backlog(Instant now) {
         if (backlog == null || now.isBefore(counted) || !now.isBefore(counted.plus(GOOD_FOR))) {
             backlog = queue.backlog(now);

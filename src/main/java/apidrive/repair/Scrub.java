@@ -21,29 +21,29 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.IdPrefix;
 
 /**
- * Reads every chunk again and checks it against its digest, all of them within {@link #PASS}; what fails is noted in the heal
- * queue, to be fetched from a server that keeps it sound. Where it stood is kept in the database. One step is a few chunks.
+ * Reads every chunk and verifies its bytes, all of them within {@link #PASS}. Damaged chunks are added to the heal
+ * queue, so that this node fetches them again. The position is saved in the database. One step is a few chunks.
  */
 public final class Scrub implements Job {
-    /** A pass takes so long: below the 30 days promised, so that a stop of some days breaks nothing. */
+    /** The length of a pass. It is shorter than the promised 30 days, so the node may be off for some days. */
     static final Duration PASS = Duration.ofDays(21);
     private static final Logger LOG = LoggerFactory.getLogger(Scrub.class);
     private static final int BATCH = ChunkStore.MAX_GET;
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
 
-    /** Where a pass stands: the last chunk read, and when the pass began. */
+    /** The position of a pass: the last chunk that was read, and when the pass began. */
     public record Place(ChunkId after, Instant began) {
     }
 
-    /** Keeps the place of a pass over a stop. */
+    /** Saves the position, so that a pass continues after a restart. */
     public interface Bookmark {
-        /** The place kept; empty before the first. */
+        /** Returns the saved position; empty before the first pass. */
         Optional<Place> read();
 
         void write(Place place);
     }
 
-    /** Reads chunks from the database itself, past any cache, and marks those that are damaged; as {@link ChunkStore#get}. */
+    /** Reads chunks from the database without a cache, and marks damaged ones, like {@link ChunkStore#get}. */
     public interface Reader {
         Map<ChunkId, GetResult> read(List<ChunkId> ids, Instant now);
     }
@@ -78,18 +78,18 @@ public final class Scrub implements Job {
         return "Reads every chunk again and checks it against its digest";
     }
 
-    /** A pass over everything begins now, as fast as the budget allows. */
+    /** Begins a new pass now, as fast as the budget allows. */
     public void ask() {
         isAsked = true;
         bookmark.write(new Place(ChunkId.LOWEST, Instant.EPOCH));
     }
 
-    /** Chunks checked since the start. */
+    /** Returns how many chunks were checked since the start. */
     public long checked() {
         return checked.get();
     }
 
-    /** Chunks found damaged since the start. */
+    /** Returns how many damaged chunks were found since the start. */
     public long damaged() {
         return damaged.get();
     }
@@ -147,7 +147,10 @@ public final class Scrub implements Job {
         return LONGEST_WAIT;
     }
 
-    /** Ids are spread evenly: where it should stand follows from the time alone, where it stands from the last id. */
+    /**
+     * Returns how long to wait. Ids are spread evenly, so the last id shows how far the pass is, and the time shows how
+     * far it should be.
+     */
     private Duration pace(Place reached, Instant now) {
         double stands = (reached.after().uuid().getMostSignificantBits() >>> 1) / (double) Long.MAX_VALUE;
         progress = Optional.of(new Progress(Math.round(stands * 100), 100, "hundredths"));

@@ -8,7 +8,7 @@ import apidrive.sql.Instants;
 import apidrive.sql.Sql;
 import apidrive.wire.ChunkId;
 
-/** Keeps the place of a scrub as the row of {@code scrub_place}. */
+/** Saves the position of a scrub in {@code scrub_place}. */
 public final class ScrubPlace implements Scrub.Bookmark {
     private static final String SELECT = "SELECT after, began FROM apidrive.scrub_place";
     private static final String UPSERT = """

@@ -16,7 +16,10 @@ import apidrive.chunk.Lease;
 import apidrive.problem.Problem;
 import apidrive.wire.NodeId;
 
-/** One chunk on its way to several nodes: to as many as are promised at once, to the others with the next that goes there. */
+/**
+ * Sends one chunk to several nodes: to as many as promised at once, and to the others with the next call that goes
+ * there.
+ */
 final class Sending {
     private final Fresh fresh;
     private final List<NodeId> holders;
@@ -32,7 +35,7 @@ final class Sending {
     private NodeId noting;
     private NodeId noted;
 
-    /** {@code holders} are the nodes where the chunk belongs. */
+    /** {@code holders} are the nodes that should have the chunk. */
     Sending(Fresh fresh, Lease lease, List<NodeId> holders, Network network, Delivery delivery, Receipts receipts) {
         this.fresh = fresh;
         this.holders = holders;
@@ -43,7 +46,10 @@ final class Sending {
                 fresh.pin().isPresent() ? Optional.empty() : Optional.of(lease.from(fresh.began()).until()));
     }
 
-    /** Sends it to {@code targets}, and to {@code standIns} for those that fail, or are silent when {@code later} runs its task. */
+    /**
+     * Sends the chunk to {@code targets}, and to one of {@code standIns} for each of them that fails, or that has not
+     * answered when {@code later} runs its task.
+     */
     CompletableFuture<Stored> to(List<NodeId> targets, List<NodeId> standIns, Executor later) {
         int promised = Math.min(fresh.wish().ack(), network.size());
         spread = new Spread(promised, standIns, this::send);
@@ -64,7 +70,7 @@ final class Sending {
                 .whenComplete((refusal, thrown) -> arrived(node, refusal, thrown));
     }
 
-    /** Whether it is told what is owed with the chunk; who stands in always is. */
+    /** Whether the node notes which other nodes lack the chunk. A stand-in always does. */
     private synchronized boolean notes(NodeId node) {
         return node.equals(noting) || !holders.contains(node);
     }
@@ -92,7 +98,7 @@ final class Sending {
         }
     }
 
-    /** What a holder confirmed is struck off once it is known that it was noted. */
+    /** Removes the copy from the notes about missing copies, as soon as it is known which node has these notes. */
     private synchronized void confirm(NodeId node) {
         noted = noted == null && notes(node) ? node : noted;
         confirmed.add(node);
@@ -103,7 +109,7 @@ final class Sending {
         }
     }
 
-    /** Who keeps the chunk and is to be told what is owed, since whoever was to note it failed; mostly nobody. */
+    /** Returns a node that must note the missing copies, because the first one for this failed; usually empty. */
     private synchronized Optional<NodeId> noterAfter(NodeId node, boolean isKept) {
         if (isKept) {
             noting = notes(node) ? node : noting;
@@ -119,7 +125,7 @@ final class Sending {
         return Optional.ofNullable(noting);
     }
 
-    /** Sends the chunk once more, for the sake of what comes with it. */
+    /** Sends the chunk again, only so that the node notes the missing copies. */
     private void tell(NodeId node) {
         List<NodeId> owed = owedBeside(node);
         if (owed.isEmpty()) {
@@ -140,7 +146,10 @@ final class Sending {
         return ordered;
     }
 
-    /** Finds stand-ins for those who are silent. What is acknowledged is let go of, since it holds the chunk. */
+    /**
+     * Sends the chunk to stand-ins if nodes have not answered. The reference is removed after the store was confirmed,
+     * because it keeps the chunk in memory.
+     */
     private static final class Hurry implements Runnable {
         private volatile Spread spread;
 

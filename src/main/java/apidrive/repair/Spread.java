@@ -23,8 +23,8 @@ import apidrive.problem.ProblemException;
 import apidrive.wire.NodeId;
 
 /**
- * The bookkeeping of one store: which nodes were given the chunk, which have it, who stands in for one that refuses, and when
- * it may be acknowledged. It sends nothing itself.
+ * The state of one store: which nodes got the chunk, which have it, which stand-in replaces a node that fails, and when
+ * the store is confirmed. It does not send anything itself.
  */
 final class Spread {
     private static final Duration RETRY = Duration.ofSeconds(2);
@@ -39,8 +39,8 @@ final class Spread {
     private final List<Problem> refusals = new ArrayList<>();
 
     /**
-     * A store that is acknowledged after {@code promised} copies, 1 or more, are durable. {@code send} gives the chunk to one of
-     * {@code standIns}, in their order, for each of the holders that fails; it must not wait for the answer.
+     * The store is confirmed when {@code promised} copies, 1 or more, are durable. {@code send} sends the chunk to one
+     * of {@code standIns}, in their order, for each node that fails; it must not wait for the answer.
      */
     Spread(int promised, Collection<NodeId> standIns, Consumer<NodeId> send) {
         this.promised = promised;
@@ -48,7 +48,9 @@ final class Spread {
         this.send = send;
     }
 
-    /** The chunk is being sent to these; where they are too few for the promise, to stand-ins as well. */
+    /**
+     * Notes that the chunk is being sent to these nodes. If they are fewer than promised, sends it to stand-ins, too.
+     */
     void begin(Collection<NodeId> targets) {
         synchronized (this) {
             open.addAll(targets);
@@ -57,7 +59,7 @@ final class Spread {
         fill();
     }
 
-    /** The node keeps the chunk durably. */
+    /** Notes that the copy on this node is durable. */
     void kept(NodeId node) {
         List<NodeId> enough = null;
         synchronized (this) {
@@ -72,7 +74,7 @@ final class Spread {
         }
     }
 
-    /** The node refused the chunk. */
+    /** Notes that the node refused the chunk. */
     void refused(NodeId node, Problem why) {
         synchronized (this) {
             open.remove(node);
@@ -82,7 +84,7 @@ final class Spread {
         fill();
     }
 
-    /** Nothing is known of what became of the chunk at that node. */
+    /** Notes that the call failed, so that it is unknown whether the node has the chunk. */
     void failed(NodeId node, Throwable why) {
         synchronized (this) {
             open.remove(node);
@@ -91,7 +93,7 @@ final class Spread {
         fill();
     }
 
-    /** Too long without an answer: a stand-in is given the chunk for each of those that are still silent. */
+    /** Sends the chunk to a stand-in for each node that has not answered yet. */
     void hurry() {
         for (int lacking = lacking(); lacking > 0; lacking--) {
             NodeId next;
@@ -102,21 +104,23 @@ final class Spread {
                 }
             }
             if (next == null) {
-                return;  // those that are slow may still answer
+                return;  // slow nodes may still answer
             }
             send.accept(next);
         }
     }
 
     /**
-     * The nodes that keep it, once they are enough; fails with ID_TAKEN, CHUNK_BLOCKED, OBJECT_DELETED, NO_FREE_SLOT, TOO_FEW_SERVERS
-     * or BUSY when they cannot be.
+     * Completes with the nodes that have the chunk, once they are enough. Fails with ID_TAKEN, CHUNK_BLOCKED,
+     * OBJECT_DELETED, NO_FREE_SLOT, TOO_FEW_SERVERS or BUSY if they cannot be.
      */
     CompletableFuture<List<NodeId>> acknowledged() {
         return acknowledged;
     }
 
-    /** Sends to stand-ins while those that keep it and those that may are too few; gives up when there is nobody left. */
+    /**
+     * Sends the chunk to stand-ins while too few nodes have it or may get it. Fails the store if no stand-in is left.
+     */
     private void fill() {
         while (true) {
             NodeId next;
@@ -137,7 +141,7 @@ final class Spread {
         }
     }
 
-    /** Copies that the promise lacks, whoever may still be at work on one. */
+    /** Returns how many promised copies are not durable yet. */
     private synchronized int lacking() {
         return acknowledged.isDone() ? 0 : promised - holders.size();
     }

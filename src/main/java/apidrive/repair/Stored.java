@@ -5,6 +5,9 @@ import java.util.List;
 import apidrive.chunk.ChunkInfo;
 import apidrive.wire.NodeId;
 
-/** A chunk that is acknowledged, and the nodes that keep it durably by now, this one first where it is among them. */
+/**
+ * A chunk whose store was confirmed, and the nodes that have a durable copy so far; this node comes first if it is one
+ * of them.
+ */
 public record Stored(ChunkInfo info, List<NodeId> holders) {
 }

@@ -7,41 +7,41 @@ import java.util.Optional;
 import apidrive.wire.NodeId;
 
 /**
- * What a node knows of the network's copies: of the chunks that it keeps, and of those that are noted as lacking a copy. A copy
- * is known on this node, on servers that the heal queue names as sources, and on each holder of a chunk kept here that is owed
- * nothing; and it counts while its server can be reached.
+ * What this node knows about the copies of chunks that it has, and of chunks that are known to lack copies. Known
+ * copies are on this node, on the sources in the heal queue, and on each node that should have the chunk and is not in
+ * the heal queue. They count while their server answers.
  *
- * @param at          when this was so
- * @param copies      how many chunks are so
- * @param only        by server, the chunks of which it has the only copy that counts: what would be lost if it left
- * @param parts       by the copies known to be whole, the parts that this node is a holder of
- * @param comparisons what came of the last comparison with each server
- * @param lacking     this node's part of the chunks that lack copies: {@link apidrive.peer.Vitals#lacking}
+ * @param at          time of the survey
+ * @param copies      number of chunks by wanted and known copies
+ * @param only        by server, the number of chunks that would be lost with it
+ * @param parts       the parts of the id space that this node replicates, by the number of complete copies
+ * @param comparisons result of the last comparison with each server
+ * @param lacking     this node's share of the chunks that lack copies: {@link apidrive.peer.Vitals#lacking}
  */
 public record Survey(Instant at, Map<Copies, Long> copies, Map<NodeId, Long> only, Map<Integer, Parts> parts,
         Map<NodeId, Sync.Compared> comparisons, double lacking) {
     /**
-     * Of a chunk.
+     * The copies of a chunk.
      *
-     * @param wanted how many there are to be; empty where this node does not keep the chunk
-     * @param known  how many count
+     * @param wanted copies that the network should have; empty if this node does not have the chunk
+     * @param known  number of copies that count
      */
     public record Copies(Optional<Integer> wanted, int known) {
     }
 
-    /** How many parts, and how many chunks in them are kept here. */
+    /** Number of parts, and of chunks in them on this node. */
     public record Parts(int parts, long chunks) {
         Parts plus(long more) {
             return new Parts(parts + 1, chunks + more);
         }
     }
 
-    /** Chunks of which no copy counts. */
+    /** Returns the number of chunks without a copy that counts. */
     public long away() {
         return copies.entrySet().stream().filter(some -> some.getKey().known() == 0).mapToLong(Map.Entry::getValue).sum();
     }
 
-    /** All chunks that it tells of. */
+    /** Returns the number of all chunks in the survey. */
     public long chunks() {
         return copies.values().stream().mapToLong(Long::longValue).sum();
     }

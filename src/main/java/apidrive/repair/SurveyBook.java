@@ -13,9 +13,9 @@ import apidrive.sql.Database;
 import apidrive.sql.Sql;
 import apidrive.wire.NodeId;
 
-/** The newest survey as rows, for whoever asks in SQL. */
+/** Stores the newest survey as rows, for the SQL views. */
 public final class SurveyBook {
-    /** First of all, so that several WARs write one after another. */
+    /** Runs first, so that several processes write one after the other. */
     private static final String AT = """
             INSERT INTO apidrive.survey (at) VALUES (?) ON CONFLICT (only_one) DO UPDATE SET at = excluded.at""";
     private static final List<String> FORGET = List.of("DELETE FROM apidrive.survey_copies", "DELETE FROM apidrive.survey_risk",
@@ -31,7 +31,7 @@ public final class SurveyBook {
             SELECT * FROM unnest(?::smallint[], ?::integer[], ?::bigint[])""";
     private static final String FORGET_COMPARISONS = """
             DELETE FROM apidrive.survey_comparison WHERE NOT server = ANY (?::uuid[])""";
-    /** There may be many, and few of them are new. */
+    /** Only changed rows are written, because there may be many. */
     private static final String COMPARISONS = """
             INSERT INTO apidrive.survey_comparison (server, at, different, error)
             SELECT * FROM unnest(?::uuid[], ?::timestamptz[], ?::integer[], ?::text[])
@@ -42,13 +42,13 @@ public final class SurveyBook {
     private final Database database;
     private final UnaryOperator<Instant> real;
 
-    /** {@code real} converts the time by which leases end to the real time. */
+    /** {@code real} converts running time to real time. */
     public SurveyBook(Database database, UnaryOperator<Instant> real) {
         this.database = database;
         this.real = real;
     }
 
-    /** Takes the place of what was written before. */
+    /** Replaces the previous survey. */
     public void write(Survey survey) {
         List<Map.Entry<Survey.Copies, Long>> copies = List.copyOf(survey.copies().entrySet());
         List<Map.Entry<NodeId, Long>> only = List.copyOf(survey.only().entrySet());
@@ -72,7 +72,7 @@ public final class SurveyBook {
         });
     }
 
-    /** Each column is bound as an array of texts, whatever the statement makes of it. */
+    /** Binds each column as an array of texts, which the statement converts. */
     private static void run(Connection connection, String sql, Object[]... columns) throws SQLException {
         Object[] arrays = new Object[columns.length];
         for (int i = 0; i < columns.length; i++) {

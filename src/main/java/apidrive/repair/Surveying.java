@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 
 import apidrive.job.Job;
 
-/** Tells now and then what is known of the network's copies; what is told is the whole of it. One step is one survey. */
+/** Counts the copies of chunks at intervals, and publishes the result. One step is one survey. */
 public final class Surveying implements Job {
     private static final Duration INTERVAL = Duration.ofSeconds(10);
     private static final Duration FOR_EACH_CHUNK = Duration.ofNanos(30_000);  // 30 times what it takes to count one

@@ -10,7 +10,7 @@ import apidrive.placement.Placement;
 import apidrive.wire.IdPrefix;
 import apidrive.wire.NodeId;
 
-/** Puts together what the database, the placement and the comparisons with others tell of the network's copies. */
+/** Counts the copies of chunks from the database, the placement, and the last comparisons with other nodes. */
 public final class Surveyor {
     private final MembersNetwork network;
     private final KnownChunks known;
@@ -31,7 +31,7 @@ public final class Surveyor {
     public record Lacking(long chunks, long most, boolean isCounted) {
     }
 
-    /** Of a chunk there are usually to be {@code copies}. */
+    /** {@code copies} is the usual number of copies of a chunk. */
     public Surveyor(MembersNetwork network, KnownChunks known, Sync sync, int copies) {
         this.network = network;
         this.known = known;
@@ -51,13 +51,14 @@ public final class Surveyor {
             missing = Optional.of(now);
         } else if (missing.isPresent() && now.isAfter(missing.get().plus(Sync.AGAIN))) {
             missing = Optional.empty();
-            sync.ask();  // so that the comparisons show as well that all copies exist again
+            sync.ask();  // the comparisons must also show that all copies exist again
         }
         return last;
     }
 
     /**
-     * This node's part of the chunks that have fewer copies than wanted, as of the last survey; 0 before the first.
+     * Returns this node's share of the chunks that have fewer copies than wanted, at the last survey; 0 before the
+     * first.
      */
     public double share() {
         return last == null ? 0 : last.lacking();

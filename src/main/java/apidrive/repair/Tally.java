@@ -11,7 +11,10 @@ import apidrive.placement.Placement;
 import apidrive.wire.IdPrefix;
 import apidrive.wire.NodeId;
 
-/** Counts, group by group, the copies of chunks that are known on servers that can be reached. Grows with parts and servers alone. */
+/**
+ * Counts the known copies of chunks on servers that answer, group by group. Its memory depends only on the numbers of
+ * parts and servers.
+ */
 final class Tally implements Consumer<KnownChunks.Group> {
     private final Network network;
     private final Placement placement;
@@ -21,7 +24,7 @@ final class Tally implements Consumer<KnownChunks.Group> {
     private final long[] here;
     private double lacking;
 
-    /** A chunk that this node does not keep should have {@code usual} copies, as far as is known. */
+    /** {@code usual} is the number of copies that a chunk should have if this node does not have it. */
     Tally(Network network, Placement placement, int usual) {
         this.network = network;
         this.placement = placement;
@@ -42,22 +45,22 @@ final class Tally implements Consumer<KnownChunks.Group> {
         }
     }
 
-    /** How many chunks are so. */
+    /** Returns the number of chunks by wanted and known copies. */
     Map<Survey.Copies, Long> copies() {
         return copies;
     }
 
-    /** By server, the chunks of which it alone has a copy that counts. */
+    /** Returns, by server, the number of chunks of which it has the only copy that counts. */
     Map<NodeId, Long> only() {
         return only;
     }
 
-    /** Chunks that have fewer copies than wanted; see {@link apidrive.peer.Vitals#lacking}. */
+    /** Returns the number of chunks that have fewer copies than wanted; see {@link apidrive.peer.Vitals#lacking}. */
     double lacking() {
         return lacking;
     }
 
-    /** Chunks of the part that are kept on this node. */
+    /** Returns the number of chunks of this part on this node. */
     long here(IdPrefix part) {
         return here[(int) part.value()];
     }

@@ -15,28 +15,28 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.NodeId;
 
 /**
- * Where chunks are: every server that may be to keep one says whether it does, sound as far as it knows, and vouches for it. A server that
- * is to let go of its copy vouches for none. Threads share it.
+ * Finds out which nodes have a chunk. It asks all nodes that may have to keep one. A node confirms only undamaged
+ * copies that it will not delete. Thread-safe.
  */
 public final class Whereabouts {
     /**
-     * What was answered.
+     * The answers of the nodes.
      *
-     * @param keepers of each chunk that was asked for those that keep it; none for one that nobody keeps
-     * @param lacking of each chunk that somebody keeps those that are to keep it as well and answered that they do not; none for others
-     * @param silent  servers that did not answer, although some of the chunks may be there
+     * @param keepers for each chunk, the nodes that have it; may be empty
+     * @param lacking for each chunk that a node has, the nodes that should have it too, and answered that they do not
+     * @param silent  servers that did not answer, although they may have some of the chunks
      */
     public record Answer(Map<ChunkId, Set<NodeId>> keepers, Map<ChunkId, Set<NodeId>> lacking, Set<NodeId> silent) {
     }
 
-    private static final int MOST_COPIES = 8;  // that anybody may wish for
+    private static final int MOST_COPIES = 8;  // the most that a client can ask for
 
     private final Network network;
     private final Peers peers;
     private final Shelf own;
     private final Executor executor;
 
-    /** {@code own} is this node's shelf; {@code executor} runs calls to the others. */
+    /** {@code own} is the shelf of this node; {@code executor} runs calls to the others. */
     public Whereabouts(Network network, Peers peers, Shelf own, Executor executor) {
         this.network = network;
         this.peers = peers;
@@ -44,7 +44,7 @@ public final class Whereabouts {
         this.executor = executor;
     }
 
-    /** Who keeps each of at most {@link Shelf#MAX_IDS} chunks. */
+    /** Returns which nodes have each of at most {@link Shelf#MAX_IDS} chunks. */
     public Answer of(Collection<ChunkId> ids) {
         Map<NodeId, List<ChunkId>> questions = new HashMap<>();
         Map<ChunkId, Set<NodeId>> keepers = new HashMap<>();

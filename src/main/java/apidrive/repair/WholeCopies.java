@@ -7,26 +7,32 @@ import java.util.OptionalInt;
 import apidrive.wire.IdPrefix;
 import apidrive.wire.NodeId;
 
-/** How many copies of a part are known to be whole: this node's, and those of servers that had the same when last compared. */
+/**
+ * Counts the complete copies of a part of the id space: that of this node, and those of servers that had the same
+ * chunks at the last comparison.
+ */
 public final class WholeCopies {
     private final Network network;
     private final Map<NodeId, Sync.Compared> comparisons;
     private final int copies;
 
-    /** Of a chunk there are usually to be {@code copies}. */
+    /** {@code copies} is the usual number of copies of a chunk. */
     public WholeCopies(Network network, Map<NodeId, Sync.Compared> comparisons, int copies) {
         this.network = network;
         this.comparisons = comparisons;
         this.copies = copies;
     }
 
-    /** The servers that are to keep the part. */
+    /** Returns the servers that should have the part. */
     public List<NodeId> holders(IdPrefix part) {
         List<NodeId> ranking = network.placement().ranking(part);
         return ranking.subList(0, Math.min(copies, ranking.size()));
     }
 
-    /** Empty for a part that this node is no holder of: nothing is known of it. */
+    /**
+     * Returns the number of complete copies; empty if this node should not have the part, because it then knows nothing
+     * about it.
+     */
     public OptionalInt of(IdPrefix part) {
         List<NodeId> holders = holders(part);
         return holders.contains(network.self())

@@ -1,13 +1,13 @@
 package apidrive.repair;
 
 /**
- * What a store is to achieve.
+ * The write concern of a store.
  *
- * @param copies copies that the network is to have in the end, 1 to 8
- * @param ack    copies that are durable before the store is acknowledged, 1 to {@code copies}
+ * @param copies copies that the network should have in the end, 1 to 8
+ * @param ack    copies that must be durable before the store is confirmed, 1 to {@code copies}
  */
 public record Wish(int copies, int ack) {
-    /** {@code ack} beyond {@code copies} means all of them. */
+    /** An {@code ack} above {@code copies} means all copies. */
     public Wish {
         ack = Math.min(ack, copies);
     }

@@ -5,17 +5,17 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What a path of this door asks for: {@code /first} or {@code /first/option}.
+ * A path of dtfc: {@code /first} or {@code /first/option}.
  *
  * @param first  a hash, or a file name
- * @param option empty for none; most are of no meaning, and are passed over
+ * @param option empty if there is none; unknown options are ignored
  */
 record Address(String first, Optional<String> option) {
-    /** Of a hash, in hexadecimal: a path with one is longer. */
+    /** Digits of a SHA-512 in hexadecimal. */
     static final int DIGITS = 128;
     private static final Pattern SHA512 = Pattern.compile("[0-9a-fA-F]{" + DIGITS + "}");
 
-    /** Empty for a path that is no address of this door. */
+    /** Returns the address; empty for other paths. */
     static Optional<Address> of(String path) {
         String[] segments = path.split("/", -1);
         boolean isOne = segments.length == 2;
@@ -23,7 +23,7 @@ record Address(String first, Optional<String> option) {
                 : Optional.of(new Address(segments[1], isOne || segments[2].isEmpty() ? Optional.empty() : Optional.of(segments[2])));
     }
 
-    /** In lower case; empty where it asks for no hash. */
+    /** Returns the hash in lower case; empty if {@link #first} is not a hash. */
     Optional<String> sha512() {
         return SHA512.matcher(first).matches() ? Optional.of(first.toLowerCase(Locale.ROOT)) : Optional.empty();
     }
@@ -32,7 +32,7 @@ record Address(String first, Optional<String> option) {
         return option.filter(wanted::equals).isPresent();
     }
 
-    /** Whether only what this node keeps itself is asked for; dtfc looks for the word in whatever the option is. */
+    /** Whether the client wants only what this node has itself. Like dtfc, this searches the option for the word. */
     boolean isHereOnly() {
         return option.filter(text -> text.contains("nopeerload")).isPresent();
     }

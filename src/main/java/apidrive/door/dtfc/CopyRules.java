@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 
 import apidrive.config.NodeConfig;
 
-/** How many copies the network is to have of which files. */
+/** The settings that give some files more or fewer copies. */
 public final class CopyRules {
     private record Rule(Pattern pattern, int copies) {
     }
@@ -18,7 +18,10 @@ public final class CopyRules {
         this.rules = rules.stream().map(rule -> new Rule(pattern(rule.glob()), rule.copies())).toList();
     }
 
-    /** By the first rule that fits the file name as dtfc writes it, or the type without parameters; null for as many as is usual. */
+    /**
+     * Returns the number of copies from the first rule that fits the file name as dtfc writes it, or the media type
+     * without parameters; null for the usual number.
+     */
     Integer of(String fileName, String type) {
         return rules.stream().filter(rule -> rule.pattern().matcher(fileName).matches() || rule.pattern().matcher(type).matches())
                 .findFirst().map(Rule::copies).orElse(null);

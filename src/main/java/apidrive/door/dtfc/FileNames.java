@@ -12,12 +12,12 @@ import org.apache.tika.metadata.TikaCoreProperties;
 import org.apache.tika.mime.MediaType;
 import org.apache.tika.mime.MimeTypes;
 
-/** File names as dtfc writes them, and the types that follow from them. */
+/** Changes file names as dtfc does, and finds their media types. */
 final class FileNames {
-    /** Letters that are more than another with an accent. */
+    /** Letters that are more than a letter with an accent, and their replacements. */
     private static final Map<String, String> LETTERS =
             Map.of("ß", "ss", "æ", "ae", "œ", "oe", "ø", "o", "ł", "l", "đ", "d", "ð", "d", "þ", "th", "ı", "i");
-    /** Where dtfc parts from what is usual. */
+    /** Media types by file extension for which dtfc differs from the usual ones. */
     private static final Map<String, String> TYPES = Map.of("md", "text/x-markdown; charset=utf-8", "mkv", "video/webm");
     private static final String TEXT = "text";
     private static final String CHARSET = "; charset=utf-8";
@@ -25,7 +25,7 @@ final class FileNames {
     private FileNames() {
     }
 
-    /** What a name that anybody may have chosen comes to in an answer; empty when nothing of it can stand there. */
+    /** Returns the file name as dtfc writes it; empty if no character is left. */
     static String plain(String name) {
         String text = name.substring(name.lastIndexOf('/') + 1).toLowerCase(Locale.ROOT).replace("..", "").strip();
         for (Map.Entry<String, String> letter : LETTERS.entrySet()) {
@@ -35,7 +35,7 @@ final class FileNames {
                 .replaceAll("[^a-z0-9~./-]", "").replaceAll("-+", "-");
     }
 
-    /** The media type of a file that is called so; empty when its ending tells none. */
+    /** Returns the media type for a file name; empty if its extension is unknown. */
     static Optional<String> type(String name) {
         String plain = plain(name);
         String own = TYPES.get(plain.substring(plain.lastIndexOf('.') + 1));
@@ -49,7 +49,7 @@ final class FileNames {
             return type.equals(MediaType.OCTET_STREAM) ? Optional.empty()
                     : Optional.of(type.getType().equals(TEXT) ? type + CHARSET : type.toString());
         } catch (IOException e) {
-            throw new UncheckedIOException(e);  // there is no stream that could fail
+            throw new UncheckedIOException(e);  // cannot happen without a stream
         }
     }
 }

@@ -17,19 +17,19 @@ import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
 /**
- * A program of its own, started by {@link MediaFacts}: tells what a file that strangers wrote says of itself, a name and a value with a
- * tab between them in each line. It may run out of memory or time, and then ends without a word.
+ * A separate program that {@link MediaFacts} starts. It prints the metadata of a file, which may be malicious: a name
+ * and a value in each line, separated by a tab. If it runs out of memory or time, it ends without output.
  */
 public final class MediaProgram {
     private static final int MOST_NAMES = 300;
-    private static final int MOST_VALUES = 20;  // of a name
-    private static final int MOST_CHARACTERS = 1_000;  // of a value
+    private static final int MOST_VALUES = 20;  // for each name
+    private static final int MOST_CHARACTERS = 1_000;  // in each value
     private static final int GIVEN_UP = 1;
 
     private MediaProgram() {
     }
 
-    /** {@code arguments}: a file, what it is called, and the seconds after which nobody waits any more. */
+    /** Arguments: the path of the file, its name, and the time limit in seconds. */
     public static void main(String[] arguments) throws IOException {
         endAfter(Duration.ofSeconds(Long.parseLong(arguments[2])));
         Metadata found = new Metadata();
@@ -39,7 +39,7 @@ public final class MediaProgram {
         try (TikaInputStream file = TikaInputStream.get(Path.of(arguments[0]), found)) {
             new AutoDetectParser().parse(file, new DefaultHandler(), found, new ParseContext());
         } catch (TikaException | SAXException e) {
-            found.add("error", e.toString());  // what was found before it stays
+            found.add("error", e.toString());  // keeps the metadata that was found before
         }
         tell(found, new PrintStream(System.out, false, StandardCharsets.UTF_8));
     }
@@ -54,7 +54,7 @@ public final class MediaProgram {
         return text.substring(0, Math.min(text.length(), MOST_CHARACTERS)).replaceAll("\\p{Cntrl}", " ");
     }
 
-    /** Whoever started this may have ended meanwhile. */
+    /** Ends the program after the limit, because the process that started it may have ended. */
     private static void endAfter(Duration time) {
         Thread end = new Thread(() -> {
             try {

@@ -10,7 +10,7 @@ import apidrive.door.api.Answer;
 import apidrive.door.api.Senders;
 import jakarta.servlet.http.HttpServletRequest;
 
-/** Sends who gets something without TLS to where there is some: to port 443 of the host that was asked. */
+/** Redirects a GET without TLS to port 443 of the same host. */
 final class Redirect {
     private static final Pattern HOST = Pattern.compile("([A-Za-z0-9._-]+|\\[[0-9A-Fa-f:.]+])(:\\d*)?");
     private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "[::1]", "localhost");
@@ -23,7 +23,7 @@ final class Redirect {
         this.addresses = addresses;
     }
 
-    /** The answer that does so; empty for who speaks TLS, here or to a trusted proxy, and who is on this host. */
+    /** Returns the redirect; empty if the client uses TLS, also to a trusted proxy, or runs on this host. */
     Optional<Answer> of(HttpServletRequest request) {
         Matcher host = HOST.matcher(Optional.ofNullable(request.getHeader("Host")).orElse(""));
         if (!isOn || Senders.isSecure(addresses, request) || !host.matches() || LOOPBACK.contains(host.group(1))) {

@@ -8,11 +8,11 @@ import apidrive.door.api.Answer;
 import apidrive.door.api.ProblemAnswers;
 import jakarta.servlet.http.HttpServletRequest;
 
-/** Answers in words: dtfc's own where it has some, and after their pattern where it has none. */
+/** Creates errors with the texts of dtfc, or similar ones if dtfc has none. */
 final class Refused {
     private static final String TYPE = "text/plain; charset=utf-8";
     private static final int BUSY = 503;
-    private static final String TWO_MINUTES = "120";  // what the words for it say
+    private static final String TWO_MINUTES = "120";  // as the text of the 503 says
     private static final Map<Integer, String> WORDS = Map.of(401, "401 Unauthorized.\n", 403, "403 Forbidden.\n",
             404, "404 Not Found.\n", 410, "410 Gone.\n", 413, "413 Too Large.\n", 416, "invalid range: failed to overlap\n",
             429, "429 Too Many Requests.\n", 500, "Internal server error.\n",
@@ -29,7 +29,10 @@ final class Refused {
         return worded(Answer.of(status), words(status));
     }
 
-    /** What went wrong, with the status and the fields of its problem. A body that breaks off is a fault of the server to dtfc. */
+    /**
+     * Returns the error for an exception, with the status and header fields of its problem. If a body breaks off, the
+     * status is 500, as in dtfc.
+     */
     static Answer of(Throwable thrown, HttpServletRequest request) {
         Answer answer = thrown instanceof IOException ? Answer.of(500) : ProblemAnswers.of(thrown, request);
         return answer.status() == BUSY ? worded(answer, words(BUSY)).with("Retry-After", TWO_MINUTES) : worded(answer, words(answer.status()));

@@ -10,8 +10,8 @@ import apidrive.sql.Database;
 import apidrive.sql.Sql;
 
 /**
- * Verbs that an administrator switched off on this node. Read from the database when what is known is a moment old, so that what is
- * set on one WAR counts on all. Threads share it.
+ * The HTTP methods that an administrator turned off on this node. They are read from the database again after a second,
+ * because another process may have changed them. Thread-safe.
  */
 public final class Switches {
     private static final Duration MOMENT = Duration.ofSeconds(1);
@@ -29,18 +29,18 @@ public final class Switches {
         this.database = database;
     }
 
-    /** Those that are switched off. */
+    /** Returns the methods that are turned off. */
     public Set<Verb> off() {
         Known last = known;
         return last == null || System.nanoTime() - last.readNanos() > MOMENT.toNanos() ? refresh() : last.off();
     }
 
-    /** Switches the verb within the caller's transaction. */
+    /** Turns a method off or on, within the caller's transaction. */
     public void set(Connection connection, Verb verb, boolean isOff) throws SQLException {
         Sql.run(connection, isOff ? OFF : ON, verb.text());
     }
 
-    /** Learns what was set. */
+    /** Reads the methods that are turned off from the database, and returns them. */
     public Set<Verb> refresh() {
         long now = System.nanoTime();
         Set<Verb> off = EnumSet.noneOf(Verb.class);

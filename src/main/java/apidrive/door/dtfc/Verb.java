@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What clients do here, each of which can be switched off. */
+/** The HTTP methods of dtfc, each of which an administrator can turn off. */
 public enum Verb {
     PUT("Uploading"), GET("Downloading"), HEAD("Asking"), DELETE("Deletion");
 
@@ -14,22 +14,22 @@ public enum Verb {
         this.deed = deed;
     }
 
-    /** The verb of a request; empty for any other. */
+    /** Returns the method of a request; empty for others. */
     static Optional<Verb> of(String text) {
         return Arrays.stream(values()).filter(verb -> verb.name().equals(text)).findFirst();
     }
 
-    /** The verb as an administrator writes it; empty for any other text. */
+    /** Returns the method from its name in lower case; empty for other texts. */
     public static Optional<Verb> ofText(String text) {
         return Arrays.stream(values()).filter(verb -> verb.text().equals(text)).findFirst();
     }
 
-    /** As an administrator writes it. */
+    /** Returns the name in lower case, as administrators write it. */
     public String text() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** What is answered while it is switched off. */
+    /** Returns the text of the error while the method is turned off. */
     String refusal() {
         return "403 Forbidden. " + deed + " is disabled.\n";
     }

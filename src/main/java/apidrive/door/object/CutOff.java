@@ -14,9 +14,9 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
 /**
- * Cuts the connection off under an answer that ends short of its length. Jetty does so by itself; Tomcat leaves the connection open
- * unless a filter fails, so that a client waits in vain, and takes the next answer for the rest of this one. A resource that failed
- * instead would have its problem written into the answer.
+ * Cuts the connection off under an answer that ends short of its length. Jetty does so by itself; Tomcat leaves the
+ * connection open unless a filter fails, so that a client waits in vain, and takes the next answer for the rest of this
+ * one. A resource that failed instead would have its problem written into the answer.
  */
 public final class CutOff extends HttpFilter {
     private static final long serialVersionUID = 1L;
@@ -29,8 +29,8 @@ public final class CutOff extends HttpFilter {
     }
 
     /**
-     * Writes the body of an answer whose status has been sent. What fails is logged, and the answer to this request ends short:
-     * thrown on, a problem would be answered in the middle of it. {@code what} is told in the log.
+     * Writes the body of an answer whose status has been sent. What fails is logged, and the answer to this request
+     * ends short: thrown on, a problem would be answered in the middle of it. {@code what} is told in the log.
      */
     public static void guard(HttpServletRequest request, String what, Writing writing) {
         try {

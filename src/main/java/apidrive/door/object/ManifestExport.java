@@ -18,7 +18,10 @@ final class ManifestExport implements StreamingOutput {
     private final Places.Place place;
     private final HttpServletRequest asked;
 
-    /** {@code base} is the address of a server that gives the chunks; the answer to {@code asked} is cut off where the tree cannot be read to its end. */
+    /**
+     * {@code base} is the address of a server that gives the chunks; the answer to {@code asked} is cut off where the
+     * tree cannot be read to its end.
+     */
     ManifestExport(String name, OpenObject object, String base, Places.Place place, HttpServletRequest asked) {
         this.name = name;
         this.object = object;

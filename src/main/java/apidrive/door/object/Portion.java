@@ -21,8 +21,8 @@ final class Portion {
     }
 
     /**
-     * Returns when the first bytes are here; it must be written then, which gives the place back. Throws RANGE_NOT_SATISFIABLE, BUSY,
-     * and why the bytes cannot be had.
+     * Returns when the first bytes are here; it must be written then, which gives the place back. Throws
+     * RANGE_NOT_SATISFIABLE, BUSY, and why the bytes cannot be had.
      *
      * @param isRangeMeant false where a condition says that the whole is wanted in any case
      */

@@ -7,7 +7,10 @@ import apidrive.config.DoorName;
 import apidrive.door.api.Answer;
 import jakarta.servlet.http.HttpServletRequest;
 
-/** The half of the original's API server that gives out: {@code GET} and {@code HEAD} of {@code /fetch/{id}} and {@code /fetch/{id}.ext}. */
+/**
+ * The download routes of the SOS API server: {@code GET} and {@code HEAD} of {@code /fetch/{id}} and {@code
+ * /fetch/{id}.ext}.
+ */
 public final class DownloadDoor extends SosDoor {
     private static final String ROOT = "/fetch";
 
@@ -34,7 +37,7 @@ public final class DownloadDoor extends SosDoor {
         }
     }
 
-    /** Without its last extension. */
+    /** Returns the name without its last extension. */
     private static String id(String file) {
         return file.contains(".") ? file.substring(0, file.lastIndexOf('.')) : file;
     }

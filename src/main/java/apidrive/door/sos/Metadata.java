@@ -18,28 +18,31 @@ import apidrive.problem.ProblemException;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
- * What an uploader says of a blob in fields that begin with {@code X-}, and every reader is told. The original keeps all of them. Here
- * those are left out that others than the uploader add, or that others than the reader obey.
+ * The metadata of a blob: header fields of the upload that begin with {@code X-}, and that each download returns. SOS
+ * keeps all of them. This node ignores fields that proxies add, and fields that browsers or web servers obey.
  */
 final class Metadata {
-    /** By which an uploader says what the bytes are. */
+    /** The header field with the media type of the blob. */
     static final String MIME_TYPE = "X-Mime-Type";
-    /** Names and values: half of what containers take for the header of an answer, where others come beside. */
+    /**
+     * Limit for all names and values: half of what servlet containers allow for the header of an answer, which has
+     * other fields, too.
+     */
     static final int MOST_BYTES = 4_096;
-    /** In lower case. */
+    /** A field name in lower case. */
     private static final Pattern NAME = Pattern.compile("x-[!#$%&'*+.^_`|~0-9a-z-]+");
 
-    /** What proxies and load balancers tell of a request, its sender's address above all; and what proves who he is. */
+    /** Fields that proxies and load balancers add, such as the address of the client, and credentials. */
     private static final List<String> OF_PROXIES = List.of("x-forwarded", "x-forwarded-", "x-original-", "x-real-ip", "x-client-ip",
             "x-cluster-client-ip", "x-true-client-ip", "x-remote-", "x-proxyuser-", "x-proxy-", "x-nginx-proxy", "x-varnish", "x-via", "x-scheme",
             "x-url-scheme", "x-ssl-", "x-request-id", "x-request-start", "x-correlation-id", "x-trace-id", "x-b3-", "x-cloud-trace-context",
             "x-amzn-", "x-amz-cf-", "x-azure-", "x-arr-", "x-appengine-", "x-goog-", "x-envoy-", "x-auth-", "x-api-key", "x-csrf-token",
             "x-xsrf-token");
-    /** What browsers obey, and this node says itself. */
+    /** Fields that browsers obey. This node sets them itself. */
     private static final List<String> OF_BROWSERS = List.of("x-content-type-options", "x-content-security-policy",
             "x-content-security-policy-", "x-frame-options", "x-xss-protection", "x-webkit-", "x-ua-compatible", "x-dns-prefetch-control",
             "x-download-options", "x-permitted-cross-domain-policies");
-    /** What a web server in front of this one would obey: it would send one of its own files, or wait. */
+    /** Fields that a web server in front of this node obeys: it would send one of its own files, or wait. */
     private static final List<String> OF_SERVERS = List.of("x-accel-", "x-sendfile", "x-sendfile-", "x-lighttpd-", "x-litespeed-",
             "x-reproxy-");
     private static final List<List<String>> LEFT_OUT = List.of(OF_PROXIES, OF_BROWSERS, OF_SERVERS);
@@ -47,7 +50,10 @@ final class Metadata {
     private Metadata() {
     }
 
-    /** What the request's header says, by canonical names; of a field that is repeated the first value. Throws TOO_LARGE. */
+    /**
+     * Returns the metadata in the header of a request, by canonical names. If a field is repeated, its first value
+     * counts. Throws TOO_LARGE.
+     */
     static Map<String, String> of(HttpServletRequest request) {
         Map<String, String> metadata = new TreeMap<>();
         int bytes = 0;
@@ -63,7 +69,7 @@ final class Metadata {
         return metadata;
     }
 
-    /** The fields of an answer, whoever wrote the record; values in UTF-8, each byte a character. */
+    /** Returns the metadata as header fields; values are in UTF-8, each byte a character. */
     static Map<String, String> fields(Map<String, String> metadata) {
         Map<String, String> fields = new LinkedHashMap<>();
         metadata.forEach((name, value) -> {
@@ -74,7 +80,7 @@ final class Metadata {
         return fields;
     }
 
-    /** What the blob is to be taken for; what is no media type says nothing. */
+    /** Returns the media type of the blob; {@link Label#NONE} if the client sent none, or an invalid one. */
     static Label label(Map<String, String> metadata) {
         try {
             return Label.of(metadata.get(MIME_TYPE), null);
@@ -83,7 +89,10 @@ final class Metadata {
         }
     }
 
-    /** Containers take each byte of a value for a character. Most who send others than ASCII mean UTF-8; the rest is what it looks like. */
+    /**
+     * Containers decode header fields as ISO 8859-1. Most clients send UTF-8, so a value that is valid UTF-8 is decoded
+     * again.
+     */
     private static String text(String value) {
         try {
             return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(value.getBytes(StandardCharsets.ISO_8859_1))).toString();
@@ -92,14 +101,17 @@ final class Metadata {
         }
     }
 
-    /** In the lists a name that ends in a hyphen is the beginning of names. */
+    /**
+     * Whether the field belongs to the metadata. In the lists, a name that ends in a hyphen stands for all names that
+     * begin with it.
+     */
     static boolean isKept(String name) {
         String lower = name.toLowerCase(Locale.ROOT);
         return NAME.matcher(lower).matches() && LEFT_OUT.stream().flatMap(List::stream)
                 .noneMatch(out -> out.endsWith("-") ? lower.startsWith(out) : lower.equals(out));
     }
 
-    /** Capitals where a word of it begins, as the original writes names. */
+    /** Writes each word of the name with a capital letter, as SOS does. */
     static String canonical(String name) {
         StringBuilder canonical = new StringBuilder(name.toLowerCase(Locale.ROOT));
         for (int i = 0; i < canonical.length(); i++) {

@@ -8,20 +8,22 @@ import apidrive.door.api.Answer;
 import apidrive.door.route.Door;
 import jakarta.servlet.http.HttpServletRequest;
 
-/** One of the original's servers: its routes, and how it refuses everything else. */
+/** The routes of one of the SOS servers. */
 abstract class SosDoor implements Door {
     private final DoorName name;
     private final Set<String> roots;
     private final String refusal;
 
-    /** Claims the paths {@code roots} and what lies below them; the rest it answers 404 with {@code refusal}. */
+    /**
+     * Serves {@code roots} and the paths below them. Requests there that no route serves get 404 with {@code refusal}.
+     */
     SosDoor(DoorName name, Set<String> roots, String refusal) {
         this.name = name;
         this.roots = roots;
         this.refusal = refusal;
     }
 
-    /** The answer of the route; empty where there is none for this verb and path. */
+    /** Returns the answer; empty if there is no route for this method and path. */
     abstract Optional<Answer> route(HttpServletRequest request, String path);
 
     @Override
@@ -29,7 +31,7 @@ abstract class SosDoor implements Door {
         return name;
     }
 
-    /** All verbs, so that it is refused in its words what it does not do; but any single name can be PUT to the dtfc door. */
+    /** Claims all methods, so that unsupported ones get the error of SOS. A PUT of a single name belongs to dtfc. */
     @Override
     public final boolean claims(String verb, String path) {
         int end = path.indexOf('/', 1);
@@ -46,18 +48,18 @@ abstract class SosDoor implements Door {
         return Plain.unread(why, request);
     }
 
-    /** The one segment below {@code root}; empty where the path is another. */
+    /** Returns the path segment after {@code root}; empty for other paths. */
     static Optional<String> below(String root, String path) {
         boolean isBelow = path.startsWith(root + "/") && path.indexOf('/', root.length() + 1) < 0;
         return isBelow ? Optional.of(path.substring(root.length() + 1)).filter(id -> !id.isEmpty()) : Optional.empty();
     }
 
-    /** Whether it is read and not written. */
+    /** Whether the method is GET or HEAD. */
     static boolean isRead(HttpServletRequest request) {
         return request.getMethod().equals("GET") || request.getMethod().equals("HEAD");
     }
 
-    /** The original ends the connection after every HEAD, and where nothing is found. */
+    /** Closes the connection after the answer, as SOS does after each HEAD and if nothing is found. */
     static Answer last(Answer answer) {
         return answer.with("Connection", "close");
     }

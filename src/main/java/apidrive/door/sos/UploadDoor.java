@@ -8,7 +8,7 @@ import apidrive.config.DoorName;
 import apidrive.door.api.Answer;
 import jakarta.servlet.http.HttpServletRequest;
 
-/** The half of the original's API server that takes uploads: {@code POST /upload}. */
+/** The upload route of the SOS API server: {@code POST /upload}. */
 public final class UploadDoor extends SosDoor {
     static final String REFUSAL = "Invalid method or location.";
     private static final String PATH = "/upload";
