@@ -4,28 +4,27 @@ GRANT USAGE ON SCHEMA apidrive TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.chunk, apidrive.client_usage TO "${runner}";
 GRANT SELECT, INSERT, DELETE ON apidrive.chunk_data, apidrive.chunk_data_0 TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.heal, apidrive.block_list TO "${runner}";
-GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.leftover, apidrive.release_bookmark, apidrive.unneeded_pin TO "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.leftover, apidrive.silent_owner, apidrive.unknown_pin TO "${runner}";
 GRANT SELECT, UPDATE ON apidrive.slot_shard TO "${runner}";
-GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.pin, apidrive.released_pin, apidrive.unnamed_lease TO "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.pin, apidrive.released_pin, apidrive.pending_release TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.admin_token, apidrive.admin_session, apidrive.admin_failure
       TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.client_limit TO "${runner}";
 GRANT SELECT, INSERT ON apidrive.audit TO "${runner}";
 GRANT SELECT, INSERT, DELETE ON apidrive.dtfc_switch TO "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.dtfc_mark, apidrive.dtfc_name TO "${runner}";
 GRANT SELECT, INSERT, UPDATE ON apidrive.running_period, apidrive.scrub_place TO "${runner}";
 GRANT SELECT, INSERT, UPDATE ON apidrive.survey TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.survey_copies, apidrive.survey_risk, apidrive.survey_parts,
       apidrive.survey_comparison TO "${runner}";
-GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.object, apidrive.upload TO "${runner}";
-GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.name, apidrive.name_owed, apidrive.name_content TO "${runner}";
-GRANT SELECT, UPDATE ON apidrive.name_shard TO "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.object, apidrive.object_pin, apidrive.upload TO "${runner}";
 GRANT SELECT ON apidrive.space TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.entry, apidrive.version, apidrive.content, apidrive.right, apidrive.trash
       TO "${runner}";
-GRANT SELECT, INSERT, DELETE ON apidrive.change TO "${runner}";
+GRANT SELECT, INSERT, DELETE ON apidrive.change, apidrive.directory_dump TO "${runner}";
 GRANT USAGE ON SEQUENCE apidrive.entry_entry_seq TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.peer TO "${runner}";
-GRANT UPDATE (sequence, declared, started_at) ON apidrive.node TO "${runner}";
+GRANT UPDATE (sequence, declared, started_at, directory) ON apidrive.node TO "${runner}";
 GRANT EXECUTE ON FUNCTION apidrive.take_node_key(bytea, uuid) TO "${runner}";
 GRANT USAGE ON SCHEMA apidrive_view TO "${runner}";
 GRANT SELECT ON ALL TABLES IN SCHEMA apidrive_view TO "${runner}";

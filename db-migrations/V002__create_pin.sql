@@ -13,60 +13,75 @@ CREATE TABLE apidrive.pin (
 -- Finds the other pins of a chunk when one of them is released.
 CREATE INDEX pin_by_chunk ON apidrive.pin (chunk);
 
-COMMENT ON TABLE apidrive.pin IS 'One row per object and chunk: the object contains the chunk';
-COMMENT ON COLUMN apidrive.pin.pin IS 'Random id, new for each object that is stored';
+COMMENT ON TABLE apidrive.pin IS 'One row per pin and chunk: the chunk is kept for the file or object that has the pin';
+COMMENT ON COLUMN apidrive.pin.pin IS
+    'Id of a stored file or object; begins with the first 8 bytes of the id of its owner, the node that may release it';
 COMMENT ON COLUMN apidrive.pin.chunk IS 'Id of the chunk';
 
 -- A release is final. Rows are deleted after 60 days: until then the node refuses chunks that arrive late.
 CREATE TABLE apidrive.released_pin (
     pin         uuid        NOT NULL PRIMARY KEY,
-    number      bigint      NOT NULL GENERATED ALWAYS AS IDENTITY,
     released_at timestamptz NOT NULL,
-    heard_at    timestamptz NOT NULL,
     search_at   timestamptz NOT NULL,
     is_settled  boolean     NOT NULL DEFAULT false,
-    is_sent     boolean     NOT NULL DEFAULT false
+    is_sent     boolean     NOT NULL
 );
-
--- Lists the released pins that a peer has not read yet.
-CREATE INDEX released_pin_by_number ON apidrive.released_pin (number);
 
 -- Finds the pins whose chunks are to be deleted next.
 CREATE INDEX released_pin_by_search ON apidrive.released_pin (search_at) WHERE NOT is_settled;
 
--- Finds the pins that are still to be sent to peers.
-CREATE INDEX released_pin_unsent ON apidrive.released_pin (number) WHERE NOT is_sent;
+-- Finds the pins that the node no longer has to remember.
+CREATE INDEX released_pin_by_age ON apidrive.released_pin (released_at) WHERE is_settled;
 
-COMMENT ON TABLE apidrive.released_pin IS 'One row per released pin: this node deletes its rows and accepts no new ones';
+-- Finds the pins that are still to be sent to other nodes.
+CREATE INDEX released_pin_unsent ON apidrive.released_pin (released_at) WHERE NOT is_sent;
+
+COMMENT ON TABLE apidrive.released_pin IS
+    'One row per released pin: this node deletes its rows and accepts no new ones';
 COMMENT ON COLUMN apidrive.released_pin.pin IS 'Id of the pin';
-COMMENT ON COLUMN apidrive.released_pin.number IS 'Position in the order in which this node learned of released pins';
-COMMENT ON COLUMN apidrive.released_pin.released_at IS 'When the pin was released';
-COMMENT ON COLUMN apidrive.released_pin.heard_at IS 'When this node learned of the release';
+COMMENT ON COLUMN apidrive.released_pin.released_at IS 'When this node learned of the release';
 COMMENT ON COLUMN apidrive.released_pin.search_at IS 'When this node next searches for rows of the pin';
 COMMENT ON COLUMN apidrive.released_pin.is_settled IS
-    'Whether all rows of the pin are deleted, those of concurrent transactions too';
-COMMENT ON COLUMN apidrive.released_pin.is_sent IS 'False while this node has to send the release to peers';
+    'Whether the search has ended: no transaction that began before the release can add a row';
+COMMENT ON COLUMN apidrive.released_pin.is_sent IS 'False while this node has to send the release to other nodes';
 
--- After a restart, the node continues here and does not read the list of each peer from its beginning.
-CREATE TABLE apidrive.release_bookmark (
-    node   uuid   NOT NULL PRIMARY KEY,
-    number bigint NOT NULL,
-    pin    uuid   NOT NULL
+-- The transaction that deletes the last version of a file adds the row. If the database is restored from a backup of
+-- the last days, no node has deleted the chunks of the file yet.
+CREATE TABLE apidrive.pending_release (
+    pin    uuid        NOT NULL PRIMARY KEY,
+    due_at timestamptz NOT NULL
 );
 
-COMMENT ON TABLE apidrive.release_bookmark IS 'One row per peer: the last released pin that this node read from it';
-COMMENT ON COLUMN apidrive.release_bookmark.node IS 'Id of the peer';
-COMMENT ON COLUMN apidrive.release_bookmark.number IS 'Number of the pin in released_pin of the peer';
-COMMENT ON COLUMN apidrive.release_bookmark.pin IS
-    'Id of the pin; if the peer does not list it any more, this node reads the list from its beginning';
+-- Finds the pins that are to be released now.
+CREATE INDEX pending_release_by_time ON apidrive.pending_release (due_at);
 
--- In an open network no node obeys the releases of others. So each asks daily which of its pins no name needs, and releases
--- those that each answer of 60 days left unneeded. While a node does not answer, the 60 days begin again.
-CREATE TABLE apidrive.unneeded_pin (
+COMMENT ON TABLE apidrive.pending_release IS
+    'One row per pin whose file or object was deleted on this node; its chunks stay until due_at';
+COMMENT ON COLUMN apidrive.pending_release.pin IS 'Id of the pin';
+COMMENT ON COLUMN apidrive.pending_release.due_at IS
+    'When this node releases the pin, so that all nodes delete its chunks';
+
+-- Other nodes ask this one about the pins that begin with its id. It does not know the pin of an upload that is not
+-- finished or that a crash interrupted, or of a file that was written after the backup that was restored.
+CREATE TABLE apidrive.unknown_pin (
     pin   uuid        NOT NULL PRIMARY KEY,
     since timestamptz NOT NULL
 );
 
-COMMENT ON TABLE apidrive.unneeded_pin IS 'One row per pin that no name needed when this node last asked; only in an open network';
-COMMENT ON COLUMN apidrive.unneeded_pin.pin IS 'Id of the pin';
-COMMENT ON COLUMN apidrive.unneeded_pin.since IS 'Running time at which the node first found that no name needs the pin';
+COMMENT ON TABLE apidrive.unknown_pin IS
+    'One row per pin that a node asked about and this node does not know; it is released after 30 days';
+COMMENT ON COLUMN apidrive.unknown_pin.pin IS 'Id of the pin';
+COMMENT ON COLUMN apidrive.unknown_pin.since IS 'Running time at which a node first asked about the pin';
+
+-- In an open network, any node can store chunks and leave for ever. So a node there deletes the chunks of an owner that
+-- has not answered for 60 days; in a closed network it keeps them.
+CREATE TABLE apidrive.silent_owner (
+    owner uuid        NOT NULL PRIMARY KEY,
+    since timestamptz NOT NULL
+);
+
+COMMENT ON TABLE apidrive.silent_owner IS
+    'One row per node that does not answer, although chunks here have pins that begin with its id';
+COMMENT ON COLUMN apidrive.silent_owner.owner IS
+    'Id of the node; only the first 8 bytes are known if it has left the network';
+COMMENT ON COLUMN apidrive.silent_owner.since IS 'Running time at which it first did not answer';

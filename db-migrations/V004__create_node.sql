@@ -6,8 +6,10 @@ CREATE TABLE apidrive.node (
     made_at    timestamptz NOT NULL DEFAULT now(),
     started_at timestamptz NOT NULL DEFAULT now(),
     key        bytea       CHECK (octet_length(key) = 64),
+    epoch      integer     NOT NULL DEFAULT 0,
     sequence   bigint      NOT NULL DEFAULT 0 CHECK (sequence >= 0),
-    declared   text        NOT NULL DEFAULT 'active' CHECK (declared IN ('active', 'read-only', 'draining', 'left'))
+    declared   text        NOT NULL DEFAULT 'active' CHECK (declared IN ('active', 'read-only', 'draining', 'left')),
+    directory  uuid
 );
 
 INSERT INTO apidrive.node DEFAULT VALUES;
@@ -19,8 +21,12 @@ COMMENT ON COLUMN apidrive.node.made_at IS 'When the row was created';
 COMMENT ON COLUMN apidrive.node.started_at IS
     'When a server last started on this database; tells it from a copy that is in use at the same time';
 COMMENT ON COLUMN apidrive.node.key IS 'Secret: Ed25519 seed and public key; null until the node first starts';
+COMMENT ON COLUMN apidrive.node.epoch IS
+    'How often the node was restored from a dump of its directory; of two databases with one key, the higher one counts';
 COMMENT ON COLUMN apidrive.node.sequence IS 'Number of the last announcement of this node';
 COMMENT ON COLUMN apidrive.node.declared IS 'What an administrator set: active, read-only, draining or left';
+COMMENT ON COLUMN apidrive.node.directory IS
+    'Id of the node that has the files and folders, as last known; null: this node, or not known yet';
 
 -- Sets the key and id of this node if it has none. The role of the node may not update these columns, so that it can
 -- never turn this node into another one.

@@ -1,34 +1,51 @@
--- Objects stored through this node, and uploads. An object itself is chunks that any node can serve; a row adds its
--- hashes and what the client said about it.
+-- Objects: bytes that clients store without a path, and the bytes of files. An object is chunks; one of them is its
+-- root.
 
+-- The row is written with the copy of the root chunk, so each node that has the root can find the object by its
+-- hashes, and knows what the client said about it.
 CREATE TABLE apidrive.object (
-    root       uuid        NOT NULL PRIMARY KEY,
-    digest     bytea       NOT NULL CHECK (octet_length(digest) = 32),
-    size       bigint      NOT NULL CHECK (size >= 0),
-    sha1       bytea       NOT NULL CHECK (octet_length(sha1) = 20),
-    sha256     bytea       NOT NULL CHECK (octet_length(sha256) = 32),
-    sha512     bytea       NOT NULL CHECK (octet_length(sha512) = 64),
-    media_type text        NOT NULL,
-    file_name  text,
-    stored_at  timestamptz NOT NULL
+    root       uuid   NOT NULL PRIMARY KEY REFERENCES apidrive.chunk ON DELETE CASCADE,
+    size       bigint NOT NULL CHECK (size >= 0),
+    sha1       bytea  NOT NULL CHECK (octet_length(sha1) = 20),
+    sha256     bytea  NOT NULL CHECK (octet_length(sha256) = 32),
+    sha512     bytea  NOT NULL CHECK (octet_length(sha512) = 64),
+    media_type text   NOT NULL,
+    file_name  text
 );
 
--- Finds an object with the same bytes, for conditional requests (If-None-Match).
+-- Find an object by the hash of its bytes.
+CREATE INDEX object_by_sha1 ON apidrive.object (sha1);
 CREATE INDEX object_by_sha256 ON apidrive.object (sha256);
+CREATE INDEX object_by_sha512 ON apidrive.object (sha512);
 
--- Finds the oldest rows, which are deleted first.
-CREATE INDEX object_by_age ON apidrive.object (stored_at);
-
-COMMENT ON TABLE apidrive.object IS 'One row per object stored through this node';
+COMMENT ON TABLE apidrive.object IS 'One row per object whose root chunk is on this node';
 COMMENT ON COLUMN apidrive.object.root IS 'Id of the root chunk';
-COMMENT ON COLUMN apidrive.object.digest IS 'SHA-256 of the root chunk';
 COMMENT ON COLUMN apidrive.object.size IS 'Size in bytes';
 COMMENT ON COLUMN apidrive.object.sha1 IS 'SHA-1 of the bytes';
 COMMENT ON COLUMN apidrive.object.sha256 IS 'SHA-256 of the bytes';
 COMMENT ON COLUMN apidrive.object.sha512 IS 'SHA-512 of the bytes';
-COMMENT ON COLUMN apidrive.object.media_type IS 'Media type that the client gave';
-COMMENT ON COLUMN apidrive.object.file_name IS 'File name that the client gave; null: none';
-COMMENT ON COLUMN apidrive.object.stored_at IS 'When the object was stored; the row is deleted 30 days later';
+COMMENT ON COLUMN apidrive.object.media_type IS 'Media type that a client gave when it last stored these bytes';
+COMMENT ON COLUMN apidrive.object.file_name IS 'File name that the same client gave; null: none';
+
+CREATE TABLE apidrive.object_pin (
+    pin       uuid        NOT NULL PRIMARY KEY,
+    root      uuid        NOT NULL,
+    stored_at timestamptz NOT NULL,
+    ends_at   timestamptz
+);
+
+-- Finds the pins of an object that a client deletes.
+CREATE INDEX object_pin_by_root ON apidrive.object_pin (root);
+
+-- Finds the objects whose lifetime has ended.
+CREATE INDEX object_pin_by_end ON apidrive.object_pin (ends_at) WHERE ends_at IS NOT NULL;
+
+COMMENT ON TABLE apidrive.object_pin IS 'One row per object that a client stored through this node without a path';
+COMMENT ON COLUMN apidrive.object_pin.pin IS 'Pin of the chunks, which are kept as long as this row exists';
+COMMENT ON COLUMN apidrive.object_pin.root IS 'Id of the root chunk';
+COMMENT ON COLUMN apidrive.object_pin.stored_at IS 'When the object was stored';
+COMMENT ON COLUMN apidrive.object_pin.ends_at IS
+    'When the node deletes the object; null: it stays until a client deletes it';
 
 -- A request that writes to an upload locks it through writer and writer_until: a row lock would hold a database
 -- connection for as long as the client sends.
@@ -44,8 +61,7 @@ CREATE TABLE apidrive.upload (
     tree         bytea       NOT NULL,
     tail         bytea       NOT NULL CHECK (octet_length(tail) < 65536),
     root         uuid,
-    holder       uuid,
-    is_naming    boolean     NOT NULL,
+    pin          uuid,
     writer       uuid,
     writer_until timestamptz,
     created_at   timestamptz NOT NULL,
@@ -67,21 +83,8 @@ COMMENT ON COLUMN apidrive.upload.ack IS 'Copies of a chunk that must be durable
 COMMENT ON COLUMN apidrive.upload.tree IS 'The unfinished tree of the chunks received so far';
 COMMENT ON COLUMN apidrive.upload.tail IS 'Bytes received after the last full chunk';
 COMMENT ON COLUMN apidrive.upload.root IS 'Id of the root chunk of the object; null: the upload is not complete';
-COMMENT ON COLUMN apidrive.upload.holder IS 'Pin of the chunks; null: the upload is complete';
-COMMENT ON COLUMN apidrive.upload.is_naming IS 'Whether all bytes were received and some nodes may have the name';
+COMMENT ON COLUMN apidrive.upload.pin IS 'Pin of the chunks; null: the upload is complete';
 COMMENT ON COLUMN apidrive.upload.writer IS 'Random id of the request that writes to the upload; null: none';
 COMMENT ON COLUMN apidrive.upload.writer_until IS 'When another request may write instead';
 COMMENT ON COLUMN apidrive.upload.created_at IS 'When the upload was created';
 COMMENT ON COLUMN apidrive.upload.expires_at IS 'When the upload is deleted; more bytes extend it';
-
--- If an upload fails or the node crashes, some nodes may have the name of the object and others not. When the time of
--- such a pin is over, the node asks all others: if no name refers to the pin, the node releases it.
-CREATE TABLE apidrive.unnamed_lease (
-    holder uuid        NOT NULL PRIMARY KEY,
-    until  timestamptz NOT NULL
-);
-
-COMMENT ON TABLE apidrive.unnamed_lease IS 'One row per pin that is not known to have a name';
-COMMENT ON COLUMN apidrive.unnamed_lease.holder IS 'Id of the pin';
-COMMENT ON COLUMN apidrive.unnamed_lease.until IS
-    'When the node checks whether a name refers to the pin; an upload that makes progress extends it';

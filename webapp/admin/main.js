@@ -1,4 +1,4 @@
-// Signs in, and shows one view at a time, named by what stands behind the # of the address.
+// Signs in, and shows one view at a time. The address names it after the #, and after a slash what it is to show: #files/public/
 
 import * as api from './api.js';
 import { el } from './dom.js';
@@ -7,6 +7,7 @@ import { network } from './views/network.js';
 import { activity } from './views/activity.js';
 import { jobs } from './views/jobs.js';
 import { clients } from './views/clients.js';
+import { files } from './views/files.js';
 import { objects } from './views/objects.js';
 import { chunks } from './views/chunks.js';
 import { database } from './views/database.js';
@@ -14,7 +15,7 @@ import { settings } from './views/settings.js';
 import { audit } from './views/audit.js';
 import { access } from './views/access.js';
 
-const VIEWS = { overview, network, activity, objects, chunks, clients, jobs, database, settings, access, audit };
+const VIEWS = { overview, files, network, activity, objects, chunks, clients, jobs, database, settings, access, audit };
 const TOKEN = /^#(apidrive_[0-9a-f]{32}_[A-Za-z0-9_-]{43})$/;
 const byId = (id) => document.getElementById(id);
 let leave = () => {};
@@ -76,13 +77,16 @@ function ask(why) {
 
 async function show() {
   const turn = ++turns;
-  const name = VIEWS[location.hash.slice(1)] ? location.hash.slice(1) : 'overview';
+  const [wanted] = location.hash.slice(1).split('/', 1);
+  const name = VIEWS[wanted] ? wanted : 'overview';
+  const place = location.hash.slice(wanted.length + 2);
   delete document.documentElement.dataset.ready;
   leave();
   leave = () => {};
   for (const link of byId('tabs').querySelectorAll('a')) {
     if (link.hash === `#${name}`) {
       link.setAttribute('aria-current', 'page');
+      link.scrollIntoView({ block: 'nearest', inline: 'center' }); // on a phone they stand in one row
     } else {
       link.removeAttribute('aria-current');
     }
@@ -92,7 +96,7 @@ async function show() {
   const view = el('div', { 'aria-busy': 'true' });
   byId('view').replaceChildren(view);
   await attempt(async () => {
-    const left = (await VIEWS[name].show(view, { attempt, tell, again: show })) ?? (() => {});
+    const left = (await VIEWS[name].show(view, { attempt, tell, again: show, place })) ?? (() => {});
     if (turn === turns) {
       leave = left;
     } else {

@@ -1,6 +1,7 @@
 // Numbers, sizes and times as people read them, in the browser's language and time zone.
 
-const UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB'];
+export { bytes, date } from '../page/words.js';
+
 const number = new Intl.NumberFormat(undefined, { maximumFractionDigits: 0 });
 const few = new Intl.NumberFormat(undefined, { maximumSignificantDigits: 3 });
 const moment = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'medium' });
@@ -18,16 +19,6 @@ export const dayOf = (text) => day.format(new Date(`${text}T00:00:00Z`));
 export const percent = (part, whole) => (whole === 0 ? '–' : `${(part / whole * 100).toFixed(part / whole < 0.1 ? 1 : 0)} %`);
 
 export const some = (value, one, many) => `${count(value)} ${value === 1 ? one : many}`;
-
-export function bytes(value) {
-  let rest = value;
-  let unit = 0;
-  while (rest >= 1024 && unit < UNITS.length - 1) {
-    rest /= 1024;
-    unit++;
-  }
-  return `${few.format(rest)} ${UNITS[unit]}`;
-}
 
 export function ms(value) {
   return value === null || value === undefined ? '–' : value < 1000 ? `${few.format(value)} ms` : `${few.format(value / 1000)} s`;

@@ -28,7 +28,7 @@ export function isId(text) {
 }
 
 /**
- * What the object is: {id, name, type, size, sha1, sha256, sha512}; its name and `sha1` are null where nobody knows them, its size
+ * What the object is: {id, name, type, size, sha256, sha512}; its name is null where nobody knows it, its size
  * where a proxy keeps it back. Throws Unknown, and Passing where asking again may help.
  */
 export async function describe(id) {
@@ -38,10 +38,9 @@ export async function describe(id) {
     const base64 = new RegExp(`${algorithm}=:([^:]*):`).exec(field('Repr-Digest'))?.[1] ?? '';
     return toHex(Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0)));
   };
-  const sha256 = digest('sha-256');
   return { id, name: fileName(field('Content-Disposition')), type: field('Content-Type'),
     size: answer.headers.has('Content-Length') ? Number(field('Content-Length')) : null,
-    sha256, sha512: digest('sha-512'), sha1: await sha1(sha256) };
+    sha256: digest('sha-256'), sha512: digest('sha-512') };
 }
 
 /** Whether the server has the object; true also if it cannot tell now. */
@@ -56,16 +55,6 @@ export async function remove(id) {
       throw failure;
     }
   });
-}
-
-/** As its name by the other hash tells. */
-async function sha1(sha256) {
-  try {
-    const { Names: names } = await (await asked(new URL(`name/sha256?versionsOf=${sha256}`, API), 'GET')).json();
-    return names[0]?.Sha1 ?? null;
-  } catch {
-    return null; // it is said besides
-  }
 }
 
 async function asked(url, method) {

@@ -3,9 +3,9 @@
 import { count } from '../page/words.js';
 
 /** The children of a dl. */
-export function details({ type, size, id, sha1, sha256, sha512 }) {
+export function details({ type, size, id, sha256, sha512 }) {
   return [['Type', type], ['Size', size === null ? null : `${count(size)} bytes`], ['ID', id],
-    ['SHA-1', sha1], ['SHA-256', sha256], ['SHA-512', sha512]]
+    ['SHA-256', sha256], ['SHA-512', sha512]]
     .filter(([, value]) => value)
     .flatMap(([term, value]) => [element('dt', term), element('dd', value)]);
 }

@@ -12,6 +12,7 @@ import { joinForm, ownState } from './network/own.js';
 import { Partitions } from './network/partitions.js';
 import { comparisons, healing, queue, scrubbing, timeLeft } from './network/repair.js';
 import { Servers, host } from './network/servers.js';
+import { silentCard } from './network/silent.js';
 
 const OFTEN = 2_000; // ms
 const SELDOM = 10_000;
@@ -27,7 +28,7 @@ export const network = {
     const servers = new Servers(() => attempt(refresh));
     const failing = el('input', { type: 'checkbox', change: () => turnQueue('') });
     const status = el('p', { role: 'status' }, LIVE);
-    const box = { copies: el('div', {}), figures: el('div', { class: 'grid figures' }) };
+    const box = { copies: el('div', {}), silent: el('div', {}), figures: el('div', { class: 'grid figures' }) };
     for (const name of ['servers', 'state', 'healing', 'queue', 'comparisons', 'scrub']) {
       box[name] = el('div', {});
     }
@@ -56,11 +57,13 @@ export const network = {
 
     /** What takes the server longer to tell. */
     const survey = async () => {
-      const [all, parts, lost] = await Promise.all([first(), api.get('network/partitions'), api.get('network/risk')]);
+      const [all, parts, lost, silent, here] = await Promise.all([first(), api.get('network/partitions'), api.get('network/risk'),
+        api.get('network/silent'), api.get('network')]);
       list = all;
       known = new Map(all.servers.map((server) => [server.Id, server]));
       risk = lost;
       partitions.draw(parts, known);
+      morphChildren(box.silent, [silentCard(silent, here.Closed)]);
     };
 
     const turnQueue = (from) => {
@@ -140,6 +143,7 @@ export const network = {
     view.append(
       el('div', { class: 'head' }, el('h1', {}, 'Network'), status),
       box.copies,
+      box.silent,
       box.figures,
       card('Servers', servers.filter, box.servers),
       card('Parts and their copies', el('p', { class: 'hint' },

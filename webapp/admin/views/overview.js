@@ -4,7 +4,7 @@ import * as api from '../api.js';
 import { card, el, facts, figure, head, svg } from '../dom.js';
 import { morphChildren } from '../morph.js';
 import { keepFresh } from '../refresh.js';
-import { ago, at, bytes, count, dayOf, percent, some } from '../words.js';
+import { ago, at, bytes, count, dayOf, percent } from '../words.js';
 import { copiesCard, copiesUnknown } from './network/copies.js';
 import { counted, first } from './network/members.js';
 import { state } from './network/servers.js';
@@ -23,15 +23,14 @@ export const overview = {
       api.get('network/repair')]);
     const copies = el('div', {}, copiesCard(repair.Copies, here.Members));
     const days = upcoming(slots);
+    const files = el('div', { hidden: true });
     view.replaceChildren(
       head('Overview', `Version ${node.Version}, started ${ago(node.StartedAt)}`),
       copies,
       el('div', { class: 'grid figures' },
         figure('Slots used', count(slots.Used), `of ${count(slots.Total)}, ${percent(slots.Used, slots.Total)}`),
         figure('Free', count(slots.Free), `room for ${bytes(slots.Free * 65_536)}`),
-        figure('Bytes kept', bytes(slots.Usage.PhysicalBytes), `in ${count(slots.Used)} chunks`),
-        figure('Bytes named', bytes(slots.Usage.LogicalBytes),
-          `by ${some(slots.Usage.Names, 'name', 'names')} kept here, ${bytes(slots.Usage.SharedBytes)} of it shared`),
+        files,
         figure('Due tomorrow', count(days.list[1].Chunks), `${bytes(days.list[1].Bytes)}, unless they are retrieved`)),
       card('Slots', picture(slots, days), legend(slots, days)),
       card('When they fall due', el('p', { class: 'hint' },
@@ -42,6 +41,7 @@ export const overview = {
         ['Network', network(counted(servers, here))],
         ['Id', el('span', { class: 'mono' }, node.Id)], ['Started', at(node.StartedAt)], ['Java', node.Java],
         ['System', node.System]])));
+    attempt(() => countFiles(files));
     return keepFresh(async () => {
       const [members, now] = await Promise.all([api.get('network'), api.get('network/repair')]);
       morphChildren(copies, [copiesCard(now.Copies, members.Members)]);
@@ -54,6 +54,15 @@ export const overview = {
     });
   },
 };
+
+/** Replaces the element by the number of files when that is counted, unless another server has the files. */
+async function countFiles(element) {
+  if ((await api.get('files')).DirectoryNode === null) {
+    const spaces = await api.get('spaces');
+    const total = (member) => spaces.reduce((all, space) => all + space[member], 0);
+    element.replaceWith(figure('Files', count(total('Files')), [bytes(total('Bytes')), ' (', el('a', { href: '#files' }, 'show'), ')']));
+  }
+}
 
 function network({ all, total, away }) {
   return [`${total} ${all === 1 ? 'server' : 'servers'}, ${away} (`, el('a', { href: '#network' }, 'look'), ')'];
@@ -105,7 +114,7 @@ function legend(slots, days) {
 
 function calendar(days) {
   const most = Math.max(1, ...days.list.map((day) => day.Chunks));
-  const items = days.list.map((day, i) => el('li', { class: i === 1 ? 'tomorrow' : null },
+  const items = days.list.map((day, i) => el('li', { class: i === 1 ? 'tomorrow' : day.Chunks ? null : 'none' },
     i === 0 ? 'Today' : i === 1 ? 'Tomorrow' : dayOf(day.Day), el('b', {}, count(day.Chunks)), day.Chunks ? bytes(day.Bytes) : '–',
     svg('svg', { viewBox: '0 0 100 5', preserveAspectRatio: 'none', 'aria-hidden': 'true' },
       svg('rect', { x: 0, y: 0, height: 5, width: day.Chunks / most * 100 }))));

@@ -4,9 +4,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.BooleanSupplier;
 
 import apidrive.access.AdminSessions;
 import apidrive.access.AdminTokens;
@@ -24,9 +22,11 @@ import apidrive.admin.ChunkTable;
 import apidrive.admin.Cleaning;
 import apidrive.admin.ClientResource;
 import apidrive.admin.DatabaseResource;
+import apidrive.admin.DirectoryPlace;
 import apidrive.admin.DocumentReader;
 import apidrive.admin.DtfcPurgeResource;
 import apidrive.admin.DtfcResource;
+import apidrive.admin.FileAdminResource;
 import apidrive.admin.FsckResource;
 import apidrive.admin.Gate;
 import apidrive.admin.HealResource;
@@ -38,34 +38,37 @@ import apidrive.admin.NetworkResource;
 import apidrive.admin.NodeView;
 import apidrive.admin.ObjectAdminResource;
 import apidrive.admin.Privacy;
+import apidrive.admin.ReleaseResource;
 import apidrive.admin.RepairResource;
 import apidrive.admin.SessionResource;
 import apidrive.admin.SosResource;
 import apidrive.admin.TokenResource;
-import apidrive.admin.UsageTable;
 import apidrive.chunk.ChunkService;
 import apidrive.chunk.Inventory;
 import apidrive.chunk.Lease;
 import apidrive.chunk.LeaseClock;
 import apidrive.chunk.PinCheck;
 import apidrive.chunk.PostgresPins;
+import apidrive.chunk.PostgresReleases;
 import apidrive.chunk.SlotCheck;
 import apidrive.config.NodeConfig;
+import apidrive.directory.Listing;
 import apidrive.door.api.NodeResource;
 import apidrive.door.dtfc.Purge;
-import apidrive.door.sos.Blobs;
 import apidrive.job.JobRunner;
-import apidrive.name.NameDrive;
-import apidrive.name.Names;
-import apidrive.name.UsageCheck;
+import apidrive.object.ObjectReader;
 import apidrive.object.TreeCheck;
 import apidrive.object.TreeDoubts;
 import apidrive.repair.MembersNetwork;
-import apidrive.repair.Wish;
 import apidrive.sql.Database;
 import io.micrometer.core.instrument.MeterRegistry;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** The part of a node that serves administrators: its doors, its jobs, and the link of a first start. */
+/**
+ * The part of a node that serves administrators: its resources, its jobs, and the link to the admin page at the first
+ * start.
+ */
 final class Administration implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Administration.class);
 
@@ -96,61 +99,63 @@ final class Administration implements AutoCloseable {
         this.history = new History(metrics);
     }
 
-    /** By which whoever brings a token is let in. */
+    /** Checks the tokens of requests. */
     Bearers bearers() {
         return bearers;
     }
 
     /** The resources and providers of {@code /api/admin}. */
     List<Object> doors(ChunkService chunks, Copies copies, StoreQuota quota, ClientLimits limits, ClientAddresses addresses,
-            JobRunner jobs, Network network) {
+            JobRunner jobs, Network network, Database directory) {
         ChunkTable table = new ChunkTable(database);
+        boolean isDirectoryHere = config.directory().node().isEmpty() && config.directory().jdbc().isEmpty();
+        BooleanSupplier hasFiles = () -> isDirectoryHere && !new Listing(directory).isEmpty();
         return List.of(new Gate(bearers, sessions, addresses, clock), new Privacy(), new DocumentReader(),
                 new SessionResource(database, tokens, sessions, lock, audit, addresses, clock),
                 new TokenResource(database, tokens, sessions, audit, config.url(), clock),
                 new NodeView(identity, startedAt, config.settings(), chunks, table,
-                        new UsageTable(database), network.membership()), new HistoryResource(history),
+                        network.membership()), new HistoryResource(history),
                 new JobResource(jobs, audit), new ClientResource(database, quota, limits, audit, clock),
                 new ChunkAdminResource(table, copies.chunks(), audit), new BlockResource(table, copies.blocking(), audit),
                 new DatabaseResource(database), new AuditResource(audit),
-                new NetworkResource(config.network().name(), network.isClosed(), network.membership(), audit));
+                new NetworkResource(config.network().name(), network.isClosed(), network.membership(), hasFiles, audit));
     }
 
     /** The resources of the network's copies. */
-    List<Object> repair(MembersNetwork network, Copies copies, NameDrive names, Inventory inventory, JobRunner jobs,
+    List<Object> repair(MembersNetwork network, Copies copies, Objects objects, Inventory inventory, JobRunner jobs,
             LeaseClock leaseClock) {
-        return List.of(new RepairResource(network, copies.repair(), copies.surveyor(), names::drain, inventory, jobs,
-                audit, leaseClock, config.network().copies()),
+        return List.of(new RepairResource(network, copies.repair(), objects.pins()::unsettled, copies.surveyor(), inventory, jobs, audit,
+                leaseClock, config.network().copies()),
                 new HealResource(new HealTable(database), copies.surveyor(), leaseClock));
     }
 
-    /** The resources of what may be done at the dtfc door. */
-    List<Object> dtfc(Dtfc dtfc, Wish wish) {
-        return List.of(new DtfcResource(database, dtfc.switches(), dtfc.contents(), wish, audit),
-                new DtfcPurgeResource(new Purge(dtfc.contents(), clock, wish), audit));
-    }
-
-    /** The resource of what was stored by the SOS doors. */
-    Object sos(Blobs blobs) {
-        return new SosResource(blobs, audit);
+    /** The resources of files. {@code directory} is the database that has the directory. */
+    List<Object> drive(Drive drive, Database directory) {
+        DirectoryPlace place = new DirectoryPlace(config.directory().node());
+        return List.of(new FileAdminResource(directory, drive.directory(), drive.listing(), place, audit),
+                new ReleaseResource(database, new PostgresReleases(directory), clock, audit),
+                new SosResource(drive.blobs(), place, audit),
+                new DtfcResource(database, drive.dtfc().switches(), drive.dtfc().marks(), place, audit),
+                new DtfcPurgeResource(new Purge(drive.dtfc().contents(), clock), place, audit));
     }
 
     /** The resource of objects of the whole network. */
-    Object objects(Objects objects, Names names, Copies copies) {
-        return new ObjectAdminResource(names, objects.lookup(), objects.reader(), objects.removal(), copies.whereabouts(),
-                copies.chunks().wish(null, null), audit);
+    Object objects(Objects objects, Copies copies) {
+        return new ObjectAdminResource(objects.reader(), objects.peers(), copies.whereabouts(), config.network().copies(), audit);
     }
 
-    /** The resource that compares what is known with what is kept. */
-    Object fsck(Objects objects, NameDrive names, Copies copies, LeaseClock leaseClock) {
-        PostgresPins pins = new PostgresPins(database);
-        TreeDoubts doubts = new TreeDoubts(copies.chunks(), copies.orders(), pins);
-        return new FsckResource(Map.of("names", new TreeCheck(names, objects.reader(copies.chunks()::look), copies.whereabouts(), doubts,
-                clock), "chunks", new PinCheck(database, new Lease(config.lifetime()), leaseClock), "pins", objects.unneededPins(), "slots",
-                new SlotCheck(database), "usage", new UsageCheck(database)), audit);
+    /** The resource of {@code fsck}. */
+    Object fsck(Objects objects, Drive drive, Copies copies, LeaseClock leaseClock) {
+        TreeDoubts doubts = new TreeDoubts(copies.chunks(), copies.orders(), new PostgresPins(database));
+        ObjectReader reader = objects.reader(copies.chunks()::look);
+        return new FsckResource(Map.of(
+                "files", new TreeCheck(drive.contents(), reader, copies.whereabouts(), doubts, clock),
+                "objects", new TreeCheck(objects.pins(), reader, copies.whereabouts(), doubts, clock),
+                "chunks", new PinCheck(database, new Lease(config.lifetime()), leaseClock),
+                "slots", new SlotCheck(database)), audit);
     }
 
-    /** Begins its jobs, and at the first start on a database tells the way in. */
+    /** Starts the jobs. At the first start on a database, logs a link to the admin page. */
     void start(JobRunner jobs) {
         jobs.start(new Cleaning(tokens, sessions, lock));
         jobs.start(history);
@@ -160,7 +165,7 @@ final class Administration implements AutoCloseable {
         }
     }
 
-    /** Ends the streams that browsers watch. */
+    /** Ends the live streams of open admin pages. */
     @Override
     public void close() {
         history.close();

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -16,11 +15,15 @@ import apidrive.chunk.ChunkService;
 import apidrive.chunk.Lease;
 import apidrive.chunk.LeaseClock;
 import apidrive.chunk.PostgresChunkStore;
+import apidrive.chunk.PostgresPins;
+import apidrive.chunk.PostgresReleases;
+import apidrive.chunk.Slots;
 import apidrive.config.NodeConfig;
 import apidrive.job.JobRunner;
 import apidrive.peer.PeerClient;
 import apidrive.peer.PeerRoute;
 import apidrive.repair.Blocking;
+import apidrive.repair.Collector;
 import apidrive.repair.CopyOrders;
 import apidrive.repair.Fetching;
 import apidrive.repair.KnownChunks;
@@ -53,6 +56,7 @@ final class Copies implements AutoCloseable {
     private static final Duration IDLE = Duration.ofSeconds(30);
     private static final double MEDIAN = 0.5;
     private static final int PART_FETCHED = 4;  // of the cache, for chunks of other nodes
+    private static final int PART_FREE = 20;  // with fewer slots free, deleted files make room at once
 
     private final ExecutorService calls = threads();
     private final Later leisures = new Later(Spreading.LEISURE);
@@ -63,6 +67,7 @@ final class Copies implements AutoCloseable {
     private final Spreading spreading;
     private final LocalShelf shelf;
     private final Releasing releasing;
+    private final Collector collector;
     private final Surveyor surveyor;
     private final Whereabouts whereabouts;
     private final CopyOrders orders;
@@ -82,8 +87,11 @@ final class Copies implements AutoCloseable {
                 new Wish(settings.copies(), settings.ack()), config.cacheBytes() / PART_FETCHED);
         this.repair = new Repair(network, peers, own, queue, lease, store::get, new ScrubPlace(database), settings.repairRate(),
                 latency(metrics));
-        this.releasing = new Releasing(database, network, peers, own::forget, realTime, calls);
-        this.shelf = new LocalShelf(own, network, queue, releasing.own(), lease, clock);
+        PostgresReleases releases = new PostgresReleases(database);
+        this.releasing = new Releasing(releases, network, peers, own::forget, () -> isFull(own.slots()), realTime, clock, calls);
+        this.collector = new Collector(network, peers, new PostgresPins(database), releasing,
+                repair.heal()::takeMissedRelease);
+        this.shelf = new LocalShelf(own, network, queue, releasing, lease, clock);
         this.whereabouts = new Whereabouts(network, peers, shelf, calls);
         this.orders = new CopyOrders(network, queue, clock);
         this.blocking = new Blocking(network, peers, own.blocks(), clock);
@@ -119,15 +127,6 @@ final class Copies implements AutoCloseable {
         return blocking;
     }
 
-    Releasing releasing() {
-        return releasing;
-    }
-
-    /** Runs what waits for other nodes. */
-    Executor executor() {
-        return calls;
-    }
-
     /** What peers may ask of this node's chunks. */
     List<PeerRoute> routes() {
         return Stream.of(ShelfRoute.values()).map(route -> route.to(shelf)).toList();
@@ -136,6 +135,7 @@ final class Copies implements AutoCloseable {
     void start(JobRunner jobs) {
         jobs.start(spreading.receipts(), clock);
         jobs.start(releasing);
+        jobs.start(collector, clock);
         repair.jobs().forEach(job -> jobs.start(job, clock));
         jobs.start(new Surveying(surveyor, this::tell), clock);
     }
@@ -146,6 +146,10 @@ final class Copies implements AutoCloseable {
         hurries.close();
         hedges.close();
         calls.shutdownNow();
+    }
+
+    private static boolean isFull(Slots slots) {
+        return slots.free() * PART_FREE < slots.total();
     }
 
     private void tell(Survey survey) {

@@ -1,55 +1,134 @@
 package apidrive;
 
-import java.net.URI;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 import apidrive.access.Bearers;
 import apidrive.access.ClientAddresses;
+import apidrive.api.files.DirectoryUrl;
 import apidrive.api.files.FilesServlet;
+import apidrive.api.files.ForwardedDoor;
 import apidrive.api.files.RemoteFilesServlet;
+import apidrive.config.NodeConfig;
 import apidrive.directory.Cleaning;
+import apidrive.directory.Contents;
 import apidrive.directory.Directory;
+import apidrive.directory.DumpList;
+import apidrive.directory.Dumping;
 import apidrive.directory.Listing;
 import apidrive.directory.Trash;
 import apidrive.door.api.Admission;
 import apidrive.door.api.ApiServlet;
 import apidrive.door.api.Traffic;
+import apidrive.door.dtfc.Marks;
+import apidrive.door.route.Door;
+import apidrive.door.sos.BlobDoor;
+import apidrive.door.sos.Blobs;
+import apidrive.door.sos.DownloadDoor;
+import apidrive.door.sos.UploadDoor;
 import apidrive.drive.Files;
+import apidrive.job.Job;
 import apidrive.job.JobRunner;
+import apidrive.object.OwnObjects;
+import apidrive.peer.PeerAddress;
+import apidrive.repair.MembersNetwork;
 import apidrive.repair.NetworkChunks;
 import apidrive.sql.Database;
 
-/** Serves files and folders: from a directory in a database, or by asking the node that has the directory. */
-final class Drive {
+/**
+ * The part of a node that serves files and folders, and the protocols that store files. The directory is in a database
+ * that this node uses, or on another node that answers the requests.
+ */
+final class Drive implements AutoCloseable {
+    private final Directory directory;
+    private final Listing listing;
+    private final Files files;
+    private final Contents contents;
     private final ApiServlet servlet;
-    private final Cleaning cleaning;
+    private final Blobs blobs;
+    private final Dtfc dtfc;
+    private final List<Door> doors;
+    private final List<Job> jobs = new ArrayList<>();
 
-    /** {@code node} is the URL of the node that has the directory; empty if the directory is in {@code database}. */
-    Drive(Optional<URI> node, Database database, InstantSource clock, Objects objects, NetworkChunks chunks,
-            Bearers bearers, ClientAddresses addresses, Traffic traffic, Admission admission) {
-        Directory directory = new Directory(database, clock);
-        Listing listing = new Listing(database);
-        Files files = new Files(directory, listing, objects.writer(), objects.claim(), objects.reader());
+    /**
+     * {@code database} has the directory, {@code own} the other tables of this node. {@code peers} decides which
+     * addresses this node may call; {@code isReady} tells whether the node can do its work.
+     */
+    Drive(NodeConfig config, Database database, Database own, MembersNetwork network, InstantSource clock, Objects objects, NetworkChunks chunks,
+            OwnObjects ownObjects, Bearers bearers, ClientAddresses addresses, Traffic traffic, Admission admission, PeerAddress peers,
+            BooleanSupplier isReady, DumpList dumps) {
+        Optional<DirectoryUrl> node = config.directory().node().map(url -> new DirectoryUrl(url, network, own));
+        this.directory = new Directory(database, clock, config.directory().restoreWindow());
+        this.listing = new Listing(database);
+        this.files = new Files(directory, listing, objects.writer(), objects.claim(), objects.reader());
+        this.contents = new Contents(database);
         this.servlet = node.<ApiServlet>map(url -> new RemoteFilesServlet(url, new RemoteFilesServlet.Parts(
-                objects.writer(), objects.reader(), objects.handout(), chunks), traffic, admission))
+                objects.writer(), objects.reader(), objects.pins(), objects.handout(), chunks), traffic, admission))
                 .orElseGet(() -> new FilesServlet(new FilesServlet.Parts(files, directory, listing,
                         new Trash(directory, database), objects.handout(), chunks, bearers, addresses), traffic,
                         admission));
-        this.cleaning = new Cleaning(database);
+        this.blobs = new Blobs(new Blobs.Parts(files, directory, listing, objects.writer(), objects.reader(), objects.handout(), chunks,
+                addresses), objects.downloading(), admission, config.doors().sosStrict());
+        this.dtfc = new Dtfc(config, own, new Marks(database), this, objects, chunks, ownObjects, peers, admission, addresses, isReady);
+        this.doors = Stream.of(new UploadDoor(blobs), new DownloadDoor(blobs), new BlobDoor(blobs), dtfc.door())
+                .map(door -> node.<Door>map(url -> new ForwardedDoor(door, url)).orElse(door)).toList();
+        jobs.add(new Cleaning(database, config.directory().restoreWindow()));
+        if (node.isEmpty() && config.directory().jdbc().isEmpty()) {
+            config.network().key().ifPresent(key ->
+                    jobs.add(new Dumping(database, objects.writer(), objects.pins(), chunks.wish(null, null), key.bytes(), dumps,
+                            config.url())));
+        }
         if (node.isPresent() && !listing.isEmpty()) {
-            throw new IllegalStateException("This node has files of its own, but APIDRIVE_DIRECTORY_NODE or a "
+            throw new IllegalStateException("This node has files, but APIDRIVE_DIRECTORY_NODE or a "
                     + "join token says that another node has the files. Start this node without it, download the "
                     + "files with 'apidrive cp -r drive:/ FOLDER', and delete them here. Then "
                     + "start the node with it again, and upload them with 'apidrive cp -r FOLDER/. drive:/'.");
         }
     }
 
+    Directory directory() {
+        return directory;
+    }
+
+    Listing listing() {
+        return listing;
+    }
+
+    Files files() {
+        return files;
+    }
+
+    Contents contents() {
+        return contents;
+    }
+
     ApiServlet servlet() {
         return servlet;
     }
 
-    void start(JobRunner jobs) {
-        jobs.start(cleaning);
+    Blobs blobs() {
+        return blobs;
+    }
+
+    Dtfc dtfc() {
+        return dtfc;
+    }
+
+    /** The protocols of other systems. */
+    List<Door> doors() {
+        return doors;
+    }
+
+    void start(JobRunner runner) {
+        jobs.forEach(runner::start);
+    }
+
+    @Override
+    public void close() {
+        dtfc.close();
     }
 }

@@ -3,8 +3,6 @@ package apidrive;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.sql.ResultSet;
-import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -15,12 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import apidrive.access.ClientAddresses;
 import apidrive.access.ClientLimits;
@@ -35,6 +29,7 @@ import apidrive.chunk.PostgresBlockList;
 import apidrive.chunk.PostgresChunkStore;
 import apidrive.chunk.PostgresInventory;
 import apidrive.config.NodeConfig;
+import apidrive.directory.DumpList;
 import apidrive.door.api.Admission;
 import apidrive.door.api.ApiServlet;
 import apidrive.door.api.BatchResource;
@@ -53,12 +48,10 @@ import apidrive.door.api.ServersResource;
 import apidrive.door.api.Traffic;
 import apidrive.door.api.WriteFilter;
 import apidrive.door.api.WriteGate;
-import apidrive.door.route.Door;
 import apidrive.door.route.DoorFilter;
 import apidrive.door.web.PageFilter;
 import apidrive.job.Job;
 import apidrive.job.JobRunner;
-import apidrive.name.NameDrive;
 import apidrive.object.OwnObjects;
 import apidrive.peer.PeerRoute;
 import apidrive.peer.Vitals;
@@ -66,6 +59,7 @@ import apidrive.repair.MembersNetwork;
 import apidrive.sql.Database;
 import apidrive.sql.DatabaseClock;
 import apidrive.sql.Schema;
+import apidrive.sql.Sql;
 import apidrive.sql.SqlFailure;
 import apidrive.wire.Digest;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -77,8 +71,10 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** A running node: everything made, in order, and stopped in the reverse order. */
+/** A running node. Creates and starts all parts in order, and stops them in the reverse order. */
 public final class Node implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Node.class);
     private static final String BUILD = "/apidrive/build.properties";
@@ -89,9 +85,8 @@ public final class Node implements AutoCloseable {
     private final JobRunner jobs;
     private final ChunkService chunks;
     private final Copies copies;
-    private final NameDrive names;
     private final Objects objects;
-    private final Dtfc dtfc;
+    private final Drive drive;
     private final StoreQuota quota;
     private final InstantSource clock;
     private final LeaseClock leaseClock;
@@ -106,8 +101,9 @@ public final class Node implements AutoCloseable {
     private boolean stopped;
 
     /**
-     * Starts a node; when this returns it serves. Throws {@link IllegalStateException} with words for the operator
-     * when the database does not answer within {@code databaseWait}, is newer than this build, or cannot be migrated.
+     * Starts a node, which serves requests when this returns. Throws {@link IllegalStateException} with a message for
+     * the operator if the database does not answer within {@code databaseWait}, is newer than this build, or cannot be
+     * migrated.
      */
     static Node start(NodeConfig config, Duration databaseWait) {
         NodeDatabase database = NodeDatabase.open(config, databaseWait);
@@ -154,7 +150,8 @@ public final class Node implements AutoCloseable {
         WriteGate gate = new WriteGate(config.writeTokens(), administration.bearers(), addresses);
         this.writes = new WriteFilter(gate, traffic);
         Map<String, BooleanSupplier> checks = new LinkedHashMap<>();
-        checks.put("Database", () -> nodeId(database) != null);
+        checks.put("Database",
+                () -> database.autocommit(connection -> Sql.first(connection, NODE_ID, row -> true)).isPresent());
         checks.put("Partitions", () -> store.isReady(lease.from(leaseClock.instant())));
         checks.put("Identity", network::isOnlyOne);
         Readiness readiness = new Readiness(checks);
@@ -169,32 +166,31 @@ public final class Node implements AutoCloseable {
                 () -> network.membership().self().profile().declared());
         this.copies = new Copies(config, database, store, chunks, lease, leaseClock, clock, seen,
                 network.client(), metrics);
-        this.names = new NameDrive(database, directory, seen, network.client(), config.network().copies(), clock, copies.executor());
-        List<PeerRoute> routes = new ArrayList<>(copies.routes());
-        routes.addAll(names.routes());
         doors.add(new BatchResource(copies.chunks(), admission));
         doors.add(new NodeResource(chunks, load, traffic, metrics));
         doors.add(new ServersResource(network.membership(), chunks, load, clock));
         doors.add(new NetworkFacts(config.network().name(), config.network().partitionBits(), config.network().copies(),
                 config.network().ack(), network.isClosed()));
         doors.add(new HealthResource(readiness, metrics));
-        doors.addAll(administration.doors(chunks, copies, quota, limits, addresses, jobs, network));
-        doors.addAll(administration.repair(seen, copies, names, inventory, jobs, leaseClock));
-        this.objects = new Objects(config, database, copies.chunks(), copies.releasing(), names, network.isClosed(), clock, admission,
-                addresses, metrics);
+        doors.addAll(administration.doors(chunks, copies, quota, limits, addresses, jobs, network, directory));
+        this.objects = new Objects(config, database, copies.chunks(), seen, network.client(), clock, admission, addresses, metrics);
         doors.addAll(objects.doors());
-        Drive drive = new Drive(config.directory().node(), directory, clock, objects, copies.chunks(), administration.bearers(), addresses, traffic, admission);
+        doors.addAll(administration.repair(seen, copies, objects, inventory, jobs, leaseClock));
+        DumpList dumps = new DumpList(database, seen, network.client());
+        this.drive = new Drive(config, directory, database, seen, clock, objects, copies.chunks(),
+                new OwnObjects(objects.reader(chunks::retrieve), inventory, leaseClock), administration.bearers(), addresses, traffic,
+                admission, network.addresses(), readiness::isReady, dumps);
+        List<PeerRoute> routes = new ArrayList<>(copies.routes());
+        routes.addAll(objects.routes());
+        if (network.isClosed()) {
+            routes.add(dumps);
+        }
         this.servlets = List.of(new ContractServlet(copies.chunks(), traffic, admission), drive.servlet(),
                 new RawServlet(copies.chunks(), traffic, admission), network.door(routes, traffic, admission));
-        doors.add(administration.objects(objects, names.names(), copies));
-        doors.add(administration.fsck(objects, names, copies, leaseClock));
-        this.dtfc = new Dtfc(config, database, objects, copies.chunks(), names.names(), new OwnObjects(objects.reader(chunks::retrieve),
-                inventory, leaseClock), clock, network.addresses(), admission, addresses, readiness::isReady);
-        doors.addAll(administration.dtfc(dtfc, copies.chunks().wish(null, null)));
-        doors.add(administration.sos(objects.blobs()));
-        List<Door> others = new ArrayList<>(objects.otherDoors());
-        others.add(dtfc.door());
-        this.otherDoors = new DoorFilter(others, config.doors(), PageFilter::isOurs, gate, traffic);
+        doors.add(administration.objects(objects, copies));
+        doors.add(administration.fsck(objects, drive, copies, leaseClock));
+        doors.addAll(administration.drive(drive, directory));
+        this.otherDoors = new DoorFilter(drive.doors(), config.doors(), PageFilter::isOurs, gate, traffic);
         jobs.start(new EpochJob(store, lease), leaseClock);
         jobs.start(blocks, leaseClock);
         jobs.start(new LeftoverJob(new Leftovers(database)));
@@ -203,9 +199,7 @@ public final class Node implements AutoCloseable {
         jobs.start(clockJob(databaseClock, leaseClock));
         jobs.start(network.membership().keeping());
         copies.start(jobs);
-        names.jobs().forEach(jobs::start);
-        names.measure(metrics);
-        objects.start(jobs, leaseClock);
+        objects.start(jobs);
         drive.start(jobs);
         administration.start(jobs);
         measure(config.slots(), metrics, readiness);
@@ -223,22 +217,22 @@ public final class Node implements AutoCloseable {
         return servlets;
     }
 
-    /** The way to the doors of other systems, before all that is ours. */
+    /** The filter that serves the protocols of other systems, before all other routes. */
     DoorFilter otherDoors() {
         return otherDoors;
     }
 
-    /** What all that is ours and may change something passes. */
+    /** The filter that checks whether a request may write. */
     WriteFilter writes() {
         return writes;
     }
 
-    /** The resources and providers through which clients come in. */
+    /** The JAX-RS resources and providers. */
     Set<Object> doors() {
         return doors;
     }
 
-    /** Stores what waits, ends the jobs and lets go of the database; does nothing the second time. */
+    /** Stores waiting data, stops the jobs, and closes the database; does nothing the second time. */
     @Override
     public void close() {
         try {
@@ -255,15 +249,14 @@ public final class Node implements AutoCloseable {
             administration.close();
             network.close();
             jobs.close();
-            dtfc.close();
+            drive.close();
             objects.close();
-            names.close();
             copies.close();
             try {
                 chunks.close();
                 quota.step(clock.instant());
             } catch (SqlFailure failure) {
-                LOG.warn("renewed leases and counts that waited are lost, the database does not take them: {}",
+                LOG.warn("renewed leases and request counts are lost because the database failed cause={}",
                         failure.getMessage());
             } finally {
                 gcMetrics.close();
@@ -336,15 +329,6 @@ public final class Node implements AutoCloseable {
 
     private static JobRunner.Status status(JobRunner jobs, String name) {
         return jobs.statuses().stream().filter(job -> job.name().equals(name)).findFirst().orElseThrow();
-    }
-
-    private static UUID nodeId(Database database) {
-        return database.autocommit(connection -> {
-            try (Statement statement = connection.createStatement(); ResultSet row = statement.executeQuery(NODE_ID)) {
-                row.next();
-                return row.getObject(1, UUID.class);
-            }
-        });
     }
 
     private static String version() {

@@ -30,19 +30,19 @@ class AbsenceTest {
         try (TestDatabase database = TestDatabase.migrated()) {
             String chunk = "/api/drive/chunk/" + Chunk.of(CHUNK).id();
             try (TestNode node = TestNode.start(database, Map.of())) {
-                call(node, "PUT", "/api/drive/name/kept/file", FILE);
+                call(node, "PUT", "/api/drive/files/public/kept/file", FILE);
                 call(node, "PUT", chunk, CHUNK);
             }
             letYearPass(database);
             try (TestNode node = TestNode.start(database, Map.of())) {
                 AdminCaller admin = new AdminCaller(node).signedIn();
-                for (String job : List.of("epoch", "objects", "name-keeping", "releases")) {
+                for (String job : List.of("epoch", "objects", "trash", "pins", "releases")) {
                     assertThat(admin.send("POST", "jobs/" + job + "/run", null).statusCode()).isEqualTo(204);
                 }
                 String end = call(node, "HEAD", chunk, new byte[0]).headers().firstValue("Lease-Expires").orElseThrow();
                 assertThat(Duration.between(Instant.now(), Instant.parse(end))).isBetween(Duration.ofDays(29), Duration.ofDays(30).plusMinutes(2));
                 assertThat(call(node, "GET", chunk, new byte[0]).body()).isEqualTo(CHUNK);
-                assertThat(call(node, "GET", "/api/drive/name/kept/file", new byte[0]).body()).isEqualTo(FILE);
+                assertThat(call(node, "GET", "/api/drive/files/public/kept/file", new byte[0]).body()).isEqualTo(FILE);
             }
         }
     }
@@ -51,8 +51,7 @@ class AbsenceTest {
     private static void letYearPass(TestDatabase database) {
         database.execute("""
                 UPDATE apidrive.running_period SET real_start = real_start - interval '365 days', seen_at = seen_at - interval '365 days';
-                UPDATE apidrive.name SET made_at = made_at - interval '365 days';
-                UPDATE apidrive.object SET stored_at = stored_at - interval '365 days'""");
+                UPDATE apidrive.content SET stored_at = stored_at - interval '365 days'""");
     }
 
     private HttpResponse<byte[]> call(TestNode node, String method, String path, byte[] body) throws Exception {

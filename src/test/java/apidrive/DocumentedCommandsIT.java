@@ -32,8 +32,8 @@ class DocumentedCommandsIT {
      */
     private static final Map<String, Integer> TESTED = Map.ofEntries(
             entry("README.md", 4), entry("administration.md", 1), entry("api.md", 1), entry("command-line.md", 1),
-            entry("dtfc.md", 2), entry("files.md", 1), entry("install.md", 2), entry("names.md", 1),
-            entry("network.md", 2), entry("objects.md", 2), entry("sos.md", 1), entry("write-access.md", 1));
+            entry("dtfc.md", 2), entry("files.md", 1), entry("install.md", 2), entry("network.md", 3),
+            entry("objects.md", 2), entry("sos.md", 1), entry("write-access.md", 1));
 
     @TempDir
     private Path folder;
@@ -100,6 +100,7 @@ class DocumentedCommandsIT {
             Web web = new Web(node);
             AdminCaller admin = new AdminCaller(node).signedIn();
             assertThat(web.call("POST", "/blob/note", "a note".getBytes(UTF_8)).statusCode()).isEqualTo(200);
+            assertThat(web.call("PUT", "/api/drive/files/public/photos/one", "a photo".getBytes(UTF_8)).statusCode()).isEqualTo(201);
             String root = web.stored("an object".getBytes(UTF_8));
             String id = keptElsewhere(node);
             network.stop(3);
@@ -110,14 +111,14 @@ class DocumentedCommandsIT {
                     .replace("https://drive.example.org", network.node(1).uri("").toString());
             String out = DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL, String.join("\n", variables), lines);
 
-            assertThat(out).contains("\"Name\":\"epoch\"", "data:", "192.0.2.7", "\"Part\":\"names\"", "/admin/#");
+            assertThat(out).contains("\"Name\":\"epoch\"", "data:", "192.0.2.7", "\"Part\":\"files\"", "/admin/#");
             assertThat(web.call("GET", "/blob/note", null).statusCode()).isEqualTo(404);
-            Awaitility.await().atMost(Duration.ofSeconds(60)).untilAsserted(() ->  // the others are told of the object's end soon after
+            Awaitility.await().atMost(Duration.ofSeconds(60)).untilAsserted(() ->  // its chunks are deleted soon afterwards
                     assertThat(web.call("GET", "/api/drive/object/" + root, null).statusCode()).isEqualTo(404));
             assertThat(node.database().number("SELECT count(*) FROM apidrive_view.blocks WHERE chunk = '" + id + "'")).isOne();
-            assertThat(node.database().texts("SELECT action FROM apidrive.audit ORDER BY number")).contains("run-job", "set-limit",
-                    "delete-object", "block-chunk", "join-network", "set-state", "forget-server", "delete-blob", "make-token",
-                    "make-link");
+            assertThat(node.database().texts("SELECT action FROM apidrive.audit ORDER BY number")).contains(
+                    "run-job", "set-limit", "delete-object", "block-chunk", "release-now", "join-network", "set-state",
+                    "forget-server", "delete-blob", "make-token", "make-link");
         }
     }
 

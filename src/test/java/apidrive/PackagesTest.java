@@ -28,7 +28,6 @@ class PackagesTest {
             .layer("drive").definedBy("apidrive.drive..")
             .layer("directory").definedBy("apidrive.directory..")
             .layer("object").definedBy("apidrive.object..")
-            .layer("name").definedBy("apidrive.name..")
             .layer("repair").definedBy("apidrive.repair..")
             .layer("peer").definedBy("apidrive.peer..")
             .layer("chunk").definedBy("apidrive.chunk..")
@@ -46,20 +45,18 @@ class PackagesTest {
             .whereLayer("admin").mayOnlyBeAccessedByLayers("node")
             .whereLayer("api").mayOnlyBeAccessedByLayers("node", "admin")
             .whereLayer("door").mayOnlyBeAccessedByLayers("node", "admin", "api")
-            .whereLayer("drive").mayOnlyBeAccessedByLayers("node", "api")
-            .whereLayer("directory").mayOnlyBeAccessedByLayers("node", "api", "drive")
-            .whereLayer("object").mayOnlyBeAccessedByLayers("node", "admin", "api", "door", "drive")
-            .whereLayer("name").mayOnlyBeAccessedByLayers("node", "admin", "door", "object")
-            .whereLayer("repair").mayOnlyBeAccessedByLayers("node", "admin", "api", "door", "drive", "object", "name")
-            .whereLayer("peer").mayOnlyBeAccessedByLayers("node", "admin", "door", "name", "repair")
-            .whereLayer("chunk").mayOnlyBeAccessedByLayers("node", "admin", "door", "directory", "object", "name",
-                    "repair")
+            .whereLayer("drive").mayOnlyBeAccessedByLayers("node", "api", "door")
+            .whereLayer("directory").mayOnlyBeAccessedByLayers("node", "admin", "api", "door", "drive")
+            .whereLayer("object").mayOnlyBeAccessedByLayers("node", "admin", "api", "door", "drive", "directory")
+            .whereLayer("repair").mayOnlyBeAccessedByLayers("node", "admin", "api", "door", "drive", "directory", "object")
+            .whereLayer("peer").mayOnlyBeAccessedByLayers("node", "admin", "door", "directory", "object", "repair")
+            .whereLayer("chunk").mayOnlyBeAccessedByLayers("node", "admin", "door", "directory", "object", "repair")
             .whereLayer("access").mayOnlyBeAccessedByLayers("node", "admin", "api", "door", "chunk")
             .whereLayer("client").mayOnlyBeAccessedByLayers("launch")
             .whereLayer("manifest").mayOnlyBeAccessedByLayers("admin", "api", "client", "door", "drive", "directory", "object",
-                    "name")
-            .whereLayer("placement").mayOnlyBeAccessedByLayers("node", "admin", "door", "name", "repair", "peer", "client")
-            .whereLayer("wire").mayOnlyBeAccessedByLayers("node", "admin", "api", "door", "drive", "directory", "object", "name", "repair", "peer", "chunk",
+                    "repair", "chunk")
+            .whereLayer("placement").mayOnlyBeAccessedByLayers("node", "admin", "door", "object", "repair", "peer", "client")
+            .whereLayer("wire").mayOnlyBeAccessedByLayers("node", "admin", "api", "door", "drive", "directory", "object", "repair", "peer", "chunk",
                     "access", "client", "manifest", "placement");
 
     @ArchTest
@@ -76,9 +73,10 @@ class PackagesTest {
                     "apidrive.placement..", "apidrive.wire..", "apidrive.problem..", "java..", "picocli..", "com.fasterxml.jackson..");
 
     @ArchTest
-    static final ArchRule THE_LAUNCHER_KNOWS_CLIENT_CONFIG_THE_WAY_TO_A_LINK_AND_A_DATABASE_OF_ITS_OWN_ONLY = noClasses()
+    static final ArchRule THE_LAUNCHER_IMPORTS_LITTLE_OF_A_NODE = noClasses()
             .that().resideInAPackage("apidrive.launch..")
             .should().dependOnClassesThat(resideInAnyPackage("apidrive", "apidrive.admin..", "apidrive.door..",
                     "apidrive.repair..", "apidrive.peer..", "apidrive.chunk..", "apidrive.access..", "apidrive.sql..")
-                    .and(not(type(AdminAccess.class))).and(not(type(EmbeddedDatabase.class))).and(not(type(Tenant.class))));
+                    .and(not(type(AdminAccess.class))).and(not(type(EmbeddedDatabase.class))).and(not(type(Tenant.class)))
+                    .and(not(type(DirectoryRestore.class))));
 }

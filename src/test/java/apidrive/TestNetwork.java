@@ -32,7 +32,19 @@ public final class TestNetwork implements AutoCloseable {
     public static TestNetwork start(int size, Map<String, String> common) {
         TestNetwork network = new TestNetwork();
         try {
-            network.begin(size, common);
+            network.begin(size, common, false);
+            return network;
+        } catch (RuntimeException | Error e) {
+            network.close();
+            throw e;
+        }
+    }
+
+    /** Starts nodes that share a key; the first has the directory, and the others forward requests to it. */
+    public static TestNetwork startWithDirectory(int size, Path keyFile) {
+        TestNetwork network = new TestNetwork();
+        try {
+            network.begin(size, closed(keyFile), true);
             return network;
         } catch (RuntimeException | Error e) {
             network.close();
@@ -77,7 +89,7 @@ public final class TestNetwork implements AutoCloseable {
         databases.forEach(TestDatabase::close);
     }
 
-    private void begin(int size, Map<String, String> common) {
+    private void begin(int size, Map<String, String> common, boolean hasDirectory) {
         List<Integer> ports = IntStream.range(0, size).map(number -> Ports.next()).boxed().toList();
         List<String> urls = ports.stream().map(port -> "http://127.0.0.1:" + port).toList();
         for (int number = 0; number < size; number++) {
@@ -85,6 +97,9 @@ public final class TestNetwork implements AutoCloseable {
             Map<String, String> all = new HashMap<>(Map.of("port", Integer.toString(ports.get(number)), "url", own, "zone",
                     "zone-" + number, "join", urls.stream().filter(url -> !url.equals(own)).collect(Collectors.joining(","))));
             all.putAll(common);
+            if (hasDirectory && number > 0) {
+                all.put("directory-node", urls.get(0));
+            }
             settings.add(all);
             databases.add(TestDatabase.opened());
             nodes.add(TestNode.start(databases.get(number), all));

@@ -10,17 +10,15 @@ import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
+import apidrive.config.NodeConfig;
+import apidrive.config.Settings;
 import org.eclipse.jetty.ee10.servlet.DefaultServlet;
 import org.eclipse.jetty.ee10.servlet.ServletContextHandler;
-import org.eclipse.jetty.ee10.servlet.ServletHolder;
 import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
-
-import apidrive.config.NodeConfig;
-import apidrive.config.Settings;
 
 /** A whole node in this JVM: real HTTP on loopback, real PostgreSQL, least-privileged role. */
 public final class TestNode implements AutoCloseable {
@@ -61,6 +59,7 @@ public final class TestNode implements AutoCloseable {
         environment.put("APIDRIVE_JDBC_URL", database.jdbcUrl());
         environment.put("APIDRIVE_JDBC_USER", TestDatabase.RUNNER);
         environment.put("APIDRIVE_JDBC_OWNER", TestDatabase.OWNER);
+        environment.put("APIDRIVE_RESTORE_WINDOW", "PT0S");
         server = new Server();
         int port = settings.containsKey("port") ? Integer.parseInt(settings.get("port")) : Ports.next();
         listening(port);

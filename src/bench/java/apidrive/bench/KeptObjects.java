@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -84,7 +85,7 @@ final class KeptObjects implements Section {
             for (int i = 0; i < BATCH; i++) {
                 byte[] data = new byte[Chunk.MAX_BYTES];
                 random.nextBytes(data);
-                puts.add(Put.pinned(Chunk.of(data), 1, List.of(), pin));
+                puts.add(Put.pinned(Chunk.of(data), 1, List.of(), pin, Optional.empty()));
             }
             store.put(puts, LEASE.from(now));
             puts.forEach(put -> ids.add(put.chunk().id()));

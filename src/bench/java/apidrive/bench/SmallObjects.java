@@ -13,12 +13,11 @@ import java.util.SplittableRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A great many small objects, each under a name: created beside a server of files, and listed. And a large one deleted. */
+/** Many small files are created, beside other servers of files, and listed; a large object is deleted. */
 final class SmallObjects implements Section {
     private static final String NAME = "bench_small_objects";
     private static final String TYPE = "application/octet-stream";
-    private static final String NAMES = "/api/drive/name/bench";
-    private static final String ONLY = "&only=names";
+    private static final String FOLDER = "/api/drive/files/public/bench/";
     private static final int BYTES = 1024;
     private static final double MOST_LISTING_S = 1;
     private static final double MOST_FREEING_S = 2;
@@ -26,7 +25,8 @@ final class SmallObjects implements Section {
     private static final int LOOKS = 30_000;  // ten minutes of them
     private static final Pattern NEXT = Pattern.compile("\"Next\" *: *\"([^\"]+)\"");
     private static final Pattern LISTED = Pattern.compile("\"Name\" *:");
-    private static final List<String> TABLES = List.of("chunk", "chunk_data", "lease", "name", "name_content", "object");
+    private static final List<String> TABLES = List.of("chunk", "chunk_data", "pin", "object", "entry", "content",
+            "version", "right");
     private static final String OBJECTS = "SELECT count(*) FROM apidrive.object";
     private static final String USED = "SELECT sum(used) FROM apidrive.slot_shard";
 
@@ -62,24 +62,21 @@ final class SmallObjects implements Section {
                 written.add(count / Seconds.of(() -> files.numbered(plan.clients(), 1).makeAll(count)));
             }
             stage.databases().checkpoint();
-            double created = count / Seconds.of(() -> new Numbered("names", node, plan.clients(),
+            double created = count / Seconds.of(() -> new Numbered("files", node, plan.clients(),
                     number -> named("%08d".formatted(number), 1 + number)).makeAll(count));
-            list(node, count, ONLY);
-            double listing = Seconds.of(() -> list(node, count, ONLY));
-            list(node, count, "");
-            double telling = Seconds.of(() -> list(node, count, ""));
+            list(node, count);
+            double listing = Seconds.of(() -> list(node, count));
             double copied = copied();
             double freeing = free(node);
             Markdown table = new Markdown("what", "value", "target")
-                    .row("created at the node, each under a name, a second", format("%.0f", created), "");
+                    .row("created at the node, a second", format("%.0f", created), "");
             for (int other = 0; other < others.size(); other++) {
                 table.row("created at " + others.get(other).name() + ", a second", format("%.0f", written.get(other)), "");
                 table.row("the node, of that", format("%.2f", created / written.get(other)), atLeast(1, created / written.get(other), "%.2f"));
             }
             return "### " + count + " objects of " + BYTES + " bytes\n\n" + table
                     .row("their rows inserted by PostgreSQL alone, many at a time, objects a second", format("%.0f", copied), "")
-                    .row("all names listed, s", format("%.2f", listing), atMost(MOST_LISTING_S, listing, "%.0f"))
-                    .row("the same with all that is known of each, s", format("%.2f", telling), "")
+                    .row("all files listed, s", format("%.2f", listing), atMost(MOST_LISTING_S, listing, "%.0f"))
                     .row("slots of an object of " + plan.objectMebibytes() + " MiB free after its deletion, s", format("%.2f", freeing),
                             atMost(MOST_FREEING_S, freeing, "%.0f"));
         } finally {
@@ -107,7 +104,7 @@ final class SmallObjects implements Section {
     }
 
     private static byte[] named(String name, int number) {
-        return HttpConnection.request("PUT", NAMES + "/" + name, TYPE, bytes(number));
+        return HttpConnection.request("PUT", FOLDER + name, TYPE, bytes(number));
     }
 
     private static byte[] blob(String path, int number) {
@@ -141,12 +138,12 @@ final class SmallObjects implements Section {
     }
 
     /** Page after page; throws when not all that were created are there. */
-    private static void list(Server node, int count, String only) throws IOException {
+    private static void list(Server node, int count) throws IOException {
         int listed = 0;
         String after = "";
         try (HttpConnection connection = new HttpConnection(node.port())) {
             while (after != null) {
-                connection.exchange(HttpConnection.get(NAMES + "?limit=1000&prefix=0" + only + (after.isEmpty() ? "" : "&after=" + after)));
+                connection.exchange(HttpConnection.get(FOLDER + "?limit=1000&prefix=0" + (after.isEmpty() ? "" : "&after=" + after)));
                 String page = new String(connection.body(), StandardCharsets.UTF_8);
                 listed += (int) LISTED.matcher(page).results().count();
                 Matcher next = NEXT.matcher(page);
@@ -154,7 +151,7 @@ final class SmallObjects implements Section {
             }
         }
         if (listed != count) {
-            throw new IllegalStateException(listed + " of " + count + " names were listed");
+            throw new IllegalStateException(listed + " of " + count + " files were listed");
         }
     }
 

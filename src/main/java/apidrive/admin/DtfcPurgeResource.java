@@ -27,10 +27,12 @@ public final class DtfcPurgeResource {
     private static final String USUAL_AGE = "P7D";
 
     private final Purge purge;
+    private final DirectoryPlace directory;
     private final Deeds deeds;
 
-    public DtfcPurgeResource(Purge purge, Audit audit) {
+    public DtfcPurgeResource(Purge purge, DirectoryPlace directory, Audit audit) {
         this.purge = purge;
+        this.directory = directory;
         this.deeds = new Deeds(audit);
     }
 
@@ -41,15 +43,16 @@ public final class DtfcPurgeResource {
     @POST
     public Document purge(InputStream tracked, @QueryParam("age") String age, @QueryParam("most") String most,
             @Context HttpServletRequest request) throws IOException {
+        directory.requireHere();
         Duration least = age(age == null ? USUAL_AGE : age);
         if (most == null) {
-            return described(purge.run(tracked, least, 0));
+            return described(purge.run(tracked, least, 0, Gate.caller(request)));
         }
         int number = most(most);
         try {
             return deeds.audited(Gate.actor(request), "purge-dtfc", "at most " + number + " older than " + least, () -> {
                 try {
-                    return described(purge.run(tracked, least, number));
+                    return described(purge.run(tracked, least, number, Gate.caller(request)));
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }
@@ -61,7 +64,7 @@ public final class DtfcPurgeResource {
 
     private static Document described(Purge.Outcome outcome) {
         return new Document().with("Tracked", outcome.tracked()).with("Untracked", outcome.untracked()).with("Removed", outcome.removed())
-                .with("First", outcome.first()).with("Silent", outcome.silent().stream().map(Object::toString).toList());
+                .with("First", outcome.first());
     }
 
     private static Duration age(String text) {

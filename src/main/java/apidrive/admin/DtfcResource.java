@@ -8,11 +8,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 import apidrive.access.Audit;
-import apidrive.door.dtfc.Contents;
 import apidrive.door.dtfc.Mark;
+import apidrive.door.dtfc.Marks;
 import apidrive.door.dtfc.Switches;
 import apidrive.door.dtfc.Verb;
-import apidrive.repair.Wish;
 import apidrive.sql.Database;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
@@ -35,17 +34,16 @@ public final class DtfcResource {
 
     private final Database database;
     private final Switches switches;
-    private final Contents contents;
-    private final Wish wish;
+    private final Marks marks;
+    private final DirectoryPlace directory;
     private final Audit audit;
     private final Deeds deeds;
 
-    /** Marks are on as many nodes as {@code wish} says before an answer tells so. */
-    public DtfcResource(Database database, Switches switches, Contents contents, Wish wish, Audit audit) {
+    public DtfcResource(Database database, Switches switches, Marks marks, DirectoryPlace directory, Audit audit) {
         this.database = database;
         this.switches = switches;
-        this.contents = contents;
-        this.wish = wish;
+        this.marks = marks;
+        this.directory = directory;
         this.audit = audit;
         this.deeds = new Deeds(audit);
     }
@@ -76,7 +74,7 @@ public final class DtfcResource {
     @Path("marks/{sha512}")
     public Document mark(@PathParam("sha512") String text) {
         String sha512 = sha512(text);
-        return described(sha512, contents.mark(sha512));
+        return described(sha512, marks.find(sha512));
     }
 
     /** From now on everybody who asks for what has this hash is answered {@code Status}, 403 or 404, whether or not it is kept. */
@@ -85,10 +83,10 @@ public final class DtfcResource {
     @Consumes(Format.JSON_TYPE)
     public Document mark(@PathParam("sha512") String text, Document wanted, @Context HttpServletRequest request) {
         String sha512 = sha512(text);
-        Mark mark = wanted.number("Status").stream().mapToObj(Long::toString).findFirst().flatMap(Mark::of)
+        Mark mark = wanted.number("Status").stream().boxed().findFirst().flatMap(Mark::of).filter(one -> one != Mark.DELETED)
                 .orElseThrow(() -> MALFORMED.because("Status is 403 or 404"));
         return deeds.audited(Gate.actor(request), "mark-dtfc", sha512 + " " + mark.status(), () -> {
-            contents.mark(sha512, Optional.of(mark), wish);
+            marks.set(sha512, mark);
             return described(sha512, Optional.of(mark));
         });
     }
@@ -98,7 +96,7 @@ public final class DtfcResource {
     public void unmark(@PathParam("sha512") String text, @Context HttpServletRequest request) {
         String sha512 = sha512(text);
         deeds.audited(Gate.actor(request), "unmark-dtfc", sha512, () -> {
-            contents.mark(sha512, Optional.empty(), wish);
+            marks.remove(sha512);
             return null;
         });
     }
@@ -107,7 +105,8 @@ public final class DtfcResource {
         return new Document().with("Sha512", sha512).with("Status", mark.map(Mark::status).orElse(null));
     }
 
-    private static String sha512(String text) {
+    private String sha512(String text) {
+        directory.requireHere();
         if (!SHA512.matcher(text).matches()) {
             throw MALFORMED.because("'" + text + "' is no SHA-512 of 128 hexadecimal digits");
         }

@@ -21,7 +21,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 
-/** Compares what this node knows with what is kept, a page a call, and repairs what it can. */
+/** Checks files, objects, chunks and slots, one page a call, and repairs what it can. */
 @Path("/api/admin/fsck")
 @Produces(Format.JSON_TYPE)
 @Administration
@@ -31,18 +31,18 @@ public final class FsckResource {
     private final Map<String, Check> parts;
     private final Deeds deeds;
 
-    /** {@code parts} are what there is to compare, by name. */
+    /** {@code parts} are the checks by name. */
     public FsckResource(Map<String, Check> parts, Audit audit) {
         this.parts = parts;
         this.deeds = new Deeds(audit);
     }
 
     /**
-     * A page of the {@code Part} of the body, that after its {@code After}; with {@code Repair} what is found is set right as far as that
-     * can be done here. {@code Next} of the answer is the next page's {@code After}, null at the end.
+     * Checks the page of {@code Part} that follows {@code After}. {@code Repair}: whether to repair what is wrong.
+     * {@code Next} in the answer is the {@code After} of the next page, null at the end.
      */
     @POST
-    public Document look(Document body, @Context HttpServletRequest request) {
+    public Document check(Document body, @Context HttpServletRequest request) {
         String part = body.text("Part").orElse("");
         Check check = parts.get(part);
         if (check == null) {

@@ -11,6 +11,7 @@ import apidrive.access.AdminSessions;
 import apidrive.access.Audit;
 import apidrive.access.Bearers;
 import apidrive.access.ClientAddresses;
+import apidrive.directory.Caller;
 import apidrive.door.api.Senders;
 import apidrive.problem.ProblemException;
 import jakarta.annotation.Priority;
@@ -61,6 +62,11 @@ public final class Gate implements ContainerRequestFilter {
     /** Who sent a request that was let in. */
     static Audit.Actor actor(HttpServletRequest request) {
         return (Audit.Actor) request.getAttribute(ACTOR);
+    }
+
+    /** The same, as the directory knows administrators. */
+    static Caller caller(HttpServletRequest request) {
+        return new Caller(actor(request).name(), actor(request).client(), true, Optional.empty());
     }
 
     /** The session that a request came by; empty where it brought a token. */

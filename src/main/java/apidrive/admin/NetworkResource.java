@@ -1,11 +1,13 @@
 package apidrive.admin;
 
+import static apidrive.problem.Problem.FORBIDDEN;
 import static apidrive.problem.Problem.MALFORMED;
 import static apidrive.problem.Problem.NOT_FOUND;
 
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BooleanSupplier;
 
 import apidrive.access.Audit;
 import apidrive.peer.Declared;
@@ -37,13 +39,18 @@ public final class NetworkResource {
     private final String name;
     private final boolean isClosed;
     private final Membership membership;
+    private final BooleanSupplier hasFiles;
     private final Deeds deeds;
 
-    /** {@code name} is the network's; {@code isClosed}: whether its nodes share a key. */
-    public NetworkResource(String name, boolean isClosed, Membership membership, Audit audit) {
+    /**
+     * {@code name} is the network's; {@code isClosed}: whether its nodes share a key; {@code hasFiles}: whether this node has the directory,
+     * and files are in it.
+     */
+    public NetworkResource(String name, boolean isClosed, Membership membership, BooleanSupplier hasFiles, Audit audit) {
         this.name = name;
         this.isClosed = isClosed;
         this.membership = membership;
+        this.hasFiles = hasFiles;
         this.deeds = new Deeds(audit);
     }
 
@@ -78,7 +85,10 @@ public final class NetworkResource {
                 .toList());
     }
 
-    /** Tells the network what this node is willing to do: {@code State} active, read-only, draining or left. */
+    /**
+     * Tells the network what this node is willing to do: {@code State} active, read-only, draining or left. A node that has the directory
+     * cannot leave while files are in it.
+     */
     @PUT
     @Path("state")
     @Consumes(Format.JSON_TYPE)
@@ -86,6 +96,10 @@ public final class NetworkResource {
         Declared declared = wanted.text("State").flatMap(ServerState::parse).flatMap(ServerState::declared).orElseThrow(
                 () -> MALFORMED.because("State must be active, read-only, draining or left"));
         String state = ServerState.of(declared).text();
+        if ((declared == Declared.DRAINING || declared == Declared.LEFT) && hasFiles.getAsBoolean()) {
+            throw FORBIDDEN.because("this server has the directory of all files, which other servers cannot take over while it runs."
+                    + " To replace it, stop it and run 'apidrive directory restore' on the new server");
+        }
         deeds.audited(Gate.actor(request), "set-state", state, () -> {
             membership.declare(declared);
             return null;

@@ -2,29 +2,23 @@ package apidrive.admin;
 
 import static apidrive.problem.Problem.MALFORMED;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
 import apidrive.access.Audit;
 import apidrive.manifest.StoredObject;
 import apidrive.manifest.TreeWalk;
-import apidrive.name.NameFindings;
-import apidrive.name.NamePlace;
-import apidrive.name.NameQuery;
-import apidrive.name.NameRecord;
-import apidrive.name.Names;
-import apidrive.object.ObjectLookup;
+import apidrive.object.ObjectDocument;
+import apidrive.object.ObjectPeers;
 import apidrive.object.ObjectReader;
-import apidrive.object.ObjectRemoval;
+import apidrive.object.ObjectWriter;
 import apidrive.object.OpenObject;
 import apidrive.repair.Whereabouts;
-import apidrive.repair.Wish;
 import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Document;
@@ -40,67 +34,34 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 
-/** The objects of the whole network: looked for, shown, deleted. */
+/** The objects of the whole network. */
 @Path("/api/admin/objects")
 @Produces(Format.JSON_TYPE)
 @Administration
 public final class ObjectAdminResource {
-    private static final int MOST_NAMES = 256;  // of an answer
     private static final int LEAVES = 1_024;  // whose copies one answer counts: 64 MiB of the object
 
-    private final Names names;
-    private final ObjectLookup lookup;
     private final ObjectReader reader;
-    private final ObjectRemoval removal;
+    private final ObjectPeers peers;
     private final Whereabouts whereabouts;
-    private final Wish wish;
+    private final int copies;
     private final Deeds deeds;
 
-    /** {@code wish} tells how many servers are to know of a deletion before it is answered. */
-    public ObjectAdminResource(Names names, ObjectLookup lookup, ObjectReader reader, ObjectRemoval removal, Whereabouts whereabouts,
-            Wish wish, Audit audit) {
-        this.names = names;
-        this.lookup = lookup;
+    /** Of a chunk there are usually to be {@code copies}. */
+    public ObjectAdminResource(ObjectReader reader, ObjectPeers peers, Whereabouts whereabouts, int copies, Audit audit) {
         this.reader = reader;
-        this.removal = removal;
+        this.peers = peers;
         this.whereabouts = whereabouts;
-        this.wish = wish;
+        this.copies = copies;
         this.deeds = new Deeds(audit);
     }
 
-    /**
-     * At most {@code limit}, 1 to 256, of the {@code kind} "objects" or "names" above {@code after}. All that is told holds: objects
-     * whose file name begins with {@code prefix}, or names that do; {@code least} to {@code most} bytes; made at or after {@code from},
-     * before {@code before}; metadata with the name {@code key}, and {@code value} there. A search goes on, also where it has found
-     * nothing yet, with {@code Next} as {@code after}, until that is null.
-     */
-    @GET
-    public Document search(@QueryParam("kind") @DefaultValue("objects") String kind, @QueryParam("prefix") @DefaultValue("") String prefix,
-            @QueryParam("least") @DefaultValue("0") String least, @QueryParam("most") @DefaultValue("9223372036854775807") String most,
-            @QueryParam("from") @DefaultValue("1970-01-01") String from, @QueryParam("before") @DefaultValue("9999-12-31") String before,
-            @QueryParam("key") String key, @QueryParam("value") String value, @QueryParam("after") @DefaultValue("") String after,
-            @QueryParam("limit") @DefaultValue("50") String limit) {
-        NameQuery query = new NameQuery(kind(kind), prefix, Query.number("least", least), Query.number("most", most),
-                Query.instant("from", from), Query.instant("before", before), Optional.ofNullable(key), Optional.ofNullable(value),
-                Optional.empty());
-        NameFindings found = names.search(query, place(after), Math.min(MOST_NAMES, Query.limit(limit)));
-        return new Document().with("Found", found.records().stream().map(ObjectAdminResource::described).toList())
-                .with("Next", found.next().map(next -> next.namespace() + "/" + next.name()).orElse(null))
-                .with("Silent", described(found.silent()));
-    }
-
-    /** The object with this root, or of bytes with this hash; the names that keep it, of more than 256 the first. */
+    /** Shows the object with this root, SHA-1, SHA-256 or SHA-512. */
     @GET
     @Path("{id}")
     public Document show(@PathParam("id") String id) {
-        StoredObject object = lookup.find(id);
-        NameFindings found = names.search(NameQuery.meaning(object.root()), NamePlace.START, MOST_NAMES);
-        return new Document().with("Root", object.id()).with("RootDigest", object.root().toString()).with("Size", object.size())
-                .with("Chunks", chunks(object)).with("Sha1", object.digests().sha1()).with("Sha256", object.digests().sha256())
-                .with("Sha512", object.digests().sha512()).with("MediaType", object.label().mediaType())
-                .with("FileName", object.label().fileName().orElse(null))
-                .with("Wanted", wish.copies()).with("Names", found.records().stream().map(ObjectAdminResource::described).toList())
-                .with("HasMore", found.next().isPresent()).with("Silent", described(found.silent()));
+        StoredObject object = reader.open(id).object();
+        return ObjectDocument.of(object).with("Chunks", ObjectWriter.chunks(object.size())).with("Wanted", copies);
     }
 
     /**
@@ -110,14 +71,14 @@ public final class ObjectAdminResource {
     @GET
     @Path("{id}/copies")
     public Document copies(@PathParam("id") String id, @QueryParam("from") @DefaultValue("0") String from) {
-        OpenObject object = reader.open(lookup.find(id).id());
+        OpenObject object = reader.open(id);
         long first = Query.number("from", from);
         long leaves = chunks(object.object()) - 1;
         if (first < 0 || first > leaves) {
             throw MALFORMED.because("the object has " + leaves + " leaves");
         }
         long end = Math.min(leaves, first + LEAVES);
-        List<ChunkId> chunks = new ArrayList<>(first == 0 ? List.of(object.object().id()) : List.of());
+        Set<ChunkId> chunks = new LinkedHashSet<>(first == 0 ? List.of(object.object().id()) : List.of());
         Iterator<TreeWalk.Leaf> walk = object.leaves(first * Chunk.MAX_BYTES, Math.min(object.object().size(), end * Chunk.MAX_BYTES));
         walk.forEachRemaining(leaf -> chunks.add(ChunkId.of(leaf.digest())));
         Whereabouts.Answer answer = whereabouts.of(chunks);
@@ -136,28 +97,15 @@ public final class ObjectAdminResource {
                 .with("Silent", described(answer.silent()));
     }
 
-    /** Deletes all names of the object, its hashes among them, everywhere, and frees what nothing else holds. */
+    /** Deletes the object on all servers that answer. Files with the same bytes stay. */
     @DELETE
     @Path("{id}")
-    public Document delete(@PathParam("id") String id, @Context HttpServletRequest request) {
-        StoredObject object = lookup.find(id);
-        int removed = deeds.audited(Gate.actor(request), "delete-object", object.id().toString(),
-                () -> removal.removeWithNames(object, wish).size());
-        return new Document().with("Root", object.id()).with("Names", removed);
-    }
-
-    private static NameQuery.Kind kind(String text) {
-        return switch (text) {
-            case "objects" -> NameQuery.Kind.OBJECTS;
-            case "names" -> NameQuery.Kind.NAMES;
-            default -> throw MALFORMED.because("kind is neither objects nor names");
-        };
-    }
-
-    /** From the namespace, a slash and the name, as an answer had them. */
-    private static NamePlace place(String text) {
-        int slash = text.indexOf('/');
-        return slash < 0 ? new NamePlace(text, "") : new NamePlace(text.substring(0, slash), text.substring(slash + 1));
+    public void delete(@PathParam("id") String id, @Context HttpServletRequest request) {
+        ChunkId root = reader.open(id).object().id();
+        deeds.audited(Gate.actor(request), "delete-object", root.toString(), () -> {
+            peers.delete(root);
+            return null;
+        });
     }
 
     /** Its leaves and its root. */
@@ -167,14 +115,5 @@ public final class ObjectAdminResource {
 
     private static List<String> described(Set<NodeId> servers) {
         return servers.stream().map(NodeId::toString).sorted().toList();
-    }
-
-    private static Document described(NameRecord record) {
-        Document metadata = new Document();
-        record.metadata().forEach(metadata::with);
-        return new Document().with("Namespace", record.key().namespace()).with("Name", record.key().name())
-                .with("Version", record.version()).with("MadeAt", record.madeAt()).with("Root", record.object().orElseThrow())
-                .with("Size", record.size()).with("Sha256", record.digests().sha256()).with("MediaType", record.label().mediaType())
-                .with("FileName", record.label().fileName().orElse(null)).with("Metadata", metadata);
     }
 }

@@ -10,14 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.function.LongSupplier;
 
 import apidrive.access.Audit;
 import apidrive.chunk.Inventory;
 import apidrive.chunk.LeaseClock;
 import apidrive.chunk.Summary;
 import apidrive.job.JobRunner;
-import apidrive.name.NameHandover;
 import apidrive.placement.Placement;
 import apidrive.repair.Handover;
 import apidrive.repair.HealQueue;
@@ -45,22 +44,23 @@ public final class RepairResource {
 
     private final MembersNetwork network;
     private final Repair repair;
+    private final LongSupplier unsettled;
     private final Surveyor surveyor;
-    private final Supplier<NameHandover.Drain> names;
     private final Inventory inventory;
     private final JobRunner jobs;
     private final Audit audit;
     private final LeaseClock clock;
     private final int copies;
 
-    /** {@code names} tells how far a drain has come with names. Of a chunk there are usually to be {@code copies}. */
-    public RepairResource(MembersNetwork network, Repair repair, Surveyor surveyor,
-            Supplier<NameHandover.Drain> names, Inventory inventory, JobRunner jobs, Audit audit, LeaseClock clock,
-            int copies) {
+    /**
+     * {@code unsettled} counts objects and releases of this node that other nodes do not know yet. A chunk usually has {@code copies} copies.
+     */
+    public RepairResource(MembersNetwork network, Repair repair, LongSupplier unsettled, Surveyor surveyor, Inventory inventory, JobRunner jobs,
+            Audit audit, LeaseClock clock, int copies) {
         this.network = network;
         this.repair = repair;
+        this.unsettled = unsettled;
         this.surveyor = surveyor;
-        this.names = names;
         this.inventory = inventory;
         this.jobs = jobs;
         this.audit = audit;
@@ -77,7 +77,6 @@ public final class RepairResource {
         double pace = repair.heal().pace(now);
         boolean isDraining = network.isDraining();
         Handover.Drain drain = repair.handover().drain();  // of the last look, which may have been before the state changed
-        NameHandover.Drain named = names.get();
         return new Document()
                 .with("Copies", copies())
                 .with("Heal", new Document().with("Chunks", backlog.chunks()).with("Copies", backlog.needs())
@@ -86,8 +85,8 @@ public final class RepairResource {
                         .with("SecondsLeft", backlog.needs() == 0 || pace < 0.01 ? null : Math.round(backlog.needs() / pace))
                         .with("Healed", repair.heal().healed()).with("HealedBytes", repair.heal().healedBytes())
                         .with("BytesPerSecond", Math.round(repair.budget().rate())))
-                .with("Drain", new Document().with("Draining", isDraining).with("Left", drain.left() + named.left())
-                        .with("Done", isDraining && drain.isDone() && named.isDone()))
+                .with("Drain", new Document().with("Draining", isDraining).with("Left", drain.left())
+                        .with("Done", isDraining && drain.isDone() && unsettled.getAsLong() == 0))
                 .with("Scrub", new Document().with("Checked", repair.scrub().checked()).with("Damaged", repair.scrub().damaged()))
                 .with("Sync", repair.sync().comparisons().entrySet().stream().map(entry -> new Document()
                         .with("Id", entry.getKey().toString()).with("At", clock.real(entry.getValue().at()))

@@ -1,6 +1,6 @@
 package apidrive.admin;
 
-import static apidrive.problem.Problem.NAME_NOT_FOUND;
+import static apidrive.problem.Problem.FILE_NOT_FOUND;
 
 import apidrive.access.Audit;
 import apidrive.door.sos.Blobs;
@@ -12,26 +12,29 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 
-/** What clients stored by the SOS doors, which cannot delete it themselves. */
+/** Deletes blobs, which SOS clients cannot do. */
 @Path("/api/admin/sos")
 @Produces(Format.JSON_TYPE)
 @Administration
 public final class SosResource {
     private final Blobs blobs;
+    private final DirectoryPlace directory;
     private final Deeds deeds;
 
-    public SosResource(Blobs blobs, Audit audit) {
+    public SosResource(Blobs blobs, DirectoryPlace directory, Audit audit) {
         this.blobs = blobs;
+        this.directory = directory;
         this.deeds = new Deeds(audit);
     }
 
-    /** Takes a blob from the SOS doors of all nodes; what other doors keep of it they keep. */
+    /** Deletes a blob on all nodes. Other files with the same bytes stay. */
     @DELETE
     @Path("{id}")
     public void delete(@PathParam("id") String id, @Context HttpServletRequest request) {
-        boolean isDeleted = deeds.audited(Gate.actor(request), "delete-blob", id, () -> blobs.delete(id));
+        directory.requireHere();
+        boolean isDeleted = deeds.audited(Gate.actor(request), "delete-blob", id, () -> blobs.delete(id, Gate.caller(request)));
         if (!isDeleted) {
-            throw NAME_NOT_FOUND.because("nobody stored a blob as " + id);
+            throw FILE_NOT_FOUND.because("there is no blob " + id);
         }
     }
 }

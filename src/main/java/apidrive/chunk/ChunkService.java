@@ -24,11 +24,11 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 
-/** Stores, retrieves and renews chunks for users, and keeps and gives copies for peers. Threads share it. */
+/** Stores, retrieves and renews chunks for clients, and stores and returns copies for peers. Thread-safe. */
 public final class ChunkService implements OwnChunks, AutoCloseable {
     private static final int COMPANY = 8;  // chunks in a transaction
 
-    /** What bounds a service; see the settings of the same names. */
+    /** The limits of a service; see the settings of the same names. */
     public record Bounds(int writers, int queue, Duration patience, int readers, int others, int readQueue,
             long cacheBytes) {
     }
@@ -48,7 +48,7 @@ public final class ChunkService implements OwnChunks, AutoCloseable {
     private final Timer retrieving;
     private final Counter damaged;
 
-    /** Starts the writers; whoever makes it runs {@link #renewals()} as a job and closes it before the store's database. */
+    /** Starts the writers. The caller runs {@link #renewals()} as a job, and closes the service before the database. */
     public ChunkService(ChunkStore store, Inventory inventory, BlockList blocks, InstantSource clock, Lease lease, Bounds bounds,
             MeterRegistry metrics) {
         this.store = store;
@@ -92,26 +92,29 @@ public final class ChunkService implements OwnChunks, AutoCloseable {
     }
 
     /**
-     * The chunk, its bytes matching its id, for a user: this renews its lease. Throws CHUNK_NOT_FOUND when it is unknown
-     * or its lease has run out, CHUNK_DAMAGED, BUSY.
+     * Returns a chunk to a client after verifying its bytes, and renews its lease. Throws CHUNK_NOT_FOUND if it is
+     * unknown or its lease has ended, CHUNK_DAMAGED, BUSY.
      */
     public StoredChunk retrieve(ChunkId id) {
         return find(id).orElseThrow(() -> Refusals.of(CHUNK_NOT_FOUND, id));
     }
 
-    /** As {@link #retrieve}; empty when it is unknown or its lease has run out. */
+    /** Returns a chunk like {@link #retrieve(ChunkId)}; empty if it is unknown or its lease has ended. */
     public Optional<StoredChunk> find(ChunkId id) {
         return Optional.ofNullable(read(List.of(id)).get(id)).map(result -> result.orThrow(id));
     }
 
-    /** As {@link #retrieve} for at most {@link ChunkStore#MAX_GET} chunks together; there is a result for each. Throws BUSY. */
+    /**
+     * Retrieves at most {@link ChunkStore#MAX_GET} chunks like {@link #retrieve(ChunkId)}, with a result for each.
+     * Throws BUSY.
+     */
     public Map<ChunkId, GetResult> retrieve(Collection<ChunkId> ids) {
         Map<ChunkId, GetResult> results = read(ids);
         ids.forEach(id -> results.putIfAbsent(id, GetResult.refused(CHUNK_NOT_FOUND)));
         return results;
     }
 
-    /** Leaves the cache to what users ask for. */
+    /** Adds nothing to the cache, which is for chunks that clients request. */
     @Override
     public Map<ChunkId, GetResult> copies(Collection<ChunkId> ids) {
         Map<ChunkId, GetResult> results = cached(ids, clock.instant());
@@ -123,7 +126,10 @@ public final class ChunkService implements OwnChunks, AutoCloseable {
         return results;
     }
 
-    /** What is known of the chunk, empty as {@link #find} is; renews nothing. Throws CHUNK_BLOCKED, CHUNK_DAMAGED, BUSY. */
+    /**
+     * Describes a chunk; empty if it is unknown or its lease has ended. Does not renew the lease. Throws CHUNK_BLOCKED,
+     * CHUNK_DAMAGED, BUSY.
+     */
     public Optional<ChunkInfo> info(ChunkId id) {
         if (blocks.isBlocked(id)) {
             throw Refusals.of(CHUNK_BLOCKED, id);
@@ -147,8 +153,8 @@ public final class ChunkService implements OwnChunks, AutoCloseable {
     }
 
     /**
-     * Leases that peers keep longer, and copies that they want more of, hold here as well, for a lifetime from now at most;
-     * as {@link Inventory#merge}.
+     * Extends leases and increases wanted copies to the values that peers have, like {@link Inventory#merge}. No lease
+     * gets longer than one lifetime from now.
      */
     @Override
     public void merge(Collection<Held> leases) {
@@ -170,17 +176,12 @@ public final class ChunkService implements OwnChunks, AutoCloseable {
         return released;
     }
 
-    /** As {@link Inventory#pin}. */
+    /** Adds pins to chunks, like {@link Inventory#pin}. */
     public Set<ChunkId> pin(Map<ChunkId, Set<UUID>> told) {
         return others.pass(() -> inventory.pin(told));
     }
 
-    /** Returns at most {@code most} pins of the chunk here. */
-    public Set<UUID> pins(ChunkId id, int most) {
-        return others.pass(() -> inventory.pins(List.of(id), new UUID(0, 0), most).getOrDefault(id, Set.of()));
-    }
-
-    /** These have gone in another way: what is remembered of them goes as well. */
+    /** Removes chunks that were deleted from the cache and from the waiting renewals. */
     public void forget(Collection<ChunkId> gone) {
         gone.forEach(id -> {
             cache.remove(id);
@@ -227,14 +228,14 @@ public final class ChunkService implements OwnChunks, AutoCloseable {
         return renewals;
     }
 
-    /** Stores what waits and writes the leases that wait. */
+    /** Stores the chunks and writes the leases that wait. */
     @Override
     public void close() {
         commits.close();
         renewals.flush();
     }
 
-    /** What the cache and the store have of the chunks, their leases renewed; unknown ones are left out. */
+    /** Reads chunks from the cache or the store, and renews their leases. Unknown chunks are left out. */
     private Map<ChunkId, GetResult> read(Collection<ChunkId> ids) {
         Timer.Sample began = Timer.start();
         Instant now = clock.instant();

@@ -14,9 +14,9 @@ import apidrive.sql.Sql;
 import apidrive.sql.SqlFailure;
 
 /**
- * The partitions of {@code chunk_data}. An epoch holds the bytes of chunks whose lease ends within it, and is dropped as a whole.
- * The bytes of pinned chunks are in a partition that never ends. The list of epochs is read from the database and kept until an
- * epoch is asked for that it lacks.
+ * The partitions of {@code chunk_data}. An epoch has the bytes of chunks whose lease ends within it, and is dropped as
+ * a whole. The bytes of pinned chunks are in a partition that is never dropped. The list of epochs is cached, and read
+ * again if an epoch is missing in it.
  */
 final class Epochs {
     private static final Logger LOG = LoggerFactory.getLogger(Epochs.class);
@@ -26,7 +26,7 @@ final class Epochs {
     private static final int AHEAD = 2;  // epochs made before they are needed
 
     private static final String LIST = "SELECT epoch, starts_at, ends_at FROM apidrive.chunk_epoch ORDER BY starts_at";
-    /** Making a partition locks chunk_data: while it waits, new connections that insert wait behind it. */
+    /** Creating a partition locks chunk_data: while it waits, other transactions that insert must wait behind it. */
     private static final String SHORT_LOCKS = "SET LOCAL lock_timeout = '1s'";
     private static final String OPEN = "SELECT apidrive.open_epoch(?, ?)";
 
@@ -46,30 +46,30 @@ final class Epochs {
         this.lease = lease;
     }
 
-    /** The table that holds an epoch's bytes; a number has no character that could be mistaken in SQL. */
+    /** Returns the name of the table with the bytes of an epoch. */
     static String table(int epoch) {
         return "apidrive.chunk_data_" + epoch;
     }
 
-    /** How long the epochs are that are made now. */
+    /** Returns the length of new epochs. */
     Duration length() {
         return lease.lifetime().dividedBy(EPOCHS_A_LIFETIME);
     }
 
-    /** The epoch for a lease that ends then; empty when none was made. */
+    /** Returns the epoch for a lease that ends at this time; empty if there is none. */
     Optional<Epoch> at(Instant leasedUntil) {
         Optional<Epoch> found = find(leasedUntil);
         return found.isPresent() ? found : find(leasedUntil, refreshed());
     }
 
-    /** The epochs that ended at or before {@code now}, the oldest first. */
+    /** Returns the epochs that ended at or before {@code now}, the oldest first. */
     List<Epoch> due(Instant now) {
         return refreshed().stream().filter(epoch -> !epoch.ends().isAfter(now)).toList();
     }
 
     /**
-     * Makes epochs up to a lifetime and a little more from {@code now}. While something else has the table, such as a
-     * dump, none is made: a later call does, and those made ahead last until then.
+     * Creates epochs for leases that begin soon after {@code now}. If a transaction such as a dump uses the table, it
+     * creates none; a later call does, and the existing ones last until then.
      */
     void openAhead(Instant now) {
         Instant wanted = now.plus(lease.lifetime()).plus(length().multipliedBy(AHEAD));
@@ -83,11 +83,11 @@ final class Epochs {
             if (!failure.is(SqlFailure.LOCK_NOT_AVAILABLE)) {
                 throw failure;
             }
-            LOG.info("epochs are made later, chunk_data is in use made_until={}", covered(epochs, now));
+            LOG.info("postponed creating epochs: chunk_data is locked created_until={}", covered(epochs, now));
         }
     }
 
-    /** As {@link #at}, among those read last: asks the database nothing. */
+    /** Returns the epoch like {@link #at}, but only from the cached list. */
     Optional<Epoch> find(Instant leasedUntil) {
         return find(leasedUntil, known);
     }
@@ -97,8 +97,8 @@ final class Epochs {
     }
 
     /**
-     * Up to when there are epochs without a gap; the start of the present one where there is none. Before now a gap is
-     * none: what was made there would be due, dropped and made again for ever.
+     * Returns the time until which there are epochs without a gap; the start of the current epoch if it does not exist.
+     * Gaps before now do not count: an epoch there would be due at once, and be dropped and created again for ever.
      */
     private Instant covered(List<Epoch> epochs, Instant now) {
         long length = length().toMillis();
@@ -112,7 +112,10 @@ final class Epochs {
         return covered;
     }
 
-    /** {@code until}, or the start of the first epoch between it and {@code from}, made when epochs had another length. */
+    /**
+     * Returns {@code until}, or the start of the first epoch between {@code from} and it, which was created when epochs
+     * had another length.
+     */
     private static Instant before(List<Epoch> epochs, Instant from, Instant until) {
         return epochs.stream().map(Epoch::starts).filter(starts -> starts.isAfter(from) && starts.isBefore(until))
                 .min(Instant::compareTo).orElse(until);

@@ -4,32 +4,33 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Something that is not as it should be.
+ * A fault that a check found.
  *
- * @param subject what it is about
- * @param detail  in words for people
- * @param repair  sets it right if it still is wrong, or has a job do so; throws ProblemException where that failed. Empty where nothing can
- *                be done here
+ * @param subject id of the chunk, or name of the count, that is wrong
+ * @param detail  description for people
+ * @param repair  corrects the fault if it still exists, or lets a job do so; throws ProblemException if that failed.
+ *                Empty if the fault cannot be repaired here
  */
 public record Finding(Kind kind, String subject, String detail, Optional<Runnable> repair) {
+    /** Returns the finding with the name of its object before the detail. */
+    public Finding of(String object) {
+        return new Finding(kind, subject, object + ": " + detail, repair);
+    }
+
     /** What may be wrong. */
     public enum Kind {
-        /** No server that answers keeps a chunk of what has a name. */
+        /** No server that answers keeps a chunk of an object. */
         CHUNK_MISSING,
-        /** A chunk of what has a name has fewer copies than are wanted. */
+        /** A chunk of an object has fewer copies than are wanted. */
         COPIES_MISSING,
-        /** Bytes that a name's tree names as a node of it are none. */
+        /** A chunk that should be a node of an object's tree is not one. */
         TREE_BROKEN,
-        /** A chunk of what has a name is here without the pin of the name. */
+        /** A chunk of an object is here without the object's pin. */
         PIN_MISSING,
         /** The row of a chunk says that it has pins, and it has none, or the other way round. */
         PIN_MARK_WRONG,
-        /** No name anywhere needs a pin. */
-        PIN_UNNEEDED,
-        /** The counts of slots and bytes are not those of the chunks. */
-        SLOTS_UNEQUAL,
-        /** The counts of names and of the bytes that they stand for are not those of the names. */
-        USAGE_UNEQUAL;
+        /** The counts of slots and bytes do not match the chunks. */
+        SLOTS_UNEQUAL;
 
         /** In lower case, with hyphens. */
         public String text() {

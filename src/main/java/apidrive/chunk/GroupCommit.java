@@ -17,29 +17,30 @@ import org.slf4j.LoggerFactory;
 import apidrive.problem.ProblemException;
 
 /**
- * Lets concurrent writes of one kind share transactions: a few writers each take what has gathered while the commits before
- * were being flushed. A lone write waits for nobody; where there was company a moment ago, as many are waited for as there were then,
- * some at most and for milliseconds (PostgreSQL has {@code commit_delay} and {@code commit_siblings} to such an end, which share the
- * flush alone). The more transactions are under way, the more writes another must carry to be begun beside them, for PostgreSQL is
- * fast where they are few and large. Whatever ends lets what waits begin. The queue is bounded in number, and what waited too long is
- * refused unwritten. Threads share it.
+ * Commits concurrent writes in shared transactions. Thread-safe.
  *
- * @param <W> what is to be written: a chunk, the names of an object
- * @param <R> what became of it
+ * <p>A few threads each take the writes that have arrived while earlier transactions were being committed. A single
+ * write is committed at once. If several writes came together a moment ago, the next transaction waits for as many of
+ * them, but only for milliseconds. (PostgreSQL's {@code commit_delay} has the same purpose, but shares only the flush.)
+ * The more transactions run, the more writes the next one needs to begin, because PostgreSQL is fastest with few large
+ * transactions. The queue is bounded, and a write that has waited too long is refused.
+ *
+ * @param <W> what is written, such as a chunk
+ * @param <R> the result of a write
  */
 public final class GroupCommit<W, R> implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GroupCommit.class);
     private static final Duration RETRY = Duration.ofSeconds(1);
     private static final Duration STOP_PATIENCE = Duration.ofSeconds(20);
     private static final Duration GATHERING = Duration.ofMillis(5);  // twice what a flush takes
-    private static final int LONGEST = 3;  // times that, where transactions take as long
+    private static final int LONGEST = 3;  // times as long, if transactions take longer
 
     /**
      * How writes share transactions.
      *
-     * @param most    writes in one, at most
-     * @param company writes, 2 or more: with more a transaction costs each of them hardly less
-     * @param writers transactions at once
+     * @param most    largest number of writes in a transaction
+     * @param company number of writes, 2 or more, at which more writes hardly make a transaction more efficient
+     * @param writers largest number of transactions at the same time
      */
     public record Sharing(int most, int company, int writers) {
     }
@@ -60,18 +61,18 @@ public final class GroupCommit<W, R> implements AutoCloseable {
     private boolean stopping;
 
     /**
-     * Starts its threads; at most {@code capacity} writes wait, each at most {@code patience}.
+     * Starts the threads. At most {@code capacity} writes wait, each for at most {@code patience}.
      *
-     * @param name        what the threads are called by
-     * @param transaction commits some writes, in their order, and returns what became of each; what it throws they all get
+     * @param name        part of the names of the threads
+     * @param transaction commits writes, and returns a result for each, in order; if it throws, all of them fail
      */
     public GroupCommit(String name, Function<List<W>, List<R>> transaction, Sharing sharing, int capacity, Duration patience) {
         this(name, transaction, sharing, capacity, patience, GATHERING);
     }
 
     /**
-     * As the other; {@code gathering} is how long company is waited for, from the end of the transaction before: longer where that took
-     * longer itself, three times as long at most.
+     * Like the public constructor. {@code gathering} is how long a transaction waits for more writes after the last one
+     * ended. If that one took longer, it waits as long, but at most three times {@code gathering}.
      */
     GroupCommit(String name, Function<List<W>, List<R>> transaction, Sharing sharing, int capacity, Duration patience,
             Duration gathering) {
@@ -90,8 +91,8 @@ public final class GroupCommit<W, R> implements AutoCloseable {
     }
 
     /**
-     * Hands over a write. The future completes after the commit that holds it was flushed, or exceptionally with
-     * a {@link ProblemException} or the failure of the database. Throws BUSY when the queue is full.
+     * Adds a write. The future completes after the transaction was committed, or fails with a {@link ProblemException}
+     * or the failure of the database. Throws BUSY if the queue is full.
      */
     public synchronized CompletableFuture<R> submit(W write) {
         CompletableFuture<R> result = add(write);
@@ -99,7 +100,7 @@ public final class GroupCommit<W, R> implements AutoCloseable {
         return result;
     }
 
-    /** As the other for writes that came together, for one transaction where they fit into it. Where the queue is full a future fails. */
+    /** Adds writes that came together, if possible for one transaction. If the queue is full, their futures fail. */
     public synchronized List<CompletableFuture<R>> submit(List<W> writes) {
         List<CompletableFuture<R>> results = new ArrayList<>();
         for (W write : writes) {
@@ -113,7 +114,7 @@ public final class GroupCommit<W, R> implements AutoCloseable {
         return results;
     }
 
-    /** Writes that wait now. */
+    /** Returns how many writes wait. */
     synchronized int waiting() {
         return queue.size();
     }
@@ -122,7 +123,7 @@ public final class GroupCommit<W, R> implements AutoCloseable {
         return capacity;
     }
 
-    /** Stores what waits, for at most 20 seconds, and takes no more. */
+    /** Commits the waiting writes, for at most 20 seconds, and refuses new ones. */
     @Override
     public void close() {
         synchronized (this) {
@@ -144,14 +145,14 @@ public final class GroupCommit<W, R> implements AutoCloseable {
 
     private CompletableFuture<R> add(W write) {
         if (stopping || queue.size() >= capacity) {
-            throw busy(stopping ? "the node is stopping" : "too much is waiting to be stored");
+            throw busy(stopping ? "the node is stopping" : "too many writes are waiting");
         }
         Waiting<W, R> waiting = new Waiting<>(write, System.nanoTime(), new CompletableFuture<>());
         queue.add(waiting);
         return waiting.result();
     }
 
-    /** Wakes a writer, also one that is to look at the clock while company is waited for. */
+    /** Wakes a thread if a transaction can begin, or must wait for more writes. */
     private void beginIfWorthIt() {
         if (!queue.isEmpty() && (underWay == 0 || isWorthATransaction())) {
             notify();
@@ -180,7 +181,7 @@ public final class GroupCommit<W, R> implements AutoCloseable {
         }
     }
 
-    /** Waits for what is worth a transaction; empty when the node stops and nothing is left. */
+    /** Waits until a transaction can begin, and returns its writes; empty if the node stops and none are left. */
     private synchronized List<Waiting<W, R>> take() throws InterruptedException {
         while (!isWorthATransaction() && !stopping) {
             boolean isGathering = underWay == 0 && !queue.isEmpty();
@@ -194,14 +195,20 @@ public final class GroupCommit<W, R> implements AutoCloseable {
         return group;
     }
 
-    /** Those that are expected where none is under way, then company, its square: there is always one whose end lets the rest begin. */
+    /**
+     * Whether enough writes wait: the expected number if no transaction runs, {@code company} if one runs, its square
+     * if two run, and so on.
+     */
     private boolean isWorthATransaction() {
         int least = underWay > 0 ? (int) Math.min(sharing.most(), Math.pow(sharing.company(), underWay))
                 : System.nanoTime() - expectedUntil < 0 ? expected : 1;
         return queue.size() >= least;
     }
 
-    /** Who had company may have it again; to be told before anybody hears of his write, for then the next comes from himself. */
+    /**
+     * Expects as many writes as this transaction had. This runs before the clients get their answers, because their
+     * next writes come right after these.
+     */
     private synchronized void expect(int written, long took) {
         expected = Math.min(Math.min(sharing.company(), sharing.most()), written + queue.size());
         expectedUntil = System.nanoTime() + Math.max(gatheringNanos, Math.min(took, LONGEST * gatheringNanos));

@@ -7,13 +7,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
+import apidrive.manifest.StoredObject;
 import apidrive.wire.ChunkId;
 import apidrive.wire.IdPrefix;
 
 /**
- * The chunks of this node, as peers compare them and jobs walk through them. Thread-safe. Lists contain the undamaged chunks that
- * a lease or a pin keeps at {@code now}. Each method is one transaction. Where {@link ChunkService} has a method of the same name, a node calls that
- * one, since it keeps the heap's copies in step.
+ * The chunks of this node, for jobs and for comparisons with peers. Lists contain the undamaged chunks that a lease or
+ * a pin keeps at {@code now}. If {@link ChunkService} has a method of the same name, call that one, because it also
+ * updates the cache. Thread-safe; each method is one transaction.
  */
 public interface Inventory {
     /** The most entries that {@link #list} returns at once. */
@@ -26,19 +27,23 @@ public interface Inventory {
      */
     List<Summary> summaries(Collection<IdPrefix> within, int bits, Instant now, Instant settled);
 
-    /** At most {@code limit} (up to {@link #MAX_LIST}) chunks within {@code within}, their ids above {@code after}, ascending. */
+    /**
+     * Returns at most {@code limit} (up to {@link #MAX_LIST}) chunks within {@code within} with ids above {@code
+     * after}, ascending.
+     */
     List<Held> list(Collection<IdPrefix> within, ChunkId after, int limit, Instant now);
 
-    /** Those of {@code ids} that are kept, in no order. */
+    /** Returns those of {@code ids} that are kept, in no order. */
     List<Held> held(Collection<ChunkId> ids, Instant now);
 
     /**
-     * Extends leases to the given end, and the wanted copies to the given number, where these are greater. Passes over chunks that the
-     * node does not have, and those that nothing keeps any more: only bytes bring them back. Callers bound what a peer told them.
+     * Extends leases and increases wanted copies to the given values. Ignores chunks that the node does not have, and
+     * those that nothing keeps any more: only a new copy of the bytes brings them back. The caller limits values that
+     * come from a peer.
      */
     void merge(Collection<Held> leases, Instant now);
 
-    /** Notes that the bytes of these were read and match. */
+    /** Notes that the bytes of these chunks were read and match their ids. */
     void checked(Collection<ChunkId> ids, Instant now);
 
     /**
@@ -50,9 +55,9 @@ public interface Inventory {
     /** Returns the pins of each chunk above {@code after}, at most {@code most} of each, ascending; chunks without any are left out. */
     Map<ChunkId, Set<UUID>> pins(Collection<ChunkId> ids, UUID after, int most);
 
-    /**
-     * Adds pins to chunks, but for released ones. Returns the chunks that this node has: from now on each has all of its given pins,
-     * or they are released.
-     */
+    /** Returns the objects whose roots are among these chunks. */
+    Map<ChunkId, StoredObject> objects(Collection<ChunkId> ids);
+
+    /** Adds pins to chunks, except released pins. Returns those of the chunks that this node has. */
     Set<ChunkId> pin(Map<ChunkId, Set<UUID>> told);
 }

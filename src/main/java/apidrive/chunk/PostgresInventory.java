@@ -16,6 +16,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
+import apidrive.manifest.StoredObject;
 import apidrive.sql.Database;
 import apidrive.sql.Instants;
 import apidrive.sql.Sql;
@@ -56,9 +57,11 @@ public final class PostgresInventory implements Inventory {
             RETURNING chunk.id, chunk.epoch, chunk.size""";
 
     private final Database database;
+    private final ObjectTable objects;
 
     public PostgresInventory(Database database) {
         this.database = database;
+        this.objects = new ObjectTable(database);
     }
 
     @Override
@@ -117,6 +120,11 @@ public final class PostgresInventory implements Inventory {
     }
 
     @Override
+    public Map<ChunkId, StoredObject> objects(Collection<ChunkId> ids) {
+        return objects.find(ids);
+    }
+
+    @Override
     public Set<ChunkId> pin(Map<ChunkId, Set<UUID>> told) {
         return database.inTransaction(connection -> {
             Set<ChunkId> known = PinRows.lock(connection, told.keySet());
@@ -141,7 +149,10 @@ public final class PostgresInventory implements Inventory {
         return deleteRows(connection, ids);
     }
 
-    /** The first rows of the parts, which are asked for in twos, fours, eights, so that few are read in vain. */
+    /**
+     * Reads the first rows of the given parts. It queries one part first, then two, four, and so on, to read few rows
+     * that the page has no room for.
+     */
     private List<Held> page(Collection<IdPrefix> within, ChunkId after, int limit, Instant now) {
         List<IdRange> ranges = IdRange.of(within).stream().filter(range -> !range.isBelow(after)).toList();
         return database.inTransaction(connection -> {

@@ -1,16 +1,18 @@
 package apidrive.chunk;
 
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 
 import apidrive.sql.Database;
+import apidrive.sql.Instants;
 import apidrive.sql.Sql;
 import apidrive.wire.ChunkId;
 
 /** The rows of {@code pin}. Thread-safe; each method is one transaction. */
-public final class PostgresPins {
+public final class PostgresPins implements PinOwners {
     private static final String LACKING = """
             SELECT id FROM apidrive.chunk
              WHERE id = ANY (?) AND NOT EXISTS (SELECT FROM apidrive.pin WHERE pin = ? AND pin.chunk = chunk.id)""";
@@ -22,15 +24,11 @@ public final class PostgresPins {
                 SELECT (SELECT pin.pin FROM apidrive.pin WHERE pin.pin > page.pin ORDER BY pin.pin LIMIT 1), place + 1
                   FROM page
                  WHERE page.pin IS NOT NULL AND place < ?)
-            SELECT pin, EXISTS (SELECT FROM apidrive.released_pin WHERE released_pin.pin = page.pin)
-              FROM page
-             WHERE pin IS NOT NULL
-             ORDER BY pin""";
-    private static final String COUNT = "SELECT count(*) FROM apidrive.pin WHERE pin = ?";
+            SELECT pin FROM page WHERE pin IS NOT NULL ORDER BY pin""";
 
-    /** A pin, and whether it is released, so that a job deletes its rows. */
-    public record Pin(UUID id, boolean isReleased) {
-    }
+    private static final String SILENT = "INSERT INTO apidrive.silent_owner (owner, since) VALUES (?, ?) ON CONFLICT DO NOTHING";
+    private static final String SILENT_SINCE = "SELECT since FROM apidrive.silent_owner WHERE owner = ?";
+    private static final String ANSWERED = "DELETE FROM apidrive.silent_owner WHERE owner = ANY (?)";
 
     private final Database database;
 
@@ -44,15 +42,28 @@ public final class PostgresPins {
                 Set.copyOf(Columns.ids(connection, LACKING, Columns.uuids(connection, ids), pin)));
     }
 
-    /** Returns at most {@code limit} pins above {@code after}, ascending. */
-    public List<Pin> after(UUID after, int limit) {
-        return database.inTransactionByIndex(connection -> Sql.rows(connection, AFTER,
-                row -> new Pin(row.getObject(1, UUID.class), row.getBoolean(2)), after, limit));
+    @Override
+    public List<UUID> after(UUID after, int limit) {
+        return database.inTransactionByIndex(connection ->
+                Sql.rows(connection, AFTER, row -> row.getObject(1, UUID.class), after, limit));
     }
 
-    /** Returns the number of chunks that have the pin here. */
-    public long count(UUID pin) {
-        return database.inTransactionByIndex(connection ->
-                Sql.first(connection, COUNT, row -> row.getLong(1), pin).orElseThrow());
+    @Override
+    public Instant silentSince(UUID pin, Instant now) {
+        return database.inTransaction(connection -> {
+            Sql.run(connection, SILENT, owner(pin), now);
+            return Sql.first(connection, SILENT_SINCE, row -> Instants.instant(row, 1), owner(pin)).orElse(now);
+        });
+    }
+
+    @Override
+    public void answered(Collection<UUID> owners) {
+        database.autocommit(connection -> Sql.run(connection, ANSWERED,
+                connection.createArrayOf("uuid", owners.stream().map(PostgresPins::owner).toArray())));
+    }
+
+    /** The first 8 bytes of the id of a node, which are all that its pins contain of it. */
+    private static UUID owner(UUID pinOrNode) {
+        return new UUID(pinOrNode.getMostSignificantBits(), 0);
     }
 }

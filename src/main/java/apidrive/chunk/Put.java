@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 
+import apidrive.manifest.StoredObject;
 import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 import apidrive.wire.NodeId;
@@ -19,20 +20,22 @@ import apidrive.wire.NodeId;
 /**
  * A chunk to store.
  *
- * @param copies      how many copies the network is to have of it, 1 to {@link #MAX_COPIES}
- * @param isFresh     whether a client stores it just now; false for a copy that a peer sends
+ * @param copies      copies that the network should have, 1 to {@link #MAX_COPIES}
+ * @param isFresh     whether a client stores it now; false for a copy that a peer sends
  * @param leasedUntil end of its lease, shortened to one lifetime from now; in the past: no lease
- * @param owed        nodes that still lack a copy: noted as rows of {@code heal} in the same transaction
+ * @param owed        nodes that still lack a copy, which the same transaction notes in {@code heal}
  * @param pins        pins of the objects that contain it
+ * @param object      the object whose root it is; empty for other chunks
  */
-public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil, Collection<NodeId> owed, Set<UUID> pins) {
+public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil, Collection<NodeId> owed, Set<UUID> pins,
+        Optional<StoredObject> object) {
     /** More copies than this add no useful safety. */
     public static final int MAX_COPIES = 8;
-    /** Copies if the client names no number: two may fail. */
+    /** Copies if the client does not ask for a number: two may be lost. */
     public static final int USUAL_COPIES = 3;
     /** Time for the storing node to send missing copies itself, before the heal queue does. */
     public static final Duration OWED_AFTER = Duration.ofSeconds(30);
-    /** Two stores of a client within this time write the lease once. */
+    /** If a client stores a chunk twice within this time, the lease is written once. */
     private static final Duration AT_ONCE = Duration.ofMinutes(1);
 
     public Put {
@@ -43,17 +46,17 @@ public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil,
 
     /** A chunk that a client stores by itself: its lease begins now. */
     public static Put leased(Chunk chunk, int copies, Collection<NodeId> owed) {
-        return new Put(chunk, copies, true, Instant.MAX, owed, Set.of());
+        return new Put(chunk, copies, true, Instant.MAX, owed, Set.of(), Optional.empty());
     }
 
     /** A chunk that a client stores as part of an object. */
-    public static Put pinned(Chunk chunk, int copies, Collection<NodeId> owed, UUID pin) {
-        return new Put(chunk, copies, true, Instant.EPOCH, owed, Set.of(pin));
+    public static Put pinned(Chunk chunk, int copies, Collection<NodeId> owed, UUID pin, Optional<StoredObject> object) {
+        return new Put(chunk, copies, true, Instant.EPOCH, owed, Set.of(pin), object);
     }
 
     /** A copy that a peer sends. */
     public static Put copy(Chunk chunk, int copies, Instant leasedUntil, Set<UUID> pins) {
-        return new Put(chunk, copies, false, leasedUntil, List.of(), pins);
+        return new Put(chunk, copies, false, leasedUntil, List.of(), pins, Optional.empty());
     }
 
     /** Whether a lease or a pin keeps the chunk at {@code now}. */
@@ -61,19 +64,19 @@ public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil,
         return !pins.isEmpty() || leasedUntil.isAfter(now);
     }
 
-    /** The same without released pins; empty if nothing keeps the chunk then. */
+    /** Returns the chunk without released pins; empty if nothing else keeps it. */
     Optional<Put> without(Set<UUID> released, Instant now) {
         if (released.stream().noneMatch(pins::contains)) {
             return Optional.of(this);
         }
         Set<UUID> left = new HashSet<>(pins);
         left.removeAll(released);
-        return Optional.of(new Put(chunk, copies, isFresh, leasedUntil, owed, left)).filter(put -> put.isAlive(now));
+        return Optional.of(new Put(chunk, copies, isFresh, leasedUntil, owed, left, object)).filter(put -> put.isAlive(now));
     }
 
     /**
-     * Whether the row of the same chunk lacks something that this has. A lease that a client begins is written unless the last
-     * one began a moment ago: a node that is about to delete its copy sees by this that the chunk was stored again.
+     * Whether this put changes the row of a known chunk. A new lease of a client is written unless the last one began a
+     * moment ago: a node that is about to delete its copy then sees that the chunk was stored again.
      */
     boolean adds(int knownCopies, Instant knownUntil) {
         return !pins.isEmpty() || copies > knownCopies
@@ -85,8 +88,8 @@ public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil,
     }
 
     /**
-     * Returns those that are alive when {@code term} begins, each chunk once, ascending, with leases that end no later than
-     * the term. Several puts of one chunk are joined; of those that bring other bytes under one id the first counts.
+     * Returns the puts that are alive when {@code term} begins, one for each chunk, ascending, with leases that end no
+     * later than the term. Several puts of one chunk are merged; if their bytes differ, the first one counts.
      */
     static SortedMap<ChunkId, Put> distinct(List<Put> puts, Lease.Term term) {
         SortedMap<ChunkId, Put> distinct = new TreeMap<>();
@@ -96,7 +99,8 @@ public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil,
     }
 
     private Put within(Lease.Term term) {
-        return leasedUntil.isAfter(term.until()) ? new Put(chunk, copies, isFresh, term.until(), owed, pins) : this;
+        return leasedUntil.isAfter(term.until()) ? new Put(chunk, copies, isFresh, term.until(), owed, pins, object)
+                : this;
     }
 
     private Put and(Put other) {
@@ -107,6 +111,7 @@ public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil,
         Set<UUID> allPins = new HashSet<>(pins);
         allPins.addAll(other.pins());
         return new Put(chunk, Math.max(copies, other.copies()), isFresh || other.isFresh(),
-                leasedUntil.isAfter(other.leasedUntil()) ? leasedUntil : other.leasedUntil(), allOwed, allPins);
+                leasedUntil.isAfter(other.leasedUntil()) ? leasedUntil : other.leasedUntil(), allOwed, allPins,
+                other.object().or(() -> object));
     }
 }

@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import apidrive.sql.Instants;
+import apidrive.manifest.StoredObject;
 import apidrive.sql.Sql;
 import apidrive.sql.SqlFailure;
 import apidrive.wire.ChunkId;
@@ -38,7 +40,7 @@ final class PutWork {
     /** In all partitions: the row of a damaged chunk may name a wrong one, or one that was dropped. */
     private static final String DELETE_BYTES = "DELETE FROM apidrive.chunk_data WHERE id = ?";
 
-    /** The row of a chunk that a put brings. */
+    /** The row of a chunk that is stored again. */
     private record Known(Digest digest, int copies, Instant leasedUntil, boolean isDamaged, int size) {
     }
 
@@ -57,8 +59,8 @@ final class PutWork {
     }
 
     /**
-     * Stores {@code brought}, in ascending order, so that two puts lock the same rows in one order, beside other
-     * transactions. False where that may take too many slots: then the transaction is to be rolled back.
+     * Stores chunks while other transactions may store some, too. Rows are locked in ascending order, which avoids
+     * deadlocks. Returns false if there may be too few slots; then the caller rolls back the transaction.
      */
     boolean put(Map<ChunkId, Arrival> brought) throws SQLException {
         Map<ChunkId, Arrival> arrivals = new TreeMap<>(unreleased(brought));
@@ -76,7 +78,7 @@ final class PutWork {
         return true;
     }
 
-    /** As {@link #put} while no other transaction adds, down to the last slot. */
+    /** Stores chunks like {@link #put}, but while no other transaction adds any, so that the last slot can be used. */
     void putAlone(Map<ChunkId, Arrival> brought) throws SQLException {
         Map<ChunkId, Arrival> arrivals = unreleased(brought);
         SlotLedger.Permit permit = ledger.enterAlone(connection);
@@ -106,12 +108,12 @@ final class PutWork {
         owe(arrivals.values().stream());
     }
 
-    /** What became of the put, which may have been joined with others of the same chunk. */
+    /** Returns the result of a put, which may have been merged with others of the same chunk. */
     PutResult result(Put put) {
         return put.without(released, term.now()).isPresent() ? results.get(put.chunk().id()) : PutResult.refused(OBJECT_DELETED);
     }
 
-    /** Leaves out released pins, and chunks that nothing else keeps. */
+    /** Removes released pins, and chunks that nothing else keeps. */
     private Map<ChunkId, Arrival> unreleased(Map<ChunkId, Arrival> brought) throws SQLException {
         released = PinRows.released(connection,
                 brought.values().stream().flatMap(one -> one.put().pins().stream()).collect(Collectors.toSet()));
@@ -128,10 +130,11 @@ final class PutWork {
         List<Arrival> some = inserted.stream().map(arrivals::get).toList();
         rows.insertBytes(some);
         PinRows.insert(connection, pins(some));
+        ObjectTable.save(connection, objects(some));
         some.forEach(arrival -> results.put(arrival.id(), PutResult.kept(arrival.put().leasedUntil())));
     }
 
-    /** Chunks that were deleted meanwhile have no result then. */
+    /** Updates known chunks. A chunk that was deleted meanwhile gets no result. */
     private void storeKnown(Map<ChunkId, Arrival> arrivals) throws SQLException {
         if (arrivals.isEmpty()) {
             return;
@@ -164,13 +167,19 @@ final class PutWork {
         if (!adding.isEmpty()) {
             Leases.merge(connection, adding.stream().map(Arrival::put).toList(), Instant.EPOCH)
                     .forEach((id, until) -> results.put(id, PutResult.kept(until)));
-            PinRows.add(connection, pins(adding.stream().filter(arrival -> results.containsKey(arrival.id())).toList()));
+            List<Arrival> known = adding.stream().filter(arrival -> results.containsKey(arrival.id())).toList();
+            PinRows.add(connection, pins(known));
+            ObjectTable.save(connection, objects(known));
         }
     }
 
     private static Map<ChunkId, Set<UUID>> pins(List<Arrival> arrivals) {
         return arrivals.stream().filter(one -> !one.put().pins().isEmpty())
                 .collect(Collectors.toMap(Arrival::id, one -> one.put().pins()));
+    }
+
+    private static List<StoredObject> objects(List<Arrival> arrivals) {
+        return arrivals.stream().sorted(Comparator.comparing(Arrival::id)).flatMap(one -> one.put().object().stream()).toList();
     }
 
     private Map<ChunkId, Known> known(Collection<ChunkId> ids) throws SQLException {

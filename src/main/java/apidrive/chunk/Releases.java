@@ -3,54 +3,65 @@ package apidrive.chunk;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
 import apidrive.wire.ChunkId;
 
 /**
- * Released pins. A release is final: the node refuses chunks that are stored with a released pin, and deletes the rows of the
- * pin with all chunks that nothing else keeps. It searches for such rows three times, because a transaction that stores a chunk
- * may have begun before the release. Thread-safe; each method is one transaction.
+ * Released pins. A release is final: the node refuses chunks that are stored with a released pin, and deletes the rows
+ * of the pin with all chunks that nothing else keeps. It searches for such rows three times, because a transaction that
+ * stores a chunk may have begun before the release. Thread-safe; each method is one transaction.
  */
 public interface Releases {
     /** How long a node remembers a released pin. */
     Duration REMEMBERED = Duration.ofDays(60);
 
-    /** A pin that was released at that time; {@code number} is its position in the order in which this node learned of them. */
-    record Released(long number, UUID pin, Instant at) {
-    }
+    /**
+     * How long a node keeps a pin that begins with its id but that it does not know, such as that of an unfinished
+     * upload.
+     */
+    Duration UNKNOWN_KEPT = Duration.ofDays(30);
 
     /** The chunks that were deleted, and whether the pin has more. */
     record Freed(Set<ChunkId> chunks, boolean isMore) {
     }
 
-    /** Releases pins now. {@code areSent}: this node need not send them to peers. */
-    default void add(Collection<UUID> pins, Instant now, boolean areSent) {
-        Map<UUID, Instant> releasedAt = new HashMap<>();
-        pins.forEach(pin -> releasedAt.put(pin, now));
-        add(releasedAt, now, areSent);
-    }
+    /** Releases pins of this node at that time. */
+    void schedule(Collection<UUID> pins, Instant at);
 
-    /** Adds pins with the time of their release. A known pin keeps its time and number. */
-    void add(Map<UUID, Instant> releasedAt, Instant now, boolean areSent);
+    /** Releases scheduled pins now instead of at their time. */
+    void hasten(Instant now);
 
-    /** Returns at most {@code limit} pins that may still have rows, those first that have waited longest. */
+    /** Releases no scheduled pin before {@code until}. */
+    void postpone(Instant until);
+
+    /** Releases at most {@code limit} scheduled pins whose time has come. */
+    void releaseDue(Instant now, int limit);
+
+    /** Notes that other nodes have released these pins. */
+    void add(Collection<UUID> pins, Instant now);
+
+    /**
+     * Returns those of these pins of this node that are released. A pin that the node does not know is released {@link
+     * #UNKNOWN_KEPT} after the first call with it. {@code runningTime} is the clock for this.
+     */
+    Set<UUID> released(Collection<UUID> pins, Instant now, Instant runningTime);
+
+    /** Returns at most {@code limit} pins that may still have rows, beginning with those that have waited longest. */
     List<UUID> due(Instant now, int limit);
 
-    /** Returns at most {@code limit} pins that are still to be sent to peers. */
+    /** Returns at most {@code limit} released pins of this node that are still to be sent to other nodes. */
     List<UUID> unsent(int limit);
 
-    /** Notes that these were sent to peers. */
+    /** Notes that these were sent to the other nodes. */
     void sent(Collection<UUID> pins);
 
-    /** Returns at most {@code limit} released pins after {@code number}, in the order in which this node learned of them. */
-    List<Released> after(long number, int limit);
-
-    /** Forgets at most {@code limit} pins that were released longer ago than {@link #REMEMBERED}; returns how many. */
+    /**
+     * Forgets at most {@code limit} pins that were released longer ago than {@link #REMEMBERED}; returns how many. Pins
+     * that were released at a later time than now, before the clock was set back, are due at once.
+     */
     int forget(Instant now, int limit);
 
     /**

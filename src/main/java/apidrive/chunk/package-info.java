@@ -1,38 +1,47 @@
 /**
  * Stores chunks in PostgreSQL, and decides how long they are kept.
  *
- * <p>A chunk is kept while it has a lease or a pin. A {@link apidrive.chunk.Lease} is for chunks that clients store one by one: it ends
- * 30 days after the last retrieval, by the {@link apidrive.chunk.LeaseClock}. A pin is for chunks of objects.
+ * <p>A chunk is kept while it has a lease or a pin. A {@link apidrive.chunk.Lease} is for chunks that clients store one
+ * by one: it ends 30 days after the last retrieval, by the {@link apidrive.chunk.LeaseClock}. A pin is for chunks of
+ * objects.
  *
  * <p><b>Why a kept object cannot vanish.</b>
  * <ol>
- * <li>Each object that is stored gets a pin: a new random id.
+ * <li>Each object that is stored gets a pin: a new id, which only the node that created it may release.
  * <li>Beside every copy of each of its chunks is a row (pin, chunk), written in the transaction that stores the chunk.
  * <li>These rows never expire, so nothing has to renew them.
  * <li>A foreign key makes PostgreSQL refuse to delete a chunk that has such a row.
- * <li>A row is deleted only when its pin is released, because the last name of the object was deleted or its upload failed, or by step 8.
- * <li>A release is final, and the same bytes stored again get a new pin, so a release that arrives late or twice deletes nothing newer.
- * <li>A copy without all pins of the chunk does not count as a copy, unless its node knows that the missing pins are released.
- * <li>A node deletes a copy, or reports that it is drained, only after every node that should have the chunk confirmed a copy that counts.
+ * <li>A row is deleted only when its pin is released, or with its copy (8). A pin is released when the object was
+ * deleted, when its upload failed, or when its owner has not known it for 30 days.
+ * <li>A release is final, and the same bytes stored again get a new pin, so a release that arrives late or twice
+ * deletes nothing newer.
+ * <li>A copy without all pins of the chunk does not count as a copy, unless its node knows that the missing pins are
+ * released.
+ * <li>A node deletes a copy, or reports that it is drained, only after every node that should have the chunk confirmed
+ * a copy that counts.
  * <li>Every ten minutes nodes compare chunks and pins and copy missing ones; every three weeks they verify all bytes.
- * <li>No pin expires: a node may be off for years, or show any date, and still has its objects.
+ * <li>No pin expires: a node may be off for years, or show any date, and still has its objects. Only in an open network
+ * are the pins of a node released that has not answered for 60 days.
  * </ol>
  *
  * <p>{@link apidrive.chunk.ChunkService} is what the rest of the node calls. Concurrent stores share a transaction
- * ({@link apidrive.chunk.GroupCommit}), and each is answered after the commit was flushed. Retrievals are answered from a
- * {@link apidrive.chunk.ChunkCache}, or share statements ({@link apidrive.chunk.GroupRead}). {@link apidrive.chunk.Renewals} collects
- * the leases that retrievals extend and writes them together. {@link apidrive.chunk.Inventory} lists chunks for peers and jobs.
+ * ({@link apidrive.chunk.GroupCommit}), and each is answered after the commit was flushed. Retrievals are answered from
+ * a {@link apidrive.chunk.ChunkCache}, or share statements ({@link apidrive.chunk.GroupRead}).
+ * {@link apidrive.chunk.Renewals} collects the leases that retrievals extend and writes them together.
+ * {@link apidrive.chunk.Inventory} lists chunks for peers and jobs.
  *
- * <p>Bytes are in another table than the small rows, partitioned by the day on which leases end ({@link apidrive.chunk.Epochs}). Dropping a
- * partition deletes a day's chunks with almost no WAL; deleting them one by one would write as much WAL as they have bytes.
- * {@link apidrive.chunk.EpochJob} moves the chunks that are still kept out of a due partition first. Bytes of pinned chunks are in a
- * partition of their own, which is never dropped.
+ * <p>Bytes are in another table than the small rows, partitioned by the day on which leases end
+ * ({@link apidrive.chunk.Epochs}). Dropping a partition deletes a day's chunks with almost no WAL; deleting them one by
+ * one would write as much WAL as they have bytes. {@link apidrive.chunk.EpochJob} moves the chunks that are still kept
+ * out of a due partition first. Bytes of pinned chunks are in a partition of their own, which is never dropped.
  *
- * <p>Chunks that are deleted before their day free their slots at once. A job deletes their bytes later ({@link apidrive.chunk.Leftovers}),
- * because both in one transaction took 5 s for 1 GiB. {@link apidrive.chunk.SlotLedger} counts slots in the transaction that takes them,
- * in several rows: a single one would make each commit wait for the one before.
+ * <p>Chunks that are deleted before their day free their slots at once. A job deletes their bytes later
+ * ({@link apidrive.chunk.Leftovers}), because both in one transaction took 5 s for 1 GiB.
+ * {@link apidrive.chunk.SlotLedger} counts slots in the transaction that takes them, in several rows: a single one
+ * would make each commit wait for the one before.
  *
- * <p>{@link apidrive.chunk.BlockList} lists the chunks that an administrator blocked. Each {@link apidrive.chunk.Check} compares tables
- * that must agree, page by page, and repairs each {@link apidrive.chunk.Finding} in its own transaction after looking again.
+ * <p>{@link apidrive.chunk.BlockList} lists the chunks that an administrator blocked. Each {@link apidrive.chunk.Check}
+ * compares tables that must agree, page by page, and repairs each {@link apidrive.chunk.Finding} in its own transaction
+ * after looking again.
  */
 package apidrive.chunk;

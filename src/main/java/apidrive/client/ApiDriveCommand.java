@@ -29,7 +29,6 @@ public final class ApiDriveCommand {
     public static CommandLine commandLine() {
         CommandLine commands = new CommandLine(new ApiDriveCommand());
         commands.registerConverter(ServerUrl.class, text -> converted(text, ServerUrl::parse));
-        commands.registerConverter(NamePath.class, text -> converted(text, NamePath::parse));
         commands.registerConverter(DrivePath.class, text -> converted(text, DrivePath::parse));
         commands.getCommandSpec().usageMessage().exitCodeList(exitCodes());
         commands.setParameterExceptionHandler((wrong, arguments) -> {

@@ -18,15 +18,15 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code fsck}: has a server compare what it knows with what is kept. */
-@Command(name = "fsck", description = {"Compares a server's names, and the trees of what they mean, with the network's chunks, and its "
-        + "chunks, pins and counts with each other. Prints a line for each thing that is wrong.",
-        "Exit code 0 when nothing is, or all was repaired; 3 when something is left, or could not be told since a server was silent."},
+/** {@code fsck}: asks a server to check its files and objects, and prints what is wrong. */
+@Command(name = "fsck", description = {"Checks that the network has all chunks of a server's files and "
+        + "objects, and that the server counts its chunks and slots correctly. Prints a line for each fault.",
+        "Exit code 0: no fault is left; 3: faults are left, or a server did not answer."},
         mixinStandardHelpOptions = true)
 final class FsckCommand implements Callable<Integer> {
-    /** In this order: pins that the first part repairs are not missing in the next ones. */
-    private static final List<String> PARTS = List.of("names", "chunks", "pins", "slots", "usage");
-    private static final Duration LIMIT = Duration.ofMinutes(10);  // of a page, all of which may be repaired
+    /** In this order: repairing files and objects changes the pins that the part chunks checks. */
+    private static final List<String> PARTS = List.of("files", "objects", "chunks", "slots");
+    private static final Duration LIMIT = Duration.ofMinutes(10);  // for a page in which everything is repaired
 
     @Spec
     private CommandSpec spec;
@@ -34,7 +34,8 @@ final class FsckCommand implements Callable<Integer> {
     @Mixin
     private AdminOptions admin;
 
-    @Option(names = "--repair", description = "Set right what can be; copies that are missing are noted, and made by the server's jobs.")
+    @Option(names = "--repair",
+            description = "Repair what can be repaired. The server makes missing copies soon afterwards.")
     private boolean repairs;
 
     @Option(names = {"-q", "--quiet"}, description = "No progress on stderr, only errors.")
@@ -52,7 +53,7 @@ final class FsckCommand implements Callable<Integer> {
         try (Progress progress = new Progress(spec.commandLine().getErr(), isQuiet, Progress.isTerminal(), "fsck " + admin.server(),
                 PARTS.size(), Progress.THINGS)) {
             for (String part : PARTS) {
-                compare(part, out);
+                check(part, out);
                 progress.advance(1);
             }
         }
@@ -61,25 +62,25 @@ final class FsckCommand implements Callable<Integer> {
         return found == repaired && unknown == 0 && silent.isEmpty() ? ExitCode.DONE : ExitCode.INCOMPLETE;
     }
 
-    private void compare(String part, PrintWriter out) throws InterruptedException {
+    private void check(String part, PrintWriter out) throws InterruptedException {
         Optional<String> after = Optional.of("");
         while (after.isPresent()) {
             Document page = admin.fsck(new Document().with("Part", part).with("After", after.get()).with("Repair", repairs), LIMIT);
             checked.merge(part, count(page, "Checked"), Long::sum);
             unknown += count(page, "Unknown");
             for (Object finding : list(page, "Findings")) {
-                tell((Document) finding, out);
+                print((Document) finding, out);
             }
             list(page, "Silent").forEach(server -> silent.add(Table.printable(server.toString())));
             Optional<String> next = page.text("Next");
             if (next.equals(after)) {
-                throw new CommandFailure(ExitCode.FAILED, admin.server() + ": its answer leads nowhere");
+                throw new CommandFailure(ExitCode.FAILED, admin.server() + ": it repeats the same page");
             }
             after = next;
         }
     }
 
-    private void tell(Document finding, PrintWriter out) {
+    private void print(Document finding, PrintWriter out) {
         boolean isRepaired = finding.get("Repaired", Boolean.class).orElse(false);
         found++;
         repaired += isRepaired ? 1 : 0;
@@ -91,7 +92,7 @@ final class FsckCommand implements Callable<Integer> {
     private String summary() {
         String counts = checked.entrySet().stream().map(part -> part.getKey() + " " + part.getValue()).collect(Collectors.joining(", "));
         return "checked: " + counts + "; found: " + found + ", repaired: " + repaired + (unknown == 0 ? "" : ", unknown: " + unknown)
-                + (silent.isEmpty() ? "" : "; silent: "
+                + (silent.isEmpty() ? "" : "; no answer from: "
                 + silent.stream().sorted().collect(Collectors.joining(", ")));
     }
 

@@ -1,7 +1,6 @@
 package apidrive.client;
 
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,12 +70,8 @@ final class PutCommand implements Callable<Integer> {
             + "it back from any server of the network. Writes no manifest.")
     private boolean asObject;
 
-    @Option(names = "--name", paramLabel = "NAMESPACE/NAME", description = "With --object: give the object this name, by which any "
-            + "server of the network finds it. What it meant before stays as an earlier version.")
-    private NamePath name;
-
-    @Option(names = "--lifetime", paramLabel = "TIME", description = "With --object: how long it is kept, and its name: seconds, or a "
-            + "duration as P30D or PT12H. Default: until it is deleted.")
+    @Option(names = "--lifetime", paramLabel = "TIME", description = "With --object: how long the object is kept: "
+            + "seconds, or a duration such as P30D or PT12H. Default: until it is deleted.")
     private String lifetime;
 
     @Option(names = "--out", paramLabel = "PATH", description = "Where to write the manifest: a file, or a folder for those "
@@ -107,9 +102,6 @@ final class PutCommand implements Callable<Integer> {
         if (asObject && (out != null || direct)) {
             throw new ParameterException(spec.commandLine(), "an object has no manifest to be written with --out, and its server sees to "
                     + "the copies, without --direct");
-        }
-        if (name != null && (!asObject || files.size() > 1)) {
-            throw new ParameterException(spec.commandLine(), "--name is for one file, stored with --object");
         }
         requireLawfulLifetime();
         List<ServerUrl> distinct = servers.stream().distinct().toList();
@@ -143,20 +135,20 @@ final class PutCommand implements Callable<Integer> {
         long began = System.nanoTime();
         Path journal = file.resolveSibling(file.getFileName() + OBJECT_JOURNAL);
         String wishes = Stream.of(copies == null ? "" : "copies=" + copies, ack == null ? "" : "ack=" + ack)
-                .filter(wish -> !wish.isEmpty()).map(wish -> "&" + wish).collect(Collectors.joining());
+                .filter(wish -> !wish.isEmpty()).collect(Collectors.joining("&"));
         ObjectPut.Done done;
         try (Progress progress = transfer.progress("put " + file.getFileName(), Files.size(file), 0)) {
-            done = new ObjectPut(http, servers.get(0), wishes.isEmpty() ? "" : "?" + wishes.substring(1),
+            done = new ObjectPut(http, servers.get(0), wishes.isEmpty() ? "" : "?" + wishes,
                     Optional.ofNullable(lifetime), transfer.patience())
                     .put(file, journal, progress);
         }
-        URI url = name == null ? done.url() : new Naming(http, transfer.patience()).give(name, done.root(), servers.get(0),
-                wishes + (lifetime == null ? "" : "&lifetime=" + lifetime));
         Files.delete(journal);
         Duration took = Duration.ofNanos(System.nanoTime() - began);
-        report.done(new Document().with("File", file.toString()).with("Root", done.root().toString()).with("Url", url.toString())
+        report.done(new Document().with("File", file.toString()).with("Root", done.root().toString())
+                .with("Url", done.url().toString())
                 .with("Bytes", done.bytes()).with("Sha256", done.sha256()).with("Seconds", took.toNanos() / 1e9),
-                file + ": " + Progress.bytes(done.bytes()) + " in " + Progress.words(took) + ", object " + done.root() + " " + url,
+                file + ": " + Progress.bytes(done.bytes()) + " in " + Progress.words(took) + ", object " + done.root()
+                + " " + done.url(),
                 ExitCode.DONE);
     }
 

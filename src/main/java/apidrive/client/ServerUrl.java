@@ -82,12 +82,7 @@ record ServerUrl(URI base) {
         return at(API + "/object/" + root);
     }
 
-    /** What the name means; {@code query} is empty or begins with a question mark. */
-    URI name(NamePath name, String query) {
-        return at(API + "/name/" + name.path() + query);
-    }
-
-    /** A file or folder of a space; {@code query} as above. */
+    /** A file or folder of a space; {@code query} is empty or begins with a question mark. */
     URI files(String space, DrivePath path, String query) {
         return at(API + "/files/" + encoded(space) + "/" + path.encoded() + query);
     }

@@ -18,7 +18,7 @@
  * ({@code CopyToDrive}, {@code CopyFromDrive}), so that it can show one progress for all; then {@code CopyTasks}
  * copies several files at a time.
  *
- * <p>{@code FsckCommand} drives a server through what it compares, a page a call, so that progress shows and no call is long.
+ * <p>{@code FsckCommand} asks a server for one page of checks at a time, so no call takes long.
  *
  * <p>Nothing that a server answers is trusted: bodies are bounded, ids and digests checked.
  */

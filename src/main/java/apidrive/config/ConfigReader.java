@@ -5,6 +5,7 @@ import static apidrive.config.Setting.*;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -61,7 +62,8 @@ final class ConfigReader {
             faults.add(name(STORE_WRITERS) + " must leave two connections of " + name(POOL) + " to retrievals");
         }
         long slots = number(SLOTS, 0, MOST_SLOTS);
-        NodeConfig config = new NodeConfig(data, settings.text(HOST), port, optionalPath(ACCESS_LOG), url(port), label(ZONE), jdbc(), directory(),
+        URI url = url(port);
+        NodeConfig config = new NodeConfig(data, settings.text(HOST), port, optionalPath(ACCESS_LOG), url, label(ZONE), jdbc(), directory(url),
                 duration(DATABASE_WAIT, Duration.ZERO, Duration.ofHours(1)), pool,
                 slots, duration(LIFETIME, Duration.ofMinutes(1), Duration.ofDays(3_650)), size(CACHE_BYTES, 1L << 40),
                 store, read(pool - store.writers() - 1), objects(), doors(port),
@@ -291,19 +293,21 @@ final class ConfigReader {
         return Optional.of(new NodeConfig.Jdbc(url, runner, owner));
     }
 
-    private NodeConfig.Directory directory() {
+    /** A join token may name this node itself, which is at {@code self}: it has the directory then. */
+    private NodeConfig.Directory directory(URI self) {
+        Duration restoreWindow = duration(RESTORE_WINDOW, Duration.ZERO, Duration.ofDays(366));
         Optional<URI> node = settings.text(DIRECTORY_NODE).isEmpty() ? token().map(JoinToken::directory)
                 : web(settings.text(DIRECTORY_NODE)).or(() -> fault(DIRECTORY_NODE, "must be the http or https URL of a node",
                         Optional.empty()));
         if (settings.text(DIRECTORY_JDBC_URL).isEmpty()) {
             requireClosed(DIRECTORY_NODE, !settings.text(DIRECTORY_NODE).isEmpty());
-            return new NodeConfig.Directory(Optional.empty(), node);
+            return new NodeConfig.Directory(Optional.empty(), node.filter(url -> !url.equals(self)), restoreWindow);
         }
         checkUrl(DIRECTORY_JDBC_URL, DIRECTORY_JDBC_PASSWORD_FILE);
         requireClosed(DIRECTORY_JDBC_URL, true);
         NodeConfig.Role role = new NodeConfig.Role(roleName(DIRECTORY_JDBC_USER), password(DIRECTORY_JDBC_PASSWORD_FILE));
         return new NodeConfig.Directory(Optional.of(new NodeConfig.Jdbc(settings.text(DIRECTORY_JDBC_URL), role, role)),
-                Optional.empty());
+                Optional.empty(), restoreWindow);
     }
 
     private void requireClosed(Setting setting, boolean isSet) {

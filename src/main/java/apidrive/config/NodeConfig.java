@@ -47,8 +47,12 @@ public record NodeConfig(
     public record Jdbc(String url, Role runner, Role owner) {
     }
 
-    /** Where the files and folders are: in a database, or at another node; in the node's own database if both are empty. */
-    public record Directory(Optional<Jdbc> jdbc, Optional<URI> node) {
+    /**
+     * Where the files and folders are: in a database, or at another node; in the node's own database if both are empty.
+     *
+     * @param restoreWindow how long the bytes of deleted files are kept
+     */
+    public record Directory(Optional<Jdbc> jdbc, Optional<URI> node, Duration restoreWindow) {
     }
 
     /** A PostgreSQL role. The password never shows in {@link #toString()}. */

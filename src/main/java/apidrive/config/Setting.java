@@ -1,5 +1,6 @@
 package apidrive.config;
 
+import java.net.URL;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
@@ -10,79 +11,92 @@ import java.util.function.Function;
  * {@code --jdbc-url}, and {@code apidrive.jdbc-url} as a system property.
  */
 public enum Setting {
-    CONFIG("", "Properties file with settings; empty: DATA/apidrive.properties where that exists"),
-    DATA("~/.apidrive", "The node's own folder: the embedded PostgreSQL, which is started again where it ends, and its passwords"),
-    HOST("127.0.0.1", "Address that `serve` listens on; 0.0.0.0 for every one"),
-    PORT("8080", "Port that `serve` listens on, 1 to 65535; 0 takes any free one"),
-    ACCESS_LOG("", "File that `serve` adds a line to for each request, without ids and queries; one a day, for 31 days, with "
-            + "yyyy_mm_dd in its name; empty: none"),
-    URL("", "How others reach this node, http or https; empty: http://localhost:PORT"),
-    ZONE("default", "Where this node stands (a rack, a site): 1 to 64 letters, digits, . _ -"),
-    JDBC_URL("", "jdbc:postgresql://… of an external database; empty: JNDI jdbc/apidrive, else an embedded PostgreSQL"),
+    CONFIG("", "Properties file with settings; empty: DATA/apidrive.properties, if it exists"),
+    DATA("~/.apidrive", "The node's own folder, with the embedded PostgreSQL and its passwords"),
+    HOST("127.0.0.1", "Address that `serve` listens on; 0.0.0.0 for all addresses of the machine"),
+    PORT("8080", "Port that `serve` listens on, 1 to 65535; 0 for any free one"),
+    ACCESS_LOG("", "File to which `serve` writes a line for each request, without ids and queries; with yyyy_mm_dd "
+            + "in its name, one file a day, kept for 31 days; empty: none"),
+    URL("", "URL at which others reach this node, http or https; empty: http://localhost:PORT"),
+    ZONE("default", "Where this node is, such as a rack or a site: 1 to 64 letters, digits, . _ -; copies of a "
+            + "chunk are spread over zones"),
+    JDBC_URL("", "jdbc:postgresql://… of an external database; empty: JNDI jdbc/apidrive, else an embedded "
+            + "PostgreSQL"),
     JDBC_USER("apidrive", "Role that the node runs as"),
-    JDBC_PASSWORD_FILE("", "File that holds that role's password"),
+    JDBC_PASSWORD_FILE("", "File with the password of this role"),
     JDBC_OWNER("", "Role that owns the tables and migrates them; empty: the role that the node runs as"),
-    JDBC_OWNER_PASSWORD_FILE("", "File that holds the owner's password"),
-    DIRECTORY_NODE("", "URL of another node of this closed network, which has the files and folders for both; empty: as a token in JOIN "
-            + "says, else this node has its own"),
-    DIRECTORY_JDBC_URL("", "jdbc:postgresql://… of the database of another node of this closed network, which has the files and folders "
-            + "for both; empty: this node's own database has its files and folders"),
+    JDBC_OWNER_PASSWORD_FILE("", "File with the password of the owner"),
+    DIRECTORY_NODE("", "URL of the node of this closed network that has the files and folders; empty: as the token "
+            + "in JOIN says, else this node has its own"),
+    DIRECTORY_JDBC_URL("", "jdbc:postgresql://… of the database of the node that has the files and folders, in a "
+            + "closed network; empty: this node's own database"),
     DIRECTORY_JDBC_USER("apidrive", "Role that the other node runs as"),
-    DIRECTORY_JDBC_PASSWORD_FILE("", "File that holds that role's password"),
-    DATABASE_WAIT("PT30S", "How long serve waits for the database at its start, ISO-8601 duration; "
-            + "a WAR in Tomcat or Jetty waits without limit"),
-    POOL("12", "Database connections, 4 to 200; writers and readers take theirs from these"),
+    DIRECTORY_JDBC_PASSWORD_FILE("", "File with the password of this role"),
+    RESTORE_WINDOW("P2D", "How long the bytes of deleted files are kept, so that a restored backup of this age "
+            + "finds them, PT0S to P366D; shorter when less than 5 % of the slots are free"),
+    DATABASE_WAIT("PT30S", "How long `serve` waits for the database when it starts, ISO 8601 duration; in Tomcat "
+            + "and Jetty the node waits without limit"),
+    POOL("12", "Database connections, 4 to 200"),
     SLOTS("327680", "Room for chunks of at most 64 KiB, 0 to 10^12; the default is 20 GiB"),
-    LIFETIME("P30D", "How long a chunk that no object contains is kept after it was stored or last retrieved, PT1M to P3650D"),
-    CACHE_BYTES("64MiB", "Heap for chunks read often, 0 to 1 TiB; plain bytes or with KiB, MiB, GiB"),
+    LIFETIME("P30D", "How long a chunk that clients stored one by one is kept after it was stored or last "
+            + "retrieved, PT1M to P3650D"),
+    CACHE_BYTES("64MiB", "Heap for chunks that are read often, 0 to 1 TiB; bytes, or with KiB, MiB, GiB"),
     STORE_WRITERS("3", "Transactions that store chunks at the same time, 1 to 16, at most POOL − 2"),
-    STORE_QUEUE("1024", "Chunks that may wait to be stored, 64 to 65536; beyond it a store is answered 503"),
-    STORE_WAIT("PT10S", "How long a chunk may wait to be stored before it is answered 503, PT0.1S to PT5M"),
-    READERS("", "Statements that read chunks at the same time, each for up to 16 retrievals, 1 to 64; empty: one for each "
-            + "processor, at least 2"),
-    READ_QUEUE("256", "Retrievals that may wait for the database, 1 to 65536; beyond it one is answered 503"),
-    OBJECT_BYTES("1024GiB", "The most bytes of an object, 64KiB to 1 PiB"),
-    READ_AHEAD("16", "Chunks of an object that are fetched before its reader takes them, 2 to 256, for each download"),
-    UPLOADS("32", "Objects that are taken in at once, 1 to 10000, each with a thread of the server and up to 3 MiB of heap; beyond it "
-            + "one is answered 503"),
-    DOWNLOADS("64", "Objects that are given out at once, 1 to 10000, each with a thread of the server; beyond it one is answered 503"),
-    UPLOAD_LIFETIME("P1D", "How long an upload is kept after it last went on, PT1S to P366D"),
-    DOORS("sos,dtfc", "Ways in for clients of other systems on every port that PORT_DOORS does not name, comma-separated: sos-upload, "
-            + "sos-download, sos-blob, sos for all three, dtfc; none for none"),
-    PORT_DOORS("", "Ports with such ways in and nothing else, as 9991=sos-upload,9992=sos-download,3001=sos-blob; a port that is named "
-            + "again has both; `serve` listens on them, in a container they are connectors of its own"),
-    SOS_STRICT("true", "Whether bytes are refused that SOS clients store under 40 hexadecimal digits which are not their SHA-1"),
-    DTFC_HTTPS("false", "Whether a GET at the dtfc door without TLS is sent on to https, unless it asks after health, comes from another dtfc or "
-            + "names this host itself"),
-    DTFC_DELETED_STAYS("false", "Whether bytes that were deleted at the dtfc door are refused when somebody stores them there again"),
-    DTFC_TRANSFERS("32", "Requests of one address (IPv6: one /64) that the dtfc door serves at once, up to 10000, 0 for any number; beyond it "
-            + "one is answered 429"),
-    DTFC_COPIES("", "Copies of some files stored there, as video/*=2,*.log=1: the first rule that fits the name or the type counts; of "
-            + "others there are COPIES"),
-    DTFC_PEER_FILE("", "File with URLs of servers of the original dtfc, one a line, that a GET at that door asks, in this order, for what no "
-            + "node keeps; what they have is kept from then on; read again when it changes"),
-    DTFC_COUCHDB("", "URL of a CouchDB by whose sessions DTFC_TRANSFERS tells users apart: whoever brings its cookie AuthSession there is "
-            + "counted by name, from whatever address; empty: none"),
-    WRITE_TOKENS("false", "Whether whoever stores, names or deletes something, by any door, has to bring a token that an administrator "
-            + "made; reading stays open"),
+    STORE_QUEUE("1024", "Chunks that may wait to be stored, 64 to 65536; more are answered 503"),
+    STORE_WAIT("PT10S", "How long a chunk may wait to be stored before the answer is 503, PT0.1S to PT5M"),
+    READERS("", "Statements that read chunks at the same time, each for up to 16 retrievals, 1 to 64; empty: one "
+            + "for each processor, at least 2"),
+    READ_QUEUE("256", "Retrievals that may wait for the database, 1 to 65536; more are answered 503"),
+    OBJECT_BYTES("1024GiB", "Largest size of a file or object, 64KiB to 1 PiB"),
+    READ_AHEAD("16", "Chunks that a download fetches in advance, 2 to 256"),
+    UPLOADS("32", "Uploads of files and objects at the same time, 1 to 10000, each with a thread of the server and "
+            + "up to 3 MiB of heap; more are answered 503"),
+    DOWNLOADS("64", "Downloads of files and objects at the same time, 1 to 10000, each with a thread of the "
+            + "server; more are answered 503"),
+    UPLOAD_LIFETIME("P1D", "How long a resumable upload is kept after its last request, PT1S to P366D"),
+    DOORS("sos,dtfc", "Protocols of other systems on all ports except those in PORT_DOORS, comma-separated: "
+            + "sos-upload, sos-download, sos-blob, sos for all three, dtfc; or none"),
+    PORT_DOORS("", "Ports with one protocol only, such as 9991=sos-upload,9992=sos-download,3001=sos-blob; name a "
+            + "port twice for two protocols; `serve` listens on them, Tomcat and Jetty need connectors for them"),
+    SOS_STRICT("true", "Whether an SOS id of 40 hexadecimal digits must be the SHA-1 of the bytes"),
+    DTFC_HTTPS("false", "Whether the dtfc protocol redirects a GET to https; not for health checks, servers of "
+            + "dtfc and requests from this machine"),
+    DTFC_DELETED_STAYS("false", "Whether bytes that a dtfc client deleted are refused when a dtfc client stores "
+            + "them again"),
+    DTFC_TRANSFERS("32", "dtfc requests of one address (IPv6: one /64) at the same time, up to 10000, 0 for no "
+            + "limit; more are answered 429"),
+    DTFC_COPIES("", "Copies of some files that dtfc clients store, such as video/*=2,*.log=1: the first rule that "
+            + "matches the name or type counts; other files have COPIES"),
+    DTFC_PEER_FILE("", "File with URLs of original dtfc servers, one per line; if no node has a file that a dtfc "
+            + "client requests, the node gets it from the first of them that has it; read again when it changes"),
+    DTFC_COUCHDB("", "URL of a CouchDB; DTFC_TRANSFERS then limits each user with a session there (cookie "
+            + "AuthSession) instead of the address; empty: none"),
+    WRITE_TOKENS("false", "Whether clients need a token from an administrator to store, change or delete, in all "
+            + "protocols; reading stays open"),
     RATE_CHUNKS("1000000", "Chunks that one address (IPv6: one /64) may store in a period, 0 for no limit"),
-    RATE_PERIOD("P1D", "The period of RATE_CHUNKS, PT1S to P366D"),
-    TRUSTED_PROXIES("", "Addresses or CIDR ranges, comma-separated, whose X-Forwarded-For is believed"),
-    NETWORK("default", "Name of the network this node belongs to: 1 to 64 letters, digits, . _ -; others are refused"),
-    NETWORK_KEY_FILE("", "File with the key that all nodes of a closed network share, 16 to 4096 bytes; empty: the network is open"),
-    JOIN("", "Nodes to join by, comma-separated: URLs, or a token that `apidrive join-token` prints on one of them; empty: this node waits "
-            + "to be joined"),
-    JOIN_FILE("", "File with more of them, one a line, or groups of lines as in an SOS configuration; read again when it changes"),
-    ALLOW_PRIVATE_PEERS("", "Whether peers may have loopback, link-local and private addresses; empty: only in a closed network"),
-    GROUP("default", "The group this node is listed under: 1 to 64 letters, digits, . _ -"),
-    WEIGHT("", "Its share of the network's chunks beside other nodes' weights, 0 for none, up to 10^12; empty: SLOTS"),
+    RATE_PERIOD("P1D", "Period of RATE_CHUNKS, PT1S to P366D"),
+    TRUSTED_PROXIES("", "Addresses or CIDR ranges of proxies, comma-separated; only their X-Forwarded-For counts"),
+    NETWORK("default", "Name of the network of this node: 1 to 64 letters, digits, . _ -; nodes of other networks "
+            + "are refused"),
+    NETWORK_KEY_FILE("", "File with the key that all nodes of a closed network share, 16 to 4096 bytes; empty: the "
+            + "network is open"),
+    JOIN("", "Nodes of the network to join, comma-separated: URLs, or a token that `apidrive join-token` prints on "
+            + "one of them; empty: others join this node"),
+    JOIN_FILE("", "File with more such URLs, one per line, or an SOS configuration file; read again when it changes"),
+    ALLOW_PRIVATE_PEERS("", "Whether other nodes may have loopback, link-local and private addresses; empty: only "
+            + "in a closed network"),
+    GROUP("default", "Group under which this node is listed: 1 to 64 letters, digits, . _ -"),
+    WEIGHT("", "Share of the network's chunks that this node gets, relative to the weights of other nodes, 0 for "
+            + "none, up to 10^12; empty: SLOTS"),
     PREFERRED("false", "Whether clients should ask this node before others"),
-    GOSSIP_PERIOD("PT2S", "How often it probes another node, PT0.05S to PT1M; the same on all nodes"),
-    HEAL_DELAY("PT10M", "How long a node may be dead before its chunks are copied elsewhere, PT1S to P7D"),
-    COPIES("3", "Copies the network is to have of a chunk whose store wishes for no other number, 1 to 8"),
-    ACK("2", "How many of them are durable before a store is answered, 1 to 8 or all; fewer where the network has fewer nodes"),
-    PARTITIONS("1024", "Parts that ids fall into for placement, a power of two from 16 to 1048576; the same on all nodes"),
-    REPAIR_RATE("32MiB", "Bytes a second that healing and scrub may move together, 64KiB to 64GiB; less while users wait");
+    GOSSIP_PERIOD("PT2S", "How often this node checks another one, PT0.05S to PT1M; the same on all nodes"),
+    HEAL_DELAY("PT10M", "How long a node may be unreachable before others replace its copies, PT1S to P7D"),
+    COPIES("3", "Copies of a chunk in the network, if the client does not ask for another number, 1 to 8"),
+    ACK("2", "Copies that must be on disk before a write is answered, 1 to 8 or all; fewer if the network has "
+            + "fewer nodes"),
+    PARTITIONS("1024", "Partitions of the chunk ids, by which chunks are assigned to nodes: a power of two from 16 "
+            + "to 1048576; the same on all nodes"),
+    REPAIR_RATE("32MiB", "Bytes a second that repair may read and copy, 64KiB to 64GiB; less while clients wait");
 
     private static final String ENVIRONMENT_PREFIX = "APIDRIVE_";
     private static final String PROPERTY_PREFIX = "apidrive.";

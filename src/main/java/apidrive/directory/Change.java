@@ -41,11 +41,14 @@ final class Change {
     private final Connection connection;
     private final Caller caller;
     private final Instant now;
+    private final Instant releaseAt;
 
-    Change(Connection connection, Caller caller, Instant now) {
+    /** Pins of deleted contents are released at {@code releaseAt}. */
+    Change(Connection connection, Caller caller, Instant now, Instant releaseAt) {
         this.connection = connection;
         this.caller = caller;
         this.now = now;
+        this.releaseAt = releaseAt;
     }
 
     Connection connection() {
@@ -54,6 +57,12 @@ final class Change {
 
     Instant now() {
         return now;
+    }
+
+    /** Deletes files with all their versions. */
+    void delete(int space, long file) throws SQLException {
+        FileRows.deleteAll(connection, space, List.of(file), releaseAt);
+        EntryRows.delete(connection, space, List.of(file));
     }
 
     void log(int space, String action, String path) throws SQLException {
@@ -129,7 +138,7 @@ final class Change {
         FileVersion version = new FileVersion(file.version().orElseThrow() + 1, draft.object(), draft.metadata(), now);
         FileRows.insertVersion(connection, folder.space(), file.entry(), new FileRows.Stored(version, draft.content()));
         EntryRows.setVersion(connection, folder.space(), file.entry(), version);
-        FileRows.deleteOld(connection, folder.space(), file.entry(), version.number(), now);
+        FileRows.deleteOld(connection, folder.space(), file.entry(), version.number(), releaseAt);
         return version;
     }
 

@@ -35,10 +35,13 @@ public final class Cleaning implements Job {
     }
 
     private final Database database;
+    private final Duration restoreWindow;
     private Instant logCleanedAt = Instant.MIN;
 
-    public Cleaning(Database database) {
+    /** {@code restoreWindow} is that of {@link Directory}. */
+    public Cleaning(Database database, Duration restoreWindow) {
         this.database = database;
+        this.restoreWindow = restoreWindow;
     }
 
     @Override
@@ -64,16 +67,16 @@ public final class Cleaning implements Job {
     }
 
     /** Returns false if nothing is due. */
-    private static boolean deleteBatch(Connection connection, Instant now) throws SQLException {
+    private boolean deleteBatch(Connection connection, Instant now) throws SQLException {
         Optional<Due> due = Sql.first(connection, DUE, row -> new Due(row.getInt(1), row.getLong(2)), now);
         if (due.isPresent()) {
-            deleteBatch(connection, due.get().space(), due.get().entry(), now);
+            deleteBatch(connection, due.get().space(), due.get().entry(), now.plus(restoreWindow));
         }
         return due.isPresent();
     }
 
     /** Deletes files in the first folder that has no subfolders, and the folder itself once it is empty. */
-    private static void deleteBatch(Connection connection, int space, long top, Instant now) throws SQLException {
+    private static void deleteBatch(Connection connection, int space, long top, Instant releaseAt) throws SQLException {
         long entry = top;
         while (true) {
             List<Child> children = Sql.rows(connection, CHILDREN, row -> new Child(row.getLong(1), row.getBoolean(2)),
@@ -84,7 +87,7 @@ public final class Cleaning implements Job {
                 if (children.size() < BATCH) {
                     deleted.add(entry);
                 }
-                FileRows.deleteAll(connection, space, deleted, now);
+                FileRows.deleteAll(connection, space, deleted, releaseAt);
                 EntryRows.delete(connection, space, deleted);
                 return;
             }

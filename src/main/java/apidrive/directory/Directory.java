@@ -5,6 +5,7 @@ import static apidrive.problem.Problem.FORBIDDEN;
 import static apidrive.problem.Problem.MALFORMED;
 
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -12,10 +13,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.chunk.PostgresReleases;
 import apidrive.directory.PathLookup.Found;
 import apidrive.manifest.StoredObject;
+import apidrive.repair.PinId;
 import apidrive.sql.Database;
 import apidrive.sql.Sql;
+import apidrive.wire.NodeId;
 
 /**
  * Changes files and folders. Each method is one transaction, which checks the caller's rights and the precondition,
@@ -33,10 +37,13 @@ public final class Directory {
     private static final String LOCK = """
             SELECT set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true),
                    pg_advisory_xact_lock(?, hashtext(?))""";
+    private static final String OWNER = "SELECT id FROM apidrive.node";
     private static final String LOCK_SHARED = LOCK.replace("xact_lock", "xact_lock_shared");
 
     private final Database database;
     private final InstantSource clock;
+    private final Duration restoreWindow;
+    private volatile NodeId owner;
 
     /** What a transaction does. */
     @FunctionalInterface
@@ -44,9 +51,25 @@ public final class Directory {
         T on(Change change) throws SQLException;
     }
 
-    public Directory(Database database, InstantSource clock) {
+    /** Nodes keep the bytes of deleted files for {@code restoreWindow}, in case the database is restored from a backup. */
+    public Directory(Database database, InstantSource clock, Duration restoreWindow) {
         this.database = database;
         this.clock = clock;
+        this.restoreWindow = restoreWindow;
+    }
+
+    /** Returns a pin for the chunks of a new file. It belongs to the node whose database this is. */
+    public UUID newPin() {
+        if (owner == null) {
+            owner = database.autocommit(connection ->
+                    Sql.first(connection, OWNER, row -> new NodeId(row.getObject(1, UUID.class)))).orElseThrow();
+        }
+        return PinId.create(owner);
+    }
+
+    /** Releases a pin that no file needs. */
+    public void release(UUID pin) {
+        new PostgresReleases(database).schedule(List.of(pin), clock.instant());
     }
 
     /** Throws what {@link #put} would throw now, before the client sends the bytes. Changes and logs nothing. */
@@ -106,8 +129,7 @@ public final class Directory {
             condition.require(target.current().map(FileRows.Stored::version));
             requireDelete(target);
             if (!path.isFolder()) {
-                FileRows.deleteAll(change.connection(), target.space(), List.of(target.entry()), change.now());
-                EntryRows.delete(change.connection(), target.space(), List.of(target.entry()));
+                change.delete(target.space(), target.entry());
             } else if (EntryRows.isEmpty(change.connection(), target.space(), target.entry())) {
                 EntryRows.delete(change.connection(), target.space(), List.of(target.entry()));
             } else if (isRecursive) {
@@ -147,8 +169,7 @@ public final class Directory {
             } else if (existing.get().entry() != source.entry()) {
                 requireOverwrite(wanted, isOverwrite);
                 change.write(folder, wanted.key(), Change.Draft.of(source.current().orElseThrow()), Precondition.NONE);
-                FileRows.deleteAll(change.connection(), source.space(), List.of(source.entry()), change.now());
-                EntryRows.delete(change.connection(), source.space(), List.of(source.entry()));
+                change.delete(source.space(), source.entry());
             }
             change.log(folder.space(), "move", from + " → " + wanted);
             return wanted;
@@ -199,7 +220,8 @@ public final class Directory {
     <T> T change(FilePath path, boolean isExclusive, Caller caller, Work<T> work) {
         return database.inTransaction(connection -> {
             Sql.rows(connection, isExclusive ? LOCK : LOCK_SHARED, row -> row, LOCK_CLASS, path.space());
-            return work.on(new Change(connection, caller, clock.instant()));
+            Instant now = clock.instant();
+            return work.on(new Change(connection, caller, now, now.plus(restoreWindow)));
         });
     }
 

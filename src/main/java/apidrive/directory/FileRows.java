@@ -1,19 +1,21 @@
 package apidrive.directory;
 
+import static apidrive.problem.Problem.BUSY;
+
 import java.nio.charset.StandardCharsets;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.UUID;
 
 import apidrive.chunk.PostgresReleases;
@@ -41,7 +43,7 @@ final class FileRows {
              WHERE space = ? AND entry = ? AND version = ?""".formatted(COLUMNS);
     private static final String INSERT_CONTENT = """
             INSERT INTO apidrive.content (space, content, root, size, sha1, sha256, sha512, stored_at)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?)""";
+            SELECT ?, ?, ?, ?, ?, ?, ?, ? WHERE NOT EXISTS (SELECT FROM apidrive.content WHERE content = ?)""";
     private static final String INSERT_VERSION = """
             INSERT INTO apidrive.version (space, entry, version, content, media_type, metadata, modified_at)
             VALUES (?, ?, ?, ?, ?, ?::jsonb, ?)""";
@@ -67,6 +69,8 @@ final class FileRows {
     private static final String LOCK_CONTENT = """
             SELECT content FROM apidrive.content WHERE space = ? AND content = ANY (?) ORDER BY content FOR UPDATE""";
 
+    private static final Duration RETRY = Duration.ofSeconds(1);
+
     /** A version, and the pin of its content. */
     record Stored(FileVersion version, UUID content) {
     }
@@ -88,12 +92,16 @@ final class FileRows {
         return Sql.first(connection, VERSION, row -> version(row, 1, name), space, entry, version);
     }
 
+    /** Throws BUSY if another content has the pin: of a billion random pins, two may be equal. */
     static void insertContent(Connection connection, int space, UUID pin, StoredObject object,
             Instant now) throws SQLException {
         HexFormat hex = HexFormat.of();
-        Sql.run(connection, INSERT_CONTENT, space, pin, object.root().bytes(), object.size(),
+        int rows = Sql.run(connection, INSERT_CONTENT, space, pin, object.root().bytes(), object.size(),
                 hex.parseHex(object.digests().sha1()),
-                hex.parseHex(object.digests().sha256()), hex.parseHex(object.digests().sha512()), now);
+                hex.parseHex(object.digests().sha256()), hex.parseHex(object.digests().sha512()), now, pin);
+        if (rows == 0) {
+            throw BUSY.because("the node chose an id that is in use; try again", RETRY);
+        }
     }
 
     static void insertVersion(Connection connection, int space, long entry, Stored stored) throws SQLException {
@@ -123,34 +131,32 @@ final class FileRows {
      * Deletes the oldest versions of a file, so that as many remain as the space allows. {@code newest} is the number
      * of the current version.
      */
-    static void deleteOld(Connection connection, int space, long entry, int newest, Instant now) throws SQLException {
+    static void deleteOld(Connection connection, int space, long entry, int newest, Instant releaseAt) throws SQLException {
         release(connection, space, Sql.rows(connection, DELETE_OLD, FileRows::content, space, entry, newest, space),
-                now);
+                releaseAt);
     }
 
     /** Deletes all versions of these files. */
-    static void deleteAll(Connection connection, int space, List<Long> entries, Instant now) throws SQLException {
+    static void deleteAll(Connection connection, int space, List<Long> entries, Instant releaseAt) throws SQLException {
         release(connection, space, Sql.rows(connection, DELETE_ALL, FileRows::content, space,
-                connection.createArrayOf("bigint", entries.toArray())), now);
+                connection.createArrayOf("bigint", entries.toArray())), releaseAt);
     }
 
-    /** Deletes the contents that no version has any more, and releases their pins. */
+    /** Deletes the contents that no version has any more, and releases their pins at that time. */
     private static void release(Connection connection, int space, List<UUID> contents,
-            Instant now) throws SQLException {
+            Instant releaseAt) throws SQLException {
         if (contents.isEmpty()) {
             return;
         }
-        SortedMap<UUID, Instant> released = new TreeMap<>();
+        Set<UUID> released = new HashSet<>();
         Array all = connection.createArrayOf("uuid", contents.toArray());
-        Sql.each(connection, DELETE_CONTENT, row -> released.put(content(row), now), space, all);
+        Sql.each(connection, DELETE_CONTENT, row -> released.add(content(row)), space, all);
         if (released.size() < Set.copyOf(contents).size()
                 && !Sql.rows(connection, LOCK_CONTENT, FileRows::content, space, all).isEmpty()) {
             // Two transactions that delete the last two versions each see the other's: the second one looks again.
-            Sql.each(connection, DELETE_CONTENT, row -> released.put(content(row), now), space, all);
+            Sql.each(connection, DELETE_CONTENT, row -> released.add(content(row)), space, all);
         }
-        if (!released.isEmpty()) {
-            PostgresReleases.add(connection, released, now, false);
-        }
+        PostgresReleases.schedule(connection, released, releaseAt);
     }
 
     private static UUID content(ResultSet row) throws SQLException {

@@ -1,10 +1,13 @@
 package apidrive.drive;
 
+import static apidrive.problem.Problem.FILE_NOT_FOUND;
+
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
 
 import apidrive.directory.Caller;
 import apidrive.directory.Directory;
@@ -16,25 +19,25 @@ import apidrive.directory.Written;
 import apidrive.manifest.Label;
 import apidrive.manifest.StoredObject;
 import apidrive.object.Condition;
-import apidrive.object.Named;
+import apidrive.object.Keeper;
 import apidrive.object.ObjectClaim;
 import apidrive.object.ObjectReader;
 import apidrive.object.ObjectWriter;
 import apidrive.object.OpenObject;
+import apidrive.problem.ProblemException;
 import apidrive.repair.Wish;
 import apidrive.wire.ChunkId;
-import apidrive.wire.Digest;
 
 /** Writes and reads files: their bytes in the network, and their rows in the directory. Thread-safe. */
 public final class Files {
     /**
      * What a client sends to be stored as a file.
      *
-     * @param sha256    of all bytes; empty if the client did not send it
+     * @param condition condition on the bytes
      * @param admission runs before each chunk is stored, and throws if the client exceeds its limits
      */
-    public record Upload(InputStream bytes, String mediaType, Map<String, String> metadata, Optional<Digest> sha256,
-            Wish wish, Runnable admission) {
+    public record Upload(InputStream bytes, Label label, Map<String, String> metadata, Condition condition, Wish wish,
+            Runnable admission) {
     }
 
     /** A version of a file, and its bytes. */
@@ -56,14 +59,15 @@ public final class Files {
     }
 
     /**
-     * Writes a file, and returns when its bytes and its name are durable. After a failure the file is unchanged.
-     * Throws what {@link Directory#put} throws, DIGEST_MISMATCH, TOO_LARGE, and what storing a chunk throws.
+     * Writes a file, and returns when its bytes and its name are durable. After a failure the file is unchanged. Throws
+     * what {@link Directory#put} throws, DIGEST_MISMATCH, TOO_LARGE, and what storing a chunk throws.
+     *
+     * @param path returns the path of the file, which may contain the hash of the stored bytes
      */
-    public Written put(FilePath path, Caller caller, Precondition condition, Upload upload) throws IOException {
-        Condition whole = new Condition(upload.sha256(), Optional.empty(), Optional.empty(), false, List.of());
-        Label label = new Label(upload.mediaType(), Optional.of(path.name()));
-        return writer.write(upload.bytes(), whole, label, upload.wish(), upload.admission(), (object, pin) ->
-                new Named<>(directory.put(path, caller, condition, pin, object, upload.metadata()), Optional.of(pin)));
+    public Written put(Function<StoredObject, FilePath> path, Caller caller, Precondition condition,
+            Upload upload) throws IOException {
+        return writer.write(upload.bytes(), upload.condition(), upload.label(), upload.wish(), upload.admission(),
+                keeper(path, caller, condition, upload.metadata()));
     }
 
     /**
@@ -73,10 +77,7 @@ public final class Files {
     public Written link(FilePath path, Caller caller, Precondition condition, ChunkId root, Label label, Map<String,
             String> metadata) {
         directory.requirePut(path, caller, condition);
-        return claim.name(reader.open(root), (object, pin) -> {
-            StoredObject labelled = new StoredObject(object.root(), object.size(), object.digests(), label);
-            return new Named<>(directory.put(path, caller, condition, pin, labelled, metadata), Optional.of(pin));
-        });
+        return claim.claim(reader.open(root), label, keeper(object -> path, caller, condition, metadata));
     }
 
     /**
@@ -86,5 +87,37 @@ public final class Files {
     public Open open(FilePath path, Caller caller, Optional<Integer> version) {
         FileVersion found = listing.open(path, caller, version);
         return new Open(found, reader.open(found.object()));
+    }
+
+    /** Returns the current version of a file; empty if there is none that the caller may see. */
+    public Optional<FileVersion> find(FilePath path, Caller caller) {
+        try {
+            return Optional.of(listing.open(path, caller, Optional.empty()));
+        } catch (ProblemException e) {
+            if (e.problem() == FILE_NOT_FOUND) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    private Keeper<Written> keeper(Function<StoredObject, FilePath> path, Caller caller, Precondition condition,
+            Map<String, String> metadata) {
+        return new Keeper<>() {
+            @Override
+            public UUID newPin() {
+                return directory.newPin();
+            }
+
+            @Override
+            public Written keep(StoredObject object, UUID pin) {
+                return directory.put(path.apply(object), caller, condition, pin, object, metadata);
+            }
+
+            @Override
+            public void release(UUID pin) {
+                directory.release(pin);
+            }
+        };
     }
 }

@@ -26,6 +26,8 @@ public final class Program {
         commands.addSubcommand(SERVE, serve.spec());
         commands.addSubcommand(ADMIN_LINK, adminLink.spec());
         commands.addSubcommand(JOIN_TOKEN, joinToken.spec());
+        DirectoryCommand directory = new DirectoryCommand();
+        commands.addSubcommand(DirectoryCommand.NAME, directory.spec());
         commands.addSubcommand(new DemoCommand(war));
         return commands.setExecutionStrategy(parsed -> {
             ParseResult last = last(parsed);
@@ -37,6 +39,8 @@ public final class Program {
             return name.equals(SERVE) && !asksForHelp ? serve.run(last)
                     : name.equals(ADMIN_LINK) && !asksForHelp ? adminLink.run(last)
                     : name.equals(JOIN_TOKEN) && !asksForHelp ? joinToken.run(last)
+                    : last.commandSpec().parent() != null && last.commandSpec().parent().name().equals(DirectoryCommand.NAME)
+                            && !asksForHelp ? directory.run(last)
                     : new CommandLine.RunLast().execute(parsed);
         }).execute(args);
     }

@@ -7,9 +7,9 @@ import java.util.HexFormat;
 
 /** What an object's bytes hash to (FIPS 180-4), each in lower-case hexadecimal digits. */
 public record ObjectDigests(String sha1, String sha256, String sha512) {
-    private static final int SHA1_BYTES = 20;
-    private static final int SHA256_BYTES = 32;
-    private static final int SHA512_BYTES = 64;
+    public static final int SHA1_BYTES = 20;
+    public static final int SHA256_BYTES = 32;
+    public static final int SHA512_BYTES = 64;
     /** Of all three, one after another. */
     static final int BYTES = SHA1_BYTES + SHA256_BYTES + SHA512_BYTES;
 

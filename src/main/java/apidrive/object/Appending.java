@@ -28,14 +28,16 @@ import apidrive.repair.NetworkChunks;
 import apidrive.wire.Chunk;
 import apidrive.wire.Digest;
 
-/** One request that adds to an upload. */
+/** One request that appends bytes to an upload. */
 public final class Appending {
-    /** So long a request holds an upload that it says nothing of: more than a container waits for a silent client. */
+    /**
+     * How long a request locks an upload without extending the lock; longer than a container waits for a silent client.
+     */
     static final Duration HOLD = Duration.ofMinutes(1);
-    private static final long SAVED_EACH_BYTES = 16 << 20;  // what is lost at most when the node dies
+    private static final long SAVED_EACH_BYTES = 16 << 20;  // lost at most when the node crashes
     private static final Duration SAVED_EACH = Duration.ofSeconds(10);
 
-    /** How stored leaves are read again; {@code readAhead} of them at once. */
+    /** Reads stored leaves again, at most {@code readAhead} at a time. */
     public record Reading(NetworkChunks chunks, int readAhead, Executor executor) {
     }
 
@@ -44,7 +46,6 @@ public final class Appending {
     private final OptionalLong length;
     private final long most;
     private final ChunkPipe pipe;
-    private final UploadNaming naming;
     private final Cache<Digest, ObjectHash> hashes;
     private final Reading reading;
     private final InstantSource clock;
@@ -52,15 +53,14 @@ public final class Appending {
     private Instant savedAt;
     private long savedBytes;
 
-    /** {@code expiry} tells when an upload is given up that goes on now. */
-    Appending(UploadTable table, UploadTable.Claim claim, OptionalLong length, long most, ChunkPipe pipe, UploadNaming naming,
+    /** {@code expiry} returns when an upload expires that receives no more bytes after the given time. */
+    Appending(UploadTable table, UploadTable.Claim claim, OptionalLong length, long most, ChunkPipe pipe,
             Cache<Digest, ObjectHash> hashes, Reading reading, InstantSource clock, UnaryOperator<Instant> expiry) {
         this.table = table;
         this.claim = claim;
         this.length = length;
         this.most = most;
         this.pipe = pipe;
-        this.naming = naming;
         this.hashes = hashes;
         this.reading = reading;
         this.clock = clock;
@@ -88,7 +88,7 @@ public final class Appending {
         return length.isPresent() && intake.bytes() == length.getAsLong() ? finished(intake) : save(intake, hash);
     }
 
-    /** All that comes, up to the object's end; what is past that throws TOO_LARGE. */
+    /** Stores the bytes that the client sends. Throws TOO_LARGE if they go beyond the end of the object. */
     private void take(Intake intake, ObjectHash hash, InputStream in, boolean isSaved) throws IOException {
         long end = length.orElse(most);
         boolean isOver = false;
@@ -104,7 +104,8 @@ public final class Appending {
             }
         }
         if (!isOver && in.read() >= 0) {
-            throw TOO_LARGE.because("more came than the " + end + " bytes that the object is to have, or may have here");
+            throw TOO_LARGE.because("the client sent more than " + end
+                    + " bytes, the size of the object or the limit of this node");
         }
     }
 
@@ -122,12 +123,6 @@ public final class Appending {
         return upload;
     }
 
-    private void goOn(long bytes) {
-        if (isDue(bytes)) {
-            hold(bytes);
-        }
-    }
-
     private void hold(long bytes) {
         table.hold(claim, clock.instant().plus(HOLD));
         savedAt = clock.instant();
@@ -135,14 +130,10 @@ public final class Appending {
     }
 
     private Upload finished(Intake intake) {
-        Intake.Whole whole = intake.finish(digests -> { });
-        Instant now = clock.instant();
-        StoredObject object = new StoredObject(whole.root(), whole.size(), whole.digests(), claim.row().label());
-        table.naming(claim, clock.instant().plus(HOLD));
-        naming.name(object, claim.row(), () -> goOn(whole.size()));
-        Upload before = upload(whole.size());
+        StoredObject object = intake.finish(claim.row().label(), digests -> { });
+        Upload before = upload(object.size());
         Upload upload = new Upload(before.received(), before.length(), before.metadata(), before.expiresAt(), Optional.of(object.id()));
-        table.finish(claim, upload, object, now);
+        table.finish(claim, upload, object, clock.instant());
         hashes.invalidate(claim.id());
         return upload;
     }
@@ -152,7 +143,7 @@ public final class Appending {
                 Optional.empty());
     }
 
-    /** The digests of all whole leaves so far: as they were left by the request before, where that was here; else they are read again. */
+    /** Returns the hash of all full leaves so far. Reads leaves again that another process received. */
     private ObjectHash hashed() throws IOException {
         Intake.State state = claim.row().state();
         long bytes = claim.row().upload().received() - state.tail().length;
@@ -174,7 +165,7 @@ public final class Appending {
         return hash;
     }
 
-    /** The leaves from {@code from} on of a tree that is not whole yet: as if it were, its last nodes being at hand. */
+    /** Returns the leaves of an unfinished tree, beginning at byte {@code from}. */
     private Iterator<TreeWalk.Leaf> stored(Intake.State state, long from, long to) {
         Map<Digest, byte[]> last = new HashMap<>();
         TreeBuilder tree = new TreeBuilder(TreeShape.STANDARD, node -> last.put(Digest.of(node), node), state.tree());

@@ -11,16 +11,16 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What the bytes of one request are to hash to (tus 1.0, Checksum).
+ * The checksum of the bytes of one request (tus 1.0, Checksum).
  *
  * @param algorithm as Java names it
  */
 public record Checksum(String algorithm, byte[] expected) {
     private static final Map<String, String> ALGORITHMS = Map.of("sha1", "SHA-1", "sha256", "SHA-256", "sha512", "SHA-512");
-    /** Those that are understood, as clients name them. */
+    /** The supported algorithms, as clients name them. */
     public static final List<String> NAMES = List.of("sha1", "sha256", "sha512");
 
-    /** The algorithm's name, a space and the digest in base64; throws MALFORMED. */
+    /** Reads the name of the algorithm, a space and the digest in base64. Throws MALFORMED. */
     public static Checksum parse(String text) {
         String[] parts = text.strip().split(" ", 2);
         String algorithm = ALGORITHMS.get(parts[0].toLowerCase(Locale.ROOT));
@@ -38,14 +38,14 @@ public record Checksum(String algorithm, byte[] expected) {
         try {
             return MessageDigest.getInstance(algorithm);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java has no " + algorithm, e);
+            throw new IllegalStateException("Java lacks " + algorithm, e);
         }
     }
 
     /** Throws CHECKSUM_MISMATCH unless {@code digest} has seen these bytes. */
     void require(MessageDigest digest) {
         if (!MessageDigest.isEqual(digest.digest(), expected)) {
-            throw CHECKSUM_MISMATCH.because("the bytes sent have another " + algorithm + ", and were discarded");
+            throw CHECKSUM_MISMATCH.because("the bytes do not have this " + algorithm + ", and were discarded");
         }
     }
 }

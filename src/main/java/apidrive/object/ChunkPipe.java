@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
+import apidrive.manifest.StoredObject;
 import apidrive.problem.Problem;
 import apidrive.problem.ProblemException;
 import apidrive.repair.NetworkChunks;
@@ -22,51 +23,59 @@ import apidrive.repair.Wish;
 import apidrive.wire.Chunk;
 
 /**
- * Stores the chunks of one object, some at a time: who puts more waits, so that an uploader is no faster than the network. What is
- * busy is asked again, within bounds: an upload of hours is not to fail for a moment's crowd.
+ * Stores the chunks of one object, several at a time. If the network is slower than the client, {@link #put} waits. If
+ * servers are busy for a moment, a chunk is sent again, so that an upload of hours does not fail.
  */
 final class ChunkPipe {
-    private static final int UNDER_WAY = 32;  // chunks: 2 MiB an upload
+    private static final int UNDER_WAY = 32;  // chunks that are being stored: 2 MiB for each upload
     private static final Duration LONGEST_STORE = Duration.ofSeconds(40);
-    private static final Duration PATIENCE = Duration.ofSeconds(30);  // for one chunk while others crowd in
+    private static final Duration PATIENCE = Duration.ofSeconds(30);  // for one chunk, while servers are busy
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final Duration RETRY = Duration.ofSeconds(1);
 
-    private record Errand(Chunk chunk, CompletableFuture<Stored> stored) {
+    private record Errand(Chunk chunk, Optional<StoredObject> object, CompletableFuture<Stored> stored) {
     }
 
     private final NetworkChunks chunks;
     private final Wish wish;
     private final Runnable admission;
-    private final Optional<UUID> pin;
+    private final UUID pin;
     private final Deque<Errand> underWay = new ArrayDeque<>();
     private boolean isBegun;
 
-    /** {@code admission} runs before each chunk, and throws where it is not to be stored; {@code pin} keeps them all. */
-    ChunkPipe(NetworkChunks chunks, Wish wish, Runnable admission, Optional<UUID> pin) {
+    /**
+     * {@code admission} runs before each chunk, and throws if the client exceeds its limits; all chunks get {@code
+     * pin}.
+     */
+    ChunkPipe(NetworkChunks chunks, Wish wish, Runnable admission, UUID pin) {
         this.chunks = chunks;
         this.wish = wish;
         this.admission = admission;
         this.pin = pin;
     }
 
-    /** Stores the chunk in a while. Throws why this one or one before could not be stored. */
+    /** Begins to store a chunk. Throws if this chunk or an earlier one could not be stored. */
     void put(Chunk chunk) {
+        put(chunk, Optional.empty());
+    }
+
+    /** Begins to store a chunk, with the object whose root it is. Throws like {@link #put(Chunk)}. */
+    void put(Chunk chunk, Optional<StoredObject> object) {
         admission.run();
         if (underWay.size() == UNDER_WAY) {
             settle(underWay.remove());
         }
-        underWay.add(submitted(chunk));
+        underWay.add(submitted(chunk, object));
     }
 
-    /** Returns when all are durable, in the number that was wished for. */
+    /** Returns when all chunks are durable on as many servers as the client asked for. */
     void drain() {
         while (!underWay.isEmpty()) {
             settle(underWay.remove());
         }
     }
 
-    /** Nothing of it is wanted any more: returns when what is under way has ended, however that was. */
+    /** Waits until the chunks that are being sent are stored or have failed. */
     void abandon() {
         for (Errand errand = underWay.poll(); errand != null; errand = underWay.poll()) {
             try {
@@ -80,11 +89,11 @@ final class ChunkPipe {
         }
     }
 
-    private Errand submitted(Chunk chunk) {
+    private Errand submitted(Chunk chunk, Optional<StoredObject> object) {
         long begun = System.nanoTime();
         while (true) {
             try {
-                return new Errand(chunk, chunks.submit(chunk, wish, pin));
+                return new Errand(chunk, object, chunks.submit(chunk, wish, Optional.of(pin), object));
             } catch (ProblemException refused) {
                 requirePatience(refused, begun);
                 if (underWay.isEmpty()) {
@@ -110,7 +119,7 @@ final class ChunkPipe {
                 }
                 requirePatience(refused, begun);
                 pause();
-                now = submitted(errand.chunk());
+                now = submitted(errand.chunk(), errand.object());
             } catch (TimeoutException e) {
                 throw BUSY.because("a chunk was not committed in time", RETRY, e);
             } catch (InterruptedException e) {
@@ -119,7 +128,7 @@ final class ChunkPipe {
         }
     }
 
-    /** A server that is away may be back in a moment, which matters to an upload that has begun. */
+    /** Throws the refusal, unless it is temporary and {@link #PATIENCE} has not passed yet. */
     private void requirePatience(ProblemException refused, long begun) {
         Problem problem = refused.problem();
         boolean passes = problem == BUSY || problem == NOT_READY || isBegun && problem == TOO_FEW_SERVERS;

@@ -6,23 +6,28 @@ import java.util.Optional;
 import apidrive.wire.Digest;
 
 /**
- * Under which an object is stored.
+ * Conditions on the bytes of an object that a client stores.
  *
- * @param expected what all of it is to hash to; empty for whatever comes
- * @param sha1     what it is to hash to by that algorithm, in lower-case hexadecimal digits; empty for whatever comes
- * @param sha512   likewise
- * @param onlyNew  whether it is refused where an object of the same bytes is kept already
- * @param not      SHA-256s of objects of which one that is kept already is reason to store nothing
+ * @param expected SHA-256 of the bytes; empty for any bytes
+ * @param sha1     SHA-1 of the bytes, in lower-case hexadecimal digits; empty for any bytes
+ * @param sha512   SHA-512 of the bytes, in the same form
+ * @param onlyNew  whether the object is refused if the network has these bytes already
+ * @param not      SHA-256s: if the network has an object with one of them already, the new object is refused
  */
 public record Condition(Optional<Digest> expected, Optional<String> sha1, Optional<String> sha512, boolean onlyNew, List<Digest> not) {
     public static final Condition NONE = new Condition(Optional.empty(), Optional.empty(), Optional.empty(), false, List.of());
 
-    /** Its SHA-1 is to be this. */
+    /** Requires this SHA-256; empty for any bytes. */
+    public static Condition ofSha256(Optional<Digest> sha256) {
+        return new Condition(sha256, Optional.empty(), Optional.empty(), false, List.of());
+    }
+
+    /** Requires this SHA-1, in lower-case hexadecimal digits. */
     public static Condition ofSha1(String hex) {
         return new Condition(Optional.empty(), Optional.of(hex), Optional.empty(), false, List.of());
     }
 
-    /** Its SHA-512 is to be this. */
+    /** Requires this SHA-512, in lower-case hexadecimal digits. */
     public static Condition ofSha512(String hex) {
         return new Condition(Optional.empty(), Optional.empty(), Optional.of(hex), false, List.of());
     }

@@ -3,29 +3,27 @@ package apidrive.object;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.function.Consumer;
 
+import apidrive.manifest.Label;
 import apidrive.manifest.ObjectDigests;
+import apidrive.manifest.StoredObject;
 import apidrive.manifest.TreeBuilder;
 import apidrive.manifest.TreeNode;
 import apidrive.manifest.TreeShape;
 import apidrive.wire.Chunk;
-import apidrive.wire.Digest;
 
-/** An object on its way in: bytes become leaves, leaves a tree, all of it chunks. At no time is more of it in memory than a few. */
+/** Builds the tree of an object from its bytes and stores the chunks. Only a few of them are in memory at a time. */
 final class Intake {
     /**
-     * As much of an object as came, its whole leaves durable.
+     * The state of an unfinished object whose full leaves are durable.
      *
-     * @param tree what a {@link TreeBuilder} goes on from
-     * @param tail bytes beyond the last whole leaf, fewer than one has
+     * @param tree state of the {@link TreeBuilder}
+     * @param tail bytes after the last full leaf
      */
     record State(byte[] tree, byte[] tail) {
         static final State EMPTY = new State(new byte[Long.BYTES], new byte[0]);
-    }
-
-    /** A whole object, durable but for its name. */
-    record Whole(Digest root, long size, ObjectDigests digests) {
     }
 
     private final ChunkPipe pipe;
@@ -34,7 +32,7 @@ final class Intake {
     private byte[] leaf = new byte[Chunk.MAX_BYTES];
     private int filled;
 
-    /** Goes on from {@code state}; {@code hash} has seen its whole leaves, and sees each that follows. */
+    /** Continues from {@code state}. {@code hash} contains all full leaves so far, and gets all that follow. */
     Intake(ChunkPipe pipe, ObjectHash hash, State state) {
         this.pipe = pipe;
         this.tree = new TreeBuilder(TreeShape.STANDARD, node -> pipe.put(Chunk.of(node)), state.tree());
@@ -43,12 +41,15 @@ final class Intake {
         this.filled = state.tail().length;
     }
 
-    /** Bytes taken in all. */
+    /** Returns the number of bytes so far. */
     long bytes() {
         return tree.bytes() + filled;
     }
 
-    /** Takes at most {@code most} bytes; returns how many there were. After an IOException what came before it is taken. */
+    /**
+     * Reads at most {@code most} bytes, and returns how many there were. After an IOException, the bytes before it
+     * count.
+     */
     long take(InputStream in, long most) throws IOException {
         long taken = 0;
         while (taken < most) {
@@ -67,47 +68,46 @@ final class Intake {
         return taken;
     }
 
-    /** Where it stands, once all of it is durable. */
+    /** Waits until all chunks are durable, and returns the state. */
     State state() {
         pipe.drain();
         return new State(tree.state(), Arrays.copyOf(leaf, filled));
     }
 
     /**
-     * Nothing follows: stores what is left and the tree, the root last, and returns when it is durable. Of an object of one leaf both go
-     * together: whoever meets the root before all is durable finds the leaf gone or here, and no name tells of it. {@code check} is told
-     * the digests before there is a root, and throws where there is to be none.
+     * Stores the remaining chunks, the root last, and returns when all are durable. {@code check} gets the digests
+     * before the root is stored, and throws if the object is refused.
      */
-    Whole finish(Consumer<ObjectDigests> check) {
+    StoredObject finish(Label label, Consumer<ObjectDigests> check) {
         if (tree.bytes() == 0 && filled > 0) {
             byte[] all = Arrays.copyOf(leaf, filled);
             if (!TreeNode.isNode(all)) {
-                return finish(Chunk.of(all), check);
+                hash.update(all);
+                return finish(all, all.length, label, check);
             }
         }
         if (filled > 0) {
             add(Arrays.copyOf(leaf, filled));
             filled = 0;
         }
-        ObjectDigests digests = hash.digests();
-        check.accept(digests);
-        Chunk root = Chunk.of(tree.root(digests));
         if (tree.bytes() > Chunk.MAX_BYTES) {
             pipe.drain();
         }
-        pipe.put(root);
-        pipe.drain();
-        return new Whole(root.digest(), tree.bytes(), digests);
+        return finish(null, tree.bytes(), label, check);
     }
 
-    /** An object that is smaller than a full chunk is stored as one. */
-    private Whole finish(Chunk only, Consumer<ObjectDigests> check) {
-        hash.update(only.data());
+    /**
+     * {@code only} are the bytes of an object that is smaller than a full chunk, which is its own root; null for
+     * others.
+     */
+    private StoredObject finish(byte[] only, long size, Label label, Consumer<ObjectDigests> check) {
         ObjectDigests digests = hash.digests();
         check.accept(digests);
-        pipe.put(only);
+        Chunk root = Chunk.of(only == null ? tree.root(digests) : only);
+        StoredObject object = new StoredObject(root.digest(), size, digests, label);
+        pipe.put(root, Optional.of(object));
         pipe.drain();
-        return new Whole(only.digest(), only.size(), digests);
+        return object;
     }
 
     private void add(byte[] bytes) {

@@ -2,67 +2,71 @@ package apidrive.object;
 
 import static apidrive.problem.Problem.CHUNK_AWAY;
 import static apidrive.problem.Problem.OBJECT_NOT_FOUND;
+import static apidrive.problem.Problem.TOO_LARGE;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Iterator;
-import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 
+import apidrive.manifest.Label;
+import apidrive.manifest.StoredObject;
 import apidrive.manifest.TreeWalk;
 import apidrive.repair.NetworkChunks;
 import apidrive.wire.ChunkId;
 
-/** Gives a name to an object that is kept already: the name claims all of its tree, and so holds it whoever else lets go. */
+/** Gives a new pin to an object that is stored already, so that it stays when its other pins are released. Thread-safe. */
 public final class ObjectClaim {
-    private static final int PAGE = 1_000;  // chunks claimed at once
+    private static final int PAGE = 1_000;  // chunks pinned at once
     private static final Duration RETRY = Duration.ofSeconds(2);
 
     private final NetworkChunks chunks;
-    private final UnnamedLeases leases;
+    private final long most;
 
-    public ObjectClaim(NetworkChunks chunks, UnnamedLeases leases) {
+    /** For objects of at most {@code most} bytes. */
+    public ObjectClaim(NetworkChunks chunks, long most) {
         this.chunks = chunks;
-        this.leases = leases;
+        this.most = most;
     }
 
     /**
-     * Names the object once all of it is claimed. Throws OBJECT_NOT_FOUND where some of it is not there to claim, CHUNK_AWAY where that may
-     * be so, and what {@code naming} throws.
+     * Pins all chunks of the object, and has {@code keeper} record it. Throws OBJECT_NOT_FOUND if a chunk is missing, CHUNK_AWAY if that is
+     * not certain, TOO_LARGE, and what {@code keeper} throws.
      */
-    public <T> T name(OpenObject object, ObjectWriter.Naming<T> naming) {
-        return name(object, naming, () -> { });
-    }
-
-    /** As the other; {@code goOn} runs after each page of chunks that is claimed. */
-    <T> T name(OpenObject object, ObjectWriter.Naming<T> naming, Runnable goOn) {
-        try (UnnamedLeases.Unnamed unnamed = leases.begin()) {
-            Set<ChunkId> page = new HashSet<>();
-            page.add(object.object().id());
-            Iterator<TreeWalk.Leaf> leaves = object.leaves(node -> page.add(ChunkId.of(node)));
+    public <T> T claim(OpenObject object, Label label, Keeper<T> keeper) {
+        if (object.object().size() > most) {
+            throw TOO_LARGE.because("an object has at most " + most + " bytes here");
+        }
+        UUID pin = keeper.newPin();
+        boolean isRecording = false;
+        try {
+            Set<ChunkId> page = new HashSet<>(Set.of(object.object().id()));
+            Iterator<TreeWalk.Leaf> leaves = object.leaves(0, node -> page.add(ChunkId.of(node)));
             while (leaves.hasNext()) {
                 page.add(ChunkId.of(leaves.next().digest()));
                 if (page.size() >= PAGE) {
-                    claim(page, unnamed);
+                    pin(page, pin);
                     page.clear();
-                    unnamed.goOn();
-                    goOn.run();
                 }
             }
-            claim(page, unnamed);
-            goOn.run();
-            return unnamed.name(holder -> naming.name(object.object(), holder), Optional.empty());
+            pin(page, pin);
+            isRecording = true;
+            StoredObject found = object.object();
+            return keeper.keep(new StoredObject(found.root(), found.size(), found.digests(), label), pin);
+        } catch (RuntimeException | Error e) {
+            keeper.releaseAfter(e, pin, isRecording);
+            throw e;
         }
     }
 
-    private void claim(Collection<ChunkId> page, UnnamedLeases.Unnamed unnamed) {
-        Set<ChunkId> missing = chunks.pin(new ArrayList<>(page), unnamed.holder());
+    private void pin(Collection<ChunkId> page, UUID pin) {
+        Set<ChunkId> missing = chunks.pin(page, pin);
         if (!missing.isEmpty()) {
             ChunkId one = missing.iterator().next();
-            throw chunks.info(one).isPresent() ? CHUNK_AWAY.because("chunk " + one + " of the object could not be claimed", RETRY)
-                    : OBJECT_NOT_FOUND.because("chunk " + one + " of the object is kept by no server");
+            throw chunks.info(one).isPresent() ? CHUNK_AWAY.because("chunk " + one + " of the object could not be pinned", RETRY)
+                    : OBJECT_NOT_FOUND.because("chunk " + one + " of the object is missing on all servers");
         }
     }
 }

@@ -5,20 +5,17 @@ import java.time.Instant;
 
 import apidrive.job.Job;
 
-/** Deletes uploads that were given up or died, with their chunks, and rows of objects that were stored long ago. */
+/** Deletes uploads that have expired, and objects whose lifetime has ended, with their chunks. */
 public final class ObjectCleaning implements Job {
     private static final int BATCH = 200;  // rows a transaction
     private static final Duration INTERVAL = Duration.ofMinutes(1);
-    private static final Duration OBJECTS_KNOWN = Duration.ofDays(30);
 
     private final Uploads uploads;
-    private final ObjectTable objects;
-    private final UnnamedLeases leases;
+    private final ObjectPins objects;
 
-    public ObjectCleaning(Uploads uploads, ObjectTable objects, UnnamedLeases leases) {
+    public ObjectCleaning(Uploads uploads, ObjectPins objects) {
         this.uploads = uploads;
         this.objects = objects;
-        this.leases = leases;
     }
 
     @Override
@@ -28,13 +25,12 @@ public final class ObjectCleaning implements Job {
 
     @Override
     public String duty() {
-        return "Deletes uploads that were given up, with their chunks";
+        return "Deletes uploads that have expired, and objects whose lifetime has ended";
     }
 
     @Override
     public Duration step(Instant now) {
-        boolean isMore = uploads.deleteExpired(now, BATCH) == BATCH | objects.deleteOld(now.minus(OBJECTS_KNOWN), BATCH) == BATCH
-                | leases.endDue(now, BATCH) == BATCH;
+        boolean isMore = uploads.deleteExpired(now, BATCH) == BATCH | objects.deleteDue(now, BATCH) == BATCH;
         return isMore ? Duration.ZERO : INTERVAL;
     }
 }

@@ -5,7 +5,7 @@ import java.security.NoSuchAlgorithmException;
 
 import apidrive.manifest.ObjectDigests;
 
-/** The digests of an object, made in one pass. */
+/** Computes the SHA-1, SHA-256 and SHA-512 of an object in one pass. */
 final class ObjectHash {
     private final MessageDigest sha1;
     private final MessageDigest sha256;
@@ -30,21 +30,21 @@ final class ObjectHash {
         bytes += data.length;
     }
 
-    /** So far. */
+    /** Returns the number of bytes so far. */
     long bytes() {
         return bytes;
     }
 
-    /** One that goes its own way from here. */
+    /** Returns an independent copy of the current state. */
     ObjectHash copy() {
         try {
             return new ObjectHash((MessageDigest) sha1.clone(), (MessageDigest) sha256.clone(), (MessageDigest) sha512.clone(), bytes);
         } catch (CloneNotSupportedException e) {
-            throw new IllegalStateException("the digests of this Java cannot be copied", e);
+            throw new IllegalStateException("Java cannot copy its digests", e);
         }
     }
 
-    /** What all of it hashes to; there is nothing more to be done then. */
+    /** Returns the digests of all bytes. The object cannot be used afterwards. */
     ObjectDigests digests() {
         return ObjectDigests.of(sha1.digest(), sha256.digest(), sha512.digest());
     }
@@ -53,7 +53,7 @@ final class ObjectHash {
         try {
             return MessageDigest.getInstance(algorithm);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java has no " + algorithm, e);
+            throw new IllegalStateException("Java lacks " + algorithm, e);
         }
     }
 }

@@ -1,43 +1,52 @@
 package apidrive.object;
 
-import static apidrive.problem.Problem.MALFORMED;
-import static apidrive.problem.Problem.OBJECT_NOT_FOUND;
-
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
+import apidrive.chunk.ObjectTable;
 import apidrive.manifest.StoredObject;
-import apidrive.name.HashNames;
-import apidrive.name.NameKey;
-import apidrive.name.Names;
 import apidrive.wire.ChunkId;
 
-/** Objects as whoever looks after them finds them: by what is known of one, also where its chunks are not to be had. Threads share it. */
+/** Finds objects, and the media type and file name that clients gave, on this node or on others. Thread-safe. */
 public final class ObjectLookup {
-    private final Names names;
     private final ObjectTable table;
-    private final ObjectReader reader;
+    private final ObjectPeers peers;
 
-    public ObjectLookup(Names names, ObjectTable table, ObjectReader reader) {
-        this.names = names;
+    public ObjectLookup(ObjectTable table, ObjectPeers peers) {
         this.table = table;
-        this.reader = reader;
+        this.peers = peers;
+    }
+
+    /** Returns the text in lower case if it is a SHA-1, SHA-256 or SHA-512 in hexadecimal digits. */
+    public static Optional<String> hash(String text) {
+        return text.matches("([0-9a-fA-F]{40}|[0-9a-fA-F]{64}|[0-9a-fA-F]{128})")
+                ? Optional.of(text.toLowerCase(Locale.ROOT)) : Optional.empty();
     }
 
     /**
-     * The object with this root, or of bytes with this SHA-1, SHA-256 or SHA-512, as its latest uploader labelled it. Throws MALFORMED
-     * for a text that is none of these, OBJECT_NOT_FOUND, NAME_AWAY, and what a retrieval throws.
+     * Finds an object by the SHA-1, SHA-256 or SHA-512 of its bytes, in lower case. Throws what {@link
+     * ObjectPeers#find} throws.
      */
-    public StoredObject find(String text) {
-        Optional<NameKey> hash = HashNames.parse(text);
-        if (hash.isPresent()) {
-            return named(hash.get()).orElseThrow(() -> OBJECT_NOT_FOUND.because("no object is known of this hash"));
-        }
-        ChunkId id = ChunkId.parse(text).orElseThrow(() ->
-                MALFORMED.because("'" + text + "' is neither a GUID nor a SHA-1, SHA-256 or SHA-512"));
-        return table.find(id).orElseGet(() -> reader.open(id).object());
+    public Optional<StoredObject> find(String hash) {
+        return table.find(hash).or(() -> peers.find(hash));
     }
 
-    private Optional<StoredObject> named(NameKey key) {
-        return names.find(key).map(record -> new StoredObject(record.root().orElseThrow(), record.size(), record.digests(), record.label()));
+    /**
+     * Finds an object like {@link #find(String)}, but in an open network only on this node: others may give false
+     * answers.
+     */
+    Optional<StoredObject> findForSure(String hash) {
+        return peers.areTrusted() ? find(hash) : table.find(hash);
+    }
+
+    /** Finds an object by its root. Throws what {@link ObjectPeers#find} throws. */
+    public Optional<StoredObject> find(ChunkId root) {
+        return findHere(root).or(() -> peers.find(root.toString()));
+    }
+
+    /** Finds an object by its root, if this node has the root. */
+    Optional<StoredObject> findHere(ChunkId root) {
+        return Optional.ofNullable(table.find(List.of(root)).get(root));
     }
 }

@@ -1,6 +1,7 @@
 package apidrive.object;
 
 import static apidrive.problem.Problem.CHUNK_NOT_FOUND;
+import static apidrive.problem.Problem.MALFORMED;
 import static apidrive.problem.Problem.OBJECT_NOT_FOUND;
 
 import java.time.Duration;
@@ -18,59 +19,77 @@ import apidrive.manifest.Label;
 import apidrive.manifest.StoredObject;
 import apidrive.manifest.TreeNode;
 import apidrive.manifest.TreeShape;
-import apidrive.name.HashNames;
-import apidrive.name.NameRecord;
-import apidrive.name.Names;
 import apidrive.problem.ProblemException;
 import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Digest;
 
-/** Finds objects by their roots, whichever node they were stored through. Threads share it. */
+/** Opens objects, whichever node they were stored through. Thread-safe. */
 public final class ObjectReader {
-    private static final int MOST_LABELS = 10_000;  // about 200 bytes each
-    private static final Duration LABELS_KEPT = Duration.ofMinutes(1);
+    private static final int MOST_KNOWN = 10_000;  // about 300 bytes each
+    private static final Duration KNOWN_FOR = Duration.ofMinutes(1);
 
     private final ChunkSource chunks;
     private final KnownNodes nodes;
-    private final ObjectTable table;
-    private final Names names;
+    private final ObjectLookup lookup;
     private final int readAhead;
     private final Executor executor;
-    private final Cache<ChunkId, Label> labels = Caffeine.newBuilder().maximumSize(MOST_LABELS).expireAfterWrite(LABELS_KEPT)
+    private final Proofs proofs = new Proofs();
+    private final Cache<ChunkId, Label> labels = Caffeine.newBuilder().maximumSize(MOST_KNOWN).expireAfterWrite(KNOWN_FOR)
             .executor(Runnable::run).build();
 
-    /** At most {@code readAhead} leaves of an object are fetched before they are taken; {@code executor} runs that. */
-    public ObjectReader(ChunkSource chunks, ObjectTable table, Names names, int readAhead, Executor executor) {
+    /** {@code executor} fetches leaves before the reader needs them, at most {@code readAhead} of an object. */
+    public ObjectReader(ChunkSource chunks, ObjectLookup lookup, int readAhead, Executor executor) {
         this.chunks = chunks;
         this.nodes = new KnownNodes(chunks);
-        this.table = table;
-        this.names = names;
+        this.lookup = lookup;
         this.readAhead = readAhead;
         this.executor = executor;
     }
 
-    /** The object; throws OBJECT_NOT_FOUND when there is no such chunk or it is no root, and what a retrieval throws. */
+    /**
+     * Opens an object by its root, or by the SHA-1, SHA-256 or SHA-512 of its bytes. Throws MALFORMED for any other
+     * text, OBJECT_NOT_FOUND, and what a retrieval throws.
+     */
+    public OpenObject open(String text) {
+        Optional<String> hash = ObjectLookup.hash(text);
+        if (hash.isPresent()) {
+            return openByHash(hash.get()).orElseThrow(() -> OBJECT_NOT_FOUND.because("no object has this hash"));
+        }
+        return open(ChunkId.parse(text).orElseThrow(() ->
+                MALFORMED.because("'" + text + "' is neither a GUID nor a SHA-1, SHA-256 or SHA-512")));
+    }
+
+    /**
+     * Opens an object by the hash of its bytes, in lower case; empty if there is none. If another node returned a wrong
+     * object for the hash, a reader of the whole object gets DIGEST_MISMATCH instead of the last leaf.
+     */
+    public Optional<OpenObject> openByHash(String hash) {
+        return lookup.find(hash).map(object -> open(object, hash));
+    }
+
+    /**
+     * Opens an object like {@link #open(StoredObject)}, and verifies this hash of its bytes like {@link #openByHash}.
+     */
+    public OpenObject open(StoredObject object, String hash) {
+        return proofs.proving(open(object), hash);
+    }
+
+    /**
+     * Opens an object by its root. Throws OBJECT_NOT_FOUND if the chunk is missing or is not a root, and what a
+     * retrieval throws.
+     */
     public OpenObject open(ChunkId id) {
-        return open(id, root -> label(id, root));
+        return open(id, root -> label(id));
     }
 
-    /** The object that is named; throws OBJECT_NOT_FOUND when the name was deleted, else as {@link #open(ChunkId)}. */
-    public OpenObject open(NameRecord name) {
-        ChunkId id = name.object().orElseThrow(() -> OBJECT_NOT_FOUND.because(name.key() + " was deleted"));
-        return open(id, root -> {
-            if (!HashNames.fits(name.key(), root.digests())) {
-                throw OBJECT_NOT_FOUND.because(name.key() + " is not what the object says of itself");
-            }
-            return name.label();
-        });
-    }
-
-    /** An object that the directory knows; throws OBJECT_NOT_FOUND, and what a retrieval throws. */
+    /**
+     * Opens an object that the directory or another node knows. Throws OBJECT_NOT_FOUND, and what a retrieval throws.
+     */
     public OpenObject open(StoredObject object) {
         OpenObject open = open(object.id(), root -> object.label());
         if (!open.object().equals(object)) {
-            throw OBJECT_NOT_FOUND.because("the stored object is not the one that the directory names");
+            throw OBJECT_NOT_FOUND.because("the stored object differs from the requested one");
         }
         return open;
     }
@@ -84,32 +103,24 @@ public final class ObjectReader {
         TreeNode root = TreeNode.root(TreeShape.STANDARD, chunk);
         StoredObject object = new StoredObject(chunk.digest(), root.bytes(), root.digests(), label.apply(root));
         ChunkSource source = TreeNode.isNode(chunk.data()) ? chunks
-                : ids -> ids.contains(id) ? Map.of(id, result) : chunks.retrieve(ids);  // all of it is here already
+                : ids -> ids.contains(id) ? Map.of(id, result) : chunks.retrieve(ids);  // the root chunk has all bytes
         return new OpenObject(source, object, root, nodes, readAhead, executor);
     }
 
-    /** What its uploader called it: as this node knows, or those who keep the name that its SHA-256 is. */
-    private Label label(ChunkId id, TreeNode root) {
-        return table.find(id).map(StoredObject::label).orElseGet(() -> {
-            Label known = labels.getIfPresent(id);
-            if (known == null) {
-                known = named(id, root);
-                labels.put(id, known);
+    /**
+     * Returns the media type and file name that a client gave; {@link Label#NONE} if no node that answers knows them.
+     */
+    private Label label(ChunkId id) {
+        return lookup.findHere(id).map(StoredObject::label).orElseGet(() -> labels.get(id, root -> {
+            try {
+                return lookup.find(root).map(StoredObject::label).orElse(Label.NONE);
+            } catch (ProblemException e) {
+                return Label.NONE;
             }
-            return known;
-        });
+        }));
     }
 
-    private Label named(ChunkId id, TreeNode root) {
-        try {
-            return names.find(HashNames.sha256(root.digests().sha256())).filter(name -> name.object().filter(id::equals).isPresent())
-                    .map(NameRecord::label).orElse(Label.NONE);
-        } catch (ProblemException e) {
-            return Label.NONE;
-        }
-    }
-
-    /** The chunk of a node; throws what a retrieval throws. */
+    /** Returns the bytes of a node of a tree. Throws what a retrieval throws. */
     static byte[] node(ChunkSource chunks, Digest digest) {
         ChunkId id = ChunkId.of(digest);
         return new Retrieval(chunks, () -> true).of(List.of(id)).get(id).data();

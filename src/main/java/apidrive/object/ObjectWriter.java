@@ -7,105 +7,81 @@ import static apidrive.problem.Problem.TOO_LARGE;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.manifest.Label;
 import apidrive.manifest.ObjectDigests;
 import apidrive.manifest.StoredObject;
 import apidrive.manifest.TreeShape;
-import apidrive.name.NameRecord;
-import apidrive.name.Names;
 import apidrive.repair.NetworkChunks;
 import apidrive.repair.Wish;
 import apidrive.wire.Chunk;
 import apidrive.wire.Digest;
 
-/** Stores objects of any size from streams. Threads share it. */
+/** Stores objects of any size from streams. Thread-safe. */
 public final class ObjectWriter {
+    /**
+     * Less than {@link apidrive.chunk.Releases#UNKNOWN_KEPT}, after which nodes release the pin of an unfinished
+     * upload.
+     */
+    private static final Duration LIMIT = Duration.ofDays(20);
+
     private final NetworkChunks chunks;
-    private final UnnamedLeases leases;
-    private final Names names;
-    private final KnownObjects known;
+    private final ObjectLookup known;
     private final Places places;
     private final long most;
 
-    /** {@code places} bound uploads at once; an object has at most {@code most} bytes. */
-    public ObjectWriter(NetworkChunks chunks, UnnamedLeases leases, Names names, KnownObjects known, Places places, long most) {
+    /** {@code places} limits how many uploads run at the same time; an object has at most {@code most} bytes. */
+    public ObjectWriter(NetworkChunks chunks, ObjectLookup known, Places places, long most) {
         this.chunks = chunks;
-        this.leases = leases;
-        this.names = names;
         this.known = known;
         this.places = places;
         this.most = most;
     }
 
     /**
-     * Stores all that comes, kept by the name that its SHA-256 is, and returns when it is durable. After a failure nothing is kept of what
-     * nobody else holds; where it was the naming that failed, after an hour or so, and unless some server has the name. Throws TOO_LARGE,
-     * DIGEST_MISMATCH, PRECONDITION_FAILED, NAME_AWAY, what a store of a chunk throws, and what {@code admission} does.
+     * Stores all bytes of {@code in}, and returns when {@code keeper} has recorded the object durably. After a refusal
+     * the chunks are deleted. Throws TOO_LARGE, DIGEST_MISMATCH, PRECONDITION_FAILED, what storing a chunk throws, and
+     * what {@code keeper} and {@code admission} throw.
      *
-     * @param lifetime  how long it is kept, from when it is whole; empty for until it is deleted
      * @param admission runs before each chunk
      */
-    public Kept write(InputStream in, Condition condition, Label label, Wish wish, Optional<Duration> lifetime, Runnable admission)
+    public <T> T write(InputStream in, Condition condition, Label label, Wish wish, Runnable admission, Keeper<T> keeper)
             throws IOException {
-        return write(in, condition, label, wish, admission, (object, holder) -> {
-            NameRecord record = names.putHashes(object, wish, holder, lifetime);
-            return new Named<>(new Kept(object, record.until()), record.holder());
-        });
-    }
-
-    /**
-     * As the other, but it is kept by the name that {@code naming} gives it beside those that are its hashes, and goes when that does;
-     * returns what that returns.
-     */
-    public <T> T write(InputStream in, Condition condition, Label label, Wish wish, Runnable admission, Naming<T> naming)
-            throws IOException {
-        try (Places.Place place = places.take(); UnnamedLeases.Unnamed unnamed = leases.begin()) {
-            ChunkPipe pipe = new ChunkPipe(chunks, wish, () -> {
-                admission.run();
-                unnamed.goOn();
-            }, Optional.of(unnamed.holder()));
-            return named(in, condition, label, pipe, unnamed, naming);
+        try (Places.Place place = places.take()) {
+            UUID pin = keeper.newPin();
+            return write(in, condition, label, new ChunkPipe(chunks, wish, admission, pin), pin, keeper);
         }
     }
 
-    /** An object that was stored, and when it ends by itself: never, where that is empty. */
-    public record Kept(StoredObject object, Optional<Instant> until) {
-    }
-
-    /**
-     * Gives an object a name, which claims it by {@code holder} alone. A refusal ({@link apidrive.problem.Problem#isRefusal}) says that no
-     * server keeps a name for that holder; whatever else it throws leaves that open.
-     */
-    @FunctionalInterface
-    public interface Naming<T> {
-        Named<T> name(StoredObject object, UUID holder);
-    }
-
-    private <T> T named(InputStream in, Condition condition, Label label, ChunkPipe pipe, UnnamedLeases.Unnamed unnamed,
-            Naming<T> naming) throws IOException {
+    private <T> T write(InputStream in, Condition condition, Label label, ChunkPipe pipe, UUID pin, Keeper<T> keeper)
+            throws IOException {
+        long begun = System.nanoTime();
+        boolean isRecording = false;
         try {
             Intake intake = new Intake(pipe, new ObjectHash(), Intake.State.EMPTY);
             intake.take(in, most);
             if (intake.bytes() == most && in.read() >= 0) {
                 throw tooLarge();
             }
-            Intake.Whole whole = intake.finish(digests -> require(digests, condition));
-            StoredObject object = new StoredObject(whole.root(), whole.size(), whole.digests(), label);
-            return unnamed.name(holder -> naming.name(object, holder), Optional.of(object));
+            StoredObject object = intake.finish(label, digests -> require(digests, condition));
+            if (System.nanoTime() - begun > LIMIT.toNanos()) {
+                throw TOO_LARGE.because("an upload takes at most " + LIMIT.toDays() + " days in one request");
+            }
+            isRecording = true;
+            return keeper.keep(object, pin);
         } catch (IOException | RuntimeException | Error e) {
-            pipe.abandon();  // else its holder would end before what it claims is there to be freed
+            pipe.abandon();  // otherwise the pin would be released before all chunks have it
+            keeper.releaseAfter(e, pin, isRecording);
             throw e;
         }
     }
 
     /**
-     * Throws TOO_LARGE or PRECONDITION_FAILED where that is certain before anything has come.
+     * Throws TOO_LARGE or PRECONDITION_FAILED if the object is certain to be refused, before the client sends the
+     * bytes.
      *
-     * @param declared bytes that are to come, -1 where that is not known
+     * @param declared size in bytes; -1 if unknown
      */
     public void requireAllowed(long declared, Condition condition) {
         if (declared > most) {
@@ -117,7 +93,7 @@ public final class ObjectWriter {
         }
     }
 
-    /** Chunks that an object of so many bytes takes. */
+    /** Returns how many chunks an object of this size has. */
     public static long chunks(long bytes) {
         return bytes > 0 && bytes < Chunk.MAX_BYTES ? 1 : TreeShape.STANDARD.chunks(bytes);
     }
@@ -139,8 +115,8 @@ public final class ObjectWriter {
     }
 
     private void requireNew(Digest sha256) {
-        known.find(sha256).filter(object -> chunks.info(object).isPresent()).ifPresent(kept -> {
-            throw PRECONDITION_FAILED.because("these bytes are kept already, as object " + kept)
+        known.findForSure(sha256.toString()).map(StoredObject::id).filter(object -> chunks.info(object).isPresent()).ifPresent(kept -> {
+            throw PRECONDITION_FAILED.because("the network has these bytes already, as object " + kept)
                     .with("ETag", '"' + sha256.toString() + '"');
         });
     }

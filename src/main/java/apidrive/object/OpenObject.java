@@ -13,9 +13,9 @@ import apidrive.manifest.TreeShape;
 import apidrive.manifest.TreeWalk;
 import apidrive.wire.Digest;
 
-/** An object whose root is at hand: what it is, and its bytes from anywhere on. */
+/** An object whose root chunk was read: its description, and its bytes. */
 public final class OpenObject {
-    /** Bytes of the object that are on their way. */
+    /** A range of the object's bytes that is being read. */
     public static final class Passage implements AutoCloseable {
         private final ReadAhead leaves;
         private final long from;
@@ -29,13 +29,13 @@ public final class OpenObject {
             this.witness = witness;
         }
 
-        /** Returns when the first of them are here. Throws why they cannot be had. */
+        /** Waits for the first bytes. Throws if they cannot be read. */
         public Passage await() {
             leaves.await();
             return this;
         }
 
-        /** Writes all of them, each leaf once it is here. After an exception some have been written. */
+        /** Writes the bytes, leaf by leaf. After an exception some of them have been written. */
         public void writeTo(OutputStream out) throws IOException {
             for (ReadAhead.Fetched next = leaves.next(); next != null; next = leaves.next()) {
                 witness.accept(next.data());
@@ -57,7 +57,7 @@ public final class OpenObject {
     private final TreeWalk.Nodes nodes;
     private final int readAhead;
     private final Executor executor;
-    private final Supplier<Consumer<byte[]>> witnesses;  // of each who reads all of it
+    private final Supplier<Consumer<byte[]>> witnesses;  // one for each read of all bytes
 
     OpenObject(ChunkSource chunks, StoredObject object, TreeNode root, TreeWalk.Nodes nodes, int readAhead, Executor executor) {
         this(chunks, object, root, nodes, readAhead, executor, () -> leaf -> { });
@@ -75,48 +75,45 @@ public final class OpenObject {
     }
 
     /**
-     * The same, but who reads all of it is given the last leaf only when it all hashes to {@code sha512}, in lower-case hexadecimal
-     * digits, and else a DIGEST_MISMATCH; {@code proven} runs each time it did.
+     * Returns the same object, whose bytes are verified when all of them are read: if they do not have this SHA-1,
+     * SHA-256 or SHA-512, the reader gets DIGEST_MISMATCH instead of the last leaf. {@code proven} runs each time they
+     * have it.
      */
-    public OpenObject proving(String sha512, Runnable proven) {
-        return new OpenObject(chunks, object, root, nodes, readAhead, executor, () -> new Proof(root.bytes(), sha512, proven)::take);
+    OpenObject proving(String hash, Runnable proven) {
+        return new OpenObject(chunks, object, root, nodes, readAhead, executor, () -> new Proof(root.bytes(), hash, proven)::take);
     }
 
     public StoredObject object() {
         return object;
     }
 
-    /** The bytes from {@code from} up to but without {@code to}, to be closed. */
+    /**
+     * Begins to read the bytes from {@code from}, inclusive, to {@code to}, exclusive. The caller closes the result.
+     */
     public Passage passage(long from, long to) {
         boolean isAll = from == 0 && to == root.bytes();
-        return new Passage(new ReadAhead(chunks, walk(from, to), readAhead, executor), from, to,
+        return new Passage(new ReadAhead(chunks, leaves(from, to), readAhead, executor), from, to,
                 isAll ? witnesses.get() : leaf -> { });
     }
 
-    /** All leaves in order. */
+    /** Returns all leaves in order. */
     public Iterator<TreeWalk.Leaf> leaves() {
-        return walk(0, root.bytes());
+        return leaves(0, root.bytes());
     }
 
-    /** Those that hold the bytes from {@code from} up to but without {@code to}, in order. */
+    /** Returns the leaves with the bytes from {@code from}, inclusive, to {@code to}, exclusive, in order. */
     public Iterator<TreeWalk.Leaf> leaves(long from, long to) {
-        return walk(from, to);
+        return new TreeWalk(TreeShape.STANDARD, root, from, to, nodes);
     }
 
-    /** All leaves in order; {@code below} is told of each node between the root and them when it is come to. */
-    Iterator<TreeWalk.Leaf> leaves(Consumer<Digest> below) {
-        return leaves(0, below);
-    }
-
-    /** As the other, from the leaf on that has the byte at {@code from}. */
+    /**
+     * Returns the leaves in order, beginning with the one that has the byte at {@code from}. {@code below} gets each
+     * node between the root and the leaves when the walk reaches it.
+     */
     Iterator<TreeWalk.Leaf> leaves(long from, Consumer<Digest> below) {
         return new TreeWalk(TreeShape.STANDARD, root, from, root.bytes(), digest -> {
             below.accept(digest);
             return nodes.chunk(digest);
         });
-    }
-
-    private TreeWalk walk(long from, long to) {
-        return new TreeWalk(TreeShape.STANDARD, root, from, to, nodes);
     }
 }

@@ -11,32 +11,35 @@ import java.util.Optional;
 import java.util.Set;
 
 import apidrive.chunk.Inventory;
+import apidrive.manifest.StoredObject;
 import apidrive.manifest.TreeWalk.Leaf;
-import apidrive.name.NameRecord;
 import apidrive.problem.Problem;
 import apidrive.problem.ProblemException;
 import apidrive.wire.ChunkId;
 
-/** Objects as far as this node keeps them itself. Threads share it. */
+/** Finds objects whose chunks are all on this node. Thread-safe. */
 public final class OwnObjects {
-    private static final int PAGE = 4_096;  // chunks asked after at once
+    private static final int PAGE = 4_096;  // chunks in one query
     private static final Set<Problem> LACKING = Set.of(OBJECT_NOT_FOUND, CHUNK_NOT_FOUND, CHUNK_DAMAGED);
 
     private final ObjectReader reader;
     private final Inventory inventory;
     private final InstantSource clock;
 
-    /** {@code reader} reads at this node alone. */
+    /** {@code reader} reads chunks of this node only. */
     public OwnObjects(ObjectReader reader, Inventory inventory, InstantSource clock) {
         this.reader = reader;
         this.inventory = inventory;
         this.clock = clock;
     }
 
-    /** The object that is named, to be read at this node alone; empty unless each of its chunks is kept here, undamaged as far as is known. */
-    public Optional<OpenObject> find(NameRecord name) {
+    /**
+     * Opens an object; empty if one of its chunks is missing on this node, or known to be damaged. The first read of
+     * all bytes verifies their SHA-512.
+     */
+    public Optional<OpenObject> find(StoredObject stored) {
         try {
-            OpenObject object = reader.open(name);
+            OpenObject object = reader.open(stored, stored.digests().sha512());
             return isHeld(object.leaves()) ? Optional.of(object) : Optional.empty();
         } catch (ProblemException e) {
             if (LACKING.contains(e.problem())) {

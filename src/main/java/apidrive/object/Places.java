@@ -5,7 +5,10 @@ import static apidrive.problem.Problem.BUSY;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 
-/** How many transfers there may be at once, each of which holds a thread of the server for as long as its client takes. */
+/**
+ * Limits how many transfers run at the same time, because each needs a thread until its client has finished.
+ * Thread-safe.
+ */
 public final class Places {
     private static final Duration RETRY = Duration.ofSeconds(5);
 
@@ -13,21 +16,21 @@ public final class Places {
     private final int most;
     private final Semaphore free;
 
-    /** For {@code most} of {@code what}, in the plural. */
+    /** Allows {@code most} transfers; {@code what} names them in errors, in the plural. */
     public Places(String what, int most) {
         this.what = what;
         this.most = most;
         this.free = new Semaphore(most);
     }
 
-    /** One of them, until it is given back. */
+    /** The place of one transfer. */
     public final class Place implements AutoCloseable {
         private boolean isTaken = true;
 
         private Place() {
         }
 
-        /** Gives it back; does nothing the second time. */
+        /** Ends the transfer; does nothing the second time. */
         @Override
         public synchronized void close() {
             if (isTaken) {
@@ -37,15 +40,15 @@ public final class Places {
         }
     }
 
-    /** Throws BUSY when all are taken. */
+    /** Begins a transfer. Throws BUSY if there are as many as allowed. */
     public Place take() {
         if (!free.tryAcquire()) {
-            throw BUSY.because("there are " + most + " " + what + " already, which is all that this node serves at once", RETRY);
+            throw BUSY.because("this node serves at most " + most + " " + what + " at the same time", RETRY);
         }
         return new Place();
     }
 
-    /** Places taken now. */
+    /** Returns how many transfers run now. */
     public int taken() {
         return most - free.availablePermits();
     }

@@ -5,28 +5,32 @@ import static apidrive.problem.Problem.DIGEST_MISMATCH;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 
-/** Hashes an object on its way out, for a root says of its bytes what whoever made it chose. */
+/** Verifies the hash of an object while it is read, because another node may have given a wrong object for the hash. */
 final class Proof {
-    private final MessageDigest sha512 = ObjectHash.made("SHA-512");
+    private static final int SHA1_DIGITS = 40;
+    private static final int SHA256_DIGITS = 64;
+
+    private final MessageDigest digest;
     private final String expected;
     private final Runnable proven;
     private long left;
 
-    /** Of {@code bytes} that are to hash to {@code expected}; {@code proven} runs when they did. */
+    /** Verifies that {@code bytes} bytes have the hash {@code expected}; {@code proven} runs if they do. */
     Proof(long bytes, String expected, Runnable proven) {
+        this.digest = ObjectHash.made(expected.length() == SHA1_DIGITS ? "SHA-1"
+                : expected.length() == SHA256_DIGITS ? "SHA-256" : "SHA-512");
         this.left = bytes;
         this.expected = expected;
         this.proven = proven;
     }
 
-    /** Sees the next leaf before anybody else does; throws DIGEST_MISMATCH at the last where all are not what they should be. */
+    /** Adds the next leaf. Throws DIGEST_MISMATCH at the last one if the hash is different. */
     void take(byte[] leaf) {
-        sha512.update(leaf);
+        digest.update(leaf);
         left -= leaf.length;
         if (left == 0) {
-            String digest = HexFormat.of().formatHex(sha512.digest());
-            if (!digest.equals(expected)) {
-                throw DIGEST_MISMATCH.because("what is kept as the SHA-512 " + expected + " hashes to " + digest);
+            if (!HexFormat.of().formatHex(digest.digest()).equals(expected)) {
+                throw DIGEST_MISMATCH.because("the stored bytes do not have the hash " + expected);
             }
             proven.run();
         }

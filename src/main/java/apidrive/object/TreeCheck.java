@@ -12,32 +12,27 @@ import java.util.Set;
 
 import apidrive.chunk.Check;
 import apidrive.chunk.Finding;
-import apidrive.name.NameDrive;
-import apidrive.name.NameRecord;
-import apidrive.name.NameVersion;
-import apidrive.problem.ProblemException;
 import apidrive.repair.Whereabouts;
 import apidrive.wire.ChunkId;
 
 /**
- * Whether all of what this node's names mean, or meant in a version that is kept, is there: of each record that claims an object every
- * chunk of the tree. A name of which something is missing is looked up again in the network before that counts, since its deletion, or the
- * version that it has no room for any more, may be on its way here.
+ * Checks that all chunks of the objects of a database exist, and have the pins that keep them. A fault counts only if
+ * the object still exists afterwards, because a client may have deleted it.
  */
 public final class TreeCheck implements Check {
     private static final int PAGE = 512;  // chunks
-    private static final int NAMES = 64;  // read at once
-    private static final Duration LIMIT = Duration.ofSeconds(10);  // beyond which a call begins nothing more
+    private static final int OBJECTS = 64;  // read at once
+    private static final Duration LIMIT = Duration.ofSeconds(10);  // after which a call checks no further objects
 
-    private final NameDrive names;
+    private final KeptObjects objects;
     private final ObjectReader reader;
     private final Whereabouts whereabouts;
     private final TreeDoubts doubts;
     private final InstantSource clock;
 
-    /** {@code reader} reads trees without renewing anything. */
-    public TreeCheck(NameDrive names, ObjectReader reader, Whereabouts whereabouts, TreeDoubts doubts, InstantSource clock) {
-        this.names = names;
+    /** {@code reader} reads trees without renewing leases. */
+    public TreeCheck(KeptObjects objects, ObjectReader reader, Whereabouts whereabouts, TreeDoubts doubts, InstantSource clock) {
+        this.objects = objects;
         this.reader = reader;
         this.whereabouts = whereabouts;
         this.doubts = doubts;
@@ -50,14 +45,14 @@ public final class TreeCheck implements Check {
         TreePieces pieces = new TreePieces(reader, PAGE, LIMIT);
         boolean isEnd = false;
         while (!isEnd && pieces.hasRoom()) {
-            List<NameVersion> some = names.claiming(place.after(), NAMES);
-            isEnd = some.size() < NAMES;
-            for (NameVersion version : some) {
+            List<KeptObjects.Kept> some = objects.after(place.after(), OBJECTS);
+            isEnd = some.size() < OBJECTS;
+            for (KeptObjects.Kept object : some) {
                 if (!pieces.hasRoom()) {
                     isEnd = false;
                     break;
                 }
-                place = pieces.add(version, place);
+                place = pieces.add(object, place);
             }
             isEnd &= place.isWhole();
         }
@@ -66,32 +61,21 @@ public final class TreeCheck implements Check {
 
     private Page page(TreePieces pieces, Optional<String> next) {
         Set<ChunkId> all = new HashSet<>();
-        pieces.byName().values().forEach(some -> all.addAll(some.keySet()));
+        pieces.byObject().values().forEach(some -> all.addAll(some.keySet()));
         Whereabouts.Answer answer = whereabouts.of(all);
         Instant now = clock.instant();
         List<Finding> findings = new ArrayList<>();
         long unknown = pieces.unknown();
-        for (Map.Entry<NameVersion, Map<ChunkId, String>> one : pieces.byName().entrySet()) {
+        for (Map.Entry<KeptObjects.Kept, Map<ChunkId, String>> one : pieces.byObject().entrySet()) {
             TreeDoubts.Doubts some = doubts.of(one.getKey(), one.getValue(), pieces.broken(), answer, now);
             unknown += some.unknown();
             if (!some.findings().isEmpty()) {
-                try {
-                    findings.addAll(stands(one.getKey().record(), now) ? some.findings() : List.of());
-                } catch (ProblemException e) {
-                    unknown += some.findings().size();
+                String name = objects.name(one.getKey().pin());
+                if (!name.isEmpty()) {
+                    some.findings().forEach(finding -> findings.add(finding.of(name)));
                 }
             }
         }
         return new Page(pieces.checked(), unknown, findings, next, answer.silent());
-    }
-
-    /** Whether the name means what it did, or meant it lately, for the same holder. Throws NAME_AWAY. */
-    private boolean stands(NameRecord name, Instant now) {
-        return !name.isOver(now) && (names.names().findRecord(name.key()).filter(newest -> isSame(newest, name)).isPresent()
-                || names.names().versions(name.key()).stream().anyMatch(version -> isSame(version, name)));
-    }
-
-    private static boolean isSame(NameRecord one, NameRecord other) {
-        return one.version() == other.version() && one.root().equals(other.root()) && one.holder().equals(other.holder());
     }
 }

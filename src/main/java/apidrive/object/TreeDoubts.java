@@ -14,8 +14,6 @@ import java.util.UUID;
 
 import apidrive.chunk.Finding;
 import apidrive.chunk.PostgresPins;
-import apidrive.name.NameRecord;
-import apidrive.name.NameVersion;
 import apidrive.problem.ProblemException;
 import apidrive.repair.CopyOrders;
 import apidrive.repair.NetworkChunks;
@@ -24,14 +22,17 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.NodeId;
 
 /**
- * What seems to be wrong with chunks of which a tree is made. Copies and pins count once those of a store had time to arrive
- * everywhere. Threads share it.
+ * Finds missing chunks, copies and pins of a tree. Copies and pins of a new object are not checked yet, because some
+ * may still be on their way. Thread-safe.
  */
 public final class TreeDoubts {
-    /** A server that was slow to answer a store has its copy by then, and one that did not is owed it. */
     private static final Duration SETTLING = Duration.ofMinutes(1);
 
-    /** Findings that hold if the name still means what it did; whether anybody keeps {@code unknown} chunks could not be told. */
+    /**
+     * Findings that are right if the object still exists.
+     *
+     * @param unknown number of chunks that may be missing: a node that may have them does not answer
+     */
     record Doubts(List<Finding> findings, long unknown) {
     }
 
@@ -45,39 +46,42 @@ public final class TreeDoubts {
         this.pins = pins;
     }
 
-    /** Of chunks that are told what they are to the name; {@code broken} are no part of a tree as they should be. */
-    Doubts of(NameVersion version, Map<ChunkId, String> pieces, Set<ChunkId> broken, Whereabouts.Answer answer, Instant now) {
-        NameRecord name = version.record();
-        UUID holder = name.holder().orElseThrow();
-        boolean isSettled = name.madeAt().isBefore(now.minus(SETTLING));
-        Set<ChunkId> unpinned = isSettled ? pins.lacking(holder, pieces.keySet()) : Set.of();
+    /**
+     * {@code pieces} are the chunks of the object and their places in the tree; {@code broken} are chunks without a
+     * valid place.
+     */
+    Doubts of(KeptObjects.Kept object, Map<ChunkId, String> pieces, Set<ChunkId> broken, Whereabouts.Answer answer, Instant now) {
+        boolean isSettled = object.storedAt().isBefore(now.minus(SETTLING));
+        Set<ChunkId> unpinned = isSettled ? pins.lacking(object.pin(), pieces.keySet()) : Set.of();
         List<Finding> findings = new ArrayList<>();
         long unknown = 0;
         for (Map.Entry<ChunkId, String> piece : pieces.entrySet()) {
             ChunkId id = piece.getKey();
-            String what = piece.getValue() + (version.isNewest() ? " of " : " of an older version of ") + name.key();
+            String what = piece.getValue();
             Set<NodeId> keepers = answer.keepers().get(id);
             Set<NodeId> lacking = answer.lacking().get(id);
             if (keepers.isEmpty()) {
                 Optional<Boolean> isThere = answer.silent().isEmpty() ? isThere(id) : Optional.empty();
                 unknown += isThere.isEmpty() ? 1 : 0;
                 isThere.filter(kept -> !kept).ifPresent(gone -> findings.add(finding(Finding.Kind.CHUNK_MISSING, id,
-                        what + " is not kept by any server", null)));
+                        what + " is missing on all servers", null)));
             } else if (broken.contains(id)) {
-                findings.add(finding(Finding.Kind.TREE_BROKEN, id, what + " is kept, and is none", null));
+                findings.add(finding(Finding.Kind.TREE_BROKEN, id, what + " is not part of a tree", null));
             }
             if (isSettled && !lacking.isEmpty()) {
-                findings.add(finding(Finding.Kind.COPIES_MISSING, id, what + " is lacking on " + lacking.size() + " of its servers",
+                findings.add(finding(Finding.Kind.COPIES_MISSING, id,
+                        what + " is missing on " + lacking.size() + " of its servers",
                         orders.canMake(lacking, keepers) ? () -> orders.make(id, lacking, keepers) : null));
             }
             if (unpinned.contains(id)) {
-                findings.add(finding(Finding.Kind.PIN_MISSING, id, what + " is here without its pin", () -> pin(id, holder)));
+                findings.add(finding(Finding.Kind.PIN_MISSING, id, what + " has lost its pin here",
+                        () -> pin(id, object.pin())));
             }
         }
         return new Doubts(findings, unknown);
     }
 
-    /** Whether anybody has it sound, who need not be one that is to keep it; empty where that cannot be told. */
+    /** Whether any server has an undamaged copy of the chunk; empty if that is unknown. */
     private Optional<Boolean> isThere(ChunkId id) {
         try {
             return Optional.of(chunks.info(id).isPresent());
@@ -86,9 +90,9 @@ public final class TreeDoubts {
         }
     }
 
-    private void pin(ChunkId id, UUID holder) {
-        if (!chunks.pin(List.of(id), holder).isEmpty()) {
-            throw CHUNK_NOT_FOUND.because("chunk " + id + " is not kept by any server that answers");
+    private void pin(ChunkId id, UUID pin) {
+        if (!chunks.pin(List.of(id), pin).isEmpty()) {
+            throw CHUNK_NOT_FOUND.because("no server that answers has the chunk " + id);
         }
     }
 

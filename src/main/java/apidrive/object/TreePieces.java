@@ -14,12 +14,10 @@ import java.util.Set;
 
 import apidrive.manifest.TreeShape;
 import apidrive.manifest.TreeWalk;
-import apidrive.name.NameRecord;
-import apidrive.name.NameVersion;
 import apidrive.problem.ProblemException;
 import apidrive.wire.ChunkId;
 
-/** The chunks of some trees, as many as one call looks at. What stands below a node that cannot be read is passed over. */
+/** The chunks of some trees, as many as one call checks. Chunks below a node that cannot be read are skipped. */
 final class TreePieces {
     private static final TreeShape SHAPE = TreeShape.STANDARD;
 
@@ -27,13 +25,13 @@ final class TreePieces {
     private final int most;
     private final long limitNanos;
     private final long begunNanos = System.nanoTime();
-    private final Map<NameVersion, Map<ChunkId, String>> byName = new LinkedHashMap<>();
+    private final Map<KeptObjects.Kept, Map<ChunkId, String>> byObject = new LinkedHashMap<>();
     private final Set<ChunkId> broken = new HashSet<>();
     private long checked;
     private long unknown;
-    private ChunkId last;  // node that a walk came to
+    private ChunkId last;  // root or node that was read last
 
-    /** At most {@code most}, and some more; none is begun after {@code limit}. */
+    /** Collects about {@code most} chunks, and begins no further ones after {@code limit}. */
     TreePieces(ObjectReader reader, int most, Duration limit) {
         this.reader = reader;
         this.most = most;
@@ -44,12 +42,12 @@ final class TreePieces {
         return checked < most && System.nanoTime() - begunNanos < limitNanos;
     }
 
-    /** What each chunk is to its name. */
-    Map<NameVersion, Map<ChunkId, String>> byName() {
-        return byName;
+    /** The chunks of each object, and the place of each chunk in the tree, in words. */
+    Map<KeptObjects.Kept, Map<ChunkId, String>> byObject() {
+        return byObject;
     }
 
-    /** Chunks that could be read, if they are kept, and are no roots or nodes that belong where they stand. */
+    /** Chunks that are not the root or node that the tree should have in this place; some may be missing instead. */
     Set<ChunkId> broken() {
         return broken;
     }
@@ -58,32 +56,30 @@ final class TreePieces {
         return checked;
     }
 
-    /** Nodes that could not be read for other reasons. */
+    /** Number of nodes that could not be read for other reasons. */
     long unknown() {
         return unknown;
     }
 
-    /** Adds what has room of the record behind {@code place}; how far that is. */
-    TreePlace add(NameVersion version, TreePlace place) {
-        NameRecord name = version.record();
-        TreePlace behind = TreePlace.behind(version.mark());
-        ChunkId root = name.object().orElseThrow();
-        long first = place.leafOf(root);
-        add(version, root, "the root");
-        last = root;
-        long next;
+    /** Adds chunks of the object, beginning at {@code place}, until there is no more room. Returns the new place. */
+    TreePlace add(KeptObjects.Kept kept, TreePlace place) {
+        TreePlace behind = TreePlace.behind(kept.pin());
+        long first = place.leafOf(kept.root());
+        add(kept, kept.root(), "the root");
+        last = kept.root();
         try {
-            next = add(version, reader.open(name), first);
+            OpenObject object = reader.open(kept.root());
+            long count = (object.object().size() + SHAPE.leafBytes() - 1) / SHAPE.leafBytes();
+            long next = add(kept, object, first, count);
+            return next == count ? behind : new TreePlace(next, Optional.of(kept.root()), place.after());
         } catch (ProblemException e) {
             fail(e);
             return behind;
         }
-        return next == count(name) ? behind : new TreePlace(next, Optional.of(root), place.after());
     }
 
-    /** The leaf to go on with. */
-    private long add(NameVersion name, OpenObject object, long first) {
-        long count = count(name.record());
+    /** Returns the number of the leaf at which the next call continues. */
+    private long add(KeptObjects.Kept kept, OpenObject object, long first, long count) {
         long leaf = first;
         Iterator<TreeWalk.Leaf> walk = null;
         while (leaf < count && (leaf == first || hasRoom())) {
@@ -91,10 +87,10 @@ final class TreePieces {
                 if (walk == null) {
                     walk = object.leaves(leaf * SHAPE.leafBytes(), node -> {
                         last = ChunkId.of(node);
-                        add(name, last, "a node");
+                        add(kept, last, "a node");
                     });
                 }
-                add(name, ChunkId.of(walk.next().digest()), "leaf " + leaf);
+                add(kept, ChunkId.of(walk.next().digest()), "leaf " + leaf);
                 leaf++;
             } catch (ProblemException e) {
                 fail(e);
@@ -105,9 +101,9 @@ final class TreePieces {
         return leaf;
     }
 
-    private void add(NameVersion name, ChunkId chunk, String what) {
+    private void add(KeptObjects.Kept kept, ChunkId chunk, String what) {
         checked++;
-        byName.computeIfAbsent(name, one -> new LinkedHashMap<>()).putIfAbsent(chunk, what);
+        byObject.computeIfAbsent(kept, one -> new LinkedHashMap<>()).putIfAbsent(chunk, what);
     }
 
     private void fail(ProblemException failure) {
@@ -116,10 +112,5 @@ final class TreePieces {
         } else if (failure.problem() != CHUNK_NOT_FOUND) {
             unknown++;
         }
-    }
-
-    /** Leaves of what it means. */
-    private static long count(NameRecord name) {
-        return (name.size() + SHAPE.leafBytes() - 1) / SHAPE.leafBytes();
     }
 }

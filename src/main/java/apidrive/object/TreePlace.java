@@ -3,49 +3,49 @@ package apidrive.object;
 import static apidrive.problem.Problem.MALFORMED;
 
 import java.util.Optional;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import apidrive.name.NameMark;
 import apidrive.wire.ChunkId;
 
 /**
- * How far names and their trees are checked.
+ * How far the objects and their trees have been checked.
  *
- * @param leaf  leaves of what the record behind {@code after} means that are done; 0 where it is not begun
- * @param root  what that record means, with {@code leaf} above 0
- * @param after the last record that is done; below all before the first
+ * @param leaf  number of checked leaves of the object after {@code after}; 0 if it was not begun
+ * @param root  root of that object, if {@code leaf} is above 0
+ * @param after pin of the last object that was checked completely; the lowest UUID if there is none
  */
-record TreePlace(long leaf, Optional<ChunkId> root, NameMark after) {
-    private static final Pattern TEXT = Pattern.compile("(?:(\\d{1,15}):([0-9a-f-]{36}))?/(.*)");
+record TreePlace(long leaf, Optional<ChunkId> root, UUID after) {
+    private static final Pattern TEXT = Pattern.compile("(?:(\\d{1,15}):([0-9a-f-]{36}))?/([0-9a-f-]{36})");
+    private static final UUID LOWEST = new UUID(0, 0);
 
-    /** Where all of these records are done. */
-    static TreePlace behind(NameMark record) {
-        return new TreePlace(0, Optional.empty(), record);
+    /** The place after the object with this pin. */
+    static TreePlace behind(UUID pin) {
+        return new TreePlace(0, Optional.empty(), pin);
     }
 
-    /** As {@link #text} wrote it, or empty for the beginning; throws MALFORMED. */
+    /** Reads what {@link #text} wrote; empty text is the beginning. Throws MALFORMED. */
     static TreePlace parse(String text) {
-        Matcher parts = TEXT.matcher(text.isEmpty() ? "/" + NameMark.LOWEST.text() : text);
+        Matcher parts = TEXT.matcher(text.isEmpty() ? "/" + LOWEST : text);
         if (!parts.matches()) {
-            throw MALFORMED.because("'" + text + "' is no place among names");
+            throw MALFORMED.because("'" + text + "' is not a place that an earlier answer named");
         }
         Optional<ChunkId> root = Optional.ofNullable(parts.group(2)).map(id -> ChunkId.parse(id)
                 .orElseThrow(() -> MALFORMED.because("'" + id + "' is not a chunk's id")));
-        return new TreePlace(root.isPresent() ? Long.parseLong(parts.group(1)) : 0, root, NameMark.parse(parts.group(3))
-                .orElseThrow(() -> MALFORMED.because("'" + parts.group(3) + "' is no record of a name")));
+        return new TreePlace(root.isPresent() ? Long.parseLong(parts.group(1)) : 0, root, UUID.fromString(parts.group(3)));
     }
 
     String text() {
-        return root.map(id -> leaf + ":" + id).orElse("") + "/" + after.text();
+        return root.map(id -> leaf + ":" + id).orElse("") + "/" + after;
     }
 
-    /** Whether no tree is begun and not done. */
+    /** Whether no object has been checked in part. */
     boolean isWhole() {
         return root.isEmpty();
     }
 
-    /** Leaves of the object that are done. */
+    /** Returns how many leaves of the object have been checked. */
     long leafOf(ChunkId object) {
         return root.filter(object::equals).isPresent() ? leaf : 0;
     }

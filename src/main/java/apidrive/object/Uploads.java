@@ -1,8 +1,8 @@
 package apidrive.object;
 
-import static apidrive.problem.Problem.OBJECT_DELETED;
 import static apidrive.problem.Problem.CHUNK_NOT_FOUND;
 import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.problem.Problem.OBJECT_DELETED;
 import static apidrive.problem.Problem.OBJECT_NOT_FOUND;
 import static apidrive.problem.Problem.TOO_LARGE;
 import static apidrive.problem.Problem.UPLOAD_NOT_FOUND;
@@ -30,23 +30,24 @@ import apidrive.repair.PinId;
 import apidrive.repair.Wish;
 import apidrive.sql.Database;
 import apidrive.wire.Digest;
+import apidrive.wire.NodeId;
 
 /**
- * Objects that come in several requests, each of which goes on where the last one ended, however that was. What has come is
- * chunks and a row, so that any WAR on the database takes the next request. Threads share it.
+ * Resumable uploads: objects whose bytes come in several requests, each of which continues where the last one ended.
+ * The bytes so far are in chunks and a row, so any process on the database can serve the next request. Thread-safe.
  */
 public final class Uploads {
-    private static final int ID_BYTES = 16;  // 128 random bits: nobody guesses one
+    private static final int ID_BYTES = 16;  // 128 random bits cannot be guessed
     private static final int MOST_METADATA = 4_096;  // characters
     private static final int MOST_HASHES = 10_000;  // about half a KiB each
     private static final Duration HASHES_KEPT = Duration.ofHours(6);
-    /** Problems that say that what an upload had stored is kept no more, or not for it. */
+    /** Problems that show that stored chunks of an upload were deleted. */
     private static final Set<Problem> GONE = Set.of(OBJECT_DELETED, CHUNK_NOT_FOUND, OBJECT_NOT_FOUND);
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private final UploadTable table;
     private final NetworkChunks chunks;
-    private final UploadNaming naming;
+    private final NodeId self;
     private final Appending.Reading reading;
     private final InstantSource clock;
     private final Places places;
@@ -56,14 +57,14 @@ public final class Uploads {
             .executor(Runnable::run).build();
 
     /**
-     * {@code places} bound requests at once; an object has at most {@code most} bytes. An upload that does not go on for
-     * {@code lifetime} is given up.
+     * {@code places} limits how many requests run at the same time; an object has at most {@code most} bytes. An upload
+     * expires when it has received nothing for {@code lifetime}.
      */
-    public Uploads(Database database, NetworkChunks chunks, UploadNaming naming, Appending.Reading reading, InstantSource clock,
+    public Uploads(Database database, NetworkChunks chunks, NodeId self, Appending.Reading reading, InstantSource clock,
             Places places, long most, Duration lifetime) {
         this.table = new UploadTable(database);
         this.chunks = chunks;
-        this.naming = naming;
+        this.self = self;
         this.reading = reading;
         this.clock = clock;
         this.places = places;
@@ -72,23 +73,24 @@ public final class Uploads {
     }
 
     /**
-     * Begins an upload and returns the secret by which it is asked for, which is kept nowhere: lower-case hexadecimal digits. Throws
-     * TOO_LARGE, MALFORMED.
+     * Begins an upload. Returns the secret by which the client continues it, in lower-case hexadecimal digits; the node
+     * does not store the secret. Throws TOO_LARGE, MALFORMED.
      *
-     * @param length bytes that are to come; empty where that is said later
+     * @param length size of the object in bytes; empty if the client sends it later
      */
     public String create(OptionalLong length, Label label, String metadata, Wish wish) {
         requireSize(length.orElse(0));
         if (metadata.length() > MOST_METADATA) {
             throw MALFORMED.because("the metadata has more than " + MOST_METADATA + " characters");
         }
-        UploadMetadata.lifetime(metadata);  // refused now and not when all has come
+        UploadMetadata.lifetime(metadata);  // refuses a wrong value now, not after the last byte
         byte[] random = new byte[ID_BYTES];
         RANDOM.nextBytes(random);
         String secret = HexFormat.of().formatHex(random);
         Instant now = clock.instant();
         Upload upload = new Upload(0, length, metadata, expiry(now), Optional.empty());
-        table.create(key(secret), new UploadTable.Row(upload, label, wish, Intake.State.EMPTY, now, Optional.of(PinId.create(now)), false));
+        table.create(key(secret), new UploadTable.Row(upload, label, wish, Intake.State.EMPTY, now,
+                Optional.of(PinId.create(self))));
         return secret;
     }
 
@@ -98,13 +100,13 @@ public final class Uploads {
     }
 
     /**
-     * Adds what comes, and returns how it stands then: whole, where that was the last of it. When the sender breaks off, what came
-     * before is kept; with a checksum nothing of it. Throws UPLOAD_NOT_FOUND, also where what had come is kept by nobody any more,
-     * UPLOAD_LOCKED, OFFSET_MISMATCH, CHECKSUM_MISMATCH, TOO_LARGE, NAME_AWAY, CHUNK_AWAY, and what a store throws.
+     * Appends the bytes that the client sends, and returns the state of the upload. If the connection breaks, the bytes
+     * so far are kept, unless the request has a checksum. Throws UPLOAD_NOT_FOUND, also if stored chunks of the upload
+     * were deleted meanwhile, UPLOAD_LOCKED, OFFSET_MISMATCH, CHECKSUM_MISMATCH, TOO_LARGE, and what a store throws.
      *
-     * @param offset   where the upload is to stand before
-     * @param length   bytes of the object, where they have not been told before
-     * @param declared bytes that are to come now, -1 where that is not known
+     * @param offset   number of bytes that the upload must have before
+     * @param length   size of the object in bytes, if no earlier request had it
+     * @param declared number of bytes in this request; -1 if unknown
      */
     public Upload append(String secret, long offset, OptionalLong length, InputStream in, long declared, Optional<Checksum> checksum,
             Runnable admission) throws IOException {
@@ -121,33 +123,33 @@ public final class Uploads {
                 if (before.root().isPresent()) {
                     return before;
                 }
-                ChunkPipe pipe = new ChunkPipe(chunks, claim.row().wish(), admission, claim.row().holder());
-                return new Appending(table, claim, whole, most, pipe, naming, hashes, reading, clock, this::expiry).run(in, checksum);
+                ChunkPipe pipe = new ChunkPipe(chunks, claim.row().wish(), admission, claim.row().pin().orElseThrow());
+                return new Appending(table, claim, whole, most, pipe, hashes, reading, clock, this::expiry).run(in, checksum);
             } catch (ProblemException failure) {
                 if (!GONE.contains(failure.problem())) {
                     throw failure;
                 }
                 table.delete(claim, clock.instant());
                 hashes.invalidate(id);
-                throw UPLOAD_NOT_FOUND.because("what the upload had stored was deleted meanwhile; it is to be begun anew", failure);
+                throw UPLOAD_NOT_FOUND.because("stored bytes were deleted meanwhile; begin a new upload", failure);
             } finally {
                 table.release(claim);
             }
         }
     }
 
-    /** Ends the upload; an object that it has become is not touched. Throws UPLOAD_NOT_FOUND. */
+    /** Deletes the upload. If it is complete, its object stays. Throws UPLOAD_NOT_FOUND. */
     public void terminate(String secret) {
         table.delete(key(secret), clock.instant());
         hashes.invalidate(key(secret));
     }
 
-    /** The most bytes of an object. */
+    /** The largest size of an object in bytes. */
     public long most() {
         return most;
     }
 
-    /** As {@link UploadTable#deleteExpired}. */
+    /** Deletes at most {@code limit} uploads that have expired; returns how many. */
     int deleteExpired(Instant now, int limit) {
         return table.deleteExpired(now, limit);
     }
@@ -164,20 +166,20 @@ public final class Uploads {
 
     private static void requireRoom(long offset, OptionalLong length, long declared) {
         if (length.isPresent() && (offset > length.getAsLong() || declared > length.getAsLong() - offset)) {
-            throw TOO_LARGE.because("the upload is to have " + length.getAsLong() + " bytes, of which " + offset + " have come");
+            throw TOO_LARGE.because("the object has " + length.getAsLong() + " bytes, and " + offset + " are stored");
         }
     }
 
     private static OptionalLong agreed(OptionalLong known, OptionalLong told) {
         if (known.isPresent() && told.isPresent() && known.getAsLong() != told.getAsLong()) {
-            throw MALFORMED.because("the upload is to have " + known.getAsLong() + " bytes, as was said before");
+            throw MALFORMED.because("an earlier request said that the object has " + known.getAsLong() + " bytes");
         }
         return known.isPresent() ? known : told;
     }
 
     private static Digest key(String secret) {
         if (secret.length() != 2 * ID_BYTES) {
-            throw UPLOAD_NOT_FOUND.because("there is no such upload, or it was given up");
+            throw UPLOAD_NOT_FOUND.because("there is no such upload, or it has expired");
         }
         return Digest.of(secret.getBytes(StandardCharsets.UTF_8));
     }

@@ -25,7 +25,9 @@ public final class PeerStore {
     private static final String DECLARE = "UPDATE apidrive.node SET declared = ?";
     private static final String START = """
             UPDATE apidrive.node SET started_at = greatest(clock_timestamp(), started_at + interval '1 microsecond')""";
-    private static final String STARTED = "SELECT (extract(epoch FROM started_at) * 1000000)::bigint FROM apidrive.node";
+    /** A restore from a dump counts as an earlier start than all of the lost node. */
+    private static final String STARTED = """
+            SELECT (extract(epoch FROM started_at) * 1000000)::bigint - node.epoch * 10000000000000000 FROM apidrive.node""";
     private static final String LEAVE_OTHER_NETWORKS = "DELETE FROM apidrive.peer WHERE network <> ?";
     private static final String EVERY = """
             SELECT id, announcement, observed, greatest(0, extract(epoch FROM now() - since))::float8 FROM apidrive.peer""";

@@ -27,7 +27,6 @@ public enum Problem {
     OBJECT_NOT_FOUND(404, "No such object"),
     /** Unknown, given up or ended: the client begins anew. */
     UPLOAD_NOT_FOUND(404, "No such upload"),
-    NAME_NOT_FOUND(404, "No such name"),
     /** There is no such file or folder, or the caller may not see it. */
     FILE_NOT_FOUND(404, "No such file or folder"),
     SPACE_NOT_FOUND(404, "No such space"),
@@ -35,8 +34,6 @@ public enum Problem {
     NOT_ACCEPTABLE(406, "No acceptable representation"),
     /** Other bytes are already kept under the id. */
     ID_TAKEN(409, "The id belongs to other bytes"),
-    /** The name is to be immutable and means another object. */
-    NAME_TAKEN(409, "The name belongs to another object"),
     FILE_EXISTS(409, "A file or folder of this name exists"),
     FOLDER_NOT_EMPTY(409, "The folder is not empty"),
     /** The bytes sent do not follow those that have come: the client asks where the upload stands, and goes on from there. */
@@ -69,8 +66,6 @@ public enum Problem {
     TOO_FEW_SERVERS(503, "Too few servers can be reached"),
     /** Of those servers that may keep the chunk none that was asked does, and one could not be asked. */
     CHUNK_AWAY(503, "A server that may keep the chunk is away"),
-    /** Too few of the servers that keep the name can be asked or told now. */
-    NAME_AWAY(503, "Servers that keep the name are away"),
     /** The node that has the directory does not answer; it may have done what it was asked for. */
     DIRECTORY_AWAY(503, "The directory is away"),
     NO_FREE_SLOT(507, "No free slot");

@@ -37,7 +37,7 @@ public final class Blocking {
                 try {
                     peers.shelf(node).block(List.of(entry));
                 } catch (ProblemException e) {
-                    LOG.info("server {} reads a change of the block list later: {}", node, e.problem().title());
+                    LOG.info("block list not sent server={} cause={}", node, e.problem().title());
                 }
             });
         }

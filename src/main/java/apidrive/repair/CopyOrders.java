@@ -12,7 +12,7 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.NodeId;
 
 /**
- * Has copies made that somebody found to be missing: this node fetches what it lacks, and sends what it keeps. Threads share it.
+ * Orders copies that are missing: this node fetches chunks that it lacks, and sends chunks that it has. Thread-safe.
  */
 public final class CopyOrders {
     private final Network network;
@@ -25,12 +25,12 @@ public final class CopyOrders {
         this.clock = clock;
     }
 
-    /** Whether this node can do something about a chunk that these lack and those keep. */
+    /** Whether this node can make a missing copy of a chunk that {@code keepers} have. */
     public boolean canMake(Set<NodeId> lacking, Set<NodeId> keepers) {
         return lacking.contains(network.self()) || keepers.contains(network.self());
     }
 
-    /** Notes the copies that this node can make; throws NOT_READY when that are not all. */
+    /** Adds the copies that this node can make to the heal queue. Throws NOT_READY if it cannot make all of them. */
     public void make(ChunkId id, Set<NodeId> lacking, Set<NodeId> keepers) {
         boolean isKept = keepers.contains(network.self());
         Collection<HealQueue.Need> needs = lacking.stream().filter(node -> isKept || node.equals(network.self()))
@@ -38,8 +38,8 @@ public final class CopyOrders {
         queue.add(needs, clock.instant());
         if (needs.size() < lacking.size()) {
             List<NodeId> others = lacking.stream().filter(node -> !node.equals(network.self())).sorted().toList();
-            throw NOT_READY.because("this server does not keep it and so cannot send it to " + others.stream().map(NodeId::toString)
-                    .collect(Collectors.joining(", ")));
+            throw NOT_READY.because("this server lacks the chunk and cannot send it to "
+                    + others.stream().map(NodeId::toString).collect(Collectors.joining(", ")));
         }
     }
 }

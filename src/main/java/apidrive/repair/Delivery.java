@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 import apidrive.chunk.Lease;
@@ -13,7 +12,7 @@ import apidrive.chunk.PutResult;
 import apidrive.problem.Problem;
 import apidrive.wire.NodeId;
 
-/** Hands what users store to a node: this one, or another by courier. */
+/** Sends the chunks of clients to a node: this one, or another through {@link Couriers}. */
 final class Delivery {
     private final NodeId self;
     private final OwnChunks own;
@@ -30,11 +29,13 @@ final class Delivery {
     }
 
     /**
-     * Completes with why the node refused the chunk, empty when it keeps it durably, or with what the call failed of; with the chunk
-     * the node notes that {@code owed} lack it. Unless it {@code isAwaited} the chunk may travel later, with others.
+     * Sends a chunk, and tells the node that {@code owed} lack it. Completes with the reason if the node refused the
+     * chunk, and empty if its copy is durable; fails if the call fails. Unless {@code isAwaited}, the chunk may be sent
+     * later, together with others.
      */
     CompletableFuture<Optional<Problem>> deliver(NodeId node, Fresh fresh, List<NodeId> owed, boolean isAwaited) {
-        Replica replica = replica(fresh, owed);
+        Duration left = fresh.pin().isPresent() ? Duration.ZERO : lease.lifetime();  // a pin needs no lease
+        Replica replica = Replica.ofFresh(fresh, left, owed);
         try {
             return node.equals(self) ? own.keep(replica.put(lease, clock.instant())).thenApply(PutResult::refusal)
                     : couriers.send(node, replica, isAwaited);
@@ -43,14 +44,8 @@ final class Delivery {
         }
     }
 
-    /** What travels to the node is awaited after all. */
+    /** Sends the chunks that wait for this node now, because a client waits for them. */
     void hasten(NodeId node) {
         couriers.hasten(node);
-    }
-
-    /** A chunk of an object has no lease: its pin keeps it. */
-    private Replica replica(Fresh fresh, List<NodeId> owed) {
-        return Replica.ofFresh(fresh.chunk(), fresh.wish().copies(), fresh.pin().isPresent() ? Duration.ZERO : lease.lifetime(), owed,
-                fresh.pin().map(Set::of).orElse(Set.of()));
     }
 }

@@ -21,14 +21,17 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.NodeId;
 
 /**
- * Gets chunks that this node lacks from nodes that keep them: the holders first, the least busy of two drawn at random before
- * the others, then whoever ranks next, then everybody else. A slow one is hedged: the next is asked as well. However many ask
- * for a chunk at the same time, it is fetched once.
+ * Fetches chunks that this node lacks. It asks the nodes that should have a chunk first, beginning with the less busy
+ * one of two random ones, then the next nodes of the ranking, then others. If a node is slow, the next one is asked as
+ * well. If several clients request a chunk at the same time, it is fetched once.
  */
 public final class Fetching {
-    /** So long a node has for its answer, before the next is asked as well: beyond what a sound one takes at half of its peak. */
+    /**
+     * How long a node has for its answer before the next one is asked as well: longer than a healthy node takes at half
+     * of its highest load.
+     */
     public static final Duration HEDGE = Duration.ofMillis(200);
-    private static final int MOST_ASKED = 32;  // servers asked for one chunk before it is called unknown
+    private static final int MOST_ASKED = 32;  // servers that are asked for one chunk
     private static final Duration RETRY = Duration.ofSeconds(5);
 
     private final Network network;
@@ -40,8 +43,8 @@ public final class Fetching {
     private final Map<ChunkId, CompletableFuture<Optional<Replica>>> underWay = new ConcurrentHashMap<>();
 
     /**
-     * Of a chunk there are usually {@code copies}; {@code executor} begins calls to peers, {@code later} runs what it is given
-     * {@link #HEDGE} after that.
+     * {@code copies} is the usual number of copies of a chunk. {@code executor} begins calls to peers; {@code later}
+     * runs a task after {@link #HEDGE}.
      */
     public Fetching(Network network, Peers peers, int copies, Executor executor, Executor later, RandomGenerator random) {
         this.network = network;
@@ -53,8 +56,8 @@ public final class Fetching {
     }
 
     /**
-     * The chunk for a user, from another node; its lease is renewed there. Empty when every node that may keep it says it has
-     * none; fails with CHUNK_AWAY, and a time to try again after, when one of them could not be asked.
+     * Fetches a chunk for a client from another node, which renews its lease. Empty if no node that may have the chunk
+     * has it. Fails with CHUNK_AWAY if one of them does not answer.
      */
     public CompletableFuture<Optional<Replica>> fetch(ChunkId id) {
         CompletableFuture<Optional<Replica>> fresh = new CompletableFuture<>();
@@ -67,14 +70,17 @@ public final class Fetching {
         return fresh;
     }
 
-    /** As {@link #fetch}, for nobody who would read it: no lease is renewed. */
+    /** Fetches a chunk like {@link #fetch(ChunkId)}, without renewing its lease. */
     public CompletableFuture<Optional<Replica>> look(ChunkId id) {
         CompletableFuture<Optional<Replica>> result = new CompletableFuture<>();
         new Search(id, candidates(id), false, result).next();
         return result;
     }
 
-    /** As {@link #fetch} for many at once: those that have the same first candidate share a call, the rest are searched for. */
+    /**
+     * Fetches several chunks like {@link #fetch(ChunkId)}. One call gets all chunks that have the same first candidate;
+     * those that are missing there are then fetched one by one.
+     */
     public Map<ChunkId, CompletableFuture<Optional<Replica>>> fetch(Collection<ChunkId> ids) {
         Map<ChunkId, CompletableFuture<Optional<Replica>>> results = new HashMap<>();
         Map<NodeId, List<ChunkId>> byNode = new HashMap<>();
@@ -98,7 +104,7 @@ public final class Fetching {
         return CompletableFuture.supplyAsync(() -> peers.shelf(node).ask(ids, forUser), executor).thenCompose(Function.identity());
     }
 
-    /** Who should keep the chunk, the likeliest and least busy first. */
+    /** Returns the nodes to ask, those first that should have the chunk. */
     private List<NodeId> candidates(ChunkId id) {
         List<NodeId> ranking = network.placement().ranking(network.placement().part(id));
         List<NodeId> holders = new ArrayList<>(ranking.subList(0, Math.min(copies, ranking.size())));
@@ -116,7 +122,7 @@ public final class Fetching {
         return holders;
     }
 
-    /** Nodes that should not have it and yet may, as many as may be asked beside {@code likely}. */
+    /** Returns nodes that should not have the chunk but might, up to the limit. */
     private List<NodeId> others(List<NodeId> likely) {
         Set<NodeId> seen = new HashSet<>(likely);
         seen.add(network.self());
@@ -125,8 +131,8 @@ public final class Fetching {
     }
 
     /**
-     * Whether the nodes that answer are too few to speak for the network, although whoever left it took its place with it: half
-     * of them or more are away, and more than one, which is what a store promises at least.
+     * Whether too few nodes answer to be sure that no node has a chunk: half of the network or more does not answer,
+     * and more than one node.
      */
     private boolean isCutOff() {
         int away = network.size() - 1 - network.reachable().size();
@@ -139,7 +145,7 @@ public final class Fetching {
         nodes.set(other, moved);
     }
 
-    /** One chunk being asked for, from one node after the other. */
+    /** The search for one chunk, in one node after the other. */
     private final class Search {
         private final ChunkId id;
         private final List<NodeId> candidates;
@@ -157,7 +163,10 @@ public final class Fetching {
             this.result = result;
         }
 
-        /** Asks the next candidate, if there is one, at last those that should not have it; the last answer ends the search. */
+        /**
+         * Asks the next candidate, and after the last one the nodes that should not have the chunk. The last answer
+         * ends the search.
+         */
         private void next() {
             NodeId node;
             int turn;
@@ -179,7 +188,7 @@ public final class Fetching {
             ask(node, List.of(id), forUser).whenComplete(this::arrived);
         }
 
-        /** Nothing new since: the next candidate is asked beside the slow one. */
+        /** Asks the next candidate as well if the last one has not answered yet. */
         private void hedge(int turn) {
             boolean isSlow;
             synchronized (this) {
@@ -212,11 +221,11 @@ public final class Fetching {
             if (away == 0 && !isCutOff()) {
                 result.complete(Optional.empty());
             } else if (away == 0) {
-                result.completeExceptionally(CHUNK_AWAY.because("chunk " + id + " is not kept here, and half of the servers or "
-                        + "more have not answered for long", RETRY));
+                result.completeExceptionally(CHUNK_AWAY.because("chunk " + id + " is not here, and half "
+                        + "of the servers or more have not answered for long", RETRY));
             } else {
-                result.completeExceptionally(CHUNK_AWAY.because("chunk " + id + " is not kept here, and " + away
-                        + " of the servers that may keep it cannot be asked now", RETRY));
+                result.completeExceptionally(CHUNK_AWAY.because("chunk " + id + " is not here, and " + away
+                        + " of the servers that may have it do not answer", RETRY));
             }
         }
     }

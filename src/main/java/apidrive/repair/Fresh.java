@@ -4,13 +4,15 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.manifest.StoredObject;
 import apidrive.wire.Chunk;
 
 /**
  * A chunk that a client stores.
  *
- * @param pin   the pin of the object that contains it; empty where the client stores it by itself
- * @param began when the client sent it
+ * @param pin    pin of the object that contains it; empty if the client stores the chunk by itself
+ * @param object the object whose root it is; empty for other chunks
+ * @param began  when the client sent it
  */
-record Fresh(Chunk chunk, Wish wish, Optional<UUID> pin, Instant began) {
+record Fresh(Chunk chunk, Wish wish, Optional<UUID> pin, Optional<StoredObject> object, Instant began) {
 }

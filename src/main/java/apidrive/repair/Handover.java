@@ -27,22 +27,24 @@ import apidrive.wire.IdPrefix;
 import apidrive.wire.NodeId;
 
 /**
- * Looks after chunks that lie here and belong elsewhere: those for which this node stood in, those of parts that others got,
- * and, while it is draining, all. A holder that lacks one is owed it; when every holder said that it keeps it, with a lease as
- * long, this copy goes, last of all. A draining node lets nothing go: it is switched off when all is handed over. One step is one page.
+ * Handles chunks on this node that belong on other nodes: it stored them because another node did not answer, or their
+ * part of the id space moved, or this node is draining. It notes missing copies in the heal queue. When all nodes that
+ * should have a chunk have confirmed it, with a lease that is as long, this node deletes its copy. A draining node
+ * deletes nothing: it is switched off afterwards. One step is one page.
  */
 public final class Handover implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(Handover.class);
     private static final Duration INTERVAL = Duration.ofMinutes(5);
-    private static final Duration SOON = Duration.ofSeconds(10);  // while draining, or some are on their way
+    private static final Duration SOON = Duration.ofSeconds(10);  // while draining, or while copies are missing
     private static final Duration IDLE = Duration.ofSeconds(1);
     private static final int PAGE = 512;
 
     /**
-     * How far a draining node has come.
+     * The progress of a drain.
      *
-     * @param left      chunks that some holder did not confirm when last asked
-     * @param isDone    whether a whole look, begun while draining, found none left: it may be switched off
+     * @param left   number of chunks that some node had not confirmed at the last check
+     * @param isDone whether a complete check, begun while draining, found none left, so that the node may be switched
+     *               off
      */
     public record Drain(long left, boolean isDone) {
     }
@@ -77,10 +79,10 @@ public final class Handover implements Job {
 
     @Override
     public String duty() {
-        return "Hands chunks that belong on other servers over to them, and lets go of them once all have theirs";
+        return "Sends chunks to the servers that should have them, and deletes them here once all have a copy";
     }
 
-    /** How far the drain has come; nothing left and not done while there is none. */
+    /** Returns the progress of the drain; if there is none, no chunks are left and it is not done. */
     public Drain drain() {
         return drain;
     }
@@ -108,7 +110,7 @@ public final class Handover implements Job {
         boolean isDone = isDraining && wasDraining && unconfirmed == 0 && looked == network.placement()
                 && !looked.contains(network.self());
         if (isDone && !drain.isDone()) {
-            LOG.info("drained: every chunk is with the servers it belongs on; this one may be switched off");
+            LOG.info("drain finished: the other servers have all chunks, and this one may be switched off");
         }
         drain = new Drain(isDraining ? unconfirmed : 0, isDone);
         return IDLE;
@@ -156,19 +158,21 @@ public final class Handover implements Job {
         for (Held held : strays) {
             int holders = looked.holders(held.id(), held.copies()).size();
             boolean isSafe = holders > 0 && confirmed.getOrDefault(held.id(), 0) == holders
-                    && holders >= Math.min(held.copies(), network.size());  // those that are away may have the others
+                    && holders >= Math.min(held.copies(), network.size());  // silent nodes may have the others
             unconfirmed += isSafe ? 0 : 1;
             if (isSafe && holders == held.copies() && !network.isDraining()) {
                 released.add(held);
             }
         }
-        if (!released.isEmpty() && looked == network.placement()) {  // else this node may be a holder again by now
-            own.release(released);  // but for those that a user stored meanwhile, who may count on this very copy
+        if (!released.isEmpty() && looked == network.placement()) {  // otherwise this node may have to keep them by now
+            own.release(released);  // except chunks that a client stored again meanwhile
             LOG.debug("copies released count={}", released.size());
         }
     }
 
-    /** The chunks that the holder has with all leases and pins that they have here; empty when it cannot be asked. */
+    /**
+     * Returns the chunks that the node has with all leases and pins that they have here; empty if it does not answer.
+     */
     private Optional<Set<ChunkId>> confirmedBy(NodeId holder, Collection<Held> chunks, Instant now) {
         if (!network.isReachable(holder)) {
             return Optional.empty();

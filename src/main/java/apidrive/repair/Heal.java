@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -40,25 +41,28 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.NodeId;
 
 /**
- * Makes the copies that the heal queue names, those with the fewest left first, within the budget: fetches what this node
- * lacks and sends what others are owed. Before anything travels the receiver is asked whether it has it by now. One step is
- * one batch.
+ * Makes the copies that the heal queue names, within the budget, beginning with chunks that have the fewest copies. It
+ * fetches chunks that this node lacks, and sends chunks that other nodes lack, unless they have them by now. One step
+ * is one batch.
  */
 public final class Heal implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(Heal.class);
     private static final int MOST = 4 * Shelf.MAX_CHUNKS;  // chunks of a batch: 16 MiB of heap
-    private static final int BATCHES_A_SECOND = 4;  // where the budget allows for it: a user waits for one at most
+    private static final int BATCHES_A_SECOND = 4;  // at most: a client may have to wait for one batch
     private static final Duration IDLE = Duration.ofSeconds(1);
     private static final Duration CLAIM = Duration.ofMinutes(2);  // longer than a call to a peer may take
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
     private static final int DOUBLINGS = 9;
-    private static final Duration WORTH_TELLING = Duration.ofMinutes(1);  // stores that are no further apart are one wish
+    private static final Duration WORTH_TELLING = Duration.ofMinutes(1);  // a lease that is longer by less is not sent
 
-    /** Refusals of a copy that is not needed any more: it is blocked, its object is deleted, or its lease ended on the way. */
+    /**
+     * Refusals that mean that the copy is not needed any more: the chunk is blocked, its object is deleted, or its
+     * lease has ended meanwhile.
+     */
     private static final Set<Problem> NOT_NEEDED = Set.of(CHUNK_BLOCKED, OBJECT_DELETED, CHUNK_NOT_FOUND);
 
-    /** A copy of so many bytes that is being committed here. */
+    /** A copy that is being stored here, and its size. */
     private record Keeping(CompletableFuture<PutResult> result, int bytes) {
     }
 
@@ -72,6 +76,7 @@ public final class Heal implements Job {
     private final AtomicLong healed = new AtomicLong();
     private final AtomicLong healedBytes = new AtomicLong();
     private final Pace pace = new Pace();
+    private final AtomicBoolean hasMissedRelease = new AtomicBoolean();
     private Instant last = Instant.MAX;
 
     public Heal(Network network, Peers peers, OwnChunks own, HealQueue queue, Lease lease, Budget budget) {
@@ -91,22 +96,30 @@ public final class Heal implements Job {
 
     @Override
     public String duty() {
-        return "Makes the copies that are missing, here and on the servers that are owed one";
+        return "Makes missing copies, here and on other servers";
     }
 
-    /** Copies made since the start, here and elsewhere. */
+    /** Returns how many copies were made since the start, here and on other nodes. */
     public long healed() {
         return healed.get();
     }
 
-    /** Copies made a second, of late. */
+    /** Returns how many copies were lately made per second. */
     public double pace(Instant now) {
         return pace.perSecond(now);
     }
 
-    /** Bytes of these. */
+    /** Returns the bytes of the copies that were made since the start. */
     public long healedBytes() {
         return healedBytes.get();
+    }
+
+    /**
+     * Whether another node has refused a copy since the last call because its object is deleted. This node has then
+     * missed the release, and such chunks would prevent a drain from ending.
+     */
+    public boolean takeMissedRelease() {
+        return hasMissedRelease.getAndSet(false);
     }
 
     @Override
@@ -145,7 +158,7 @@ public final class Heal implements Job {
                 } else if (source.isPresent()) {
                     bySource.computeIfAbsent(source.get(), node -> new ArrayList<>()).add(task);
                 } else {
-                    failed(List.of(task), "no server that may keep it can be reached", now);
+                    failed(List.of(task), "no server that may have it answers", now);
                 }
             }
         }
@@ -161,7 +174,7 @@ public final class Heal implements Job {
         done(settled);
     }
 
-    /** What came of them, and is being kept while others are fetched. */
+    /** Fetches chunks from a node, and begins to store them; returns those that it got. */
     private Map<HealQueue.Task, Keeping> pull(NodeId source, List<HealQueue.Task> tasks, Instant now) {
         Shelf shelf = peers.shelf(source);
         Map<ChunkId, Replica> got = shelf.fetch(chunks(tasks), false);
@@ -191,12 +204,15 @@ public final class Heal implements Job {
         }
     }
 
-    /** Where every server that may keep it has been asked, and none has it, it is gone: its lease ended, or it was deleted. */
+    /**
+     * Gives up if all servers that may have the chunk were asked and lack it: its lease has ended, or it was deleted.
+     * Otherwise the next attempt asks another one.
+     */
     private void giveUpOrAskAnother(HealQueue.Task task, NodeId source, Instant now) {
         if (task.attempts() >= candidates(task).size() && candidates(task).stream().allMatch(network::isReachable)) {
             giveUp(task);
         } else {
-            failed(List.of(task), "server " + source + " keeps it no more", now);
+            failed(List.of(task), "server " + source + " does not have it any more", now);
         }
     }
 
@@ -210,7 +226,7 @@ public final class Heal implements Job {
         List<HealQueue.Task> needed = new ArrayList<>();
         for (HealQueue.Task task : tasks) {
             if (placement.rank(placement.part(task.need().chunk()), node) < 0) {
-                done(List.of(task));  // it is a holder no more; the one in its place fetches for itself
+                done(List.of(task));  // it should not have the chunk any more; its successor fetches it
             } else {
                 needed.add(task);
             }
@@ -219,7 +235,7 @@ public final class Heal implements Job {
             return;
         }
         if (!network.isReachable(node)) {
-            failed(needed, "server " + node + " is away", now);
+            failed(needed, "server " + node + " does not answer", now);
             return;
         }
         LocalShelf.parts(needed, Shelf.MAX_CHUNKS).forEach(part -> attempt(part, now, () -> send(node, part, now)));
@@ -245,7 +261,7 @@ public final class Heal implements Job {
         }
     }
 
-    /** Whether there is nothing left to do: the copy is made, or not needed any more. Else it is put off. */
+    /** Whether the task is done: the copy is made, or not needed any more. Otherwise schedules the next attempt. */
     private boolean isSettled(HealQueue.Task task, Optional<Problem> refusal, int bytes, Instant now) {
         budget.spend(bytes, now);
         if (refusal.isEmpty()) {
@@ -255,6 +271,9 @@ public final class Heal implements Job {
             LOG.debug("chunk healed on={}", task.need().node());
             return true;
         }
+        if (refusal.get() == OBJECT_DELETED && !task.need().node().equals(network.self())) {
+            hasMissedRelease.set(true);
+        }
         if (NOT_NEEDED.contains(refusal.get())) {
             return true;
         }
@@ -262,7 +281,7 @@ public final class Heal implements Job {
         return false;
     }
 
-    /** A call that fails puts off what it was for, and nothing else. */
+    /** Runs a call for these tasks. If it fails, schedules the next attempt for them only. */
     private void attempt(List<HealQueue.Task> tasks, Instant now, Runnable call) {
         try {
             call.run();
@@ -271,7 +290,7 @@ public final class Heal implements Job {
         }
     }
 
-    /** Every attempt asks another of those that may keep it. */
+    /** Returns the node to fetch from: another one in each attempt. */
     private Optional<NodeId> source(HealQueue.Task task) {
         List<NodeId> candidates = candidates(task).stream().filter(network::isReachable).toList();
         return candidates.isEmpty() ? Optional.empty()
@@ -282,7 +301,7 @@ public final class Heal implements Job {
         Set<NodeId> candidates = new LinkedHashSet<>(new TreeSet<>(task.need().sources()));
         Placement placement = network.placement();
         candidates.addAll(placement.ranking(placement.part(task.need().chunk())));
-        candidates.removeIf(node -> node.equals(network.self()) || network.url(node).isEmpty());  // or left, and forgotten since
+        candidates.removeIf(node -> node.equals(network.self()) || network.url(node).isEmpty());
         return List.copyOf(candidates);
     }
 

@@ -16,8 +16,8 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.NodeId;
 
 /**
- * Tells the other holders of leases that retrievals renewed here when little was left of them. A retrieval renews one copy; the
- * others would end before {@link Sync} comes to compare them, and with the one node that is renewed all would be lost.
+ * Sends leases that were renewed on this node shortly before their end to the other nodes with copies. A retrieval
+ * renews the lease of one copy. The other copies would expire before {@link Sync} compares the leases.
  */
 final class LateLeases {
     private static final Logger LOG = LoggerFactory.getLogger(LateLeases.class);
@@ -32,7 +32,10 @@ final class LateLeases {
         this.own = own;
     }
 
-    /** Tells of as many as one call carries; a holder that fails is told next time, one that is away by the others when it is back. */
+    /**
+     * Sends as many leases as fit into one call. If a node fails, it gets them next time; if it does not answer at all,
+     * it gets them from other nodes later.
+     */
     void tell(Instant now) {
         List<ChunkId> ids = own.takeRenewedLate(Shelf.MAX_IDS);
         if (ids.isEmpty()) {
@@ -49,7 +52,7 @@ final class LateLeases {
             try {
                 peers.shelf(holder).renew(leases);
             } catch (ProblemException e) {
-                LOG.debug("late leases not told yet to server {}: {}", holder, e.detail());
+                LOG.debug("late leases not sent yet server={} cause={}", holder, e.detail());
                 own.renewedLate(leases.stream().map(Leased::id).toList());
             }
         });

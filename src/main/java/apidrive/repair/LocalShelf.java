@@ -22,14 +22,15 @@ import apidrive.chunk.OwnChunks;
 import apidrive.chunk.PutResult;
 import apidrive.chunk.StoredChunk;
 import apidrive.chunk.Summary;
+import apidrive.manifest.StoredObject;
 import apidrive.placement.Placement;
 import apidrive.problem.Problem;
 import apidrive.wire.ChunkId;
 import apidrive.wire.IdPrefix;
 
-/** This node's own shelf, as its peers see it: instants of its clock become durations and back. */
+/** The chunks of this node for its peers. Times of its clock are sent as durations, because clocks differ. */
 public final class LocalShelf implements Shelf {
-    /** What was stored a moment ago is still on its way to the other holders: summaries leave it out. */
+    /** Copies of newer chunks may still be on their way to other nodes, so summaries leave these chunks out. */
     static final Duration SETTLING = Duration.ofSeconds(10);
 
     private final OwnChunks own;
@@ -37,9 +38,9 @@ public final class LocalShelf implements Shelf {
     private final Lease lease;
     private final InstantSource clock;
     private final HealQueue queue;
-    private final OwnReleases releases;
+    private final Releasing releases;
 
-    public LocalShelf(OwnChunks own, Network network, HealQueue queue, OwnReleases releases, Lease lease,
+    public LocalShelf(OwnChunks own, Network network, HealQueue queue, Releasing releases, Lease lease,
             InstantSource clock) {
         this.own = own;
         this.queue = queue;
@@ -51,7 +52,7 @@ public final class LocalShelf implements Shelf {
 
     @Override
     public List<Optional<Problem>> keep(List<Replica> replicas) {
-        if (!network.takesChunks()) {  // not all have heard of it; they find others
+        if (!network.takesChunks()) {  // some nodes do not know this yet; they send to others
             return replicas.stream().map(replica -> Optional.of(Problem.NO_FREE_SLOT)).toList();
         }
         Instant now = clock.instant();
@@ -81,7 +82,7 @@ public final class LocalShelf implements Shelf {
         return found;
     }
 
-    /** The sound ones of these chunks that this node has, without their pins. */
+    /** Returns the undamaged ones of these chunks that this node has, without their pins. */
     static Map<ChunkId, Replica> read(Collection<ChunkId> ids, OwnChunks own, Instant now) {
         Map<ChunkId, Replica> found = new HashMap<>();
         parts(ids, ChunkStore.MAX_GET).forEach(part -> own.copies(part).forEach((id, read) -> {
@@ -95,10 +96,11 @@ public final class LocalShelf implements Shelf {
         return found;
     }
 
-    /** The same with their pins here. */
+    /** Adds the pins that the chunks have here, and the objects whose roots they are. */
     static Map<ChunkId, Replica> withPins(Map<ChunkId, Replica> found, OwnChunks own) {
-        own.inventory().pins(found.keySet(), PinSender.FIRST, Replica.MOST_PINS)
-                .forEach((id, pins) -> found.computeIfPresent(id, (same, replica) -> replica.with(pins)));
+        Map<ChunkId, StoredObject> objects = own.inventory().objects(found.keySet());
+        own.inventory().pins(found.keySet(), PinSender.FIRST, Replica.MOST_PINS).forEach((id, pins) -> found
+                .computeIfPresent(id, (same, replica) -> replica.with(pins, Optional.ofNullable(objects.get(id)))));
         return found;
     }
 
@@ -108,7 +110,7 @@ public final class LocalShelf implements Shelf {
         return leased(own.inventory().held(ids, now).stream().filter(this::isHolder).toList(), now);
     }
 
-    /** Whether this node is to keep the chunk: what it may let go of itself it vouches for to nobody. */
+    /** Whether this node should have the chunk. Only then may other nodes rely on its copy. */
     private boolean isHolder(Held held) {
         Placement placement = network.placement();
         int rank = placement.rank(placement.part(held.id()), network.self());
@@ -147,7 +149,7 @@ public final class LocalShelf implements Shelf {
     @Override
     public void block(List<BlockList.Entry> entries) {
         if (!network.isClosed()) {
-            throw FORBIDDEN.because("in a network without a shared key no node blocks chunks on another");
+            throw FORBIDDEN.because("in an open network, a node cannot block chunks on another");
         }
         own.blocks().merge(entries, clock.instant());
     }
@@ -159,15 +161,15 @@ public final class LocalShelf implements Shelf {
 
     @Override
     public void release(List<UUID> pins) {
-        releases.release(pins);
+        releases.obey(pins);
     }
 
     @Override
-    public List<ReleasedPin> released(long number) {
-        return releases.released(number);
+    public Set<UUID> released(List<UUID> pins) {
+        return releases.released(pins);
     }
 
-    /** What this node lacks itself it finds out itself. */
+    /** Ignores copies of this node, which finds out itself what it lacks. */
     @Override
     public void made(List<Made> copies) {
         queue.done(copies.stream().filter(copy -> !copy.node().equals(network.self()))

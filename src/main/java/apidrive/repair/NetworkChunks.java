@@ -21,7 +21,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
@@ -32,17 +31,18 @@ import apidrive.chunk.GetResult;
 import apidrive.chunk.LeaseClock;
 import apidrive.chunk.Refusals;
 import apidrive.chunk.StoredChunk;
+import apidrive.manifest.StoredObject;
 import apidrive.problem.ProblemException;
 import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 
 /**
- * The whole network's chunks, as users see them through this node: stores go where they belong, and what is not kept here is
- * fetched from where it is. Threads share it.
+ * The chunks of the whole network, for clients of this node. Stores them on the nodes that should have them, and
+ * fetches those that this node does not have. Thread-safe.
  */
 public final class NetworkChunks {
     private static final Duration RETRY = Duration.ofSeconds(1);
-    private static final Duration FETCHED_LATELY = Duration.ofMinutes(10);  // then it may have been deleted, and its lease is due
+    private static final Duration FETCHED_LATELY = Duration.ofSeconds(5);  // then it may have been deleted
     private static final int BESIDE_DATA = 256;  // bytes of heap that a cached chunk takes besides its data
     private static final Duration PATIENCE = Duration.ofSeconds(40);
 
@@ -56,7 +56,10 @@ public final class NetworkChunks {
     private final Cache<ChunkId, StoredChunk> fetchedLately;
     private final OtherHolders others;
 
-    /** {@code usual} is what a store achieves that wishes for nothing else; {@code cacheBytes} bounds what is cached of other nodes. */
+    /**
+     * {@code usual} is the write concern if a client asks for none; {@code cacheBytes} limits the cache for chunks of
+     * other nodes.
+     */
     public NetworkChunks(ChunkService own, Network network, Peers peers, Spreading spreading, Fetching fetching,
             HealQueue queue, LeaseClock clock, Wish usual, long cacheBytes) {
         this.own = own;
@@ -71,18 +74,21 @@ public final class NetworkChunks {
                 .weigher((ChunkId id, StoredChunk stored) -> stored.chunk().size() + BESIDE_DATA).executor(Runnable::run).build();
     }
 
-    /** What a store is to achieve that asks for these; null for what is usual here. */
+    /** Returns the write concern with these numbers; null stands for the usual number. */
     public Wish wish(Integer copies, Integer ack) {
         return copies == null && ack == null ? usual
                 : new Wish(copies == null ? usual.copies() : copies, ack == null ? usual.ack() : ack);
     }
 
-    /** The addresses of the servers that keep a stored chunk, the first first. */
+    /** Returns the URLs of the servers that have a stored chunk, in the order of their ranking. */
     public List<URI> urls(Stored stored) {
         return stored.holders().stream().map(network::url).flatMap(Optional::stream).toList();
     }
 
-    /** Stores the chunk and returns when the promised copies are durable. Throws as {@link Spreading#store} fails. */
+    /**
+     * Stores the chunk, and returns when the promised copies are durable. Throws what {@link Spreading#store} fails
+     * with.
+     */
     public Stored store(Chunk chunk, Wish wish) {
         try {
             return submit(chunk, wish).get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
@@ -96,17 +102,20 @@ public final class NetworkChunks {
         }
     }
 
-    /** As {@link #store} without waiting. Throws BUSY at once. */
+    /** Stores the chunk like {@link #store}, without waiting. Throws BUSY at once. */
     public CompletableFuture<Stored> submit(Chunk chunk, Wish wish) {
-        return submit(chunk, wish, Optional.empty());
+        return submit(chunk, wish, Optional.empty(), Optional.empty());
     }
 
-    /** Stores a chunk of an object: it is kept until the pin is released. Without a pin it gets a lease. Throws BUSY at once. */
-    public CompletableFuture<Stored> submit(Chunk chunk, Wish wish, Optional<UUID> pin) {
-        return spreading.store(chunk, wish, pin).thenApply(stored -> new Stored(forClients(stored.info()), stored.holders()));
+    /**
+     * Stores a chunk of an object, which is kept until the pin is released. Without a pin the chunk gets a lease.
+     * {@code object} is given with the root only, so that all nodes find the object by its hashes. Throws BUSY at once.
+     */
+    public CompletableFuture<Stored> submit(Chunk chunk, Wish wish, Optional<UUID> pin, Optional<StoredObject> object) {
+        return spreading.store(chunk, wish, pin, object).thenApply(stored -> new Stored(forClients(stored.info()), stored.holders()));
     }
 
-    /** Adds the pin to chunks, here and on their other holders; returns the chunks that no node has. */
+    /** Adds the pin to chunks, here and on the other nodes that have them; returns the chunks that no node has. */
     public Set<ChunkId> pin(Collection<ChunkId> ids, UUID pin) {
         Set<ChunkId> missing = new HashSet<>(ids);
         missing.removeAll(own.pin(missing.stream().collect(Collectors.toMap(id -> id, id -> Set.of(pin)))));
@@ -114,27 +123,26 @@ public final class NetworkChunks {
         return missing;
     }
 
-    /** Whether the chunk has other pins than these, as far as this node and those of its other holders that answer know. */
-    public boolean hasOtherPin(ChunkId id, Collection<UUID> pins) {
-        return Stream.concat(own.pins(id, pins.size() + 1).stream(), others.pins(id).stream()).anyMatch(one -> !pins.contains(one));
-    }
-
     /**
-     * The chunk, its bytes matching its id; its lease is renewed where it is kept. Throws CHUNK_NOT_FOUND when no server keeps
-     * it, CHUNK_BLOCKED when an administrator blocked it, CHUNK_DAMAGED when none keeps it sound, CHUNK_AWAY when one that may keep it cannot be asked, BUSY.
+     * Returns a chunk after verifying its bytes, and renews its lease. Throws CHUNK_NOT_FOUND if no server has it,
+     * CHUNK_BLOCKED if an administrator blocked it, CHUNK_DAMAGED if all copies are damaged, CHUNK_AWAY if a server
+     * that may have it does not answer, and BUSY.
      */
     public StoredChunk retrieve(ChunkId id) {
         return find(id).orElseThrow(() -> Refusals.of(CHUNK_NOT_FOUND, id));
     }
 
-    /** As {@link #retrieve}; empty when no server keeps it. */
+    /** Returns a chunk like {@link #retrieve(ChunkId)}; empty if no server has it. */
     public Optional<StoredChunk> find(ChunkId id) {
         GetResult result = retrieve(List.of(id)).get(id);
         return result.refusal().filter(problem -> problem == CHUNK_NOT_FOUND).isPresent() ? Optional.empty()
                 : Optional.of(result.orThrow(id));
     }
 
-    /** As {@link #retrieve} for at most {@link apidrive.chunk.ChunkStore#MAX_GET} chunks; there is a result for each. */
+    /**
+     * Retrieves at most {@link apidrive.chunk.ChunkStore#MAX_GET} chunks like {@link #retrieve(ChunkId)}, with a result
+     * for each.
+     */
     public Map<ChunkId, GetResult> retrieve(Collection<ChunkId> ids) {
         Map<ChunkId, GetResult> results = own.retrieve(ids);
         if (isAlone() || results.values().stream().allMatch(result -> result.refusal().isEmpty())) {
@@ -155,7 +163,7 @@ public final class NetworkChunks {
         return all;
     }
 
-    /** As the other for whoever checks them: renews nothing, and caches nothing. */
+    /** Retrieves chunks for a check, without renewing leases or caching anything. */
     public Map<ChunkId, GetResult> look(Collection<ChunkId> ids) {
         Map<ChunkId, GetResult> results = new HashMap<>(own.copies(ids));
         ids.forEach(id -> results.putIfAbsent(id, GetResult.refused(CHUNK_NOT_FOUND)));
@@ -165,7 +173,9 @@ public final class NetworkChunks {
         return results;
     }
 
-    /** What is known of the chunk; renews nothing. Empty when no server keeps it; throws as {@link #retrieve}. */
+    /**
+     * Describes a chunk without renewing its lease; empty if no server has it. Throws like {@link #retrieve(ChunkId)}.
+     */
     public Optional<ChunkInfo> info(ChunkId id) {
         Optional<ChunkInfo> here = Optional.empty();
         ProblemException damaged = null;
@@ -187,12 +197,15 @@ public final class NetworkChunks {
                 replica.chunk().size(), leasedUntil(replica))));
     }
 
-    /** What this node itself keeps of the chunk, so that copies can be counted; renews nothing. Throws CHUNK_DAMAGED. */
+    /**
+     * Describes this node's copy of a chunk, so that clients can count copies. Does not renew the lease. Throws
+     * CHUNK_DAMAGED.
+     */
     public Optional<ChunkInfo> infoHere(ChunkId id) {
         return own.info(id).map(this::forClients);
     }
 
-    /** Renews leases here and on the other holders; when the lease of each that is kept somewhere ends, the others left out. */
+    /** Renews leases here and on the other nodes. Returns the end of each; chunks that no node has are left out. */
     public Map<ChunkId, Instant> renew(List<ChunkId> ids) {
         Map<ChunkId, Instant> renewed = new HashMap<>(own.renew(ids));
         others.renew(ids, own.lifetime()).forEach((id, until) -> renewed.merge(id, until,
@@ -201,12 +214,12 @@ public final class NetworkChunks {
         return renewed;
     }
 
-    /** Whether there is no other node, not even one that is away. */
+    /** Whether the network has no other node, not even one that does not answer. */
     private boolean isAlone() {
         return network.size() == 1 && network.reachable().isEmpty();
     }
 
-    /** Clients are told real times. */
+    /** Converts the end of the lease from running time to real time. */
     private ChunkInfo forClients(ChunkInfo info) {
         return new ChunkInfo(info.id(), info.digest(), info.size(), info.leasedUntil().map(clock::real));
     }

@@ -21,7 +21,7 @@ import apidrive.problem.ProblemException;
 import apidrive.wire.ChunkId;
 import apidrive.wire.NodeId;
 
-/** The holders of chunks beside this node, for what a user asks of all of them at once. Threads share it. */
+/** The other nodes that should have a chunk, for requests that go to all of them. Thread-safe. */
 final class OtherHolders {
     private static final Logger LOG = LoggerFactory.getLogger(OtherHolders.class);
 
@@ -30,7 +30,7 @@ final class OtherHolders {
     private final InstantSource clock;
     private final int copies;
 
-    /** Of a chunk there are usually {@code copies}. */
+    /** {@code copies} is the usual number of copies of a chunk. */
     OtherHolders(Network network, Peers peers, InstantSource clock, int copies) {
         this.network = network;
         this.peers = peers;
@@ -38,7 +38,10 @@ final class OtherHolders {
         this.copies = copies;
     }
 
-    /** Renews leases for {@code lifetime} from now; when the last lease of each that is kept by one of them ends. */
+    /**
+     * Renews leases for {@code lifetime} from now. Returns the latest end of the lease of each chunk that one of these
+     * nodes has.
+     */
     Map<ChunkId, Instant> renew(Collection<ChunkId> ids, Duration lifetime) {
         Map<ChunkId, Instant> renewed = new HashMap<>();
         ask(ids, (shelf, part) -> {
@@ -49,7 +52,9 @@ final class OtherHolders {
         return renewed;
     }
 
-    /** Adds the pin to the chunks on each of them; returns the chunks that one of them has, as far as they answer. */
+    /**
+     * Adds the pin to the chunks on each of these nodes. Returns the chunks that at least one node that answers has.
+     */
     Set<ChunkId> pin(Collection<ChunkId> ids, UUID pin) {
         Set<ChunkId> pinned = new HashSet<>();
         ask(ids, (shelf, part) ->
@@ -57,14 +62,10 @@ final class OtherHolders {
         return pinned;
     }
 
-    /** Returns the pins of the chunk on all of them, at most {@link Shelf#MAX_IDS} of each, as far as they answer. */
-    Set<UUID> pins(ChunkId id) {
-        Set<UUID> pins = new HashSet<>();
-        ask(List.of(id), (shelf, part) -> pins.addAll(shelf.pins(id, PinSender.FIRST)));
-        return pins;
-    }
-
-    /** Asks each holder for its chunks, at most {@link Shelf#MAX_IDS} at once; passes over those that do not answer. */
+    /**
+     * Calls {@code question} for each node with its chunks, at most {@link Shelf#MAX_IDS} at a time. Ignores nodes that
+     * do not answer.
+     */
     private void ask(Collection<ChunkId> ids, BiConsumer<Shelf, List<ChunkId>> question) {
         Map<NodeId, List<ChunkId>> byHolder = new HashMap<>();
         ids.forEach(id -> of(id).forEach(holder ->

@@ -1,29 +1,27 @@
 package apidrive.repair;
 
-import java.time.Instant;
-import java.util.Optional;
 import java.util.UUID;
 
-/** Creates ids of pins: UUIDs of version 7 (RFC 9562 §5.7), which contain the time of their creation. */
-public final class PinId {
-    private static final int VERSION = 7;
-    private static final int TIME_SHIFT = 16;  // the first 48 bits are milliseconds of Unix time
-    private static final int VERSION_SHIFT = 12;
-    private static final long RANDOM = 0xfff;
+import apidrive.wire.NodeId;
 
+/**
+ * Creates ids of pins: UUIDs of version 8 (RFC 9562 §5.8). A pin begins with the first 8 bytes of the id of its owner, the only
+ * node that may release it. The other 62 bits are random.
+ */
+public final class PinId {
     private PinId() {
     }
 
-    /** Returns a new id; {@code now} is the time by this node's clock. */
-    public static UUID create(Instant now) {
-        UUID random = UUID.randomUUID();
-        long first = now.toEpochMilli() << TIME_SHIFT | VERSION << VERSION_SHIFT | random.getMostSignificantBits() & RANDOM;
-        return new UUID(first, random.getLeastSignificantBits());
+    public static UUID create(NodeId owner) {
+        return new UUID(owner.high(), UUID.randomUUID().getLeastSignificantBits());
     }
 
-    /** Returns when the id was created, by the clock of the node that did; empty for ids of other versions. */
-    public static Optional<Instant> createdAt(UUID pin) {
-        return pin.version() == VERSION ? Optional.of(Instant.ofEpochMilli(pin.getMostSignificantBits() >>> TIME_SHIFT))
-                : Optional.empty();
+    static boolean isOf(UUID pin, NodeId owner) {
+        return pin.getMostSignificantBits() == owner.high();
+    }
+
+    /** Returns the highest pin of the same owner, in the order of PostgreSQL. */
+    static UUID last(UUID pin) {
+        return new UUID(pin.getMostSignificantBits(), -1);
     }
 }

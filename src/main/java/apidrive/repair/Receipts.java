@@ -18,8 +18,8 @@ import apidrive.problem.ProblemException;
 import apidrive.wire.NodeId;
 
 /**
- * Gathers copies that were made at once, and has them struck off together where they were noted as owed: here, or at the node
- * that keeps the chunk. What a crash or a failed call loses, healing finds done.
+ * Collects copies that were made at once, and removes them together from the heal queue that names them as missing,
+ * here or on another node. If a crash or a failed call loses some, {@link Heal} finds that the copies exist.
  */
 final class Receipts implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(Receipts.class);
@@ -37,7 +37,7 @@ final class Receipts implements Job {
         this.peers = peers;
     }
 
-    /** {@code noter} has noted the copy as owed. */
+    /** Adds a copy that the heal queue of {@code noter} names as missing. */
     void add(NodeId noter, Made copy) {
         made.computeIfAbsent(noter, node -> new ConcurrentLinkedQueue<>()).add(copy);
     }
@@ -49,7 +49,7 @@ final class Receipts implements Job {
 
     @Override
     public String duty() {
-        return "Strikes copies that other servers confirmed off the heal queue";
+        return "Removes copies that other servers have confirmed from the heal queue";
     }
 
     @Override
@@ -81,7 +81,7 @@ final class Receipts implements Job {
         try {
             peers.shelf(noter).made(batch);
         } catch (ProblemException e) {
-            LOG.debug("receipts lost server={}: {}", noter, e.detail());
+            LOG.debug("receipts lost server={} cause={}", noter, e.detail());
         }
     }
 }

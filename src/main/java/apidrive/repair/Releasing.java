@@ -5,72 +5,81 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-import apidrive.chunk.PostgresReleases;
 import apidrive.chunk.Releases;
 import apidrive.job.Job;
-import apidrive.problem.ProblemException;
-import apidrive.sql.Database;
 import apidrive.wire.ChunkId;
-import apidrive.wire.NodeId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Releases pins here and, in a closed network, on all nodes. The node that releases a pin sends it to all peers that answer; the
- * others read it from the lists of their peers ({@link ReleaseSync}). Each node finds the chunks of the pin in its own rows. As a job it
- * sends releases and deletes chunks, one bounded piece a step.
+ * Releases pins of this node, and deletes the chunks of all released pins. It sends each release to all nodes that
+ * answer; the others ask for it later ({@link Collector}). Each node finds the chunks of a pin in its own rows. One
+ * step is one batch.
  */
 public final class Releasing implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(Releasing.class);
     private static final Duration IDLE = Duration.ofMillis(500);  // the longest time until a deletion begins
     private static final Duration PAUSE = Duration.ofMillis(5);  // between batches of small rows, for clients
     private static final Duration SENDING = Duration.ofSeconds(2);
+    private static final Duration SENDING_AGAIN = Duration.ofSeconds(10);
+    private static final int TRIES = 30;  // after these, a node that fails no longer delays the next releases
+    /** Until this node knows whether another one has taken its place, with a restored directory that needs deleted files. */
+    private static final Duration STARTING = Duration.ofMinutes(1);
     private static final Duration FORGETTING = Duration.ofHours(1);
     private static final int FORGOTTEN = 1_000;  // rows a transaction
+    private static final Duration SLOTS_CHECKED = Duration.ofSeconds(10);
+    private static final int BATCH = 1_000;  // chunks a transaction
+    private static final int AT_ONCE = 64;  // pins a step, with one batch each
 
     private final Network network;
     private final Peers peers;
     private final Releases releases;
-    private final OwnReleases own;
-    private final ReleaseSync sync;
+    private final Consumer<Collection<ChunkId>> deleted;
+    private final BooleanSupplier isFull;
     private final InstantSource clock;
+    private final InstantSource runningTime;
     private final Executor executor;
+    private boolean isStarted;
     private Instant forgotAt = Instant.MIN;
+    private Instant slotsCheckedAt = Instant.MIN;
+    private Instant sendAgainAt = Instant.MIN;
+    private int failures;  // in a row, of sending the same releases
 
-    /** {@code deleted} is told which chunks were deleted; {@code executor} runs calls to peers. */
-    public Releasing(Database database, Network network, Peers peers, Consumer<Collection<ChunkId>> deleted,
-            InstantSource clock, Executor executor) {
-        this(new PostgresReleases(database), new PostgresReleaseBookmarks(database), network, peers, deleted, clock,
-                executor);
-    }
-
-    Releasing(Releases releases, ReleaseBookmarks bookmarks, Network network, Peers peers,
-            Consumer<Collection<ChunkId>> deleted, InstantSource clock, Executor executor) {
+    /**
+     * {@code deleted} gets the ids of deleted chunks. If {@code isFull} is true, few slots are free, and pins are
+     * released before their restore window ends. {@code executor} runs calls to peers.
+     */
+    public Releasing(Releases releases, Network network, Peers peers, Consumer<Collection<ChunkId>> deleted, BooleanSupplier isFull,
+            InstantSource clock, InstantSource runningTime, Executor executor) {
         this.network = network;
         this.peers = peers;
         this.releases = releases;
-        this.own = new OwnReleases(network, releases, deleted, clock);
-        this.sync = new ReleaseSync(bookmarks, network, own, peers);
+        this.deleted = deleted;
+        this.isFull = isFull;
         this.clock = clock;
+        this.runningTime = runningTime;
         this.executor = executor;
     }
 
-    /** Releases pins for good. This is durable when the method returns; the chunks are deleted soon. */
-    public void release(Collection<UUID> pins) {
-        releases.add(pins, clock.instant(), false);
+    /** Deletes the chunks of pins that other nodes have released: {@link Shelf#release}. */
+    void obey(Collection<UUID> pins) {
+        releases.add(pins, clock.instant());
     }
 
-    /** The released pins of this node, as peers ask for them. */
-    public OwnReleases own() {
-        return own;
+    /** Returns those of these pins that this node has released: {@link Shelf#released}. */
+    Set<UUID> released(Collection<UUID> pins) {
+        return releases.released(pins.stream().filter(pin -> PinId.isOf(pin, network.self())).toList(), clock.instant(),
+                runningTime.instant());
     }
 
     @Override
@@ -80,48 +89,67 @@ public final class Releasing implements Job {
 
     @Override
     public String duty() {
-        return "Deletes the chunks of deleted objects, but for those that something else needs, and tells the other servers";
+        return "Deletes the chunks of deleted files and objects that nothing else needs, and tells the other servers";
     }
 
     @Override
     public Duration step(Instant now) {
-        send();
-        sync.step(now);
-        boolean isMore = own.free(now);
+        if (!isStarted) {
+            releases.postpone(now.plus(STARTING));
+            isStarted = true;
+        }
+        if (!now.isBefore(slotsCheckedAt.plus(SLOTS_CHECKED))) {
+            slotsCheckedAt = now;
+            if (isFull.getAsBoolean() || network.isDraining()) {
+                releases.hasten(now);
+            }
+        }
+        releases.releaseDue(now, Shelf.MAX_IDS);
+        send(now);
+        boolean isMore = free(now);
         if (!now.isBefore(forgotAt.plus(FORGETTING)) && releases.forget(now, FORGOTTEN) < FORGOTTEN) {
             forgotAt = now;
         }
         return isMore ? PAUSE : IDLE;
     }
 
-    /** Sends each release once; peers that miss it read it from the list of another node. */
-    private void send() {
-        List<UUID> news = releases.unsent(Shelf.MAX_IDS);
-        if (!news.isEmpty()) {
-            if (network.isClosed()) {
-                sendToAll(news);
-            }
+    /** Deletes one batch of chunks for each of some released pins; returns whether there is more to do now. */
+    private boolean free(Instant now) {
+        List<UUID> due = releases.due(now, AT_ONCE);
+        boolean isMore = due.size() == AT_ONCE;
+        for (UUID pin : due) {
+            Releases.Freed freed = releases.free(pin, BATCH, now);
+            deleted.accept(freed.chunks());
+            isMore |= freed.isMore();
+        }
+        return isMore;
+    }
+
+    /** Sends releases until all nodes that answer have them; the others ask for them later. */
+    private void send(Instant now) {
+        List<UUID> news = now.isBefore(sendAgainAt) ? List.of() : releases.unsent(Shelf.MAX_IDS);
+        if (news.isEmpty()) {
+            return;
+        }
+        if (isSentToAll(news) || ++failures == TRIES) {
             releases.sent(news);
+            failures = 0;
+        } else {
+            sendAgainAt = now.plus(SENDING_AGAIN);
         }
     }
 
-    private void sendToAll(List<UUID> pins) {
+    private boolean isSentToAll(List<UUID> pins) {
         CompletableFuture<?>[] calls = network.reachable().stream().filter(node -> !node.equals(network.self()))
-                .map(node -> CompletableFuture.runAsync(() -> send(node, pins), executor)).toArray(CompletableFuture[]::new);
+                .map(node -> CompletableFuture.runAsync(() -> peers.shelf(node).release(pins), executor)).toArray(CompletableFuture[]::new);
         try {
             CompletableFuture.allOf(calls).get(SENDING.toMillis(), TimeUnit.MILLISECONDS);
+            return true;
         } catch (ExecutionException | TimeoutException e) {
             LOG.debug("a server did not receive releases", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    private void send(NodeId node, List<UUID> pins) {
-        try {
-            peers.shelf(node).release(pins);
-        } catch (ProblemException e) {
-            LOG.debug("server {} did not receive releases: {}", node, e.problem().title());
-        }
+        return false;
     }
 }

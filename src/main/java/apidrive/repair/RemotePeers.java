@@ -13,9 +13,9 @@ import apidrive.peer.PeerClient;
 import apidrive.peer.PeerFailure;
 import apidrive.wire.NodeId;
 
-/** The other nodes' shelves, over HTTP. */
+/** The shelves of other nodes, over HTTP. */
 public final class RemotePeers implements Peers {
-    private static final Duration LIMIT = Duration.ofSeconds(30);  // 4 MiB and a commit on a busy node, with room
+    private static final Duration LIMIT = Duration.ofSeconds(30);  // enough for 4 MiB and a commit on a busy node
     private static final Duration SHORT_LIMIT = Duration.ofSeconds(10);
 
     private final PeerClient client;
@@ -37,7 +37,7 @@ public final class RemotePeers implements Peers {
     }
 
     private URI url(NodeId node) {
-        return network.url(node).orElseThrow(() -> NOT_FOUND.because("server " + node + " is not on the list any more"));
+        return network.url(node).orElseThrow(() -> NOT_FOUND.because("server " + node + " has left the network"));
     }
 
     private final class Calls implements RemoteShelf.Call {

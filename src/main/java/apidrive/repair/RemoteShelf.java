@@ -22,13 +22,19 @@ import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 import apidrive.wire.IdPrefix;
 
-/** Another node's shelf, over HTTP. What comes back is checked: a peer cannot hand over what was not asked for. */
+/** The chunks of another node, over HTTP. Chunks that were not requested are ignored. */
 final class RemoteShelf implements Shelf {
-    /** One exchange with the node: the body of its answer, of at most {@code mostBytes}. Throws ProblemException. */
+    /**
+     * Sends a body to the node, and returns the body of its answer, of at most {@code mostBytes}. Throws
+     * ProblemException.
+     */
     interface Call {
         byte[] post(ShelfRoute route, List<ByteBuffer> body, int mostBytes);
 
-        /** As {@link #post}, for whoever need not wait: the future fails with what that would throw. */
+        /**
+         * Sends like {@link #post}, without waiting. The future fails with the exception that {@link #post} would
+         * throw.
+         */
         default CompletableFuture<byte[]> send(ShelfRoute route, List<ByteBuffer> body, int mostBytes) {
             try {
                 return CompletableFuture.completedFuture(post(route, body, mostBytes));
@@ -39,6 +45,7 @@ final class RemoteShelf implements Shelf {
     }
 
     private static final int FRAME = 256;  // bytes that a chunk takes beside its own, and a body beside its chunks, at most
+    private static final int OBJECT = 2_048;  // bytes of the fields of an object, at most
     private static final int ENTRY = 48;  // bytes of an id with its lease, or of a summary, at most
     private static final int MOST_SUMMARIES = 1 << 18;
 
@@ -128,21 +135,20 @@ final class RemoteShelf implements Shelf {
     }
 
     @Override
-    public List<ReleasedPin> released(long number) {
-        byte[] answer = call.post(ShelfRoute.RELEASED, new ShelfWriter().number(number).parts(),
-                MAX_IDS * ENTRY + FRAME);
-        return new ShelfReader(answer).released(MAX_IDS);
+    public Set<UUID> released(List<UUID> pins) {
+        byte[] answer = call.post(ShelfRoute.RELEASED, new ShelfWriter().pins(pins).parts(), pins.size() * ENTRY + FRAME);
+        return new HashSet<>(new ShelfReader(answer).pins(pins.size()));
     }
 
-    /** Bytes of a body with so many replicas at most. */
+    /** Returns the largest size of a body with so many replicas, in bytes. */
     static int mostBytes(int replicas) {
-        return replicas * (Chunk.MAX_BYTES + Replica.MOST_PINS * 2 * Long.BYTES + FRAME) + FRAME;
+        return replicas * (Chunk.MAX_BYTES + Replica.MOST_PINS * 2 * Long.BYTES + OBJECT + FRAME) + FRAME;
     }
 
     private static Map<ChunkId, Replica> wanted(Collection<ChunkId> ids, byte[] answer) {
         Map<ChunkId, Replica> found = new HashMap<>();
         for (Replica replica : new ShelfReader(answer).replicas(ids.size())) {
-            if (ids.contains(replica.chunk().id())) {  // bytes that hash to another id are not what was asked for
+            if (ids.contains(replica.chunk().id())) {  // the id is computed from the bytes
                 found.put(replica.chunk().id(), replica);
             }
         }

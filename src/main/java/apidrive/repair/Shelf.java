@@ -16,23 +16,28 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.IdPrefix;
 
 /**
- * What nodes ask of each other: one node's own chunks, never what it would have to fetch elsewhere. Threads share it. Every
- * method may throw {@link apidrive.problem.ProblemException}: the node is away, or refuses the whole call; then nothing is
- * known of what it did, and asking again is harmless.
+ * The calls of nodes to each other. They are about the chunks of one node, which never fetches any from elsewhere for
+ * them. Every method may throw {@link apidrive.problem.ProblemException} if the node does not answer, or refuses the
+ * call. It is then unknown what the node did, and the call can be repeated safely. Thread-safe.
  */
 public interface Shelf {
-    /** The most chunks of one {@link #keep} or {@link #fetch}: 4 MiB. */
+    /** The largest number of chunks in one {@link #keep} or {@link #fetch}: 4 MiB. */
     int MAX_CHUNKS = 64;
-    /** The most ids of one {@link #held}, {@link #renew}, {@link #block} or {@link #made}, and of a {@link #list}. */
+    /**
+     * The largest number of ids in one {@link #held}, {@link #renew}, {@link #block}, {@link #made} or {@link #list}.
+     */
     int MAX_IDS = 4_096;
 
     /**
-     * Keeps copies, at most {@link #MAX_CHUNKS}, durably; the answers are in their order: empty for one that is kept, else why not
-     * (NO_FREE_SLOT, ID_TAKEN, CHUNK_BLOCKED, OBJECT_DELETED).
+     * Stores at most {@link #MAX_CHUNKS} copies durably. Returns an answer for each, in order: empty if it is stored,
+     * otherwise the reason (NO_FREE_SLOT, ID_TAKEN, CHUNK_BLOCKED, OBJECT_DELETED).
      */
     List<Optional<Problem>> keep(List<Replica> replicas);
 
-    /** As {@link #keep}, for whoever need not wait: the future fails with what that would throw. */
+    /**
+     * Stores copies like {@link #keep}, without waiting. The future fails with the exception that {@link #keep} would
+     * throw.
+     */
     default CompletableFuture<List<Optional<Problem>>> send(List<Replica> replicas) {
         try {
             return CompletableFuture.completedFuture(keep(replicas));
@@ -41,16 +46,19 @@ public interface Shelf {
         }
     }
 
-    /** Others keep copies by now, at most {@link #MAX_IDS}, that this node noted as owed: it need not ask them. */
+    /** Tells this node that other nodes have copies now that it noted as missing, at most {@link #MAX_IDS}. */
     void made(List<Made> copies);
 
     /**
-     * Those of at most {@link #MAX_CHUNKS} chunks that are kept, their bytes checked. {@code forUser}: a user waits for them, so
-     * their leases are renewed.
+     * Returns those of at most {@link #MAX_CHUNKS} chunks that the node has, after verifying their bytes. If {@code
+     * forUser}, a client waits for them, and their leases are renewed.
      */
     Map<ChunkId, Replica> fetch(Collection<ChunkId> ids, boolean forUser);
 
-    /** As {@link #fetch}, for whoever need not wait: the future fails with what that would throw. */
+    /**
+     * Fetches chunks like {@link #fetch}, without waiting. The future fails with the exception that {@link #fetch}
+     * would throw.
+     */
     default CompletableFuture<Map<ChunkId, Replica>> ask(Collection<ChunkId> ids, boolean forUser) {
         try {
             return CompletableFuture.completedFuture(fetch(ids, forUser));
@@ -60,23 +68,26 @@ public interface Shelf {
     }
 
     /**
-     * Those of at most {@link #MAX_IDS} that are kept, alive, not blocked and undamaged as far as is known, by a node that takes itself for one
-     * of their holders: others let go of their copies by this word.
+     * Returns those of at most {@link #MAX_IDS} chunks that the node has and should have: not expired, blocked or known
+     * to be damaged. Other nodes delete their copies because of this answer.
      */
     List<Leased> held(Collection<ChunkId> ids);
 
-    /** What is kept within these parts (of one length), summed up by the leading {@code bits}: {@link apidrive.chunk.Inventory#summaries}. */
+    /**
+     * Returns summaries of the chunks within these parts of the id space, all of one length, by their leading {@code
+     * bits}: {@link apidrive.chunk.Inventory#summaries}.
+     */
     List<Summary> summaries(Collection<IdPrefix> within, int bits);
 
-    /** At most {@link #MAX_IDS} of what is kept within these parts, ids above {@code after}, ascending. */
+    /** Returns at most {@link #MAX_IDS} chunks within these parts with ids above {@code after}, ascending. */
     List<Leased> list(Collection<IdPrefix> within, ChunkId after);
 
     /** Extends leases to the given ends. */
     void renew(List<Leased> leases);
 
     /**
-     * Adds pins, at most {@link #MAX_IDS} in all, to chunks of the node. Returns the chunks that it has: each has all of the given pins now,
-     * but for released ones.
+     * Adds pins, at most {@link #MAX_IDS} in all, to chunks of the node, except released pins. Returns those of the
+     * chunks that the node has.
      */
     Set<ChunkId> pin(Map<ChunkId, Set<UUID>> pins);
 
@@ -89,15 +100,9 @@ public interface Shelf {
     /** Returns at most {@link #MAX_IDS} entries of the node's block list with ids above {@code after}, ascending. */
     List<BlockList.Entry> blocks(ChunkId after);
 
-    /**
-     * Releases pins, at most {@link #MAX_IDS}: the node deletes their chunks soon. A node of an open network refuses
-     * (FORBIDDEN).
-     */
+    /** Releases pins of the calling node, at most {@link #MAX_IDS}. This node soon deletes their chunks. */
     void release(List<UUID> pins);
 
-    /**
-     * Returns at most {@link #MAX_IDS} released pins after {@code number}, in the order in which the node learned of
-     * them.
-     */
-    List<ReleasedPin> released(long number);
+    /** Returns those of at most {@link #MAX_IDS} pins of the node that it has released. */
+    Set<UUID> released(List<UUID> pins);
 }

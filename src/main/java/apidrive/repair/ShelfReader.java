@@ -1,10 +1,11 @@
 package apidrive.repair;
 
+import static apidrive.problem.Problem.FORBIDDEN;
 import static apidrive.problem.Problem.MALFORMED;
 import static apidrive.repair.ShelfWriter.CONTINUES;
 import static apidrive.repair.ShelfWriter.SEVEN;
 import static apidrive.repair.ShelfWriter.VERSION;
-import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -22,6 +23,9 @@ import java.util.function.Function;
 import apidrive.chunk.BlockList;
 import apidrive.chunk.Put;
 import apidrive.chunk.Summary;
+import apidrive.manifest.Label;
+import apidrive.manifest.ObjectDigests;
+import apidrive.manifest.StoredObject;
 import apidrive.problem.Problem;
 import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
@@ -29,23 +33,35 @@ import apidrive.wire.IdPrefix;
 import apidrive.wire.NodeId;
 
 /**
- * Reads what {@link ShelfWriter} wrote. Every count is bounded before room is made for it; every method throws MALFORMED when what is
- * there is not what it should be.
+ * Reads what {@link ShelfWriter} wrote. Checks each count before it allocates memory. Every method throws MALFORMED if
+ * the body is wrong.
  */
 final class ShelfReader {
+    /** The fields of an object in a body, before its root chunk. */
+    private record ObjectFields(long size, ObjectDigests digests, Label label) {
+    }
+
     private static final int MOST_ITEMS = 1 << 20;
     private static final long MOST_MILLIS = Duration.ofDays(36_500).toMillis();
 
     private final ByteBuffer bytes;
+    private final Optional<NodeId> sender;
 
+    /** Reads the answer to a call. */
     ShelfReader(byte[] body) {
+        this(body, Optional.empty());
+    }
+
+    /** Reads a call from {@code sender}, or an answer. */
+    ShelfReader(byte[] body, Optional<NodeId> sender) {
+        this.sender = sender;
         bytes = ByteBuffer.wrap(body);
         if (number() != VERSION) {
             throw MALFORMED.because("a body of another version than " + VERSION);
         }
     }
 
-    /** Nothing may follow. */
+    /** Throws MALFORMED if there are more bytes. */
     void end() {
         if (bytes.hasRemaining()) {
             throw MALFORMED.because(bytes.remaining() + " bytes too many");
@@ -81,7 +97,7 @@ final class ShelfReader {
                 reader.guarded(ByteBuffer::getLong)));
     }
 
-    /** At most {@code most} chunks, and as many pins of all of them. */
+    /** Reads at most {@code most} chunks, with at most {@code most} pins in all. */
     Map<ChunkId, Set<UUID>> pinned(int most) {
         Map<ChunkId, Set<UUID>> pinned = new HashMap<>();
         int[] left = {most};
@@ -98,8 +114,13 @@ final class ShelfReader {
         return items(most, ShelfReader::uuid);
     }
 
-    List<ReleasedPin> released(int most) {
-        return items(most, reader -> new ReleasedPin(reader.number(), reader.uuid(), reader.duration()));
+    /** Throws FORBIDDEN if one of the pins belongs to another node than the sender. */
+    List<UUID> pinsOfSender(int most) {
+        List<UUID> pins = pins(most);
+        if (!pins.stream().allMatch(pin -> PinId.isOf(pin, sender.orElseThrow()))) {
+            throw FORBIDDEN.because("only the node that created a pin may release it");
+        }
+        return pins;
     }
 
     List<BlockList.Entry> blocks(int most) {
@@ -114,7 +135,7 @@ final class ShelfReader {
         return items(MOST_ITEMS, reader -> reader.prefix((int) reader.bounded(IdPrefix.MAX_BITS), reader.number()));
     }
 
-    /** Of prefixes of {@code bits}. */
+    /** Reads summaries of prefixes with {@code bits} bits. */
     List<Summary> summaries(int bits) {
         long[] before = {0};
         return items(MOST_ITEMS, reader -> {
@@ -133,19 +154,42 @@ final class ShelfReader {
         Duration left = duration();
         List<NodeId> owed = items(Put.MAX_COPIES, reader -> new NodeId(reader.uuid()));
         Set<UUID> pins = new HashSet<>(pins(Replica.MOST_PINS));
+        Optional<ObjectFields> object = flag() ? Optional.of(object()) : Optional.empty();
         byte[] data = new byte[(int) bounded(Math.min(Chunk.MAX_BYTES, bytes.remaining()))];
         guarded(buffer -> buffer.get(data));
-        return new Replica(Chunk.of(data), copies, left, isFresh, owed, pins);
+        Chunk chunk = Chunk.of(data);
+        return new Replica(chunk, copies, left, isFresh, owed, pins, object.map(fields ->
+                new StoredObject(chunk.digest(), fields.size(), fields.digests(), fields.label())));
+    }
+
+    private ObjectFields object() {
+        long size = number();
+        ObjectDigests digests = ObjectDigests.of(bytes(ObjectDigests.SHA1_BYTES), bytes(ObjectDigests.SHA256_BYTES),
+                bytes(ObjectDigests.SHA512_BYTES));
+        String mediaType = Label.of(text(), null).mediaType();
+        return new ObjectFields(size, digests, new Label(mediaType, Optional.of(text()).filter(name -> !name.isEmpty())));
+    }
+
+    private byte[] bytes(int length) {
+        byte[] read = new byte[length];
+        guarded(buffer -> buffer.get(read));
+        return read;
+    }
+
+    private String text() {
+        String text = new String(bytes(Short.toUnsignedInt(guarded(ByteBuffer::getShort))), UTF_8);
+        if (text.indexOf('\0') >= 0) {
+            throw MALFORMED.because("a text contains U+0000, which PostgreSQL does not store");
+        }
+        return text;
     }
 
     private Optional<Problem> answer() {
-        byte[] name = new byte[Short.toUnsignedInt(guarded(ByteBuffer::getShort))];
-        guarded(buffer -> buffer.get(name));
+        String name = text();
         try {
-            return name.length == 0 ? Optional.empty()
-                    : Optional.of(Problem.valueOf(new String(name, US_ASCII)));
+            return name.isEmpty() ? Optional.empty() : Optional.of(Problem.valueOf(name));
         } catch (IllegalArgumentException e) {
-            return Optional.of(Problem.INTERNAL);  // of a later version
+            return Optional.of(Problem.INTERNAL);  // from a newer version
         }
     }
 

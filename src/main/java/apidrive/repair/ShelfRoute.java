@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -17,7 +18,10 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.IdPrefix;
 import apidrive.wire.NodeId;
 
-/** The calls of {@link Shelf} as routes below {@code /api/peer/}: each turns a request's body into its answer's. */
+/**
+ * The calls of {@link Shelf} as routes below {@code /api/peer/}. Each reads the body of a request, and writes that of
+ * the answer.
+ */
 public enum ShelfRoute {
     KEEP(RemoteShelf.mostBytes(Shelf.MAX_CHUNKS), body -> {
         List<Replica> replicas = body.replicas(Shelf.MAX_CHUNKS);
@@ -68,12 +72,12 @@ public enum ShelfRoute {
         return shelf -> new ShelfWriter().blocks(shelf.blocks(after));
     }),
     RELEASE(256 * 1024, body -> {
-        List<UUID> pins = body.pins(Shelf.MAX_IDS);
+        List<UUID> pins = body.pinsOfSender(Shelf.MAX_IDS);
         return done(shelf -> shelf.release(pins));
     }),
-    RELEASED(256, body -> {
-        long number = body.number();
-        return shelf -> new ShelfWriter().released(shelf.released(number));
+    RELEASED(256 * 1024, body -> {
+        List<UUID> pins = body.pins(Shelf.MAX_IDS);
+        return shelf -> new ShelfWriter().pins(shelf.released(pins));
     }),
     MADE(256 * 1024, body -> {
         List<Made> made = body.made(Shelf.MAX_IDS);
@@ -88,12 +92,12 @@ public enum ShelfRoute {
         this.call = call;
     }
 
-    /** Below the context. */
+    /** Returns the path below the context. */
     public String path() {
         return "/api/peer/" + name().toLowerCase(Locale.ROOT);
     }
 
-    /** The route for peers, to what is on {@code shelf}. */
+    /** Returns the route by which peers call {@code shelf}. */
     public PeerRoute to(Shelf shelf) {
         return new PeerRoute() {
             @Override
@@ -108,14 +112,14 @@ public enum ShelfRoute {
 
             @Override
             public List<ByteBuffer> handle(NodeId sender, byte[] body) {
-                return answer(shelf, body);
+                return answer(shelf, sender, body);
             }
         };
     }
 
-    /** What {@code shelf} answers to the body. Throws MALFORMED, and what the shelf throws. */
-    List<ByteBuffer> answer(Shelf shelf, byte[] body) {
-        ShelfReader reader = new ShelfReader(body);
+    /** Returns the answer of {@code shelf} to the body. Throws MALFORMED, and what the shelf throws. */
+    List<ByteBuffer> answer(Shelf shelf, NodeId sender, byte[] body) {
+        ShelfReader reader = new ShelfReader(body, Optional.of(sender));
         Function<Shelf, ShelfWriter> read = call.apply(reader);
         reader.end();
         return read.apply(shelf).parts();

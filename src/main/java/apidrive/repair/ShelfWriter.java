@@ -1,5 +1,7 @@
 package apidrive.repair;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -8,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,35 +20,37 @@ import java.util.function.Consumer;
 
 import apidrive.chunk.BlockList;
 import apidrive.chunk.Summary;
+import apidrive.manifest.StoredObject;
 import apidrive.problem.Problem;
 import apidrive.wire.ChunkId;
 import apidrive.wire.IdPrefix;
 
 /**
- * Writes the body of a call between shelves or its answer: a version byte, then numbers in network order, counts and prefixes as
- * variable-length integers of seven bits a byte, the lowest first. {@link ShelfReader} reads it.
+ * Writes the body of a call between nodes, or of its answer. It begins with a version byte. Counts and prefixes are
+ * variable-length integers with seven bits in each byte, the lowest first; other numbers are big-endian. {@link
+ * ShelfReader} reads it.
  */
 final class ShelfWriter {
     static final int VERSION = 1;
     static final int CONTINUES = 0x80;
     static final int SEVEN = 7;
-    private static final int SMALL = 1_024;  // bytes: most bodies without chunks; what is smaller is copied
+    private static final int SMALL = 1_024;  // bytes: chunks of this size and more are sent without copying them
 
     private final List<ByteBuffer> parts = new ArrayList<>();
-    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream(SMALL);  // behind the last part
+    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream(SMALL);  // after the last part
     private final DataOutputStream out = new DataOutputStream(bytes);
 
     ShelfWriter() {
         number(VERSION);
     }
 
-    /** What was written, one part after another; the bytes of large chunks are the chunks' own. */
+    /** Returns the parts of the body in order. Large chunks are not copied. */
     List<ByteBuffer> parts() {
         cut();
         return List.copyOf(parts);
     }
 
-    /** 0 or more. */
+    /** Writes a number, 0 or more. */
     ShelfWriter number(long value) {
         long rest = value;
         while (rest >= CONTINUES) {
@@ -66,7 +71,9 @@ final class ShelfWriter {
 
     ShelfWriter replica(Replica replica) {
         number(replica.copies()).flag(replica.isFresh()).duration(replica.left());
-        return items(replica.owed(), node -> uuid(node.uuid())).pins(replica.pins()).data(replica.chunk().data());
+        items(replica.owed(), node -> uuid(node.uuid())).pins(replica.pins()).flag(replica.object().isPresent());
+        replica.object().ifPresent(this::object);
+        return data(replica.chunk().data());
     }
 
     ShelfWriter replicas(Collection<Replica> replicas) {
@@ -83,10 +90,6 @@ final class ShelfWriter {
 
     ShelfWriter pins(Collection<UUID> pins) {
         return items(pins, this::uuid);
-    }
-
-    ShelfWriter released(Collection<ReleasedPin> released) {
-        return items(released, one -> number(one.number()).uuid(one.pin()).duration(one.age()));
     }
 
     ShelfWriter blocks(Collection<BlockList.Entry> entries) {
@@ -121,7 +124,7 @@ final class ShelfWriter {
         return this;
     }
 
-    /** In whole milliseconds, rounded down; what ran out is nothing. */
+    /** Writes whole milliseconds, rounded down; a negative duration becomes 0. */
     private ShelfWriter duration(Duration duration) {
         return number(Math.max(0, duration.toMillis()));
     }
@@ -137,6 +140,17 @@ final class ShelfWriter {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Leaves out the root, which is the digest of the chunk that follows. */
+    private void object(StoredObject object) {
+        HexFormat hex = HexFormat.of();
+        number(object.size());
+        bytes.writeBytes(hex.parseHex(object.digests().sha1()));
+        bytes.writeBytes(hex.parseHex(object.digests().sha256()));
+        bytes.writeBytes(hex.parseHex(object.digests().sha512()));
+        text(object.label().mediaType());
+        text(object.label().fileName().orElse(""));
     }
 
     private ShelfWriter data(byte[] data) {
@@ -157,11 +171,11 @@ final class ShelfWriter {
         }
     }
 
+    /** Writes the length in two bytes, then the text in UTF-8. */
     private void text(String text) {
-        try {
-            out.writeUTF(text);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        byte[] encoded = text.getBytes(UTF_8);
+        bytes.write(encoded.length >>> Byte.SIZE);
+        bytes.write(encoded.length);
+        bytes.writeBytes(encoded);
     }
 }

@@ -16,21 +16,27 @@ import apidrive.chunk.OwnChunks;
 import apidrive.chunk.Put;
 import apidrive.chunk.Refusals;
 import apidrive.job.Job;
+import apidrive.manifest.StoredObject;
 import apidrive.placement.Placement;
 import apidrive.wire.Chunk;
 import apidrive.wire.NodeId;
 
 /**
- * Stores a user's chunk on the nodes where it belongs; the answer comes after the promised number is durable. As many as are promised are
- * sent to at once, and the others with the next call that goes there: at once where one of the first fails, and after {@link #LEISURE}
- * at the latest, for a call and a transaction cost as much as some chunks. One of them notes, in the same transaction, which other
- * holders are owed a copy, or another where that one fails; a copy that is confirmed is struck off. A node that is no holder keeps
- * nothing itself, unless too few holders answer.
+ * Stores a client's chunk on the nodes that should have it, and answers when as many copies as promised are durable.
+ *
+ * <p>It sends the promised copies at once. The others wait for the next call to the same node, for {@link #LEISURE} at
+ * most, because a call and its transaction cost as much as some chunks. If one of the first copies fails, the others
+ * are sent at once. One of the nodes notes, in the transaction that stores the chunk, which other nodes lack a copy;
+ * confirmed copies are removed from these notes. This node stores a copy itself only if it should have one, or if too
+ * few other nodes answer.
  */
 public final class Spreading {
-    /** So long, and an eighth of it, chunks that nobody waits for are kept back for a call that goes where they do. */
+    /**
+     * How long chunks that no client waits for are held back, so that one call can send several. It can take an eighth
+     * longer.
+     */
     public static final Duration LEISURE = Duration.ofMillis(100);
-    /** So long the nodes that are sent to have for their answers, before others stand in. */
+    /** How long the first nodes have for their answers before others get the chunk. */
     public static final Duration HURRY = Duration.ofSeconds(2);
 
     private final Network network;
@@ -43,7 +49,7 @@ public final class Spreading {
     private final Executor later;
 
     /**
-     * {@code executor} begins calls to peers; {@code leisurely} runs what it is given {@link #LEISURE} after that, {@code later}
+     * {@code executor} begins calls to peers. {@code leisurely} runs a task after {@link #LEISURE}, {@code later} after
      * {@link #HURRY}.
      */
     public Spreading(Network network, OwnChunks own, Peers peers, HealQueue queue, Lease lease, InstantSource clock,
@@ -58,28 +64,29 @@ public final class Spreading {
         this.later = later;
     }
 
-    /** The job that strikes confirmed copies off the heal queue. */
+    /** Returns the job that removes confirmed copies from the heal queue. */
     public Job receipts() {
         return receipts;
     }
 
-    /** Chunks that wait to be sent to other nodes. */
+    /** Returns how many chunks wait to be sent to other nodes. */
     public int waiting() {
         return couriers.waiting();
     }
 
     /**
-     * Stores the chunk with a lease, or for the object with the given pin. The future fails with ID_TAKEN, CHUNK_BLOCKED, NO_FREE_SLOT or
-     * BUSY, with OBJECT_DELETED where the pin is released, or with the failure of the database. May throw BUSY at once.
+     * Stores the chunk for the object with the given pin, or with a lease if there is no pin. {@code object} is given
+     * with its root only. The future fails with ID_TAKEN, CHUNK_BLOCKED, NO_FREE_SLOT, BUSY, OBJECT_DELETED if the pin
+     * is released, or with the failure of the database. May throw BUSY at once.
      */
-    public CompletableFuture<Stored> store(Chunk chunk, Wish wish, Optional<UUID> pin) {
+    public CompletableFuture<Stored> store(Chunk chunk, Wish wish, Optional<UUID> pin, Optional<StoredObject> object) {
         NodeId self = network.self();
         Placement placement = network.placement();
         List<NodeId> ranking = placement.ranking(placement.part(chunk.id()));
         List<NodeId> holders = ranking.subList(0, Math.min(wish.copies(), ranking.size()));
         boolean isAlone = holders.isEmpty() ? network.takesChunks() : holders.equals(List.of(self));
         if (isAlone && Math.min(wish.ack(), network.size()) == 1) {
-            return keepAlone(chunk, wish, pin);
+            return keepAlone(chunk, wish, pin, object);
         }
         List<NodeId> targets = holders.stream().filter(network::isReachable)
                 .filter(node -> !node.equals(self) || network.takesChunks()).toList();
@@ -87,12 +94,13 @@ public final class Spreading {
         if (!targets.contains(self) && !standIns.contains(self) && network.takesChunks()) {
             standIns.add(self);
         }
-        Fresh fresh = new Fresh(chunk, wish, pin, clock.instant());
+        Fresh fresh = new Fresh(chunk, wish, pin, object, clock.instant());
         return new Sending(fresh, lease, holders, network, delivery, receipts).to(targets, standIns, later);
     }
 
-    private CompletableFuture<Stored> keepAlone(Chunk chunk, Wish wish, Optional<UUID> pin) {
-        Put put = pin.map(one -> Put.pinned(chunk, wish.copies(), Set.of(), one)).orElseGet(() -> Put.leased(chunk, wish.copies(), Set.of()));
+    private CompletableFuture<Stored> keepAlone(Chunk chunk, Wish wish, Optional<UUID> pin, Optional<StoredObject> object) {
+        Put put = pin.map(one -> Put.pinned(chunk, wish.copies(), Set.of(), one, object))
+                .orElseGet(() -> Put.leased(chunk, wish.copies(), Set.of()));
         return own.keep(put).thenApply(result -> {
             result.refusal().ifPresent(problem -> {
                 throw Refusals.of(problem, chunk.id());

@@ -34,21 +34,24 @@ import apidrive.wire.IdPrefix;
 import apidrive.wire.NodeId;
 
 /**
- * Compares what this node keeps with what each peer keeps, first by summaries of parts, then of finer ones, then by ids, and
- * notes in the heal queue what it should keep and lacks; leases become the later of the two, pins are sent, and in a closed network the
- * peer's block list is read. Every node does so for itself, so all differences are mended both ways. One step is one peer.
+ * Compares the chunks of this node with those of each peer: first by summaries of large parts of the id space, then of
+ * smaller ones, then by ids. It adds chunks that this node lacks to the heal queue, extends leases to the later end,
+ * sends pins, and in a closed network reads the peer's block list. Every node does this, so differences are repaired on
+ * both sides. One step is one peer.
  */
 public final class Sync implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(Sync.class);
-    private static final Duration INTERVAL = Duration.ofMinutes(10);  // of a round through all servers, up to PEERS of them
+    private static final Duration INTERVAL = Duration.ofMinutes(10);  // of a round through all servers, at most PEERS
     private static final int PEERS = 30;
-    /** After a change of the placement: what was too fresh for the first round is seen by a second. */
+    /** Time until a second round after a change of the placement, for chunks that were too new for the first. */
     static final Duration AGAIN = LocalShelf.SETTLING.plusSeconds(5);
     private static final Duration IDLE = Duration.ofSeconds(1);
-    /** Parts of a part: so fine that the ids of one that differs are few, so coarse that their summaries are as well. */
+    /**
+     * A part that differs is divided into 2^6 smaller ones: then few ids have to be compared, and few summaries sent.
+     */
     private static final int FINER_BITS = 6;
     private static final int PARTS_A_CALL = 128;  // 8,192 finer summaries, below 200 KB
-    /** Ids are compared whether or not their summaries differ, for the sake of their leases, once in so long. */
+    /** Ids are compared at least this often even if the summaries are equal, because of their leases. */
     private static final Duration LEASES_WITHIN = Duration.ofDays(2);
 
     private final Network network;
@@ -72,11 +75,11 @@ public final class Sync implements Job {
     private volatile boolean isAsked;
 
     /**
-     * What came of comparing this node with another.
+     * The result of comparing this node with another.
      *
-     * @param at        when
-     * @param different the parts in which one of the two lacked a chunk that both should keep
-     * @param error     why it could not be done; empty when it was
+     * @param at        time of the comparison
+     * @param different the parts in which one of the two lacked a chunk that both should have
+     * @param error     why the comparison failed; empty if it succeeded
      */
     public record Compared(Instant at, Set<IdPrefix> different, Optional<String> error) {
     }
@@ -103,7 +106,7 @@ public final class Sync implements Job {
         return "Compares this server's chunks with every other server's, and notes which are missing here";
     }
 
-    /** A round begins with the next step, whenever the last one was. */
+    /** Begins a new round with the next step. */
     public void ask() {
         isAsked = true;
     }
@@ -116,7 +119,7 @@ public final class Sync implements Job {
         return settled == network.placement();
     }
 
-    /** What came of the last comparison with each peer that answers, or did then. */
+    /** Returns the result of the last comparison with each peer that answered then or does now. */
     public synchronized Map<NodeId, Compared> comparisons() {
         return Map.copyOf(comparisons);
     }
@@ -137,7 +140,7 @@ public final class Sync implements Job {
         try {
             comparison = new Compared(now, Set.copyOf(compare(peer.get(), now)), Optional.empty());
         } catch (ProblemException e) {
-            LOG.info("sync failed peer={}: {}", peer.get(), e.detail());
+            LOG.info("sync failed peer={} cause={}", peer.get(), e.detail());
             comparison = new Compared(now, Set.of(), Optional.of(e.detail()));
         }
         synchronized (this) {
@@ -146,7 +149,7 @@ public final class Sync implements Job {
         return Duration.ZERO;
     }
 
-    /** The peer to compare with now; at the end of a round none until the next is due. */
+    /** Returns the peer to compare with now; empty after the end of a round, until the next one is due. */
     private synchronized Optional<NodeId> next(Instant now) {
         boolean isChanged = compared != network.placement();
         if (left.isEmpty() && (isAsked || isChanged || !now.isBefore(due) || due.isAfter(now.plus(INTERVAL.multipliedBy(1 + peersInRound / PEERS))))) {
@@ -159,7 +162,7 @@ public final class Sync implements Job {
             peersInRound = order.size();
             Duration interval = INTERVAL.multipliedBy(1 + order.size() / PEERS);
             due = now.plus(isChanged ? AGAIN : interval);
-            round = round == 0 ? now.getEpochSecond() / interval.toSeconds() : round + 1;  // a node started anew goes on where it was
+            round = round == 0 ? now.getEpochSecond() / interval.toSeconds() : round + 1;
             roundsOfLeases = Math.max(1, LEASES_WITHIN.dividedBy(interval));
             here = order.isEmpty() ? List.of()
                     : inventory.summaries(List.of(IdPrefix.ALL), compared.bits(), now, now.minus(LocalShelf.SETTLING));
@@ -275,7 +278,7 @@ public final class Sync implements Job {
         return rank >= 0 && rank < their.copies();
     }
 
-    /** The node's place in the ranking of the part that {@code prefix} is, or lies in. */
+    /** Returns the position of the node in the ranking of the part that contains {@code prefix}. */
     private int rank(IdPrefix prefix, NodeId node) {
         return compared.rank(new IdPrefix(compared.bits(), prefix.value() >> prefix.bits() - compared.bits()), node);
     }

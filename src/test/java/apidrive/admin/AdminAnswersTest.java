@@ -91,7 +91,7 @@ class AdminAnswersTest {
         Set<String> done = new TreeSet<>(Set.of("events"));  // which the next test reads
         for (String path : List.of("session", "tokens", "node", "slots", "settings", "history", "jobs", "chunks?limit=1",
                 "chunks?id=" + chunk.substring(0, 3), "database", "network/repair", "network/partitions", "network/heal",
-                "network/risk")) {
+                "network/risk", "network/silent", "files", "spaces", "files/public")) {
             done(done, admin.get(path));
         }
         done(done, admin.send("HEAD", "events", null));
@@ -104,6 +104,7 @@ class AdminAnswersTest {
         done(done, admin.send("POST", "jobs/epoch/run", null));
         done(done, admin.send("POST", "network/sync", null));
         done(done, admin.send("POST", "network/scrub", null));
+        done(done, admin.send("POST", "network/release", null));
         done(done, admin.send("PUT", "limits", client.with("Chunks", 5)));
         done(done, admin.send("PUT", "limits", client.with("Chunks", null)));
         done(done, admin.get("clients"));
@@ -114,7 +115,7 @@ class AdminAnswersTest {
         done(done, admin.put("dtfc/marks/" + "0f".repeat(64), new Document().with("Status", 404)));
         done(done, admin.delete("dtfc/marks/" + "0f".repeat(64)));
         done(done, admin.send("POST", "dtfc/purge", null));
-        for (String part : List.of("names", "chunks", "pins", "slots", "usage")) {
+        for (String part : List.of("files", "objects", "chunks", "slots")) {
             done(done, admin.send("POST", "fsck", new Document().with("Part", part).with("After", "").with("Repair", true)));
         }
         assertThat(new Web(node).call("POST", "/blob/described", new byte[1]).statusCode()).isEqualTo(200);
@@ -123,12 +124,11 @@ class AdminAnswersTest {
         done(done, admin.send("PUT", "blocks/" + chunk, null));
         done(done, admin.get("blocks"));
         done(done, admin.delete("blocks/" + chunk));
-        String root = putObject("described.txt", "an object that is described");
-        done(done, admin.get("objects?prefix=described&least=1&most=100&from=2026-01-01&before=2999-01-01T00:00:00Z"));
-        done(done, admin.get("objects?kind=names&key=colour&value=red"));
+        String root = putFile("described.txt", "an object that is described");
         done(done, admin.get("objects/" + root));
         done(done, admin.get("objects/" + root + "/copies"));
         done(done, admin.delete("objects/" + root));
+        done(done, admin.delete("files/public?path=described.txt"));
         done(done, admin.get("network"));
         done(done, admin.send("POST", "network/join", new Document().with("Urls", List.of(node.uri("").toString(),
                 "http://127.0.0.1:1"))));
@@ -188,8 +188,8 @@ class AdminAnswersTest {
         stored("one");
         stored("two");
         for (String path : List.of("chunks?limit=many", "audit?limit=1.5", "audit?before=yesterday", "chunks?after=nonsense",
-                "objects?kind=all", "objects?least=few", "objects?least=5&most=4", "objects?from=yesterday", "objects?value=red",
-                "objects?after=%00", "objects/nonsense", "objects/" + putObject("range.txt", "range") + "/copies?from=2")) {
+                "files/public?limit=all", "files/public?after=%00", "files/public?path=../", "objects/nonsense",
+                "objects/" + putFile("range.txt", "range") + "/copies?from=2")) {
             assertThat(admin.get(path).statusCode()).as(path).isEqualTo(400);
         }
         assertThat(documents(admin.get("audit?limit=0"))).hasSize(1);
@@ -212,8 +212,8 @@ class AdminAnswersTest {
     @Test
     void a_part_or_a_place_that_there_is_not_is_malformed() {
         assertThat(admin.send("POST", "fsck", null).statusCode()).isEqualTo(400);
-        for (String[] wrong : new String[][] {{"names", "nonsense"}, {"names", "5:nonsense/files/a"}, {"names", "/FILES/a"},
-            {"chunks", "nonsense"}, {"pins", "nonsense"}, {"holders", ""}}) {
+        for (String[] wrong : new String[][] {{"files", "nonsense"}, {"objects", "5:nonsense/files/a"},
+            {"chunks", "nonsense"}, {"names", ""}}) {
             assertThat(admin.send("POST", "fsck", new Document().with("Part", wrong[0]).with("After", wrong[1])).statusCode())
                     .as(wrong[1]).isEqualTo(400);
         }
@@ -270,12 +270,12 @@ class AdminAnswersTest {
         }
     }
 
-    /** The root of an object that has a name as well. */
-    private static String putObject(String name, String text) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(node.uri("/api/drive/name/files/" + name)).header("Apidrive-Meta-Colour", "red")
-                .PUT(BodyPublishers.ofString(text)).build();
+    /** Returns the root of a new file. */
+    private static String putFile(String name, String text) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(node.uri("/api/drive/files/public/" + name))
+                .header("Accept", "application/json").PUT(BodyPublishers.ofString(text)).build();
         HttpResponse<byte[]> answer = CLIENT.send(request, BodyHandlers.ofByteArray());
-        assertThat(answer.statusCode()).isBetween(200, 201);
+        assertThat(answer.statusCode()).isEqualTo(201);
         return document(answer).text("Root").orElseThrow();
     }
 

@@ -10,6 +10,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -40,7 +41,7 @@ class AdminApiTest {
 
     @BeforeAll
     static void start() {
-        node = TestNode.start(Map.of("rate-chunks", "100", "slots", "1000"));
+        node = TestNode.start(Map.of("rate-chunks", "100", "slots", "1000", "restore-window", "P2D"));
     }
 
     @AfterAll
@@ -60,10 +61,9 @@ class AdminApiTest {
         List<Document> days = list(slots, "Calendar");
 
         assertThat(slots.number("Total")).hasValue(1_000);
-        assertThat(slots.get("Usage", Document.class).flatMap(usage -> usage.get("PhysicalBytes", Long.class)).orElseThrow())
-                .isEqualTo(days.stream().mapToLong(day -> day.number("Bytes").getAsLong()).sum() + ofObjects("sum(size)"));
         assertThat(days).isNotEmpty();
-        assertThat(days.stream().mapToLong(day -> day.number("Chunks").getAsLong()).sum() + ofObjects("count(*)"))
+        assertThat(days.stream().mapToLong(day -> day.number("Chunks").getAsLong()).sum()
+                + node.database().number("SELECT count(*) FROM apidrive.chunk WHERE is_pinned"))
                 .isEqualTo(slots.number("Used").getAsLong());
         assertThat(document(admin.get("node")).text("Version")).isPresent();
         assertThat(admin.get("slots").headers().firstValue("Cache-Control")).contains("no-store");
@@ -125,6 +125,42 @@ class AdminApiTest {
         Document pinned = row(Chunk.of("stored as an object".getBytes(StandardCharsets.UTF_8)).id());
         assertThat(pinned.get("LeasedUntil")).isEmpty();
         assertThat(pinned.get("Pinned", Boolean.class)).contains(true);
+    }
+
+    @Test
+    void lists_a_folder_page_by_page_and_deletes_it_with_all_its_files() {
+        for (String path : List.of("a", "b/c", "b/d%20%2B%20%C3%A9.txt", "b/e/f")) {
+            assertThat(raw("PUT", "/api/drive/files/public/listed/" + path, path).statusCode()).isEqualTo(201);
+        }
+        Document first = document(admin.get("files/public?path=listed/b/&limit=2"));
+        assertThat(list(first, "Entries")).extracting(entry -> entry.text("Name").orElseThrow())
+                .containsExactly("c", "d + é.txt");
+        String next = URLEncoder.encode(first.text("Next").orElseThrow(), StandardCharsets.UTF_8);
+        Document second = document(admin.get("files/public?path=listed/b/&limit=2&after=" + next));
+        assertThat(list(second, "Entries")).extracting(entry -> entry.text("Name").orElseThrow()).containsExactly("e");
+        assertThat(second.text("Next")).isEmpty();
+
+        assertThat(admin.delete("files/public?path=listed/b/d%20%2B%20%C3%A9.txt").statusCode()).isEqualTo(204);
+        assertThat(admin.delete("files/public?path=listed/").statusCode()).isEqualTo(204);
+        assertThat(admin.delete("files/public?path=listed/").statusCode()).isEqualTo(404);
+        assertThat(admin.delete("files/public").statusCode()).as("the top folder").isEqualTo(400);
+        assertThat(raw("GET", "/api/drive/files/public/listed/a", null).statusCode()).isEqualTo(404);
+        assertThat(documents(admin.get("audit?limit=20"))).extracting(row -> row.text("Subject").orElseThrow())
+                .contains("public/listed/");
+    }
+
+    @Test
+    void deletes_the_bytes_of_a_deleted_file_now_or_after_the_restore_window() {
+        raw("PUT", "/api/drive/files/public/released", "bytes that a backup may need");
+        admin.delete("files/public?path=released");
+        String rows = "SELECT count(*) FROM apidrive.chunk WHERE id = '"
+                + Chunk.of("bytes that a backup may need".getBytes(StandardCharsets.UTF_8)).id() + "'";
+        assertThat(node.database().number(rows)).isOne();
+        assertThat(node.database().number("SELECT count(*) FROM apidrive.pending_release"
+                + " WHERE due_at > now() + interval '1 day'")).isPositive();
+
+        assertThat(admin.send("POST", "network/release", null).statusCode()).isEqualTo(204);
+        Awaitility.await().untilAsserted(() -> assertThat(node.database().number(rows)).isZero());
     }
 
     @Test
@@ -232,11 +268,6 @@ class AdminApiTest {
             assertThatThrownBy(() -> node.database().execute(change)).hasRootCauseMessage(
                     "ERROR: the audit table is append-only\n  Where: PL/pgSQL function apidrive.refuse_change() line 3 at RAISE");
         }
-    }
-
-    /** A number or sum over the chunks of objects, which never fall due. */
-    private static long ofObjects(String what) {
-        return node.database().number("SELECT COALESCE(" + what + ", 0) FROM apidrive.chunk WHERE is_pinned");
     }
 
     private Document row(ChunkId id) {

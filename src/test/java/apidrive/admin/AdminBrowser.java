@@ -22,12 +22,12 @@ final class AdminBrowser extends Browser {
         openAnew(node.uri("/admin/#" + new AdminCaller(node).linkToken()));
     }
 
-    /** Shows a view anew, also where it is shown already. */
+    /** Shows a view, also if it is shown already. After a slash may follow what it is to show. */
     void show(String view) {
         driver.executeScript("delete document.documentElement.dataset.ready;"
                 + "if (location.hash === arguments[0]) { dispatchEvent(new HashChangeEvent('hashchange')); }"
                 + "else { location.hash = arguments[0]; }", "#" + view);
-        awaitView(view);
+        awaitView(view.split("/")[0]);
     }
 
     void awaitView(String view) {
@@ -36,6 +36,10 @@ final class AdminBrowser extends Browser {
 
     void click(String label) {
         driver.findElement(By.xpath("//button[text()='" + label + "']")).click();
+    }
+
+    void follow(String link) {
+        driver.findElement(By.linkText(link)).click();
     }
 
     /** All that the view says, as it is rendered; the driver's own would ask for the style of each word and all around it. */

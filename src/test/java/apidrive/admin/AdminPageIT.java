@@ -27,8 +27,8 @@ import apidrive.wire.Document;
 
 /** The admin page in a real browser, on a real node. */
 class AdminPageIT {
-    private static final List<String> VIEWS = List.of("overview", "network", "activity", "objects", "chunks", "clients", "jobs", "database",
-            "settings", "access", "audit");
+    private static final List<String> VIEWS = List.of("overview", "files", "network", "activity", "objects", "chunks",
+            "clients", "jobs", "database", "settings", "access", "audit");
     private static final int CHUNKS = 70;
 
     @TempDir

@@ -41,7 +41,8 @@ class ServersComeAndGoIT extends NetworkScene {
         store(1_000, 1_000 + CHUNKS);
         makeDue();
         browser.find("label.check input").click();
-        browser.await(() -> "what it is owed, there is: " + browser.text(), () -> browser.text().contains("server " + name + " is away"));
+        browser.await(() -> "what it is owed, there is: " + browser.text(),
+                () -> browser.text().contains("server " + name + " does not answer"));
         browser.show("network");
         browser.await("what it is owed", () -> browser.driver.findElements(By.cssSelector("td.mono")).size() > 5);
         for (String scheme : List.of("light", "dark")) {

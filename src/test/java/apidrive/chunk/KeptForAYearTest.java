@@ -10,15 +10,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-import org.junit.jupiter.api.Test;
-
 import apidrive.Rounds;
 import apidrive.TestDatabase;
 import apidrive.sql.Database;
+import org.junit.jupiter.api.Test;
 
 /** A node that stores many objects once and then works for a year, during which nothing is done for them. */
 class KeptForAYearTest {
@@ -44,7 +44,7 @@ class KeptForAYearTest {
                 store.openAhead(now);
                 store.put(puts(chunk("single chunk " + day), chunk("object " + day)), MONTH.from(now));
                 store.put(List.of(object(day, 2), object(OBJECTS + day, 2)), MONTH.from(now));
-                releases.add(List.of(new UUID(2, day), new UUID(2, OBJECTS + day)), now, true);
+                releases.add(List.of(new UUID(2, day), new UUID(2, OBJECTS + day)), now);
                 for (UUID pin : releases.due(now, 10)) {
                     releases.free(pin, 10, now);
                 }
@@ -67,6 +67,6 @@ class KeptForAYearTest {
     }
 
     private static Put object(int number, int pin) {
-        return Put.pinned(chunk("object " + number), 3, List.of(), new UUID(pin, number));
+        return Put.pinned(chunk("object " + number), 3, List.of(), new UUID(pin, number), Optional.empty());
     }
 }

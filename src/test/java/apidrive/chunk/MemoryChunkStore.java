@@ -1,9 +1,9 @@
 package apidrive.chunk;
 
-import static apidrive.problem.Problem.OBJECT_DELETED;
 import static apidrive.problem.Problem.CHUNK_NOT_FOUND;
 import static apidrive.problem.Problem.ID_TAKEN;
 import static apidrive.problem.Problem.NO_FREE_SLOT;
+import static apidrive.problem.Problem.OBJECT_DELETED;
 
 import java.time.Instant;
 import java.util.Collection;
@@ -21,6 +21,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import apidrive.manifest.StoredObject;
 import apidrive.repair.HealQueue;
 import apidrive.repair.MemoryHealQueue;
 import apidrive.wire.ChunkId;
@@ -35,6 +36,7 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
     private final long slots;
     private final HealQueue heals;
     private final MemoryReleases releases;
+    private final Map<Long, Instant> silentOwners = new HashMap<>();
 
     public MemoryChunkStore(long slots) {
         this(slots, new MemoryHealQueue());
@@ -52,6 +54,7 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
         this.heals = heals;
         this.chunks.putAll(other.chunks);
         this.releases = other.releases.copy(this);
+        this.silentOwners.putAll(other.silentOwners);
     }
 
     /** The same chunks and released pins, from now on apart: what a backup of the node has. */
@@ -59,7 +62,7 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
         return new MemoryChunkStore(this, copyOfHeals);
     }
 
-    public Releases releases() {
+    public MemoryReleases releases() {
         return releases;
     }
 
@@ -183,6 +186,35 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
             chunks.computeIfPresent(id, (same, row) -> row.with(left));
         });
         return told.keySet().stream().filter(chunks::containsKey).collect(Collectors.toSet());
+    }
+
+    @Override
+    public Map<ChunkId, StoredObject> objects(Collection<ChunkId> ids) {
+        return Map.of();
+    }
+
+    /** The pins of all chunks, and their owners. */
+    public PinOwners owners() {
+        return new PinOwners() {
+            @Override
+            public List<UUID> after(UUID after, int limit) {
+                synchronized (MemoryChunkStore.this) {
+                    return chunks.values().stream().flatMap(row -> row.pins().stream()).map(ChunkId::new).distinct().sorted()
+                            .filter(pin -> pin.compareTo(new ChunkId(after)) > 0).limit(limit).map(ChunkId::uuid).toList();
+                }
+            }
+
+            @Override
+            public Instant silentSince(UUID pin, Instant now) {
+                return silentOwners.computeIfAbsent(pin.getMostSignificantBits(), owner -> now);
+            }
+
+            @Override
+            public void answered(Collection<UUID> owners) {
+                silentOwners.keySet().removeAll(owners.stream()
+                        .map(UUID::getMostSignificantBits).collect(Collectors.toSet()));
+            }
+        };
     }
 
     /** At most {@code limit} chunks with the pin, ascending. */

@@ -3,35 +3,37 @@ package apidrive.chunk;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 import apidrive.wire.ChunkId;
 
-/** The released pins of a {@link MemoryChunkStore}, whose lock it takes. */
-final class MemoryReleases implements Releases {
-    private record Row(long number, UUID pin, Instant releasedAt, Instant heardAt, Instant searchAt, boolean isSent, boolean isSettled) {
+/** The released pins of a {@link MemoryChunkStore}, whose lock it takes, and the objects that the node keeps itself. */
+public final class MemoryReleases implements Releases {
+    private record Row(UUID pin, Instant releasedAt, Instant searchAt, boolean isSent, boolean isSettled) {
         private Row sent() {
-            return new Row(number, pin, releasedAt, heardAt, searchAt, true, isSettled);
+            return new Row(pin, releasedAt, searchAt, true, isSettled);
         }
 
         private Row searched(Instant now) {
-            boolean isSoon = heardAt.isAfter(now.minus(PostgresReleases.SEARCH_SOON));
-            return new Row(number, pin, releasedAt, heardAt,
-                    heardAt.plus(isSoon ? PostgresReleases.SEARCH_SOON : PostgresReleases.SEARCH_AGAIN), isSent,
-                    !heardAt.isAfter(now.minus(PostgresReleases.SEARCH_AGAIN)));
+            boolean isSoon = releasedAt.isAfter(now.minus(PostgresReleases.SEARCH_SOON));
+            return new Row(pin, releasedAt,
+                    releasedAt.plus(isSoon ? PostgresReleases.SEARCH_SOON : PostgresReleases.SEARCH_AGAIN), isSent,
+                    !releasedAt.isAfter(now.minus(PostgresReleases.SEARCH_AGAIN)));
         }
     }
 
     private final MemoryChunkStore chunks;
     private final Map<UUID, Row> rows = new LinkedHashMap<>();
-    private long last;
+    private final Map<UUID, Instant> pending = new HashMap<>();
+    private final Map<UUID, Instant> unknownSince = new HashMap<>();
+    private final Set<UUID> objects = new TreeSet<>();
 
     MemoryReleases(MemoryChunkStore chunks) {
         this.chunks = chunks;
@@ -41,19 +43,74 @@ final class MemoryReleases implements Releases {
     MemoryReleases copy(MemoryChunkStore copyOfChunks) {
         MemoryReleases copy = new MemoryReleases(copyOfChunks);
         copy.rows.putAll(rows);
-        copy.last = last;
+        copy.pending.putAll(pending);
+        copy.unknownSince.putAll(unknownSince);
+        copy.objects.addAll(objects);
         return copy;
     }
 
-    Set<UUID> known() {
+    /** The pins that are released. */
+    public Set<UUID> known() {
         return rows.keySet();
     }
 
+    /** The pins of objects that the node keeps, as its tables of objects and files have them. */
+    public Set<UUID> objects() {
+        return objects;
+    }
+
     @Override
-    public void add(Map<UUID, Instant> releasedAt, Instant now, boolean areSent) {
+    public void schedule(Collection<UUID> pins, Instant at) {
         synchronized (chunks) {
-            new TreeMap<>(releasedAt).forEach((pin, at) ->
-                    rows.computeIfAbsent(pin, one -> new Row(++last, one, at, now, now, areSent, false)));
+            pins.forEach(pin -> pending.merge(pin, at, (one, other) -> one.isBefore(other) ? one : other));
+        }
+    }
+
+    @Override
+    public void hasten(Instant now) {
+        synchronized (chunks) {
+            pending.replaceAll((pin, at) -> at.isAfter(now) ? now : at);
+        }
+    }
+
+    @Override
+    public void postpone(Instant until) {
+        synchronized (chunks) {
+            pending.replaceAll((pin, dueAt) -> dueAt.isBefore(until) ? until : dueAt);
+        }
+    }
+
+    @Override
+    public void releaseDue(Instant now, int limit) {
+        synchronized (chunks) {
+            List<UUID> due = pending.entrySet().stream().filter(one -> !one.getValue().isAfter(now)).map(Map.Entry::getKey).sorted()
+                    .limit(limit).toList();
+            due.forEach(pin -> {
+                pending.remove(pin);
+                unknownSince.remove(pin);
+                rows.putIfAbsent(pin, new Row(pin, now, now, false, false));
+            });
+        }
+    }
+
+    @Override
+    public void add(Collection<UUID> pins, Instant now) {
+        synchronized (chunks) {
+            new TreeSet<>(pins).forEach(pin -> rows.putIfAbsent(pin, new Row(pin, now, now, true, false)));
+        }
+    }
+
+    @Override
+    public Set<UUID> released(Collection<UUID> pins, Instant now, Instant runningTime) {
+        synchronized (chunks) {
+            Set<UUID> unknown = pins.stream().filter(pin -> !rows.containsKey(pin) && !objects.contains(pin) && !pending.containsKey(pin))
+                    .collect(Collectors.toCollection(TreeSet::new));
+            unknownSince.keySet().removeIf(pin -> pins.contains(pin) && !unknown.contains(pin));
+            unknown.forEach(pin -> unknownSince.putIfAbsent(pin, runningTime));
+            List<UUID> over = unknown.stream().filter(pin -> !unknownSince.get(pin).isAfter(runningTime.minus(UNKNOWN_KEPT))).toList();
+            schedule(over, now);
+            over.forEach(unknownSince::remove);
+            return pins.stream().filter(rows::containsKey).collect(Collectors.toSet());
         }
     }
 
@@ -68,7 +125,7 @@ final class MemoryReleases implements Releases {
     @Override
     public List<UUID> unsent(int limit) {
         synchronized (chunks) {
-            return inOrder().filter(row -> !row.isSent()).limit(limit).map(Row::pin).toList();
+            return rows.values().stream().filter(row -> !row.isSent()).limit(limit).map(Row::pin).toList();
         }
     }
 
@@ -80,18 +137,13 @@ final class MemoryReleases implements Releases {
     }
 
     @Override
-    public List<Released> after(long number, int limit) {
-        synchronized (chunks) {
-            return inOrder().filter(row -> row.number() > number).limit(limit)
-                    .map(row -> new Released(row.number(), row.pin(), row.releasedAt())).toList();
-        }
-    }
-
-    @Override
     public int forget(Instant now, int limit) {
         synchronized (chunks) {
-            List<UUID> past = inOrder().filter(row -> row.isSettled() && !row.releasedAt().isAfter(now.minus(REMEMBERED))).limit(limit)
-                    .map(Row::pin).toList();
+            Instant latest = now.plus(PostgresReleases.SEARCH_AGAIN);
+            rows.replaceAll((pin, row) -> row.isSettled() || !row.searchAt().isAfter(latest) ? row
+                    : new Row(pin, now, now, row.isSent(), false));
+            List<UUID> past = rows.values().stream()
+                    .filter(row -> row.isSettled() && !row.releasedAt().isAfter(now.minus(REMEMBERED))).limit(limit).map(Row::pin).toList();
             past.forEach(rows::remove);
             return past.size();
         }
@@ -108,9 +160,5 @@ final class MemoryReleases implements Releases {
             page.stream().filter(id -> chunks.release(pin, id)).forEach(gone::add);
             return new Freed(gone, page.size() == limit);
         }
-    }
-
-    private Stream<Row> inOrder() {
-        return rows.values().stream().sorted(Comparator.comparing(Row::number));
     }
 }

@@ -65,7 +65,7 @@ class MessageOrderTest {
                     }
                 }
                 if (isDeleted) {
-                    messages.add(() -> releases.add(List.of(pin), NOON, true));
+                    messages.add(() -> releases.add(List.of(pin), NOON));
                 }
             }
             IntStream.range(0, OBJECTS).forEach(i -> messages.add(this::deleteReleased));

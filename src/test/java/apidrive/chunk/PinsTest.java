@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
@@ -24,15 +25,14 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-
 import apidrive.TestDatabase;
 import apidrive.sql.Database;
 import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Objects keep their chunks by pins, until the pins are released. */
 class PinsTest {
@@ -173,7 +173,7 @@ class PinsTest {
 
     @Test
     void a_released_pin_is_refused_for_good() {
-        releases.add(List.of(ONE), NOON, false);
+        releases.add(List.of(ONE), NOON);
 
         assertThat(store.put(List.of(pinned(A, ONE)), MONTH.from(NOON)).get(0).refusal()).contains(OBJECT_DELETED);
         assertThat(store.put(List.of(copy(A, ONE)), MONTH.from(NOON)).get(0).refusal()).contains(OBJECT_DELETED);
@@ -190,7 +190,7 @@ class PinsTest {
         release(ONE);
 
         assertThat(get(store, A.id(), YEARS_LATER)).isPresent();
-        assertThat(releases.after(0, PAGE)).extracting(Releases.Released::pin).containsExactly(ONE);
+        assertThat(tenant.texts("SELECT pin::text FROM apidrive.released_pin")).containsExactly(ONE.toString());
     }
 
     @Test
@@ -201,17 +201,16 @@ class PinsTest {
         assertThat(inventory.held(List.of(A.id()), NOON).get(0).pins()).isEqualTo(ONE.getLeastSignificantBits());
         assertThat(pins.lacking(ONE, List.of(A.id(), B.id()))).isEmpty();
         assertThat(pins.lacking(OTHER, List.of(A.id(), B.id()))).containsExactly(A.id());
-        assertThat(pins.count(ONE)).isOne();
+        assertThat(pins.after(FIRST, PAGE)).containsExactly(ONE);
     }
 
     @Test
     void pins_are_listed_once_whatever_they_keep() {
         store.put(List.of(pinned(A, ONE), pinned(B, ONE), pinned(A, OTHER)), MONTH.from(NOON));
-        releases.add(List.of(OTHER), NOON, false);
 
-        assertThat(pins.after(FIRST, PAGE)).containsExactly(new PostgresPins.Pin(ONE, false), new PostgresPins.Pin(OTHER, true));
-        assertThat(pins.after(FIRST, 1)).hasSize(1);
-        assertThat(pins.after(ONE, PAGE)).extracting(PostgresPins.Pin::id).containsExactly(OTHER);
+        assertThat(pins.after(FIRST, PAGE)).containsExactly(ONE, OTHER);
+        assertThat(pins.after(FIRST, 1)).containsExactly(ONE);
+        assertThat(pins.after(ONE, PAGE)).containsExactly(OTHER);
     }
 
     @Test
@@ -256,35 +255,76 @@ class PinsTest {
     @Test
     void rows_of_a_released_pin_are_searched_for_three_times() {
         store.put(List.of(pinned(A, OTHER)), MONTH.from(NOON));
-        releases.add(List.of(ONE), NOON, false);
+        releases.add(List.of(ONE), NOON);
         for (Duration since : List.of(Duration.ZERO, PostgresReleases.SEARCH_SOON, PostgresReleases.SEARCH_AGAIN)) {
             Instant now = NOON.plus(since);
             tenant.execute("INSERT INTO apidrive.pin (pin, chunk) VALUES ('" + ONE + "', '" + A.id() + "')");  // a transaction that began earlier
             assertThat(releases.due(now, PAGE)).containsExactly(ONE);
             releases.free(ONE, PAGE, now);
-            assertThat(pins.count(ONE)).isZero();
+            assertThat(pins.after(FIRST, PAGE)).doesNotContain(ONE);
             assertThat(releases.due(now, PAGE)).isEmpty();
         }
         assertThat(releases.due(YEARS_LATER, PAGE)).isEmpty();
     }
 
     @Test
-    void released_pins_are_listed_as_this_node_learned_of_them_and_forgotten_after_60_days() {
-        releases.add(List.of(OTHER), NOON, true);
-        releases.add(List.of(ONE, OTHER), NOON.plusSeconds(9), false);
-        List<Releases.Released> listed = releases.after(0, PAGE);
-
-        assertThat(listed).extracting(Releases.Released::pin).containsExactly(OTHER, ONE);
-        assertThat(listed).extracting(Releases.Released::at).containsExactly(NOON, NOON.plusSeconds(9));
-        assertThat(releases.after(listed.get(0).number(), PAGE)).extracting(Releases.Released::pin).containsExactly(ONE);
+    void pins_are_released_at_their_time_sent_once_and_forgotten_after_60_days() {
+        releases.schedule(List.of(ONE, OTHER), NOON.plusSeconds(9));
+        releases.schedule(List.of(ONE), NOON);
+        releases.releaseDue(NOON, PAGE);
         assertThat(releases.unsent(PAGE)).containsExactly(ONE);
         releases.sent(List.of(ONE));
-        assertThat(releases.unsent(PAGE)).isEmpty();
+        releases.hasten(NOON);
+        releases.releaseDue(NOON, PAGE);
+        assertThat(releases.unsent(PAGE)).containsExactly(OTHER);
+
         Instant later = NOON.plus(Duration.ofDays(60));
         assertThat(releases.forget(later, PAGE)).as("before their rows were searched for").isZero();
         List.of(ONE, OTHER).forEach(pin -> releases.free(pin, PAGE, later));
-        assertThat(releases.forget(later, PAGE)).isOne();
-        assertThat(releases.after(0, PAGE)).extracting(Releases.Released::pin).containsExactly(ONE);
+        assertThat(releases.forget(later, PAGE)).isEqualTo(2);
+    }
+
+    @Test
+    void a_pin_that_the_node_does_not_know_is_released_after_30_days() {
+        tenant.execute("INSERT INTO apidrive.object_pin (pin, root, stored_at) VALUES ('%s', '%s', now())".formatted(OTHER, A.id()));
+        Set<UUID> both = Set.of(ONE, OTHER);
+        assertThat(releases.released(both, NOON, NOON)).isEmpty();
+        assertThat(releases.released(both, NOON, NOON.plus(Duration.ofDays(30)).minusSeconds(1))).isEmpty();
+        releases.releaseDue(NOON, PAGE);
+        assertThat(releases.unsent(PAGE)).isEmpty();
+
+        assertThat(releases.released(both, NOON, NOON.plus(Duration.ofDays(30)))).isEmpty();
+        releases.releaseDue(NOON, PAGE);
+        assertThat(releases.unsent(PAGE)).containsExactly(ONE);
+        assertThat(releases.released(both, NOON, NOON)).containsExactly(ONE);
+    }
+
+    @Test
+    void a_pin_that_was_asked_about_during_its_upload_leaves_no_row_when_it_is_released() {
+        releases.released(Set.of(ONE), NOON, NOON);
+        releases.schedule(List.of(ONE), NOON);
+        releases.releaseDue(NOON, PAGE);
+
+        assertThat(tenant.number("SELECT count(*) FROM apidrive.unknown_pin")).isZero();
+    }
+
+    @Test
+    void chunks_of_a_pin_that_was_released_before_the_clock_was_set_back_are_deleted() {
+        releases.add(List.of(ONE), YEARS_LATER);
+        assertThat(releases.due(NOON, PAGE)).isEmpty();
+
+        assertThat(releases.forget(NOON, PAGE)).isZero();
+        assertThat(releases.due(NOON, PAGE)).containsExactly(ONE);
+    }
+
+    @Test
+    void the_silence_of_an_owner_lasts_until_it_answers() {
+        Instant later = NOON.plusSeconds(1);
+        List.of(ONE, OTHER).forEach(pin -> assertThat(pins.silentSince(pin, NOON)).isEqualTo(NOON));
+        pins.answered(List.of(new UUID(OTHER.getMostSignificantBits(), 7)));
+
+        assertThat(pins.silentSince(ONE, later)).isEqualTo(NOON);
+        assertThat(pins.silentSince(OTHER, later)).isEqualTo(later);
     }
 
     @Test
@@ -344,7 +384,7 @@ class PinsTest {
                 case 4 -> {
                     if (!objects.isEmpty()) {
                         UUID pin = objects.remove(random.nextInt(objects.size()));
-                        releases.add(List.of(pin), now, false);
+                        releases.add(List.of(pin), now);
                         releases.free(pin, PAGE, now);
                     }
                 }
@@ -358,7 +398,7 @@ class PinsTest {
 
     /** Returns the chunks that were deleted. */
     private Set<ChunkId> release(UUID pin) {
-        releases.add(List.of(pin), NOON, false);
+        releases.add(List.of(pin), NOON);
         return releases.free(pin, PAGE, NOON).chunks();
     }
 
@@ -369,7 +409,7 @@ class PinsTest {
     }
 
     private static Put pinned(Chunk chunk, UUID pin) {
-        return Put.pinned(chunk, 3, List.of(), pin);
+        return Put.pinned(chunk, 3, List.of(), pin, Optional.empty());
     }
 
     private static Put copy(Chunk chunk, UUID... pins) {

@@ -9,11 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
-import apidrive.sql.Database;
 import apidrive.TestDatabase;
+import apidrive.sql.Database;
 import apidrive.wire.Chunk;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -67,7 +68,7 @@ class PostgresBlockListTest extends BlockListContract {
     void the_pins_of_a_blocked_chunk_stay_and_keep_it_when_it_is_stored_again() {
         UUID pin = new UUID(1, 1);
         store.openAhead(NOON);
-        store.put(List.of(Put.pinned(BLOCKED, 3, List.of(), pin)), MONTH.from(NOON));
+        store.put(List.of(Put.pinned(BLOCKED, 3, List.of(), pin, Optional.empty())), MONTH.from(NOON));
         blocks.change(BLOCKED.id(), true, NOON);
         blocks.step(TOMORROW);
         blocks.change(BLOCKED.id(), false, TOMORROW);

@@ -3,21 +3,19 @@ package apidrive.chunk;
 import static apidrive.chunk.ChunkStoreContract.MONTH;
 import static apidrive.chunk.ChunkStoreContract.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-
-import org.junit.jupiter.api.Test;
 
 import apidrive.Rounds;
 import apidrive.TestDatabase;
@@ -27,6 +25,7 @@ import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 import apidrive.wire.IdPrefix;
 import apidrive.wire.NodeId;
+import org.junit.jupiter.api.Test;
 
 /**
  * PostgreSQL answers whatever it is asked as the store on the heap does, of which everybody sees that it is right. Nothing is
@@ -118,10 +117,16 @@ class StoreModelTest {
                 assertThat(inventory.pin(told)).as(step).isEqualTo(model.pin(told));
             }
             case 1 -> {
-                Map<UUID, Instant> releasedAt = Map.of(pin(), now.minus(Duration.ofHours(random.nextInt(100))));
-                boolean areSent = random.nextBoolean();
-                releases.add(releasedAt, now, areSent);
-                model.releases().add(releasedAt, now, areSent);
+                List<UUID> pins = List.of(pin());
+                Instant at = now.plus(Duration.ofHours(random.nextInt(100)));
+                for (Releases both : List.of(releases, model.releases())) {
+                    if (at.toEpochMilli() % 2 == 0) {
+                        both.add(pins, now);
+                    } else {
+                        both.schedule(pins, at);
+                        both.releaseDue(now, ALL);
+                    }
+                }
             }
             default -> {
                 List<UUID> due = releases.due(now, ALL);
@@ -134,9 +139,7 @@ class StoreModelTest {
             }
         }
         compareLists(inventory, now, step);
-        assertThat(releases.unsent(ALL)).as(step).isEqualTo(model.releases().unsent(ALL));
-        assertThat(releases.after(0, ALL)).as(step).extracting(Releases.Released::pin, Releases.Released::at)
-                .isEqualTo(model.releases().after(0, ALL).stream().map(one -> tuple(one.pin(), one.at())).toList());
+        assertThat(releases.unsent(ALL)).as(step).containsExactlyInAnyOrderElementsOf(model.releases().unsent(ALL));
     }
 
     private void compareGet(ChunkStore store, Instant now, String step) {
@@ -167,7 +170,7 @@ class StoreModelTest {
         Chunk chunk = ChunkStoreContract.chunk("chunk " + random.nextInt(CHUNKS));
         return switch (random.nextInt(4)) {
             case 0 -> Put.leased(chunk, copies(), nodes.subList(0, random.nextInt(4)));
-            case 1 -> Put.pinned(chunk, copies(), nodes.subList(0, random.nextInt(4)), pin());
+            case 1 -> Put.pinned(chunk, copies(), nodes.subList(0, random.nextInt(4)), pin(), Optional.empty());
             case 2 -> Put.copy(chunk, copies(), lease(now), pins());
             default -> Put.copy(chunk, copies(), lease(now), Set.of());
         };

@@ -59,19 +59,6 @@ class ObjectCommandsTest {
     }
 
     @Test
-    void an_object_comes_back_by_the_name_that_it_was_given() throws Exception {
-        Path file = Files.write(folder.resolve("a b.bin"), DATA);
-        String server = node.uri("").toString();
-        Cli.Run put = Cli.run("put", "--object", "--name", "films/2026/naïve + 1.bin", file, "--server", server, "--json");
-        assertThat(put.code()).isZero();
-        assertThat(put.file().text("Url")).contains(server + "/api/drive/name/films/2026/na%C3%AFve%20%2B%201.bin");
-
-        assertThat(Cli.run("get", "--name", "films/2026/naïve + 1.bin", "--server", server, "--out", folder.resolve("back")).code()).isZero();
-        assertThat(folder.resolve("back")).hasBinaryContent(DATA);
-        assertThat(Cli.run("get", "--name", "films/2026/none", "--server", server).code()).isEqualTo(1);
-    }
-
-    @Test
     void a_blob_of_sos_clients_is_deleted_with_an_administrators_token() throws Exception {
         String server = node.uri("").toString();
         Web web = new Web(node);
@@ -94,7 +81,7 @@ class ObjectCommandsTest {
             Cli.Run refused = Cli.run("put", "--object", file, "--server", server);
             assertThat(refused.code()).isEqualTo(1);
             assertThat(refused.err()).contains("token");
-            assertThat(Cli.run("put", "--object", "--name", "files/a", file, "--server", server, "--token-file", token).code()).isZero();
+            assertThat(Cli.run("put", "--object", file, "--server", server, "--token-file", token).code()).isZero();
             assertThat(Cli.run("put", file, "--server", server, "--token-file", token, "--direct", "--copies", "1").code()).isZero();
             assertThat(Cli.run("get", folder.resolve("a.bin.apidrive"), "--out", folder.resolve("back")).code()).isZero();
             assertThat(folder.resolve("back")).hasSameBinaryContentAs(file);
@@ -104,26 +91,16 @@ class ObjectCommandsTest {
     }
 
     @Test
-    void an_object_and_its_name_are_kept_for_a_chosen_time() throws Exception {
+    void an_object_is_kept_for_a_chosen_time() throws Exception {
         Path file = Files.write(folder.resolve("brief.bin"), Cli.bytes(1_000, 5));
         String server = node.uri("").toString();
-        assertThat(Cli.run("put", "--object", "--lifetime", "PT12H", "--name", "brief/a", file, "--server", server).code()).isZero();
-        String sha256 = Digest.of(Cli.bytes(1_000, 5)).toString();
-        for (String name : List.of("brief/a", "sha256/" + sha256)) {
-            assertThat(Web.header(new Web(node).call("HEAD", "/api/drive/name/" + name, null), "Apidrive-Ends")).as(name).isNotNull();
-        }
+        assertThat(Cli.run("put", "--object", "--lifetime", "PT12H", file, "--server", server).code()).isZero();
+        assertThat(node.database().number("""
+                SELECT count(*) FROM apidrive.object_pin
+                 WHERE ends_at BETWEEN now() + interval '11 hours' AND now() + interval '12 hours'"""))
+                .isOne();
         assertThat(Cli.run("put", "--object", "--lifetime", "never", file, "--server", server).code()).isEqualTo(2);
         assertThat(Cli.run("put", "--lifetime", "60", file, "--server", server).code()).isEqualTo(2);
-    }
-
-    @Test
-    void a_name_goes_with_one_object_and_a_server() throws Exception {
-        Path file = Files.write(folder.resolve("a"), DATA);
-        assertThat(Cli.run("put", "--name", "films/a", file, "--server", node.uri("")).code()).isEqualTo(2);
-        assertThat(Cli.run("put", "--object", "--name", "films", file, "--server", node.uri("")).code()).isEqualTo(2);
-        assertThat(Cli.run("get", "--name", "films/a").code()).isEqualTo(2);
-        assertThat(Cli.run("get", "--server", node.uri("")).code()).isEqualTo(2);
-        assertThat(Cli.run("get", file, "--name", "films/a", "--server", node.uri("")).code()).isEqualTo(2);
     }
 
     @Test

@@ -38,10 +38,10 @@ class DirectoryTest {
 
     private final TestDatabase database = TestDatabase.migrated();
     private final Database runner = new Database(database.runner());
-    private final Directory directory = new Directory(runner, () -> NOON);
+    private final Directory directory = new Directory(runner, () -> NOON, Duration.ZERO);
     private final Listing listing = new Listing(runner);
     private final Trash trash = new Trash(directory, runner);
-    private final Cleaning cleaning = new Cleaning(runner);
+    private final Cleaning cleaning = new Cleaning(runner, Duration.ZERO);
 
     @AfterEach
     void close() {
@@ -120,10 +120,10 @@ class DirectoryTest {
         assertThat(database.number("""
                 SELECT count(*) FROM apidrive.content FULL JOIN (SELECT DISTINCT space, content FROM apidrive.version) AS used
                        USING (space, content) WHERE root IS NULL""")).as("versions without content").isZero();
-        assertThat(database.number("SELECT count(*) FROM apidrive.released_pin JOIN apidrive.content ON content = pin"))
+        assertThat(database.number("SELECT count(*) FROM apidrive.pending_release JOIN apidrive.content ON content = pin"))
                 .as("released contents that are still there").isZero();
         assertThat(database.number("""
-                SELECT (SELECT count(*) FROM apidrive.released_pin) + (SELECT count(*) FROM apidrive.content)
+                SELECT (SELECT count(*) FROM apidrive.pending_release) + (SELECT count(*) FROM apidrive.content)
                      - (SELECT count(*) FROM apidrive.change WHERE action = 'write')""")).as("contents that were forgotten").isZero();
     }
 

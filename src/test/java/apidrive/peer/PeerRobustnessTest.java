@@ -33,20 +33,21 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 /** Whatever a peer sends, the node answers with a clear error and goes on. The system property {@code apidrive.seed} replays a run. */
 class PeerRobustnessTest {
     private static final int CASES = Rounds.of(150, 600);
-    private static final String[] ROUTES = {"/api/peer/ping", "/api/peer/ping-request", "/api/peer/exchange"};
+    private static final String[] ROUTES = {"/api/peer/ping", "/api/peer/ping-request", "/api/peer/exchange",
+        "/api/peer/find-object", "/api/peer/delete-object", "/api/peer/keep-object", "/api/peer/directory-dumps"};
 
     @Test
-    void a_stranger_changes_no_name_on_a_lone_node_by_the_id_of_that_node() throws Exception {
+    void a_stranger_deletes_no_object_on_a_lone_node_by_the_id_of_that_node() throws Exception {
         try (TestNode node = TestNode.start()) {
             NodeKey own = new PeerStore(new Database(node.database().runner())).own().key();
             Envelope stranger = envelope(NodeKey.generate(new SecureRandom()));
             Envelope thief = envelope(own);
-            byte[] body = Format.BSON.write(List.of(new Document().with("Owed", List.of())));
+            byte[] body = Format.BSON.write(new Document());
             for (Envelope sender : List.of(stranger, thief)) {
-                Map<String, String> fields = sender.seal("/api/peer/name-keep", Optional.of(own.id()), sender.time(),
+                Map<String, String> fields = sender.seal("/api/peer/delete-object", Optional.of(own.id()), sender.time(),
                         Envelope.digest(List.of(ByteBuffer.wrap(body))));
                 fields.put(Envelope.SENDER, thief.seal("", Optional.empty(), 0, "").get(Envelope.SENDER));
-                HttpRequest.Builder call = HttpRequest.newBuilder(node.uri("/api/peer/name-keep"))
+                HttpRequest.Builder call = HttpRequest.newBuilder(node.uri("/api/peer/delete-object"))
                         .POST(BodyPublishers.ofByteArray(body));
                 fields.forEach(call::header);
                 HttpResponse<String> answer = HttpClient.newHttpClient().send(call.build(), BodyHandlers.ofString());

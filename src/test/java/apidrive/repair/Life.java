@@ -17,13 +17,17 @@ import java.util.concurrent.CompletableFuture;
 
 import apidrive.chunk.GetResult;
 import apidrive.chunk.Lease;
+import apidrive.chunk.PinOwners;
 import apidrive.chunk.Releases;
 import apidrive.job.Job;
 import apidrive.problem.ProblemException;
 import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 
-/** A node from its start to its end: the real classes of repair, wired as a node wires them, on a simulated disk and network. */
+/**
+ * A node from its start to its end: the real classes of repair, wired as a node wires them, on a simulated disk and
+ * network.
+ */
 final class Life {
     private static final long USUAL_DELAY = 20;  // milliseconds until another thread takes up a task
     private static final long LONGEST_DELAY = 5_000;
@@ -42,6 +46,7 @@ final class Life {
     private final OtherHolders others;
     private final Blocking blocking;
     private final LocalShelf shelf;
+    private final Releases releases;
     private final Releasing releasing;
     private final HealQueue queue;
     private final List<Job> jobs;
@@ -58,9 +63,9 @@ final class Life {
         this.queue = mortal(HealQueue.class, disk.heals);
         Random random = new Random(world.timeline.random.nextLong());
         Budget budget = new Budget(world.bytesPerSecond(), () -> Double.NaN);
-        this.releasing = new Releasing(mortal(Releases.class, disk.chunks.releases()),
-                mortal(ReleaseBookmarks.class, disk.bookmarks), view, peers, disk::forget, node, Runnable::run);
-        this.shelf = new LocalShelf(own, view, queue, releasing.own(), lease, node);
+        this.releases = mortal(Releases.class, disk.chunks.releases());
+        this.releasing = new Releasing(releases, view, peers, disk::forget, () -> false, node, node, Runnable::run);
+        this.shelf = new LocalShelf(own, view, queue, releasing, lease, node);
         this.spreading = new Spreading(view, own, peers, queue, lease, node, this::soon,
                 task -> later(Spreading.LEISURE.toMillis(), task), task -> later(Spreading.HURRY.toMillis(), task));
         this.fetching = new Fetching(view, peers, world.copies(), this::soon, task -> later(Fetching.HEDGE.toMillis(), task), random);
@@ -69,10 +74,13 @@ final class Life {
         this.sync = new Sync(view, peers, own, queue, lease, random);
         this.handover = new Handover(view, peers, own, queue);
         this.scrub = new Scrub(view, own, (ids, now) -> disk.get(ids, now), queue, budget, mortal(Scrub.Bookmark.class, disk));
-        this.jobs = new ArrayList<>(List.of(sync, new Heal(view, peers, own, queue, lease, budget), handover, scrub, spreading.receipts(),
+        Heal heal = new Heal(view, peers, own, queue, lease, budget);
+        this.jobs = new ArrayList<>(List.of(sync, heal, handover, scrub, spreading.receipts(),
                 new Expiry()));
         if (world.hasObjects()) {
             jobs.add(releasing);
+            jobs.add(new Collector(view, peers, mortal(PinOwners.class, disk.chunks.owners()), releasing,
+                    heal::takeMissedRelease));
         }
     }
 
@@ -125,7 +133,7 @@ final class Life {
     /** As a client's store here, for the object with this pin where there is one. */
     CompletableFuture<Stored> store(Chunk chunk, Wish wish, Optional<UUID> pin) {
         try {
-            return spreading.store(chunk, wish, pin);
+            return spreading.store(chunk, wish, pin, Optional.empty());
         } catch (ProblemException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -157,10 +165,20 @@ final class Life {
         return !others.renew(List.of(id), lease.lifetime()).isEmpty() || !here.isEmpty();
     }
 
-    /** Releases the pin of an object, by this node. */
-    void release(UUID pin) {
-        check();
-        releasing.release(List.of(pin));
+    /** Records an object that this node owns, as a row of its database. */
+    void keep(UUID pin) {
+        mayDie();
+        disk.chunks.releases().objects().add(pin);
+        mayDie();
+    }
+
+    /**
+     * Deletes such an object, if there is one, or an upload that failed; its pin is released after the restore window.
+     */
+    void delete(UUID pin, Duration window) {
+        releases.schedule(List.of(pin), node.instant().plus(window));
+        disk.chunks.releases().objects().remove(pin);
+        mayDie();
     }
 
     /** An administrator's change of the block list here. */

@@ -21,6 +21,7 @@ import apidrive.chunk.OwnChunks;
 import apidrive.chunk.Put;
 import apidrive.chunk.PutResult;
 import apidrive.chunk.Summary;
+import apidrive.manifest.StoredObject;
 import apidrive.wire.ChunkId;
 import apidrive.wire.IdPrefix;
 
@@ -134,6 +135,11 @@ final class LiveDisk implements OwnChunks {
         public Map<ChunkId, Set<UUID>> pins(Collection<ChunkId> ids, UUID after, int most) {
             life.check();
             return disk.chunks.pins(ids, after, most);
+        }
+
+        @Override
+        public Map<ChunkId, StoredObject> objects(Collection<ChunkId> ids) {
+            return Map.of();
         }
 
         @Override

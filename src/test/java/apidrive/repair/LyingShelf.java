@@ -94,7 +94,7 @@ final class LyingShelf implements Shelf {
     }
 
     @Override
-    public List<ReleasedPin> released(long number) {
-        return List.of();
+    public Set<UUID> released(List<UUID> pins) {
+        return timeline.chance(0.5) ? Set.of() : Set.copyOf(pins);
     }
 }

@@ -61,7 +61,6 @@ final class Oracle {
     private final Map<String, Integer> counts = new TreeMap<>();
     private Duration gained = Duration.ZERO;
     private double fastest = 1;
-    private boolean isDrifting;
     private boolean wasLiedTo;
     private String failure;
     private Throwable cause;
@@ -82,11 +81,6 @@ final class Oracle {
     /** What begins now. */
     Begun begun() {
         return new Begun(world.timeline.millis(), world.timeline.time(), gained);
-    }
-
-    /** Whether some clock ever ran faster or slower than time. */
-    boolean isDrifting() {
-        return isDrifting;
     }
 
     /** How often things happened. */
@@ -116,8 +110,6 @@ final class Oracle {
     void clockAdjusted(Duration jump, double rate) {
         gained = jump.isNegative() ? gained : gained.plus(jump);
         fastest = Math.max(fastest, rate);
-        isDrifting |= rate != 1;
-        world.pins.clockAdjusted();
     }
 
     /** A node lies: what it confirms need not be so. */
@@ -335,14 +327,15 @@ final class Oracle {
         List<String> open = new ArrayList<>();
         for (SimulatedNode node : world.members()) {
             long needs = node.disk.heals.backlog(node.instant()).needs();
-            boolean isRefused = !world.isClosed() && world.pins.hasDeletions();  // what nobody else was told to let go of
+            boolean isRefused = world.pins.hasMissedRelease(node)  // copies that are offered again and again
+                    || !world.isClosed() && books.values().stream().anyMatch(book -> book.blocked >= 0);
             if (needs > 0 && !isRefused) {
                 open.add("the heal queue of " + node + " has " + needs + " needs: " + node.disk.heals);
             }
             if (world.isClosed() && !node.disk.blocks.after(ChunkId.LOWEST, ALL).equals(blocks())) {
                 open.add("the block list of " + node + " is not that of the others");
             }
-            if (node.isDraining && !isRefused && (world.isClosed() || books.values().stream().allMatch(book -> book.blocked < 0))) {
+            if (node.isDraining && !isRefused) {
                 open.add(node + " is not drained yet");
             }
         }

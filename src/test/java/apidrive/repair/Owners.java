@@ -1,5 +1,6 @@
 package apidrive.repair;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -14,6 +15,7 @@ final class Owners {
     private static final int MOST_OBJECTS = 12;
     private static final int MOST_CHUNKS = 10;
     private static final int MOST_OF_AN_OBJECT = 4;
+    private static final Duration RESTORE_WINDOW = Duration.ofDays(2);
     private static final List<Chunk> CHUNKS = chunks();
 
     private final World world;
@@ -28,66 +30,64 @@ final class Owners {
 
     /** Does something, now. */
     void act() {
-        List<SimulatedNode> up = world.nodes.stream().filter(SimulatedNode::answers).toList();
-        if (up.isEmpty()) {
-            return;
-        }
-        SimulatedNode at = up.get(timeline.random.nextInt(up.size()));
-        double what = timeline.random.nextDouble();
         int which = timeline.random.nextInt(MOST_OBJECTS);
-        at.life.run(() -> {
-            if (what < 0.4) {
-                store(at);
-            } else if (which < kept.size()) {
-                delete(at, kept.remove(which));
+        if (timeline.chance(0.4)) {
+            List<SimulatedNode> up = world.nodes.stream().filter(SimulatedNode::answers).toList();
+            if (!up.isEmpty() && stored < MOST_OBJECTS) {
+                SimulatedNode at = up.get(timeline.random.nextInt(up.size()));
+                at.life.run(() -> store(at));
             }
-        });
+        } else if (which < kept.size() && world.owner(kept.get(which)).orElseThrow().answers()) {
+            UUID pin = kept.remove(which);
+            SimulatedNode owner = world.owner(pin).orElseThrow();
+            owner.life.run(() -> delete(owner.life, pin));
+        }
     }
 
     private void store(SimulatedNode at) {
-        if (stored == MOST_OBJECTS) {
-            return;
-        }
         stored++;
-        UUID pin = new UUID(timeline.random.nextLong(), timeline.random.nextLong());
+        Life life = at.life;
+        UUID pin = new UUID(PinId.create(at.id).getMostSignificantBits(), timeline.random.nextLong());
         List<Chunk> chunks = new ArrayList<>(CHUNKS);
         Collections.shuffle(chunks, timeline.random);
         List<Chunk> some = chunks.subList(0, 1 + timeline.random.nextInt(MOST_OF_AN_OBJECT));
         timeline.tell(name(pin) + " of " + some.stream().map(chunk -> Oracle.name(chunk.id())).toList() + " is stored at " + at);
-        world.pins.storing(pin, some);
+        world.pins.storing(pin, at, some);
         boolean[] isRefused = {false};
         int[] left = {some.size()};
         Wish wish = new Wish(world.copies(), 2);
-        some.forEach(chunk -> at.life.store(chunk, wish, Optional.of(pin)).whenComplete((answer, thrown) -> {
+        some.forEach(chunk -> life.store(chunk, wish, Optional.of(pin)).whenComplete((answer, thrown) -> {
             if (thrown == null) {
                 world.pins.acknowledged(pin, chunk, answer);
             }
             isRefused[0] |= thrown != null;
             if (--left[0] == 0) {
-                stored(at, pin, isRefused[0]);
+                life.run(() -> stored(life, pin, isRefused[0]));
             }
         }));
     }
 
-    private void stored(SimulatedNode at, UUID pin, boolean isRefused) {
-        timeline.tell(name(pin) + (isRefused ? " is refused by " : " is kept by ") + at);
+    private void stored(Life life, UUID pin, boolean isRefused) {
+        timeline.tell(name(pin) + (isRefused ? " is refused by " : " is kept by ") + life.node);
         if (!isRefused) {
+            life.keep(pin);
             world.pins.kept(pin);
             kept.add(pin);
-        } else if (timeline.chance(0.7) && at.isUp()) {
-            at.life.run(() -> delete(at, pin));
+        } else if (timeline.chance(0.7)) {
+            delete(life, pin);
         }
     }
 
-    private void delete(SimulatedNode at, UUID pin) {
-        timeline.tell(name(pin) + " is deleted at " + at);
-        world.pins.deleting(pin);
-        at.life.release(pin);
-        world.pins.deleted(pin);
+    private void delete(Life life, UUID pin) {
+        Duration window = timeline.chance(0.5) ? Duration.ZERO : RESTORE_WINDOW;
+        timeline.tell(name(pin) + " is deleted at " + life.node);
+        life.delete(pin, window);
+        world.oracle.count("objects deleted");
     }
 
-    private static String name(UUID pin) {
-        return "object " + pin.toString().substring(0, 8);
+    /** By the random part of its pin. */
+    static String name(UUID pin) {
+        return "object " + pin.toString().substring(24);
     }
 
     /** Longer than those that are stored by themselves. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -15,16 +16,18 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-import org.junit.jupiter.api.Test;
-
 import apidrive.chunk.BlockList;
 import apidrive.chunk.Summary;
+import apidrive.manifest.Label;
+import apidrive.manifest.ObjectDigests;
+import apidrive.manifest.StoredObject;
 import apidrive.problem.Problem;
 import apidrive.problem.ProblemException;
 import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 import apidrive.wire.IdPrefix;
 import apidrive.wire.NodeId;
+import org.junit.jupiter.api.Test;
 
 class ShelfBodyTest {
     private static final int MUTANTS = 10_000;
@@ -37,8 +40,11 @@ class ShelfBodyTest {
 
     @Test
     void replicas_come_back_as_they_were() {
-        Replica kept = Replica.ofKept(chunk(300), 3, Duration.ofDays(30)).with(Set.of(uuid(), uuid()));
-        Replica fresh = Replica.ofFresh(chunk(65_536), 8, Duration.ofSeconds(1), List.of(new NodeId(uuid()), new NodeId(uuid())), Set.of(uuid()));
+        Chunk root = chunk(300);
+        StoredObject object = new StoredObject(root.digest(), 300, ObjectDigests.of(new byte[20], new byte[32], new byte[64]),
+                new Label("text/plain; charset=utf-8", Optional.of("ä b.txt")));
+        Replica kept = Replica.ofKept(root, 3, Duration.ofDays(30)).with(Set.of(uuid(), uuid()), Optional.of(object));
+        Replica fresh = fresh(chunk(65_536), Duration.ofSeconds(1), List.of(new NodeId(uuid()), new NodeId(uuid())));
         byte[] body = Parts.joined(new ShelfWriter().number(2).replica(kept).replica(fresh).parts());
 
         List<Replica> read = new ShelfReader(body).replicas(2);
@@ -95,6 +101,16 @@ class ShelfBodyTest {
     }
 
     @Test
+    void only_the_owner_of_a_pin_may_release_it() {
+        NodeId owner = new NodeId(uuid());
+        byte[] body = Parts.joined(new ShelfWriter().pins(List.of(PinId.create(owner), uuid())).parts());
+
+        assertThatThrownBy(() -> ShelfRoute.RELEASE.answer(null, owner, body))
+                .isInstanceOfSatisfying(ProblemException.class,
+                e -> assertThat(e.problem()).isEqualTo(Problem.FORBIDDEN));
+    }
+
+    @Test
     void whatever_a_peer_sends_is_read_or_malformed_and_takes_no_more_memory_than_it_pays_for() {
         List<byte[]> bodies = new ArrayList<>();
         List<Consumer<byte[]>> readers = List.of(
@@ -102,13 +118,12 @@ class ShelfBodyTest {
                 body -> new ShelfReader(body).ids(Shelf.MAX_IDS),
                 body -> new ShelfReader(body).leased(Shelf.MAX_IDS),
                 body -> new ShelfReader(body).pinned(Shelf.MAX_IDS),
-                body -> new ShelfReader(body).released(Shelf.MAX_IDS),
                 body -> new ShelfReader(body).blocks(Shelf.MAX_IDS),
                 body -> new ShelfReader(body).prefixes(),
                 body -> new ShelfReader(body).summaries(BITS),
                 body -> new ShelfReader(body).answers(Shelf.MAX_CHUNKS));
         bodies.add(Parts.joined(new ShelfWriter().number(2).replica(Replica.ofKept(chunk(50), 3, Duration.ofDays(1)))
-                .replica(Replica.ofFresh(chunk(10), 2, Duration.ofDays(1), List.of(new NodeId(uuid())), Set.of(uuid()))).parts()));
+                .replica(fresh(chunk(10), Duration.ofDays(1), List.of(new NodeId(uuid())))).parts()));
         bodies.add(Parts.joined(new ShelfWriter().ids(List.of(new ChunkId(uuid()), new ChunkId(uuid()))).parts()));
         bodies.add(Parts.joined(new ShelfWriter().leased(List.of(new Leased(new ChunkId(uuid()), 3, Duration.ofDays(9)))).parts()));
         bodies.add(Parts.joined(new ShelfWriter().blocks(List.of(new BlockList.Entry(new ChunkId(uuid()), 7, true))).parts()));
@@ -171,5 +186,9 @@ class ShelfBodyTest {
     private static void malformed(org.assertj.core.api.ThrowableAssert.ThrowingCallable read) {
         assertThatThrownBy(read).isInstanceOfSatisfying(ProblemException.class,
                 e -> assertThat(e.problem()).isEqualTo(Problem.MALFORMED));
+    }
+
+    private Replica fresh(Chunk chunk, Duration left, List<NodeId> owed) {
+        return Replica.ofFresh(new Fresh(chunk, new Wish(8, 2), Optional.of(uuid()), Optional.empty(), Instant.EPOCH), left, owed);
     }
 }

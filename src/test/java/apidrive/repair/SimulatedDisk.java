@@ -32,7 +32,6 @@ final class SimulatedDisk implements Scrub.Bookmark {
     final MemoryHealQueue heals;
     final MemoryBlockList blocks;
     final Set<ChunkId> damaged = new TreeSet<>();
-    final MemoryReleaseBookmarks bookmarks;
     boolean isFull;
     private Optional<Scrub.Place> place = Optional.empty();
 
@@ -40,14 +39,12 @@ final class SimulatedDisk implements Scrub.Bookmark {
         this.heals = new MemoryHealQueue();
         this.blocks = new MemoryBlockList();
         this.chunks = new MemoryChunkStore(ALL, heals);
-        this.bookmarks = new MemoryReleaseBookmarks(Map.of());
     }
 
     private SimulatedDisk(SimulatedDisk other) {
         this.heals = other.heals.copy();
         this.blocks = other.blocks.copy();
         this.chunks = other.chunks.copy(heals);
-        this.bookmarks = other.bookmarks.copy();
         this.damaged.addAll(other.damaged);
         this.place = other.place;
     }
@@ -110,7 +107,7 @@ final class SimulatedDisk implements Scrub.Bookmark {
 
     /** Whether it is known here that the pin is released. */
     boolean knowsRelease(UUID pin) {
-        return chunks.releases().after(0, ALL).stream().anyMatch(one -> one.pin().equals(pin));
+        return chunks.releases().known().contains(pin);
     }
 
     boolean keeps(ChunkId id, Instant now) {

@@ -21,8 +21,19 @@ final class SmallNetwork implements Network {
     final Set<NodeId> away = new TreeSet<>();
     final Map<NodeId, Double> loads = new HashMap<>();
     int size = 5;
+    boolean isClosed = true;
+    private final NodeId self;
     private final Placement placement = Placement.of(0, List.of(1, 2, 3, 4, 5).stream()
             .map(number -> new Placement.Server(node(number), "", 1)).toList());
+
+    SmallNetwork() {
+        this(SELF);
+    }
+
+    /** The same network as another node sees it. */
+    SmallNetwork(NodeId self) {
+        this.self = self;
+    }
 
     static NodeId node(int number) {
         return new NodeId(new UUID(number, number));
@@ -35,7 +46,7 @@ final class SmallNetwork implements Network {
 
     @Override
     public NodeId self() {
-        return SELF;
+        return self;
     }
 
     @Override
@@ -85,6 +96,6 @@ final class SmallNetwork implements Network {
 
     @Override
     public boolean isClosed() {
-        return true;
+        return isClosed;
     }
 }

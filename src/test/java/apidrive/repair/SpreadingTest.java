@@ -122,7 +122,7 @@ class SpreadingTest {
     }
 
     private CompletableFuture<Stored> store(Optional<UUID> holder) {
-        CompletableFuture<Stored> stored = spreading.store(CHUNK, TWO_OF_THREE, holder);
+        CompletableFuture<Stored> stored = spreading.store(CHUNK, TWO_OF_THREE, holder, Optional.empty());
         work();
         return stored;
     }

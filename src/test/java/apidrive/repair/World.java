@@ -6,7 +6,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Consumer;
 
 import apidrive.chunk.Lease;
@@ -71,6 +73,11 @@ final class World {
 
     SimulatedNode node(NodeId id) {
         return byId.get(id);
+    }
+
+    /** The node that may release the pin; empty if the pin was garbled on its way. */
+    Optional<SimulatedNode> owner(UUID pin) {
+        return nodes.stream().filter(node -> PinId.isOf(pin, node.id)).findFirst();
     }
 
     /** Those that are not gone for good, up or down. */

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import apidrive.TestDatabase;
@@ -51,7 +52,6 @@ class SchemaTest {
         "CREATE INDEX ON apidrive.chunk (size)",
         "UPDATE apidrive.chunk_data SET data = ''",
         "DELETE FROM apidrive.slot_shard",
-        "DELETE FROM apidrive.name_shard",
         "TRUNCATE apidrive.heal",
         "DROP TABLE apidrive.block_list",
         "DELETE FROM apidrive.chunk_epoch",
@@ -81,26 +81,14 @@ class SchemaTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"heal", "block_list", "object", "upload", "pin", "released_pin", "release_bookmark", "unneeded_pin",
-        "unnamed_lease", "leftover", "name_content"})
-    void the_runner_reads_and_writes_the_rows_of(String table) {
+    @CsvSource({"heal, attempts", "block_list, version", "object, file_name", "object_pin, ends_at", "upload, expires_at", "pin, chunk",
+        "released_pin, is_sent", "pending_release, due_at", "unknown_pin, since", "silent_owner, since", "leftover, epoch",
+        "dtfc_mark, status", "dtfc_name, sha512"})
+    void the_runner_reads_and_writes_the_rows_of(String table, String column) {
         run("SELECT * FROM apidrive." + table);
         run("INSERT INTO apidrive." + table + " OVERRIDING SYSTEM VALUE SELECT * FROM apidrive." + table);
-        run("DELETE FROM apidrive." + table);
-        String column = switch (table) {
-            case "heal" -> "attempts";
-            case "block_list" -> "version";
-            case "object" -> "stored_at";
-            case "pin" -> "chunk";
-            case "released_pin" -> "is_sent";
-            case "release_bookmark" -> "number";
-            case "unneeded_pin" -> "since";
-            case "unnamed_lease" -> "until";
-            case "leftover" -> "epoch";
-            case "name_content" -> "names";
-            default -> "expires_at";
-        };
         run("UPDATE apidrive." + table + " SET " + column + " = " + column);
+        run("DELETE FROM apidrive." + table);
     }
 
     @ParameterizedTest

@@ -35,7 +35,6 @@ class ViewsTest {
             entry("slots", "used int8, bytes int8, leftovers int8"),
             entry("pins", "pin uuid, chunk uuid"),
             entry("shared", "chunks int8, bytes int8, logical_bytes int8"),
-            entry("usage", "names int8, logical_bytes int8, content_bytes int8, shared_bytes int8, physical_bytes int8"),
             entry("blocks", "chunk uuid, since timestamptz, has_bytes bool"),
             entry("heal_queue", "chunk uuid, node uuid, copies_known int4, attempts int4, made_at timestamptz, due_at timestamptz, "
                     + "last_error text"),
@@ -48,10 +47,7 @@ class ViewsTest {
             entry("audit", "number int8, at timestamptz, actor text, client cidr, action text, subject text, outcome text"),
             entry("objects", "root uuid, size int8, sha1 text, sha256 text, sha512 text, media_type text, file_name text, "
                     + "stored_at timestamptz"),
-            entry("names", "namespace text, name text, version int8, is_newest bool, is_deleted bool, size int8, root_sha256 text, sha1 text, "
-                    + "sha256 text, sha512 text, media_type text, file_name text, metadata jsonb, made_at timestamptz, id uuid, "
-                    + "pin uuid"),
-            entry("namespaces", "namespace text, names int8, logical_bytes int8, content_bytes int8"),
+            entry("silent_owners", "owner uuid, since timestamptz, url text, chunks int8"),
             entry("files", "space text, path text, size int8, versions int8, media_type text, modified_at timestamptz"),
             entry("spaces", "name text, files int8, bytes int8, in_trash int8"),
             entry("peers", "id uuid, url text, zone text, grouped text, state text, since timestamptz, slots int8, weight int8, "
@@ -148,27 +144,45 @@ class ViewsTest {
                 SELECT space, row.entry, coalesce(row.parent, top.entry), row.key, row.version, now()
                   FROM (VALUES (100, NULL, 'a/', NULL), (101, 100, 'b', 2), (102, NULL, 'c', 1)) AS row (entry, parent, key, version),
                        apidrive.entry AS top
-                 WHERE top.key = '/';
+                 WHERE top.key = '/' AND top.space = (SELECT space FROM apidrive.space WHERE name = 'public');
                 INSERT INTO apidrive.entry (space, entry, parent, key, version, modified_at)
-                SELECT space, 103, entry, '103', 1, now() FROM apidrive.entry WHERE parent IS NULL AND key = 'trash/';
+                SELECT space, 103, trash.entry, '103', 1, now()
+                  FROM apidrive.entry JOIN apidrive.entry AS trash USING (space) WHERE entry.entry = 100 AND trash.key = 'trash/';
                 INSERT INTO apidrive.trash (space, entry, path, deleted_at, ends_at)
                 SELECT space, entry, 'd', now(), now() + '1 day' FROM apidrive.entry WHERE entry = 103;
                 INSERT INTO apidrive.content (space, content, root, size, sha1, sha256, sha512, stored_at)
                 SELECT space, md5(size::text)::uuid, sha256(''), size, substr(sha256(''), 1, 20), sha256(''), sha512(''), now()
-                  FROM apidrive.space, (VALUES (3), (7)) AS given (size);
+                  FROM apidrive.entry, (VALUES (3), (7)) AS given (size) WHERE entry = 100;
                 INSERT INTO apidrive.version (space, entry, version, content, media_type, metadata, modified_at)
-                SELECT space, entry, version, md5(size::text)::uuid, 'text/plain', '{}', now()
-                  FROM apidrive.space, (VALUES (101, 1, 3), (101, 2, 7), (102, 1, 7), (103, 1, 7)) AS given (entry, version, size)""");
+                SELECT space, given.entry, given.version, md5(size::text)::uuid, 'text/plain', '{}', now()
+                  FROM apidrive.entry, (VALUES (101, 1, 3), (101, 2, 7), (102, 1, 7), (103, 1, 7)) AS given (entry, version, size)
+                 WHERE entry.entry = 100""");
         try {
             assertThat(rows("SELECT space || ' ' || path || ' ' || size || ' ' || versions || ' ' || media_type FROM apidrive_view.files "
                     + "ORDER BY path")).containsExactly("public a/b 7 2 text/plain", "public c 7 1 text/plain");
-            assertThat(rows("SELECT name || ' ' || files || ' ' || bytes || ' ' || in_trash FROM apidrive_view.spaces"))
-                    .containsExactly("public 2 10 1");
+            assertThat(rows("SELECT name || ' ' || files || ' ' || bytes || ' ' || in_trash FROM apidrive_view.spaces "
+                    + "ORDER BY name")).containsExactly("dtfc 0 0 0", "public 2 10 1", "sos 0 0 0");
         } finally {
             node.database().execute("""
                     DELETE FROM apidrive.entry WHERE entry IN (101, 102, 103);
                     DELETE FROM apidrive.entry WHERE entry = 100;
                     DELETE FROM apidrive.content""");
+        }
+    }
+
+    @Test
+    void show_the_servers_that_do_not_say_which_chunks_they_still_need() throws SQLException {
+        node.database().execute("""
+                INSERT INTO apidrive.silent_owner (owner, since) VALUES ('11111111-1111-8111-9111-111111111111', now());
+                INSERT INTO apidrive.pin (pin, chunk)
+                SELECT '11111111-1111-8111-a222-222222222222'::uuid, id FROM apidrive.chunk
+                 UNION ALL SELECT '11111111-1111-8111-b333-333333333333'::uuid, id FROM apidrive.chunk WHERE size = 3
+                 UNION ALL SELECT '11111111-1111-8112-9111-111111111111'::uuid, id FROM apidrive.chunk""");
+        try {
+            assertThat(rows("SELECT coalesce(url, 'left') || ' ' || chunks FROM apidrive_view.silent_owners "
+                    + "WHERE owner = '11111111-1111-8111-9111-111111111111'")).containsExactly("left 2");
+        } finally {
+            node.database().execute("DELETE FROM apidrive.silent_owner; DELETE FROM apidrive.pin");
         }
     }
 

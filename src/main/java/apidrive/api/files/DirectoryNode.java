@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-
-import jakarta.servlet.http.HttpServletRequest;
+import java.util.function.Supplier;
 
 import apidrive.door.api.Answer;
+import jakarta.servlet.http.HttpServletRequest;
 
 /**
  * The node that has the directory. Clients' requests are forwarded to it without the bytes of files. Thread-safe.
@@ -29,6 +29,7 @@ final class DirectoryNode {
     static final String FORWARDED = "Apidrive-Forwarded";
     private static final String FORWARDED_FOR = "X-Forwarded-For";
     private static final Duration TIME_LIMIT = Duration.ofSeconds(60);
+    private static final Duration PIN_LIMIT = Duration.ofMinutes(30);  // to pin all chunks of a large file
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
     private static final Duration RETRY = Duration.ofSeconds(5);
     private static final int MAX_BYTES = 16 << 20;  // in an answer: room for 1,000 entries with long names
@@ -43,24 +44,24 @@ final class DirectoryNode {
                 "Date", "Server", "Location"));
     }
 
-    private final URI url;
+    private final Supplier<URI> url;
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
             .connectTimeout(CONNECT_LIMIT).followRedirects(HttpClient.Redirect.NEVER).build();
 
-    /** {@code url} has no slash at its end. */
-    DirectoryNode(URI url) {
+    /** {@code url} returns the URL of the node, without a slash at its end. */
+    DirectoryNode(Supplier<URI> url) {
         this.url = url;
     }
 
     /**
      * Forwards a client's request with this method and query and without a body, and returns the answer. Throws
-     * DIRECTORY_AWAY if there is none; the node may have made the change nevertheless.
+     * DIRECTORY_AWAY if the node does not answer; it may have made the change nevertheless.
      *
      * @param accept media type of the answer's document
      */
     Answer send(FileRequest request, String method, Map<String, String> query, String accept) {
-        URI target = URI.create(url + FileUrl.of("", request.path()) + FileUrl.query(query));
-        HttpRequest.Builder sent = HttpRequest.newBuilder(target).timeout(TIME_LIMIT)
+        URI target = URI.create(url.get() + FileUrl.of("", request.path()) + FileUrl.query(query));
+        HttpRequest.Builder sent = HttpRequest.newBuilder(target).timeout(query.containsKey("root") ? PIN_LIMIT : TIME_LIMIT)
                 .method(method, BodyPublishers.noBody()).header("Accept", accept)
                 .header(FORWARDED, "true").header(FORWARDED_FOR, clients(request.http()));
         Collections.list(request.http().getHeaderNames()).stream().filter(DirectoryNode::isForwarded)
@@ -101,7 +102,7 @@ final class DirectoryNode {
     }
 
     /** The value of X-Forwarded-For, with the address of the client at its end, as proxies add it. */
-    private static String clients(HttpServletRequest request) {
+    static String clients(HttpServletRequest request) {
         List<String> before = Collections.list(request.getHeaders(FORWARDED_FOR));
         return (before.isEmpty() ? "" : String.join(", ", before) + ", ") + request.getRemoteAddr();
     }

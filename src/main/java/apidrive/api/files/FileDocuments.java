@@ -14,11 +14,12 @@ import apidrive.manifest.StoredObject;
 import apidrive.wire.Document;
 
 /** Writes files and folders as documents, such as JSON, and as header fields. */
-final class FileDocuments {
+public final class FileDocuments {
     private FileDocuments() {
     }
 
-    static Document entry(Entry entry) {
+    /** A file or folder in a listing. */
+    public static Document entry(Entry entry) {
         return entry.version().map(version -> file(entry.name(), version))
                 .orElseGet(() -> new Document().with("Name", entry.name())
                 .with("Kind", "folder").with("ModifiedAt", entry.modifiedAt()));

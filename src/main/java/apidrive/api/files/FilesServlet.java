@@ -7,8 +7,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
-import jakarta.servlet.http.HttpServletRequest;
-
 import apidrive.access.Bearers;
 import apidrive.access.ClientAddresses;
 import apidrive.access.Secret;
@@ -28,12 +26,14 @@ import apidrive.door.object.NameFields;
 import apidrive.door.object.StoreRequest;
 import apidrive.drive.Files;
 import apidrive.manifest.Label;
+import apidrive.object.Condition;
 import apidrive.repair.NetworkChunks;
 import apidrive.repair.Wish;
 import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Document;
 import apidrive.wire.DriveRequest;
+import jakarta.servlet.http.HttpServletRequest;
 
 /** Serves files and folders from a directory that this node reads and changes itself. */
 public final class FilesServlet extends FileRoutes {
@@ -112,9 +112,9 @@ public final class FilesServlet extends FileRoutes {
         if (sent.length() < 0 || sent.length() > Chunk.MAX_BYTES) {
             parts.directory().requirePut(request.path(), caller, request.condition());
         }
-        return parts.files().put(request.path(), caller, request.condition(),
-                new Files.Upload(http.getInputStream(), sent.label().mediaType(), NameFields.read(http),
-                        sent.condition().expected(), wish(request, parts.chunks()), () -> admit(http)));
+        return parts.files().put(object -> request.path(), caller, request.condition(), new Files.Upload(http.getInputStream(),
+                new Label(sent.label().mediaType(), Optional.of(request.path().name())), NameFields.read(http),
+                Condition.ofSha256(sent.condition().expected()), wish(request, parts.chunks()), () -> admit(http)));
     }
 
     /** Writes a file whose bytes are an object in the network already, for example from a resumable upload. */

@@ -5,12 +5,11 @@ import static apidrive.problem.Problem.PEER_FAILED;
 
 import java.io.IOException;
 import java.net.URI;
+import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-
-import jakarta.servlet.http.HttpServletRequest;
+import java.util.function.Supplier;
 
 import apidrive.directory.FileVersion;
 import apidrive.door.api.Admission;
@@ -19,8 +18,9 @@ import apidrive.door.api.Negotiation;
 import apidrive.door.api.Traffic;
 import apidrive.door.object.Handout;
 import apidrive.door.object.StoreRequest;
+import apidrive.manifest.Label;
 import apidrive.object.Condition;
-import apidrive.object.Named;
+import apidrive.object.ObjectPins;
 import apidrive.object.ObjectReader;
 import apidrive.object.ObjectWriter;
 import apidrive.object.OpenObject;
@@ -29,6 +29,7 @@ import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
+import jakarta.servlet.http.HttpServletRequest;
 
 /**
  * Serves files and folders whose directory is on another node. That node checks rights and changes the directory. This
@@ -36,16 +37,18 @@ import apidrive.wire.Format;
  */
 public final class RemoteFilesServlet extends FileRoutes {
     private static final long serialVersionUID = 1L;
+    private static final Duration PINNING = Duration.ofSeconds(5);  // until all copies of the chunks have the pin of the file
+    private static final Duration TEMPORARY = Duration.ofHours(1);  // more than the other node needs to pin the chunks
 
     /** The objects that the servlet calls. */
-    public record Parts(ObjectWriter writer, ObjectReader reader, Handout handout, NetworkChunks chunks) {
+    public record Parts(ObjectWriter writer, ObjectReader reader, ObjectPins pins, Handout handout, NetworkChunks chunks) {
     }
 
     private final transient Parts parts;
     private final transient DirectoryNode directory;
 
-    /** {@code directory} is the URL of the other node, without a slash at its end. */
-    public RemoteFilesServlet(URI directory, Parts parts, Traffic traffic, Admission admission) {
+    /** {@code directory} returns the URL of the other node, without a slash at its end. */
+    public RemoteFilesServlet(Supplier<URI> directory, Parts parts, Traffic traffic, Admission admission) {
         super(parts.handout(), traffic, admission);
         this.parts = parts;
         this.directory = new DirectoryNode(directory);
@@ -67,12 +70,12 @@ public final class RemoteFilesServlet extends FileRoutes {
         OpenObject object = parts.reader().open(root);
         FileVersion version = FileDocuments.version(info, object.object());
         if (!info.text("ETag").equals(Optional.of(FileDocuments.tag(version)))) {
-            throw PEER_FAILED.because("the stored bytes have another SHA-256 than the directory says");
+            throw PEER_FAILED.because("the stored bytes do not have the SHA-256 that the directory names");
         }
         return bytes(request, version, object);
     }
 
-    /** Stores the bytes with a pin, has the other node write the file with its own pin, and releases the first pin. */
+    /** Stores the bytes as a temporary object, and lets the other node make a file of it. */
     @Override
     Answer put(FileRequest request) throws IOException {
         if (request.path().isFolder() || request.has("root") || request.isSet("check")) {
@@ -86,13 +89,12 @@ public final class RemoteFilesServlet extends FileRoutes {
                 return check;
             }
         }
-        Condition whole = new Condition(sent.condition().expected(), Optional.empty(), Optional.empty(), false,
-                List.of());
-        return parts.writer().write(http.getInputStream(), whole, sent.label(),
-                FilesServlet.wish(request, parts.chunks()),
-                () -> admit(http), (object, pin) -> new Named<>(
-                        send(request, "PUT", Map.of("root", object.id().toString()), Negotiation.type(http)),
-                        Optional.empty()));
+        Label label = new Label(sent.label().mediaType(), Optional.of(request.path().name()));
+        ObjectPins.Stored stored = parts.writer().write(http.getInputStream(), Condition.ofSha256(sent.condition().expected()), label,
+                FilesServlet.wish(request, parts.chunks()), () -> admit(http), parts.pins().keeper(Optional.of(TEMPORARY)));
+        Answer answer = send(request, "PUT", Map.of("root", stored.object().id().toString()), Negotiation.type(http));
+        parts.pins().delete(stored.pin(), PINNING);
+        return answer;
     }
 
     @Override
@@ -113,8 +115,8 @@ public final class RemoteFilesServlet extends FileRoutes {
 
     private Answer send(FileRequest request, String method, Map<String, String> query, String accept) {
         if (request.http().getHeader(DirectoryNode.FORWARDED) != null) {
-            throw DIRECTORY_AWAY.because("this node and the node that sent the request both ask another node "
-                    + "for files: the node that has the directory must start without APIDRIVE_DIRECTORY_NODE");
+            throw DIRECTORY_AWAY.because("this node and the node that sent the request both forward "
+                    + "requests for files: the node that has the directory must start without APIDRIVE_DIRECTORY_NODE");
         }
         return directory.send(request, method, query, accept);
     }

@@ -1,33 +1,28 @@
 package apidrive.door.dtfc;
 
-import java.util.List;
+import java.time.Instant;
 
 import apidrive.manifest.Label;
-import apidrive.name.NameRecord;
+import apidrive.manifest.StoredObject;
 
 /**
- * What is kept under a SHA-512, as this door shows it.
+ * What clients of dtfc get for a SHA-512.
  *
- * @param fileNames what it was stored as, as its senders wrote it, the last last; empty for what came by other doors without a name
- * @param record    the object, and when it came to be called by the last of them
+ * @param fileName the last file name of the bytes, as dtfc writes it; empty if there is none
+ * @param storedAt when the bytes were last stored; {@link Instant#EPOCH} if another protocol stored them
  */
-record Content(List<String> fileNames, NameRecord record) {
+record Content(String fileName, StoredObject object, Instant storedAt) {
     /** In lower-case hexadecimal digits. */
     String sha512() {
-        return record.digests().sha512();
+        return object.digests().sha512();
     }
 
-    /** The last file name as dtfc writes it; empty where there is none. */
-    String fileName() {
-        return fileNames.isEmpty() ? "" : FileNames.plain(fileNames.get(fileNames.size() - 1));
-    }
-
-    /** By the file name where that tells, as dtfc has it, else as it was stored. */
+    /** Returns the media type of the file name; if that has none, the one that the client gave. */
     String mediaType() {
-        return FileNames.type(fileName()).orElse(record.label().mediaType());
+        return FileNames.type(fileName).orElse(object.label().mediaType());
     }
 
-    /** What everybody is to take it for; the name is told apart. */
+    /** Returns the media type without a file name. */
     Label shown() {
         return Label.of(mediaType(), null);
     }

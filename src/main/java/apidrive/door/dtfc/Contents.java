@@ -1,199 +1,160 @@
 package apidrive.door.dtfc;
 
-import static apidrive.problem.Problem.OBJECT_DELETED;
+import static apidrive.problem.Problem.FILE_NOT_FOUND;
 import static apidrive.problem.Problem.FORBIDDEN;
+import static apidrive.problem.Problem.OBJECT_DELETED;
+import static apidrive.problem.Problem.PRECONDITION_FAILED;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.time.Instant;
-import java.time.InstantSource;
-import java.util.List;
-import java.util.Map;
+import java.util.Collection;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.stream.Stream;
+import java.util.Set;
 
-import apidrive.manifest.Label;
-import apidrive.manifest.StoredObject;
-import apidrive.name.HashNames;
-import apidrive.name.Mode;
-import apidrive.name.NameKey;
-import apidrive.name.NamePage;
-import apidrive.name.NameRecord;
-import apidrive.name.Names;
-import apidrive.object.Condition;
-import apidrive.object.ObjectWriter;
-import apidrive.repair.NetworkChunks;
-import apidrive.repair.Wish;
+import apidrive.directory.Caller;
+import apidrive.directory.Directory;
+import apidrive.directory.FilePath;
+import apidrive.directory.FileVersion;
+import apidrive.directory.Listing;
+import apidrive.directory.Precondition;
+import apidrive.directory.Written;
+import apidrive.drive.Files;
+import apidrive.object.ObjectReader;
+import apidrive.problem.ProblemException;
 
 /**
- * The whole network's contents by their SHA-512: those that came by this door, and those that came by another. What this door knows
- * besides is one name a hash, so that it is the same on every node, and reaches a node that is away when it comes back. Threads share it.
+ * The bytes that clients of dtfc can read, by their SHA-512: files in the space {@code dtfc}, whose names are the
+ * hashes, and all other public objects. Thread-safe.
  */
 public final class Contents {
-    private static final String NAMESPACE = "dtfc";
-    private static final String FILE = "file:";  // no hash begins so
-    private static final int LOCKS = 64;
+    static final String SPACE = "dtfc";
+    static final String FILE_NAME = "file-name";
+    private static final FilePath ALL = FilePath.parse(SPACE, "");
 
-    private final Names names;
-    private final ObjectWriter writer;
-    private final NetworkChunks chunks;
-    private final InstantSource clock;
+    private final Files files;
+    private final Directory directory;
+    private final Listing listing;
+    private final ObjectReader reader;
+    private final Marks marks;
     private final boolean deletedStays;
-    private final Object[] locks = Stream.generate(Object::new).limit(LOCKS).toArray();
 
-    /** {@code deletedStays}: whether what was deleted stays so when its bytes are stored again. */
-    public Contents(Names names, ObjectWriter writer, NetworkChunks chunks, InstantSource clock, boolean deletedStays) {
-        this.names = names;
-        this.writer = writer;
-        this.chunks = chunks;
-        this.clock = clock;
+    /** If {@code deletedStays}, bytes that were deleted cannot be stored again. */
+    public Contents(Files files, Directory directory, Listing listing, ObjectReader reader, Marks marks, boolean deletedStays) {
+        this.files = files;
+        this.directory = directory;
+        this.listing = listing;
+        this.reader = reader;
+        this.marks = marks;
         this.deletedStays = deletedStays;
     }
 
-    /** What is kept; empty when nothing that may be seen. Throws FORBIDDEN where it is marked so, NAME_AWAY. */
-    Optional<Content> find(String sha512) {
-        Optional<NameRecord> own = names.find(key(sha512));
-        Standing standing = own.map(Standing::of).orElse(Standing.NONE);
-        requireAllowed(sha512, standing);
-        return standing.isDeleted() || standing.mark().isPresent() ? Optional.empty()
-                : object(sha512, own).map(record -> content(standing, record));
+    /**
+     * Returns the bytes with this hash; empty if no client may read them. Throws FORBIDDEN if an administrator forbade
+     * it.
+     */
+    Optional<Content> find(String sha512, Caller caller) {
+        Optional<Mark> mark = marks.find(sha512);
+        requireAllowed(mark);
+        return mark.isPresent() ? Optional.empty()
+                : files.find(path(sha512), caller).map(Contents::content).or(() -> reader.openByHash(sha512).map(open ->
+                        new Content(FileNames.plain(open.object().label().fileName().orElse("")), open.object(), Instant.EPOCH)));
     }
 
-    /** Whether it was deleted or is marked, so that it is not to be seen whoever has it. Throws NAME_AWAY. */
+    /** Whether the bytes were deleted or are marked, so that no client gets them. */
     boolean isHidden(String sha512) {
-        Standing standing = names.find(key(sha512)).map(Standing::of).orElse(Standing.NONE);
-        return standing.isDeleted() || standing.mark().isPresent();
+        return marks.find(sha512).isPresent();
     }
 
-    /** The content that was last stored under a file name, as dtfc writes it. As {@link #find}. */
-    Optional<Content> named(String fileName) {
+    /** Returns those of these hashes that are marked. */
+    Set<String> marked(Collection<String> sha512s) {
+        return marks.among(sha512s);
+    }
+
+    /** Returns the bytes that were last stored under a file name. Throws as {@link #find}. */
+    Optional<Content> named(String fileName, Caller caller) {
         String plain = FileNames.plain(fileName);
-        return plain.isEmpty() ? Optional.empty() : names.find(fileKey(plain))
-                .flatMap(record -> find(record.digests().sha512())).map(found -> new Content(List.of(plain), found.record()));
+        return plain.isEmpty() ? Optional.empty() : marks.named(plain).flatMap(sha512 -> find(sha512, caller))
+                .map(found -> new Content(plain, found.object(), found.storedAt()));
     }
 
     /**
-     * Notes what came by this door, and keeps it for {@code holder}. Throws FORBIDDEN and OBJECT_DELETED where it is not to be seen all
-     * the same.
+     * Stores bytes, whose metadata has {@link #FILE_NAME}. Throws FORBIDDEN and OBJECT_DELETED if no client could read
+     * them, and what {@link Files#put} throws.
      */
-    Content put(StoredObject object, UUID holder, String fileName, Wish wish) {
-        String sha512 = object.digests().sha512();
-        Optional<NameKey> file = Optional.of(FileNames.plain(fileName)).filter(plain -> !plain.isEmpty()).map(Contents::fileKey);
-        NameRecord record;
-        Standing standing;
-        synchronized (lock(sha512)) {
-            Standing before = names.find(key(sha512)).map(Standing::of).orElse(Standing.NONE);
-            requireAllowed(sha512, before);
-            if (before.mark().isPresent() || before.isDeleted() && deletedStays) {
-                throw OBJECT_DELETED.because("what has the SHA-512 " + sha512 + " was deleted here for good");
-            }
-            standing = before.stored(fileName, clock.instant());
-            record = names.putStored(key(sha512), object, standing.metadata(), Mode.VERSIONED, wish, holder, Optional.empty()).record();
-        }
-        file.ifPresent(key -> names.put(key, object, Map.of(), Mode.VERSIONED, wish));
-        return content(standing, record);
-    }
-
-    /** Hides the content from this door on every node, and returns what it was; empty as {@link #find} is. Throws as that. */
-    Optional<Content> delete(String sha512, Wish wish) {
-        synchronized (lock(sha512)) {
-            Optional<Content> content = find(sha512);
-            content.ifPresent(known -> {
-                names.delete(key(sha512), wish);  // and all versions, so that what was kept for them goes
-                names.put(key(sha512), nothing(), Standing.DELETED.metadata(), Mode.VERSIONED, wish);
-            });
-            return content;
-        }
-    }
-
-    /** Names of this door above one, at most {@code limit}, ascending: hashes, then file names, each deletion a name too. */
-    NamePage<NameRecord> page(Optional<String> after, int limit) {
-        return names.list(NAMESPACE, "", after, limit);
-    }
-
-    /** Whether a name of this door is a hash whose content may be seen, and was not stored after an instant. */
-    static boolean isOlder(NameRecord record, Instant before) {
-        Standing standing = Standing.of(record);
-        return !record.key().name().startsWith(FILE) && !standing.isDeleted() && standing.mark().isEmpty()
-                && record.madeAt().plus(Standing.GRAIN).isBefore(before);
-    }
-
-    /** As {@link #delete}; does nothing where it is hidden or was stored since {@code before}. Returns whether it did. */
-    boolean purge(String sha512, Instant before, Wish wish) {
-        synchronized (lock(sha512)) {
-            boolean isOlder = names.find(key(sha512)).filter(record -> isOlder(record, before)).isPresent();
-            if (isOlder) {
-                names.put(key(sha512), nothing(), Standing.DELETED.metadata(), Mode.VERSIONED, wish);
-            }
-            return isOlder;
-        }
-    }
-
-    /** The mark on a hash, empty for none; what it would show is not looked at. */
-    public Optional<Mark> mark(String sha512) {
-        return names.find(key(sha512)).map(Standing::of).flatMap(Standing::mark);
-    }
-
-    /** Marks a hash, of whatever is kept or may come; empty takes the mark away. */
-    public void mark(String sha512, Optional<Mark> mark, Wish wish) {
-        synchronized (lock(sha512)) {
-            Optional<NameRecord> own = names.find(key(sha512));
-            Standing standing = own.map(Standing::of).orElse(Standing.NONE).marked(mark);
-            if (standing.equals(Standing.NONE)) {
-                names.delete(key(sha512), wish);
-            } else {
-                StoredObject object = own.or(() -> object(sha512, own)).map(Contents::stored).orElseGet(this::nothing);
-                names.put(key(sha512), object, standing.metadata(), Mode.VERSIONED, wish);
-            }
-        }
+    Content put(Caller caller, Files.Upload upload) throws IOException {
+        Written written = files.put(object -> {
+            requireStorable(object.digests().sha512());
+            return path(object.digests().sha512());
+        }, caller, Precondition.NONE, upload);
+        Content content = content(written.version());
+        marks.stored(content.sha512(), content.fileName());
+        return content;
     }
 
     /**
-     * Stores the object of no bytes, which nobody's quota pays for. It stands for what was deleted and for what is not kept: the
-     * deletion of a name would be forgotten in time, and the content seen again.
+     * Hides the bytes from all clients of dtfc, and returns their description. Other files with the same bytes stay.
      */
-    private StoredObject nothing() {
+    Optional<Content> delete(String sha512, Caller caller) {
+        Optional<Content> content = find(sha512, caller);
+        content.ifPresent(found -> {
+            marks.deleted(sha512);
+            delete(sha512, caller, Precondition.NONE);
+        });
+        return content;
+    }
+
+    /** Returns a page of the files that clients of dtfc stored, sorted by their hashes. */
+    Listing.Page page(String after, int limit, Caller caller) {
+        return listing.page(ALL, caller, new Listing.Question("", after, limit, false));
+    }
+
+    /**
+     * Deletes the bytes like a client, unless they were stored again since {@code before}. Returns whether they were
+     * deleted.
+     */
+    boolean purge(String sha512, Instant before, Caller caller) {
+        boolean isDeleted = delete(sha512, caller, current -> {
+            if (current.isPresent() && !current.get().modifiedAt().isBefore(before)) {
+                throw PRECONDITION_FAILED.because("the bytes were stored again meanwhile");
+            }
+        });
+        if (isDeleted) {
+            marks.deleted(sha512);
+        }
+        return isDeleted;
+    }
+
+    private boolean delete(String sha512, Caller caller, Precondition condition) {
         try {
-            return writer.write(InputStream.nullInputStream(), Condition.NONE, Label.NONE, chunks.wish(null, null), Optional.empty(),
-                    () -> { }).object();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);  // there is no stream that could fail
+            directory.delete(path(sha512), caller, condition, false);
+            return true;
+        } catch (ProblemException e) {
+            if (e.problem() == FILE_NOT_FOUND || e.problem() == PRECONDITION_FAILED) {
+                return false;
+            }
+            throw e;
         }
     }
 
-    /** What the hash means by this door's own name where that has its bytes, else by the name that every object has. */
-    private Optional<NameRecord> object(String sha512, Optional<NameRecord> own) {
-        return own.filter(record -> record.digests().sha512().equals(sha512))
-                .or(() -> HashNames.parse(sha512).flatMap(names::find));
-    }
-
-    private static void requireAllowed(String sha512, Standing standing) {
-        if (standing.mark().filter(Mark.FORBIDDEN::equals).isPresent()) {
-            throw FORBIDDEN.because("what has the SHA-512 " + sha512 + " is not given out");
+    private void requireStorable(String sha512) {
+        Optional<Mark> mark = marks.find(sha512);
+        requireAllowed(mark);
+        if (mark.filter(one -> one == Mark.HIDDEN || deletedStays).isPresent()) {
+            throw OBJECT_DELETED.because("these bytes were deleted here for good");
         }
     }
 
-    private static Content content(Standing standing, NameRecord record) {
-        List<String> fileNames = standing.fileNames().isEmpty() ? record.label().fileName().stream().toList() : standing.fileNames();
-        return new Content(fileNames, record);
+    private static void requireAllowed(Optional<Mark> mark) {
+        if (mark.filter(Mark.FORBIDDEN::equals).isPresent()) {
+            throw FORBIDDEN.because("an administrator has forbidden these bytes");
+        }
     }
 
-    private static StoredObject stored(NameRecord record) {
-        return new StoredObject(record.root().orElseThrow(), record.size(), record.digests(), record.label());
+    private static Content content(FileVersion file) {
+        return new Content(file.metadata().getOrDefault(FILE_NAME, ""), file.object(), file.modifiedAt());
     }
 
-    private static NameKey key(String sha512) {
-        return new NameKey(NAMESPACE, sha512);
-    }
-
-    private static NameKey fileKey(String plain) {
-        return new NameKey(NAMESPACE, FILE + plain);
-    }
-
-    /** Who changes what is noted of a hash waits for who does so at the same time on this node; between nodes the last wins. */
-    private Object lock(String sha512) {
-        return locks[Math.floorMod(sha512.hashCode(), LOCKS)];
+    private static FilePath path(String sha512) {
+        return FilePath.parse(SPACE, sha512);
     }
 }

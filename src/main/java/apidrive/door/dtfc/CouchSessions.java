@@ -23,34 +23,37 @@ import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
- * Who sent a request, by the session that a CouchDB gave him: its cookie is shown to that CouchDB ({@code GET /_session}), and what it said
- * goes for a minute. Threads share it.
+ * Finds the user of a request by the session cookie of a CouchDB. It sends the cookie to that CouchDB ({@code GET
+ * /_session}), and remembers the answer for a minute. Thread-safe.
  */
 final class CouchSessions {
     private static final Logger LOG = LoggerFactory.getLogger(CouchSessions.class);
     private static final String COOKIE = "AuthSession";
-    /** Base 64, as CouchDB writes it; nothing that could end a field. */
+    /** Base64 as CouchDB writes it: without characters that could end the header field. */
     private static final Pattern VALUE = Pattern.compile("[A-Za-z0-9+/=_-]{1,1024}");
     private static final String PREFIX = "couchdb:";
     private static final int MOST_BYTES = 64 * 1024;
     private static final int MOST_NAME = 256;
     private static final int MOST_KNOWN = 10_000;
-    private static final int ASKED_AT_ONCE = 4;  // of an address, which may bring cookies of its own making
+    private static final int ASKED_AT_ONCE = 4;  // requests to CouchDB for one address, which may send invented cookies
     private static final Duration KNOWN = Duration.ofMinutes(1);
     private static final Duration LIMIT = Duration.ofSeconds(2);
 
     private final Optional<URI> session;
     private final Crowd asking = new Crowd(ASKED_AT_ONCE);
-    /** By the digest of the cookie, which is as good as a password. */
+    /** The users by the SHA-256 of their cookies: a cookie is as secret as a password. */
     private final Cache<Digest, Optional<String>> known =
             Caffeine.newBuilder().maximumSize(MOST_KNOWN).expireAfterWrite(KNOWN).executor(Runnable::run).build();
 
-    /** {@code couch} is where the CouchDB stands; without one nobody has a session. */
+    /** {@code couch} is the URL of the CouchDB; if it is empty, no request has a user. */
     CouchSessions(Optional<URI> couch) {
         this.session = couch.map(url -> URI.create(url + "/_session"));
     }
 
-    /** A text that no address is, the same for all requests of one user; empty for who has no session, or where that cannot be told. */
+    /**
+     * Returns a text that is the same for all requests of a user, and differs from all addresses. It is empty if the
+     * request has no session, or CouchDB does not answer.
+     */
     Optional<String> user(HttpServletRequest request, String address) {
         if (session.isEmpty() || request.getCookies() == null) {
             return Optional.empty();
@@ -75,7 +78,7 @@ final class CouchSessions {
             known.put(key, name);
             return name;
         } catch (IOException | ProblemException e) {
-            LOG.warn("CouchDB does not tell whose session it is url={} cause={}", session.get(), e.toString());
+            LOG.warn("CouchDB session not checked url={} cause={}", session.get(), e.toString());
             return Optional.empty();
         } finally {
             asking.leave(address);
@@ -105,7 +108,7 @@ final class CouchSessions {
         }
     }
 
-    /** Without a session there is none. */
+    /** Reads the name of the user; empty if there is no session. */
     private static Optional<String> name(byte[] body) throws IOException {
         if (body.length == MOST_BYTES) {
             throw new IOException("more than " + MOST_BYTES + " bytes");

@@ -6,26 +6,26 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** How much one address, or one user, is served at once, so that it leaves room for others. Threads share it. */
+/** Limits how many requests of one address, or of one user, run at the same time. Thread-safe. */
 final class Crowd {
     private static final Duration RETRY = Duration.ofSeconds(5);
 
     private final int most;
     private final Map<String, Integer> underWay = new ConcurrentHashMap<>();
 
-    /** {@code most} requests of an address at once; 0 for any number. */
+    /** {@code most} is the limit; 0 for none. */
     Crowd(int most) {
         this.most = most;
     }
 
     /**
-     * One request, of an address as {@link apidrive.access.ClientAddresses} tells it, or of a user; {@link #leave} must follow. Throws
-     * RATE_LIMITED.
+     * Begins a request of an address, as {@link apidrive.access.ClientAddresses} returns it, or of a user. {@link
+     * #leave} must follow. Throws RATE_LIMITED.
      */
     void enter(String client) {
         if (underWay.merge(client, 1, Integer::sum) > most && most > 0) {
             leave(client);
-            throw RATE_LIMITED.because("this client is served " + most + " times at once already", RETRY);
+            throw RATE_LIMITED.because("this client has " + most + " requests running already", RETRY);
         }
     }
 

@@ -11,12 +11,12 @@ import org.slf4j.LoggerFactory;
 import apidrive.problem.ProblemException;
 import apidrive.wire.Disposition;
 
-/** A content on its way from a peer, which goes on by itself where the connection breaks off. One thread reads it. */
+/** Reads a file from a dtfc server. If the connection breaks, it continues where it stopped. Not thread-safe. */
 final class Download extends InputStream {
     private static final Logger LOG = LoggerFactory.getLogger(Download.class);
     private static final int MOST_BREAKS = 3;
 
-    /** The same again from a byte on; empty when the peer has it no more. */
+    /** Requests the rest of the file from {@code offset} on; empty if the server does not have it any more. */
     interface Rest {
         Optional<PeerReader.Reply> from(long offset) throws IOException;
     }
@@ -43,7 +43,7 @@ final class Download extends InputStream {
         this.peer = peer;
     }
 
-    /** What the peer calls it; empty where it says nothing that can be read. */
+    /** Returns the file name that the server sent; empty if there is none, or it cannot be read. */
     Optional<String> fileName() {
         return fileName;
     }
@@ -69,13 +69,13 @@ final class Download extends InputStream {
                 if (++breaks > MOST_BREAKS || e instanceof Slow) {
                     throw e;
                 }
-                LOG.debug("a peer broke off peer={} after={}", peer, taken, e);
+                LOG.debug("dtfc server interrupted a download url={} bytes={}", peer, taken, e);
                 goOn();
             }
         }
     }
 
-    /** Leaves what did not come. */
+    /** Ends the download, even if bytes are missing. */
     @Override
     public void close() {
         reply.close();
@@ -83,15 +83,15 @@ final class Download extends InputStream {
 
     private void goOn() throws IOException {
         reply.close();
-        reply = rest.from(taken).orElseThrow(() -> new IOException(peer + " has it no more"));
+        reply = rest.from(taken).orElseThrow(() -> new IOException(peer + " does not have the file any more"));
         Header range = reply.answer().getFirstHeader("Content-Range");
         if (taken > 0 && (range == null || !range.getValue().strip().startsWith("bytes " + taken + "-"))) {
-            throw new IOException(peer + " goes on elsewhere than it was asked to");
+            throw new IOException(peer + " did not continue at the requested byte");
         }
         body = reply.answer().getEntity().getContent();
     }
 
-    /** However little comes each time, all of it comes in a time that its length tells. */
+    /** Throws if the average speed is too low. */
     private void requireQuick() throws Slow {
         double seconds = (System.nanoTime() - beganNanos - patience.grace().toNanos()) / 1e9;
         if (seconds > 0 && taken < seconds * patience.leastRate()) {
@@ -107,7 +107,7 @@ final class Download extends InputStream {
         }
     }
 
-    /** A peer that is not worth waiting for. */
+    /** The server is too slow. */
     private static final class Slow extends IOException {
         private static final long serialVersionUID = 1L;
 

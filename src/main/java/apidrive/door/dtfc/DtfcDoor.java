@@ -13,7 +13,7 @@ import apidrive.door.api.Senders;
 import apidrive.door.route.Door;
 import jakarta.servlet.http.HttpServletRequest;
 
-/** The routes of dtfc, in its forms: {@code PUT /{name}}, {@code GET|HEAD|DELETE /{sha512}[/option]}, and two pages. */
+/** The routes of dtfc: {@code PUT /{name}}, {@code GET|HEAD|DELETE /{sha512}[/option]}, and two pages. */
 public final class DtfcDoor implements Door {
     private static final String HEALTH = "/health.html";
     private static final String REFRESH = "/refreshpeers.html";
@@ -52,7 +52,7 @@ public final class DtfcDoor implements Door {
         return DoorName.DTFC;
     }
 
-    /** Every single segment that is PUT, and whatever is asked of a hash. */
+    /** Claims each PUT of a single name, and each request for a hash. */
     @Override
     public boolean claims(String verb, String path) {
         boolean isOne = path.length() > 1 && path.indexOf('/', 1) < 0;
@@ -81,7 +81,7 @@ public final class DtfcDoor implements Door {
             return isReady.getAsBoolean() ? Refused.worded(Answer.of(200), "All systems go.") : Refused.of(503);
         }
         if (verb == Verb.PUT && path.equals(REFRESH)) {
-            loading.refresh();  // the file of servers to join by is read again every second
+            loading.refresh();
             return Answer.of(200).with("Content-Length", 0);
         }
         Optional<Address> address = Address.of(path);
@@ -113,18 +113,18 @@ public final class DtfcDoor implements Door {
             case PUT -> address.option().isEmpty() ? Stub.of(storing.store(address.first(), request)) : Refused.notFound();
             case GET -> read(address, request, hash -> address.isHereOnly() ? Optional.empty() : loading.load(hash, request));
             case HEAD -> read(address, request, hash -> Optional.empty());
-            case DELETE -> delete(address);
+            case DELETE -> delete(address, request);
         };
     }
 
-    /** {@code elsewhere} tells what others have that no node keeps. */
+    /** {@code elsewhere} finds bytes that no node has. */
     private Answer read(Address address, HttpServletRequest request, Function<String, Optional<Content>> elsewhere) throws IOException {
         if (address.sha512().isEmpty()) {
-            Optional<Content> named = address.has(LOOK_UP) ? contents.named(address.first()) : Optional.empty();
+            Optional<Content> named = address.has(LOOK_UP) ? contents.named(address.first(), storing.caller(request)) : Optional.empty();
             return named.map(Stub::of).orElseGet(Refused::notFound);
         }
         String sha512 = address.sha512().get();
-        Optional<Content> found = contents.find(sha512).or(() -> elsewhere.apply(sha512));
+        Optional<Content> found = contents.find(sha512, storing.caller(request)).or(() -> elsewhere.apply(sha512));
         if (found.isEmpty()) {
             return Refused.notFound();
         }
@@ -134,8 +134,8 @@ public final class DtfcDoor implements Door {
         return giving.give(found.get(), address.isHereOnly(), request).orElseGet(Refused::notFound);
     }
 
-    private Answer delete(Address address) {
+    private Answer delete(Address address, HttpServletRequest request) {
         boolean isMeant = address.option().isEmpty() || address.has(EVERYWHERE);
-        return address.sha512().filter(hash -> isMeant).flatMap(storing::delete).map(Stub::deleted).orElseGet(Refused::notFound);
+        return address.sha512().filter(hash -> isMeant).flatMap(hash -> storing.delete(hash, request)).map(Stub::deleted).orElseGet(Refused::notFound);
     }
 }

@@ -12,13 +12,12 @@ import apidrive.object.OwnObjects;
 import apidrive.wire.Disposition;
 import jakarta.servlet.http.HttpServletRequest;
 
-/** Gives files out, and what they tell of themselves. */
+/** Answers reads of files and of their metadata. */
 public final class Giving {
     private final ObjectReader reader;
     private final OwnObjects own;
     private final Handout handout;
     private final MediaFacts facts = new MediaFacts();
-    private final Proofs proofs = new Proofs();
 
     public Giving(ObjectReader reader, OwnObjects own, Handout handout) {
         this.reader = reader;
@@ -26,16 +25,17 @@ public final class Giving {
         this.handout = handout;
     }
 
-    /** The answer to a GET or HEAD; empty where {@code hereOnly} and this node does not keep all of it. Throws as {@link Handout#of}. */
+    /** Returns the answer to a GET or HEAD; empty if {@code hereOnly} and a chunk is not on this node. */
     Optional<Answer> give(Content content, boolean hereOnly, HttpServletRequest request) {
-        Optional<OpenObject> object = hereOnly ? own.find(content.record()) : Optional.of(reader.open(content.record()));
+        Optional<OpenObject> object = hereOnly ? own.find(content.object())
+                : Optional.of(reader.open(content.object(), content.sha512()));
         Optional<String> name = Optional.of(content.fileName()).filter(text -> !text.isEmpty());
-        return object.map(open -> handout.of(proofs.asked(open, content.sha512()), content.shown(), content.record().madeAt(),
+        return object.map(open -> handout.of(open, content.shown(), content.storedAt(),
                 Map.of("Content-Disposition", Disposition.of(true, name)), request));
     }
 
-    /** What the file says of itself; empty when that cannot be found out. Throws as a retrieval does. */
+    /** Returns the metadata in the file; empty if it cannot be read. Throws what a retrieval throws. */
     Optional<Map<String, Object>> facts(Content content) throws IOException {
-        return facts.of(reader.open(content.record()), content.fileName());
+        return facts.of(reader.open(content.object()), content.fileName());
     }
 }

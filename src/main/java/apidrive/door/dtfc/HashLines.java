@@ -7,7 +7,7 @@ import java.io.InputStream;
 import java.util.Locale;
 import java.util.Optional;
 
-/** A list of SHA-512s in ascending order, one a line, read as it comes; lines may be blank and hashes repeated. */
+/** Reads a sorted list of SHA-512s, one in each line. Lines may be blank, and hashes may be repeated. */
 final class HashLines {
     private static final int LONGEST = 200;  // bytes of a line
 
@@ -15,12 +15,15 @@ final class HashLines {
     private String last = "";
     private long count;
 
-    /** {@code in} is best buffered. */
+    /** {@code in} should be buffered. */
     HashLines(InputStream in) {
         this.in = in;
     }
 
-    /** The next, in lower case; empty after the last. Throws MALFORMED for what is none, or is out of order. */
+    /**
+     * Returns the next hash in lower case; empty after the last one. Throws MALFORMED if a line is not a hash, or the
+     * list is not sorted.
+     */
     Optional<String> next() throws IOException {
         StringBuilder line = new StringBuilder();
         int read;
@@ -35,22 +38,22 @@ final class HashLines {
             }
         } while (read >= 0 && line.length() <= LONGEST);
         if (read >= 0) {
-            throw MALFORMED.because("after " + count + " hashes comes a line of more than " + LONGEST + " bytes");
+            throw MALFORMED.because("the line after " + count + " hashes has more than " + LONGEST + " bytes");
         }
         return Optional.empty();
     }
 
-    /** Lines with a hash so far. */
+    /** Returns the number of lines with a hash so far. */
     long count() {
         return count;
     }
 
     private String checked(String line) {
         if (Address.of("/" + line).flatMap(Address::sha512).isEmpty()) {
-            throw MALFORMED.because("'" + line + "' is no SHA-512 of 128 hexadecimal digits");
+            throw MALFORMED.because("'" + line + "' is not a SHA-512 of 128 hexadecimal digits");
         }
         if (line.compareTo(last) < 0) {
-            throw MALFORMED.because("the list is not in order, which LC_ALL=C sort -u makes: " + line + " comes after " + last);
+            throw MALFORMED.because("the list is not sorted (use LC_ALL=C sort -u): " + line + " comes after " + last);
         }
         last = line;
         count++;

@@ -2,7 +2,7 @@ package apidrive.door.dtfc;
 
 import static apidrive.problem.Problem.BUSY;
 import static apidrive.problem.Problem.DIGEST_MISMATCH;
-import static apidrive.problem.Problem.NAME_AWAY;
+import static apidrive.problem.Problem.CHUNK_AWAY;
 
 import java.io.IOException;
 import java.net.URI;
@@ -23,21 +23,21 @@ import apidrive.problem.ProblemException;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
- * Loads from servers of the original what no node keeps, at most once at a time for each content, and keeps it: all of it is here and
- * hashes to what was asked for before anything is given out. Threads share it.
+ * Loads files that no node has from dtfc servers, and stores them. Clients get a file only after all of its bytes have
+ * arrived and match the SHA-512. Only one request at a time loads a file. Thread-safe.
  */
 public final class Loading {
     private static final Logger LOG = LoggerFactory.getLogger(Loading.class);
     private static final Duration LEFT_ALONE = Duration.ofSeconds(30);
     private static final long MOST_LEFT_ALONE = 10_000;
-    private static final Duration RETRY = Duration.ofMinutes(2);  // what the words for it say
+    private static final Duration RETRY = Duration.ofMinutes(2);  // as the text of the 503 says
 
     private final PeerList list;
     private final PeerReader reader;
     private final Storing storing;
     private final Contents contents;
     private final Set<String> underWay = ConcurrentHashMap.newKeySet();
-    /** Peers that could not be asked lately. */
+    /** Servers that have failed in the last {@link #LEFT_ALONE}. */
     private final Cache<URI, Boolean> away =
             Caffeine.newBuilder().maximumSize(MOST_LEFT_ALONE).expireAfterWrite(LEFT_ALONE).executor(Runnable::run).build();
 
@@ -49,8 +49,9 @@ public final class Loading {
     }
 
     /**
-     * The content, kept from now on, at the cost of the quota of who asks; empty when no peer has it, or it is not to be seen. Throws BUSY
-     * while another loads it, NAME_AWAY where a peer could not be asked, and what a store throws.
+     * Loads the bytes from a dtfc server, stores them, and returns them; empty if no server has them, or they are
+     * marked. They count against the client's quota. Throws BUSY while another request loads them, CHUNK_AWAY if a
+     * server does not answer, and what a store throws.
      */
     Optional<Content> load(String sha512, HttpServletRequest sender) {
         List<URI> peers = list.peers();
@@ -58,10 +59,10 @@ public final class Loading {
             return Optional.empty();
         }
         if (!underWay.add(sha512)) {
-            throw BUSY.because("it is being loaded from another server", RETRY);
+            throw BUSY.because("another request is loading these bytes", RETRY);
         }
         try {
-            Optional<Content> meanwhile = contents.find(sha512);
+            Optional<Content> meanwhile = contents.find(sha512, storing.caller(sender));
             return meanwhile.isPresent() ? meanwhile : load(sha512, peers, sender);
         } finally {
             underWay.remove(sha512);
@@ -86,13 +87,13 @@ public final class Loading {
                     return content;
                 }
             } catch (IOException e) {
-                LOG.info("a dtfc peer does not give what it was asked for peer={} cause={}", peer, e.toString());
+                LOG.info("dtfc server failed url={} cause={}", peer, e.toString());
                 away.put(peer, Boolean.TRUE);
                 notAsked.add(peer);
             }
         }
         if (!notAsked.isEmpty()) {
-            throw NAME_AWAY.because("servers that may keep it could not be asked", RETRY);
+            throw CHUNK_AWAY.because("dtfc servers that may have these bytes do not answer", RETRY);
         }
         return Optional.empty();
     }
@@ -104,13 +105,13 @@ public final class Loading {
         }
         try (Download download = found.get()) {
             Content content = storing.keep(sha512, download, sender);
-            LOG.info("content loaded sha512={} from={} bytes={}", sha512, peer, content.record().size());
+            LOG.info("content loaded sha512={} from={} bytes={}", sha512, peer, content.object().size());
             return Optional.of(content);
         } catch (ProblemException e) {
             if (e.problem() != DIGEST_MISMATCH) {
                 throw e;
             }
-            LOG.warn("a dtfc peer gave other bytes than it was asked for peer={} sha512={}", peer, sha512);
+            LOG.warn("dtfc server sent wrong bytes url={} sha512={}", peer, sha512);
             return Optional.empty();
         }
     }

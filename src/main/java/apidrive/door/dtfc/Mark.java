@@ -3,9 +3,14 @@ package apidrive.door.dtfc;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** What an administrator has everybody answered who asks for a content, whether or not it is kept. */
+/** Why clients of dtfc cannot read the bytes with a SHA-512, whether or not the network has them. */
 public enum Mark {
-    FORBIDDEN(403), HIDDEN(404);
+    /** Set by an administrator. */
+    FORBIDDEN(403),
+    /** Set by an administrator. */
+    HIDDEN(404),
+    /** A client deleted the bytes. */
+    DELETED(410);
 
     private final int status;
 
@@ -17,8 +22,7 @@ public enum Mark {
         return status;
     }
 
-    /** The mark that has this status; empty for any other text. */
-    public static Optional<Mark> of(String status) {
-        return Arrays.stream(values()).filter(mark -> Integer.toString(mark.status).equals(status)).findFirst();
+    public static Optional<Mark> of(long status) {
+        return Arrays.stream(values()).filter(mark -> mark.status == status).findFirst();
     }
 }

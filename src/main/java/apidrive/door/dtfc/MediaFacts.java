@@ -35,21 +35,23 @@ import apidrive.object.Places;
 import apidrive.wire.ChunkId;
 
 /**
- * What files tell of themselves: sizes and cameras of pictures, lengths and titles of sound. Each is looked at by a process of its own
- * with little memory, so that a file made to exhaust or to hang whoever reads it does so to that process alone.
+ * Reads the metadata in files, such as the size and camera of a picture, or the length and title of a song. Each file
+ * is read by a separate process with little memory, so a malicious file can only harm that process.
  */
 final class MediaFacts {
     private static final Logger LOG = LoggerFactory.getLogger(MediaFacts.class);
-    /** Of a file that is larger than two of these, its beginning and its end are looked at: nothing else tells of the whole. */
+    /**
+     * If a file is larger than two of these parts, only its beginning and its end are read, because metadata is there.
+     */
     static final long PART = 8L << 20;
     private static final int AT_ONCE = 2;  // processes, each of up to 200 MiB
     private static final Duration PATIENCE = Duration.ofSeconds(10);
-    private static final int MOST_BYTES = 64 << 10;  // of what is told
+    private static final int MOST_BYTES = 64 << 10;  // of metadata
     private static final long REMEMBERED = 1_000;  // files
     private static final List<String> COMMAND = List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx64m",
             "-Xss1m", "-XX:MaxMetaspaceSize=64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:+ExitOnOutOfMemoryError",
             "-Djava.awt.headless=true");
-    /** One class of each library that the program needs. */
+    /** One class from each library that the process needs. */
     private static final List<String> LIBRARIES = List.of(MediaProgram.class.getName(), "org.apache.tika.Tika",
             "org.apache.tika.parser.mp4.MP4Parser", "org.apache.tika.parser.image.JpegParser", "org.apache.tika.parser.xmp.JempboxExtractor",
             "com.drew.imaging.ImageMetadataReader", "com.adobe.internal.xmp.XMPException", "org.apache.jempbox.xmp.XMPMetadata",
@@ -60,8 +62,8 @@ final class MediaFacts {
             Caffeine.newBuilder().maximumSize(REMEMBERED).executor(Runnable::run).build();
 
     /**
-     * What a file says of itself, a text or a list of texts under each name; empty when nothing could be told in the time and memory
-     * that there is for it. Throws BUSY, and what a retrieval throws.
+     * Returns the metadata of a file: a text, or a list of texts, for each name. It is empty if the process needs too
+     * much time or memory. Throws BUSY, and what a retrieval throws.
      */
     Optional<Map<String, Object>> of(OpenObject object, String fileName) throws IOException {
         ChunkId root = object.object().id();
@@ -76,7 +78,7 @@ final class MediaFacts {
         return facts;
     }
 
-    /** What the names of this process's folders begin with, among those of other nodes on the machine. */
+    /** Returns the start of the names of the temporary folders of this process. */
     static String folders() {
         return "apidrive-media-" + ProcessHandle.current().pid() + "-";
     }
@@ -94,7 +96,7 @@ final class MediaFacts {
         }
     }
 
-    /** What lies between beginning and end of a large file is a hole, which takes no room on the disk. */
+    /** Copies the beginning and the end of a large file. Between them is a hole, which needs no space on disk. */
     private static void copy(OpenObject object, Path file) throws IOException {
         long size = object.object().size();
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE, StandardOpenOption.SPARSE)) {
@@ -127,7 +129,7 @@ final class MediaFacts {
             told.transferTo(OutputStream.nullOutputStream());
             int code = process.waitFor();
             if (code != 0) {
-                LOG.info("The properties of a media file could not be read exit={}", code);
+                LOG.info("metadata of a file not read exit={}", code);
                 return Optional.empty();
             }
             return Optional.of(facts(new String(bytes, StandardCharsets.UTF_8)));
@@ -139,7 +141,7 @@ final class MediaFacts {
         }
     }
 
-    /** Of lines that were cut at the bound the last says less than it should, and is left out. */
+    /** Parses the output of the process. If it was cut off, its last line is incomplete and left out. */
     private static Map<String, Object> facts(String lines) {
         Map<String, List<String>> facts = new TreeMap<>();
         lines.substring(0, lines.lastIndexOf('\n') + 1).lines().map(line -> line.split("\t", 2)).filter(line -> line.length == 2)
@@ -149,7 +151,10 @@ final class MediaFacts {
         return all;
     }
 
-    /** Where the libraries' files are. Throws IllegalStateException in a container that serves a WAR without unpacking it. */
+    /**
+     * Returns the class path for the process. Throws IllegalStateException if the servlet container does not unpack the
+     * WAR.
+     */
     private static String classes() {
         return LIBRARIES.stream().map(MediaFacts::file).distinct().collect(Collectors.joining(File.pathSeparator));
     }
@@ -159,7 +164,7 @@ final class MediaFacts {
             Class<?> type = Class.forName(name, false, MediaFacts.class.getClassLoader());
             return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()).toString();
         } catch (ClassNotFoundException | URISyntaxException | FileSystemNotFoundException e) {
-            throw new IllegalStateException("files can be looked at where the container unpacks the WAR; " + name + " stands in no file", e);
+            throw new IllegalStateException("reading metadata needs an unpacked WAR: no file has " + name, e);
         }
     }
 }

@@ -16,14 +16,14 @@ import apidrive.peer.PeerAddress;
 import apidrive.peer.PeerFailure;
 
 /**
- * Servers of the original, as its peer list has them: a base URL in each line, which the path of a request is put behind; lines that are
- * blank, and this node itself, are passed over. Read again when the file changes. Threads share it.
+ * The URLs of dtfc servers, one in each line of a file. Blank lines and the URL of this node are ignored. The file is
+ * read again when it changes. Thread-safe.
  */
 public final class PeerList {
     private static final Logger LOG = LoggerFactory.getLogger(PeerList.class);
     private static final long MOST_BYTES = 1L << 20;
 
-    /** What the file said when it looked so. */
+    /** The URLs in the file, and the time and size by which a change is noticed. */
     private record Read(FileTime changedAt, long size, List<URI> peers) {
         private static final Read NOTHING = new Read(FileTime.fromMillis(0), -1, List.of());
     }
@@ -33,14 +33,17 @@ public final class PeerList {
     private final PeerAddress addresses;
     private Read last = Read.NOTHING;
 
-    /** {@code own} is how others reach this node; {@code addresses} tells whom it may speak to. */
+    /** {@code own} is the URL of this node; {@code addresses} decides which addresses it may call. */
     public PeerList(Optional<Path> file, URI own, PeerAddress addresses) {
         this.file = file;
         this.own = own;
         this.addresses = addresses;
     }
 
-    /** In the file's order, without a slash at their ends; those of before where it cannot be read. */
+    /**
+     * Returns the URLs in the order of the file, without a slash at their ends. If the file cannot be read, returns the
+     * last ones.
+     */
     synchronized List<URI> peers() {
         if (file.isPresent()) {
             try {
@@ -57,7 +60,7 @@ public final class PeerList {
         return last.peers();
     }
 
-    /** Reads the file, whether or not it looks changed. */
+    /** Reads the file, even if it has not changed. */
     synchronized void refresh() {
         last = new Read(Read.NOTHING.changedAt(), Read.NOTHING.size(), last.peers());
         peers();
@@ -65,7 +68,7 @@ public final class PeerList {
 
     private List<URI> read(Path path, long size) throws IOException {
         if (size > MOST_BYTES) {
-            throw new IOException("it has more than " + MOST_BYTES + " bytes");
+            throw new IOException("the file has more than " + MOST_BYTES + " bytes");
         }
         List<URI> peers = new ArrayList<>();
         for (String line : Files.readAllLines(path)) {
@@ -74,7 +77,7 @@ public final class PeerList {
                     peers.add(addresses.parse(line.strip()));
                 }
             } catch (PeerFailure refused) {
-                LOG.warn("list of dtfc peers file={} {}", path, refused.getMessage());
+                LOG.warn("wrong URL in the list of dtfc peers file={} cause={}", path, refused.getMessage());
             }
         }
         peers.removeIf(peer -> peer.equals(own) || peer.toString().startsWith(own + "/"));

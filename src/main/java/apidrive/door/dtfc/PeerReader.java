@@ -25,28 +25,28 @@ import apidrive.peer.PeerAddress;
 import apidrive.peer.PeerFailure;
 
 /**
- * Asks servers of the original for contents. Dials only addresses that {@link PeerAddress} let pass, follows no redirect, and waits
- * for none beyond a limit. Threads share it.
+ * Requests files from dtfc servers. It calls only addresses that {@link PeerAddress} allows, follows no redirects, and
+ * has a time limit for each step. Thread-safe.
  */
 public final class PeerReader implements AutoCloseable {
     private static final String LOCAL = "/nopeerload";
-    private static final String AGENT = "dtfc/0.0.5";  // as the original calls itself to its peers
+    private static final String AGENT = "dtfc/0.0.5";  // the name that dtfc sends
     private static final int LONGEST_LINE = 16_384;
     private static final int MOST_FIELDS = 100;
     private static final int MOST_CONNECTIONS = 64;
 
     /**
-     * How long it waits.
+     * The time limits.
      *
-     * @param silence  for a connection, for the whole head of an answer, and for more of its body
-     * @param grace    until a body has to come at {@code leastRate}
+     * @param silence   for a connection, for the header of the answer, and between parts of the body
+     * @param grace     time before {@code leastRate} applies
      * @param leastRate bytes a second
      */
     public record Patience(Duration silence, Duration grace, long leastRate) {
         public static final Patience USUAL = new Patience(Duration.ofSeconds(10), Duration.ofSeconds(30), 64L << 10);
     }
 
-    /** What a peer answers, with a body that tells its length. Closing it leaves what did not come, which may never end. */
+    /** The answer of a server, whose body has a known length. Closing it cancels the rest of the body. */
     record Reply(HttpGet request, ClassicHttpResponse answer) implements AutoCloseable {
         @Override
         public void close() {
@@ -59,7 +59,7 @@ public final class PeerReader implements AutoCloseable {
     private final long most;
     private final CloseableHttpClient http;
 
-    /** {@code most} are the bytes of the largest content that is taken. */
+    /** {@code most} is the largest size of a file in bytes. */
     public PeerReader(PeerAddress addresses, Patience patience, long most) {
         this.addresses = addresses;
         this.patience = patience;
@@ -75,7 +75,10 @@ public final class PeerReader implements AutoCloseable {
                         .setMaxConnTotal(MOST_CONNECTIONS).setMaxConnPerRoute(MOST_CONNECTIONS).build()).build();
     }
 
-    /** What the peer has under a hash, to be read and closed; empty when it gives none. Throws IOException where it cannot be asked. */
+    /**
+     * Returns the file with this hash, which the caller closes; empty if the server does not have it. Throws
+     * IOException if the server does not answer.
+     */
     Optional<Download> open(URI peer, String sha512) throws IOException {
         Optional<Reply> reply = ask(peer, sha512, 0);
         return reply.isEmpty() ? Optional.empty()
@@ -103,7 +106,7 @@ public final class PeerReader implements AutoCloseable {
         return understood(peer, new Reply(get, answer), from);
     }
 
-    /** Closes what it does not return. */
+    /** Checks an answer, and closes it unless it is returned. */
     private Optional<Reply> understood(URI peer, Reply reply, long from) throws IOException {
         int status = reply.answer().getCode();
         if (status == (from > 0 ? 206 : 200) && reply.answer().getEntity() != null) {
@@ -112,8 +115,8 @@ public final class PeerReader implements AutoCloseable {
                 return Optional.of(reply);
             }
             reply.close();
-            throw new IOException(peer + (length < 0 ? " does not tell how much it gives"
-                    : " gives " + length + " bytes, more than are taken here"));
+            throw new IOException(peer + (length < 0 ? " does not send the length of the file"
+                    : " sends " + length + " bytes, more than this node stores"));
         }
         reply.close();
         if (status == 404 || status == 403) {
@@ -122,7 +125,7 @@ public final class PeerReader implements AutoCloseable {
         throw new IOException(peer + " answers with status " + status);
     }
 
-    /** The addresses that are dialled are those that were checked. */
+    /** Connects only to the addresses that were checked. */
     private final class Checked implements DnsResolver {
         @Override
         public InetAddress[] resolve(String host) throws UnknownHostException {

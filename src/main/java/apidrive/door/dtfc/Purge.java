@@ -11,83 +11,76 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 
-import apidrive.name.NamePage;
-import apidrive.name.NameRecord;
-import apidrive.repair.Wish;
-import apidrive.wire.NodeId;
+import apidrive.directory.Caller;
+import apidrive.directory.Entry;
+import apidrive.directory.Listing;
 
 /**
- * Hides from this door, as a deletion does, what a list of hashes does not have that somebody tracks elsewhere. The list is walked beside
- * the names of this door, both in ascending order, so that neither is ever in memory as a whole.
+ * Deletes the files of dtfc clients whose hashes are not in a list. The list and the files are read side by side, both
+ * in ascending order, so neither has to fit in memory. Files that an administrator marked stay.
  */
 public final class Purge {
-    /** The most contents that are removed at once. */
+    /** The most files that one call deletes. */
     public static final int MOST = 100_000;
     private static final int PAGE = 1_000;
     private static final int SHOWN = 100;
 
     /**
-     * What there was.
+     * The result of a call.
      *
-     * @param tracked   hashes in the list
-     * @param untracked contents that are not in it, and old enough
-     * @param removed   of these
-     * @param first     the lowest hashes of these, at most a hundred
-     * @param silent    servers that did not answer: what none but these know of is missing
+     * @param tracked   number of hashes in the list
+     * @param untracked number of files that are not in the list and old enough
+     * @param removed   how many of these were deleted
+     * @param first     the lowest hashes of these, at most 100
      */
-    public record Outcome(long tracked, long untracked, long removed, List<String> first, Set<NodeId> silent) {
+    public record Outcome(long tracked, long untracked, long removed, List<String> first) {
     }
 
     private final Contents contents;
     private final InstantSource clock;
-    private final Wish wish;
 
-    /** Deletions are on as many nodes as {@code wish} says before they count as done. */
-    public Purge(Contents contents, InstantSource clock, Wish wish) {
+    public Purge(Contents contents, InstantSource clock) {
         this.contents = contents;
         this.clock = clock;
-        this.wish = wish;
     }
 
     /**
-     * Removes at most {@code most} contents, those of the lowest hashes, which were stored longer than {@code age} ago; nothing before the
-     * whole list was read. Throws MALFORMED for a list that is not in order, and IOException where it breaks off.
+     * Deletes at most {@code most} files that are not in the list and were stored longer than {@code age} ago, in the
+     * order of their hashes. Deletes nothing before the whole list was read. Throws MALFORMED if the list is not
+     * sorted, and IOException if the connection breaks.
      */
-    public Outcome run(InputStream list, Duration age, int most) throws IOException {
+    public Outcome run(InputStream list, Duration age, int most, Caller administrator) throws IOException {
         if (most < 0 || most > MOST) {
-            throw MALFORMED.because("at most " + MOST + " contents are removed at once");
+            throw MALFORMED.because("at most " + MOST + " files are deleted at once");
         }
         Instant before = clock.instant().minus(age);
         HashLines tracked = new HashLines(new BufferedInputStream(list));
         List<String> found = new ArrayList<>();
-        Set<NodeId> silent = new TreeSet<>();
         long untracked = 0;
         Optional<String> line = tracked.next();
-        Optional<String> after = Optional.empty();
-        do {
-            NamePage<NameRecord> page = contents.page(after, PAGE);
-            silent.addAll(page.silent());
-            for (NameRecord record : page.entries()) {
-                String name = record.key().name();
+        Optional<String> after = Optional.of("");
+        while (after.isPresent()) {
+            Listing.Page page = contents.page(after.get(), PAGE, administrator);
+            List<String> old = new ArrayList<>();
+            for (Entry entry : page.entries()) {
+                String name = entry.name();
                 while (line.isPresent() && line.get().compareTo(name) < 0) {
                     line = tracked.next();
                 }
-                if (!line.equals(Optional.of(name)) && Contents.isOlder(record, before)) {
-                    untracked++;
-                    if (found.size() < Math.max(most, SHOWN)) {
-                        found.add(name);
-                    }
+                if (!line.equals(Optional.of(name)) && entry.modifiedAt().isBefore(before)) {
+                    old.add(name);
                 }
             }
+            old.removeAll(contents.marked(old));
+            untracked += old.size();
+            old.stream().limit(Math.max(most, SHOWN) - found.size()).forEach(found::add);
             after = page.next();
-        } while (after.isPresent());
+        }
         while (line.isPresent()) {
             line = tracked.next();
         }
-        long removed = found.stream().limit(most).filter(hash -> contents.purge(hash, before, wish)).count();
-        return new Outcome(tracked.count(), untracked, removed, List.copyOf(found.subList(0, Math.min(SHOWN, found.size()))), silent);
+        long removed = found.stream().limit(most).filter(hash -> contents.purge(hash, before, administrator)).count();
+        return new Outcome(tracked.count(), untracked, removed, List.copyOf(found.subList(0, Math.min(SHOWN, found.size()))));
     }
 }

@@ -7,7 +7,7 @@ import apidrive.manifest.Label;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 
-/** What is said of a content: as CouchDB says it of an attachment whose bytes it does not send along. */
+/** Describes files in JSON, in the form of an attachment stub of CouchDB. */
 final class Stub {
     private static final String TYPE = "text/plain";
     private static final String TYPE_IN_UTF8 = "text/plain; charset=utf-8";
@@ -15,19 +15,19 @@ final class Stub {
     private Stub() {
     }
 
-    /** Of what was stored, or is called so. */
+    /** Describes a file that was stored, or found by its name. */
     static Answer of(Content content) {
         return answer(TYPE, described(new Document(), content, content.mediaType()).with("stub", true));
     }
 
-    /** Of what was deleted: its type alone, and none where that would say nothing. */
+    /** Describes a file that was deleted. The media type has no parameters; it is empty if it is the default type. */
     static Answer deleted(Content content) {
         String type = Label.of(content.mediaType(), null).plainType();
         return answer(TYPE_IN_UTF8, described(new Document().with("deleted", true), content, type.equals(Label.OCTETS) ? "" : type)
                 .with("stub", true));
     }
 
-    /** With what the file tells of itself, for which dtfc has no form yet. */
+    /** Describes a file together with the metadata in it, for which dtfc defines no format. */
     static Answer facts(Content content, Map<String, Object> facts) {
         Document metadata = new Document();
         facts.forEach(metadata::with);
@@ -35,7 +35,7 @@ final class Stub {
     }
 
     private static Document described(Document document, Content content, String type) {
-        return document.with("sha512", content.sha512()).with("filename", content.fileName()).with("length", content.record().size())
+        return document.with("sha512", content.sha512()).with("filename", content.fileName()).with("length", content.object().size())
                 .with("content_type", type);
     }
 

@@ -1,34 +1,32 @@
 /**
- * The door of dtfc (groupstore), to whose clients and servers a node is one of theirs: files by the SHA-512 of their bytes.
+ * The protocol of dtfc (groupstore). For its clients and servers, a node is a dtfc server: it stores files, and returns
+ * them by the SHA-512 of their bytes.
  *
- * <p>{@link apidrive.door.dtfc.DtfcDoor} has the routes. {@link apidrive.door.dtfc.Storing} takes files in, {@link apidrive.door.dtfc.Giving}
- * gives them out, {@link apidrive.door.dtfc.Refused} and {@link apidrive.door.dtfc.Stub} word the answers. What this door alone knows of a
- * content (file names, a mark, that it was deleted) is the {@link apidrive.door.dtfc.Standing} in the metadata of one name, namespace
- * {@code dtfc}, which {@link apidrive.door.dtfc.Contents} reads and writes; content that came by other doors is found by the name that
- * every object has. File names lead back to hashes by names of their own, which begin with {@code file:}.
+ * <p>{@link apidrive.door.dtfc.DtfcDoor} has the routes, {@link apidrive.door.dtfc.Storing} stores files, and {@link
+ * apidrive.door.dtfc.Giving} returns them. {@link apidrive.door.dtfc.Stub} and {@link apidrive.door.dtfc.Refused}
+ * create the answers. {@link apidrive.door.dtfc.Contents} keeps the files in the space {@code dtfc}, where their names
+ * are the hashes. All other public objects are found by their hash as well.
  *
- * <p>Deletion hides a content from this door, on all nodes, and leaves it to those who keep it by another. It is no deletion of the name:
- * that is remembered for 60 days only, and bytes that somebody else keeps longer would come back. The name is pointed at the object of
- * no bytes instead, so that it holds none. For the same reason both forms of DELETE are one: names are the network's, and a node that
- * was away learns of them when it comes back.
+ * <p>If a client deletes bytes, no client of dtfc can read them any more, on any node; other files with the same bytes
+ * stay. So the hash gets a mark ({@link apidrive.door.dtfc.Marks}), as if an administrator had hidden it.
  *
- * <p>What no node keeps {@link apidrive.door.dtfc.Loading} asks servers of the original for, which a file lists
- * ({@link apidrive.door.dtfc.PeerList}); {@link apidrive.door.dtfc.Download} is a content on its way, taken in as an upload is and stored
- * under no name unless it hashes to what was asked for. To keep it in a file first, as the original does, was ruled out: it would be
- * written twice, and the quota of who asks bounds what a lying peer can leave behind until its leases end.
- * {@link apidrive.door.dtfc.Purge} hides what somebody who tracks hashes elsewhere does not track any more.
+ * <p>If no node has a file, {@link apidrive.door.dtfc.Loading} requests it from the dtfc servers in a list ({@link
+ * apidrive.door.dtfc.PeerList}). A {@link apidrive.door.dtfc.Download} is stored like an upload, and refused if its
+ * SHA-512 is wrong. dtfc writes it to a file first; here this would write all bytes twice. {@link
+ * apidrive.door.dtfc.Purge} deletes files whose hashes are not in an administrator's list.
  *
- * <p>An address is served only so much at once ({@link apidrive.door.dtfc.Crowd}), and where {@link apidrive.door.dtfc.CouchSessions} tells
- * who it is, a user. To check a session here, with CouchDB's own secret, was rejected: it takes the salt of each user as well, which is
- * CouchDB's to keep, and a session that was ended would go on.
+ * <p>{@link apidrive.door.dtfc.Crowd} limits the requests of an address, or of a user if {@link
+ * apidrive.door.dtfc.CouchSessions} knows the session. The node asks CouchDB about each session. It could check
+ * sessions itself with the secret of CouchDB, but it would also need the salt of each user, and would accept sessions
+ * that have ended.
  *
- * <p>What is given out was checked chunk by chunk, as everywhere. That an object is what its SHA-512 promises is the word of whoever
- * wrote its name; so the first time, the last chunk of a whole answer is held back until all hashes to it ({@link apidrive.door.dtfc.Proofs}).
- * A part of an object is not proven that way: it would cost reading all of it.
+ * <p>Each chunk is verified when it is read. Another node may return a wrong object for a SHA-512, so the first read of
+ * a whole file verifies its hash before the last chunk is sent. A part of a file is not verified in this way, because
+ * that would need all of its bytes.
  *
- * <p>Files tell of themselves in a process of their own ({@link apidrive.door.dtfc.MediaFacts}, {@link apidrive.door.dtfc.MediaProgram}).
- * In this one a bound on bytes read would not bound memory, for parsers inflate what is compressed, and a thread that hangs cannot be
- * ended. Tika's own ForkParser was ruled out: it cannot be told to give up a child that neither answers nor ends, and reads its
- * objects as Java serialises them. FFmpeg, which dtfc's author wished for, is no library, and would have to be installed.
+ * <p>Metadata is read from files in a separate process ({@link apidrive.door.dtfc.MediaFacts}, {@link
+ * apidrive.door.dtfc.MediaProgram}). In the process of the node, parsers could use any amount of memory, because they
+ * decompress data, and a thread that hangs could not be stopped. Tika's ForkParser cannot stop a process that hangs,
+ * and uses Java serialization. FFmpeg would have to be installed.
  */
 package apidrive.door.dtfc;

@@ -9,38 +9,25 @@ import apidrive.door.api.Conditions;
 import apidrive.door.api.HttpDate;
 import apidrive.manifest.Label;
 import apidrive.manifest.StoredObject;
-import apidrive.name.NameRecord;
-import apidrive.object.ObjectReader;
 import apidrive.object.OpenObject;
 import apidrive.object.Places;
 import jakarta.servlet.http.HttpServletRequest;
 
-/** Gives objects out by the doors of other systems, as HTTP's own tools ask for them: strong tags, conditions, ranges. */
+/** Answers reads of objects through other protocols, with entity tags, conditions and ranges. */
 public final class Handout {
-    private final ObjectReader reader;
     private final Places places;
 
     /** {@code places} bound downloads at once. */
-    public Handout(ObjectReader reader, Places places) {
-        this.reader = reader;
+    public Handout(Places places) {
         this.places = places;
     }
 
     /**
-     * The answer to a GET or HEAD of what is named, to be written. Throws OBJECT_NOT_FOUND, PRECONDITION_FAILED, RANGE_NOT_SATISFIABLE,
-     * BUSY, and why the first bytes cannot be had.
+     * Returns the answer to a GET or HEAD. Throws PRECONDITION_FAILED, RANGE_NOT_SATISFIABLE, BUSY, and what reading a
+     * chunk throws.
      *
-     * @param fields what the door says of it besides, the last word where both say something
-     */
-    public Answer of(NameRecord name, Map<String, String> fields, HttpServletRequest asked) {
-        return of(reader.open(name), name.label(), name.madeAt(), fields, asked);
-    }
-
-    /**
-     * As the other, of an object that is open.
-     *
-     * @param label   what everybody is to take it for
-     * @param changed when it came to be under the name by which it is asked for
+     * @param label   the media type and file name that the answer gives
+     * @param changed when the file was written
      */
     public Answer of(OpenObject object, Label label, Instant changed, Map<String, String> fields, HttpServletRequest asked) {
         String tag = tag(object.object());

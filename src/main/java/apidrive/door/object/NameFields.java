@@ -6,25 +6,18 @@ import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
-import java.util.Date;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 
-import apidrive.door.api.HttpDate;
-import apidrive.name.NameRecord;
 import jakarta.servlet.http.HttpServletRequest;
-import jakarta.ws.rs.core.HttpHeaders;
-import jakarta.ws.rs.core.Response;
 
 /**
- * What is said of a name, as fields of a header: {@code Apidrive-Meta-Colour: red} is the member {@code colour}. Field values are
+ * The metadata of a file, as fields of a header: {@code Apidrive-Meta-Colour: red} is the member {@code colour}. Field values are
  * ASCII; other characters, and the percent sign, are percent-encoded UTF-8 (RFC 3986 §2.1).
  */
 public final class NameFields {
     private static final String META = "apidrive-meta-";
-    private static final String VERSION = "Apidrive-Version";
-    private static final String ENDS = "Apidrive-Ends";
 
     private NameFields() {
     }
@@ -39,12 +32,6 @@ public final class NameFields {
             }
         }
         return metadata;
-    }
-
-    static void write(NameRecord record, Response.ResponseBuilder answer) {
-        answer.header(VERSION, Long.toString(record.version())).header(HttpHeaders.LAST_MODIFIED, Date.from(record.madeAt()));
-        record.until().ifPresent(end -> answer.header(ENDS, HttpDate.of(end)));
-        fields(record.metadata()).forEach(answer::header);
     }
 
     /** Metadata as header fields. */

@@ -1,8 +1,5 @@
 package apidrive.door.object;
 
-import static apidrive.problem.Problem.MALFORMED;
-import static apidrive.problem.Problem.OBJECT_NOT_FOUND;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -12,11 +9,10 @@ import apidrive.access.ClientAddresses;
 import apidrive.door.api.Admission;
 import apidrive.door.api.Senders;
 import apidrive.manifest.StoredObject;
-import apidrive.name.HashNames;
-import apidrive.name.NameKey;
-import apidrive.name.Names;
+import apidrive.object.ObjectDocument;
+import apidrive.object.ObjectPeers;
+import apidrive.object.ObjectPins;
 import apidrive.object.ObjectReader;
-import apidrive.object.ObjectRemoval;
 import apidrive.object.ObjectWriter;
 import apidrive.object.OpenObject;
 import apidrive.object.Places;
@@ -24,7 +20,6 @@ import apidrive.repair.NetworkChunks;
 import apidrive.repair.Wish;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Disposition;
-import apidrive.wire.Document;
 import apidrive.wire.DriveRequest;
 import apidrive.wire.Format;
 import apidrive.wire.Lifetime;
@@ -44,17 +39,15 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
 
-/** Objects of any size, as HTTP's own tools see them: strong tags, conditions, ranges, names. */
+/** Stores, returns and deletes objects of any size. */
 @Path("/api/drive/object")
 public final class ObjectResource {
     static final String PATH = "/api/drive/object/";
-    /** Bytes under a root never change, only what they are called; a day keeps caches from hiding the readers that renew the lease. */
-    private static final String CACHE_CONTROL = "max-age=86400, no-transform";
 
     private final ObjectWriter writer;
     private final ObjectReader reader;
-    private final ObjectRemoval removal;
-    private final Names names;
+    private final ObjectPins pins;
+    private final ObjectPeers peers;
     private final NetworkChunks chunks;
     private final Serving serving;
     private final Places places;
@@ -62,12 +55,12 @@ public final class ObjectResource {
     private final ClientAddresses addresses;
 
     /** {@code places} bound downloads at once. */
-    public ObjectResource(ObjectWriter writer, ObjectReader reader, ObjectRemoval removal, Names names,
+    public ObjectResource(ObjectWriter writer, ObjectReader reader, ObjectPins pins, ObjectPeers peers,
             NetworkChunks chunks, Serving serving, Places places, Admission admission, ClientAddresses addresses) {
         this.writer = writer;
         this.reader = reader;
-        this.removal = removal;
-        this.names = names;
+        this.pins = pins;
+        this.peers = peers;
         this.chunks = chunks;
         this.serving = serving;
         this.places = places;
@@ -91,32 +84,34 @@ public final class ObjectResource {
         return store(body, name, wish(chunks, copies, ack), lifetime(lifetime), sender);
     }
 
-    /** The bytes, all or in part. {@code download} has a browser save them, under {@code name} if there is one. */
+    /**
+     * Returns all bytes or ranges. With {@code download}, a browser saves them, under {@code name} if that is given.
+     */
     @GET
     @Path("{root}")
     @Produces(MediaType.WILDCARD)
     public Response get(@PathParam("root") String root, @QueryParam("download") String download, @QueryParam("name") String name,
             @Context HttpServletRequest asked, @Context Request conditions) {
-        return serving.get(open(root), new Serving.Manner(download, name, CACHE_CONTROL), asked, conditions).build();
+        return serving.get(reader.open(root), new Serving.Manner(download, name), asked, conditions).build();
     }
 
-    /** As GET of the whole would answer. */
+    /** Returns the header of the answer to a GET without ranges. */
     @HEAD
     @Path("{root}")
     @Produces(MediaType.WILDCARD)
     public Response head(@PathParam("root") String root, @QueryParam("download") String download, @QueryParam("name") String name,
             @Context Request conditions) {
-        return serving.head(open(root).object(), new Serving.Manner(download, name, CACHE_CONTROL), conditions).build();
+        return serving.head(reader.open(root).object(), new Serving.Manner(download, name), conditions).build();
     }
 
-    /**
-     * Deletes the object: its hashes name nothing any more, and what of it nobody else holds is freed on every server that answers.
-     * One that has a name which somebody gave stays until that goes as well.
-     */
+    /** Deletes the object on all servers that answer. Files with the same bytes stay. */
     @DELETE
     @Path("{root}")
     public Response delete(@PathParam("root") String root) {
-        removal.remove(open(root).object(), chunks.wish(null, null));
+        ChunkId id = ChunkId.parse(root).orElseGet(() -> reader.open(root).object().id());
+        if (!peers.delete(id)) {
+            reader.open(id);  // throws unless a file has the same bytes
+        }
         return Response.noContent().build();
     }
 
@@ -125,7 +120,7 @@ public final class ObjectResource {
     @Path("{root}.apidrive")
     @Produces(MediaType.WILDCARD)
     public Response manifest(@PathParam("root") String root, @Context HttpServletRequest asked) {
-        OpenObject object = open(root);
+        OpenObject object = reader.open(root);
         String name = object.object().label().fileName().orElse(object.object().id().toString());
         boolean isHead = asked.getMethod().equals("HEAD");  // nothing is written then, and no place would be given back
         return Response.ok(isHead ? null : new ManifestExport(name, object, base(asked), places.take(), asked))
@@ -134,17 +129,17 @@ public final class ObjectResource {
                 .header(HttpHeaders.CACHE_CONTROL, "no-store").build();
     }
 
-    /** What an upload is to achieve that asks for these; null for what is usual. */
+    /** Returns the write concern that a client asks for; null stands for the default. */
     static Wish wish(NetworkChunks chunks, String copies, String ack) {
         return chunks.wish(copies == null ? null : DriveRequest.copies(copies), ack == null ? null : DriveRequest.ack(ack));
     }
 
-    /** How long an object is to be kept that says so; null for until it is deleted. */
+    /** Returns how long to keep an object; empty: until a client deletes it. */
     static Optional<Duration> lifetime(String text) {
         return Optional.ofNullable(text).map(Lifetime::parse);
     }
 
-    /** Where an object is to be asked for, whatever proxies stand between. */
+    /** Returns the URL of an object, without scheme and host. */
     static String location(HttpServletRequest asked, ChunkId root) {
         return asked.getContextPath() + PATH + root;
     }
@@ -154,34 +149,18 @@ public final class ObjectResource {
         StoreRequest request = StoreRequest.of(sender, name);
         writer.requireAllowed(request.length(), request.condition());
         admission.foresee(sender, ObjectWriter.chunks(Math.max(0, request.length())));
-        ObjectWriter.Kept kept = writer.write(body, request.condition(), request.label(), wish, lifetime, () -> admission.admit(sender));
-        StoredObject object = kept.object();
-        return Response.status(Response.Status.CREATED).entity(document(kept)).tag(Serving.tag(object))
+        ObjectPins.Stored stored = writer.write(body, request.condition(), request.label(), wish, () -> admission.admit(sender),
+                pins.keeper(lifetime));
+        StoredObject object = stored.object();
+        return Response.status(Response.Status.CREATED)
+                .entity(ObjectDocument.of(object).with("EndsAt", stored.endsAt().orElse(null))).tag(Serving.tag(object))
                 .header(HttpHeaders.LOCATION, location(sender, object.id())).build();
     }
 
-    private static Document document(ObjectWriter.Kept kept) {
-        StoredObject object = kept.object();
-        return new Document().with("Root", object.id()).with("RootDigest", object.root().toString()).with("Size", object.size())
-                .with("Sha1", object.digests().sha1()).with("Sha256", object.digests().sha256())
-                .with("Sha512", object.digests().sha512()).with("MediaType", object.label().mediaType())
-                .with("FileName", object.label().fileName().orElse(null)).with("EndsAt", kept.until().orElse(null));
-    }
-
-    /** The address by which this node was reached, which serves whoever reached it. */
+    /** Returns the URL at which the client reached this node. */
     private String base(HttpServletRequest asked) {
         String url = asked.getRequestURL().toString();
         String scheme = Senders.isSecure(addresses, asked) ? "https" : asked.getScheme();
         return scheme + url.substring(url.indexOf(':'), url.length() - asked.getRequestURI().length()) + asked.getContextPath();
-    }
-
-    /** By its root, or by the SHA-1, SHA-256 or SHA-512 of its bytes. */
-    private OpenObject open(String text) {
-        Optional<NameKey> hash = HashNames.parse(text);
-        if (hash.isPresent()) {
-            return reader.open(names.find(hash.get()).orElseThrow(() -> OBJECT_NOT_FOUND.because("no object is known of this hash")));
-        }
-        return reader.open(ChunkId.parse(text).orElseThrow(() ->
-                MALFORMED.because("'" + text + "' is neither a GUID nor a SHA-1, SHA-256 or SHA-512")));
     }
 }

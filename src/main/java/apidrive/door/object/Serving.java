@@ -17,8 +17,11 @@ import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
 
-/** Gives out objects, however they were asked for: strong tags, conditions, ranges, names. */
+/** Answers reads of objects, with entity tags, conditions and ranges. */
 public final class Serving {
+    /** The bytes of a root never change, but the media type and the file name can. */
+    private static final String CACHE_CONTROL = "max-age=86400, no-transform";
+
     private final Places places;
 
     /** {@code places} bound downloads at once. */
@@ -27,27 +30,26 @@ public final class Serving {
     }
 
     /**
-     * How an answer says what it is.
+     * What the client asks for in the query.
      *
-     * @param download     what the query says of saving it; null for nothing
-     * @param name         under which it is to be saved; null for the one it has
-     * @param cacheControl for how long others may keep it
+     * @param download whether a browser saves the object; null if the client did not say
+     * @param name     file name of the answer; null for the object's own
      */
-    record Manner(String download, String name, String cacheControl) {
+    record Manner(String download, String name) {
         private Response.ResponseBuilder describe(StoredObject object, Response.ResponseBuilder answer) {
             boolean isDownload = download != null && !download.equals("false");
             Optional<String> called = Label.of(null, name).fileName();
             Presentation.fields(object.label(), isDownload, called).forEach(answer::header);
             return answer.tag(tag(object)).header("Accept-Ranges", "bytes")
-                    .header(HttpHeaders.CACHE_CONTROL, cacheControl).header(StoreRequest.REPR_DIGEST, "sha-256=:"
+                    .header(HttpHeaders.CACHE_CONTROL, CACHE_CONTROL).header(StoreRequest.REPR_DIGEST, "sha-256=:"
                             + base64(object.digests().sha256()) + ":, sha-512=:" + base64(object.digests().sha512()) + ":");
         }
     }
 
-    /** The bytes, all or in part. */
+    /** Returns the answer to a GET. */
     Response.ResponseBuilder get(OpenObject object, Manner manner, HttpServletRequest asked, Request conditions) {
         EntityTag tag = tag(object.object());
-        Response.ResponseBuilder unmet = unmet(conditions, tag, manner);
+        Response.ResponseBuilder unmet = unmet(conditions, tag);
         if (unmet != null) {
             return unmet;
         }
@@ -58,9 +60,9 @@ public final class Serving {
         return answer.status(portion.status()).entity((StreamingOutput) portion::writeTo);
     }
 
-    /** As {@link #get} of the whole would answer. */
+    /** Returns the answer to a HEAD. */
     Response.ResponseBuilder head(StoredObject object, Manner manner, Request conditions) {
-        Response.ResponseBuilder unmet = unmet(conditions, tag(object), manner);
+        Response.ResponseBuilder unmet = unmet(conditions, tag(object));
         return unmet != null ? unmet
                 : manner.describe(object, Response.ok()).header(HttpHeaders.CONTENT_LENGTH, object.size());
     }
@@ -69,13 +71,13 @@ public final class Serving {
         return new EntityTag(object.digests().sha256());
     }
 
-    /** 304 where the caller has these bytes, null where it is to get them; throws PRECONDITION_FAILED where it wants others. */
-    private static Response.ResponseBuilder unmet(Request conditions, EntityTag tag, Manner manner) {
+    /** Returns 304 if the client has these bytes, else null. Throws PRECONDITION_FAILED. */
+    private static Response.ResponseBuilder unmet(Request conditions, EntityTag tag) {
         Response.ResponseBuilder unmet = conditions.evaluatePreconditions(tag);
         if (unmet != null && unmet.build().getStatus() == Response.Status.PRECONDITION_FAILED.getStatusCode()) {
             throw PRECONDITION_FAILED.because("the object's tag is " + quoted(tag));
         }
-        return unmet == null ? null : unmet.tag(tag).header(HttpHeaders.CACHE_CONTROL, manner.cacheControl());
+        return unmet == null ? null : unmet.tag(tag).header(HttpHeaders.CACHE_CONTROL, CACHE_CONTROL);
     }
 
     private static String quoted(EntityTag tag) {

@@ -7,12 +7,14 @@ import java.util.Set;
 import apidrive.config.DoorName;
 import apidrive.door.api.Answer;
 import apidrive.door.object.CutOff;
-import apidrive.name.NameRecord;
 import apidrive.problem.Problem;
 import apidrive.problem.ProblemException;
 import jakarta.servlet.http.HttpServletRequest;
 
-/** The original's blob server, in both revisions: {@code /blob/{id}}, {@code /blobs} and {@code /blob}, {@code /alive}. */
+/**
+ * The routes of the SOS blob server, in both versions: {@code /blob/{id}}, {@code /blobs} and {@code /blob}, {@code
+ * /alive}.
+ */
 public final class BlobDoor extends SosDoor {
     private static final String ALIVE = "/alive";
     private static final String BLOB = "/blob";
@@ -28,9 +30,9 @@ public final class BlobDoor extends SosDoor {
         this.blobs = blobs;
     }
 
-    /** The answer to a store. */
-    static Answer stored(NameRecord record) {
-        return Plain.of(200, "{\"id\":\"" + record.key().name() + "\",\"status\":\"OK\",\"size\":" + record.size() + "}");
+    /** Returns the answer to a successful store. */
+    static Answer stored(Blobs.Stored blob) {
+        return Plain.of(200, "{\"id\":\"" + blob.id() + "\",\"status\":\"OK\",\"size\":" + blob.size() + "}");
     }
 
     @Override
@@ -58,11 +60,20 @@ public final class BlobDoor extends SosDoor {
         try {
             return stored(blobs.put(Optional.of(id), request));
         } catch (IOException | RuntimeException e) {
-            return Plain.unstored(e, request, isAskedWrongly(e) ? e.getMessage() + "\n" : UNWRITTEN);
+            return unstored(e, request);
         }
     }
 
-    /** Whether the request itself is at fault, which its sender should know. */
+    @Override
+    public Answer refusal(RuntimeException why, HttpServletRequest request) {
+        return request.getMethod().equals("POST") ? unstored(why, request) : super.refusal(why, request);
+    }
+
+    private static Answer unstored(Exception thrown, HttpServletRequest request) {
+        return Plain.unstored(thrown, request, isAskedWrongly(thrown) ? thrown.getMessage() + "\n" : UNWRITTEN);
+    }
+
+    /** Whether the request is wrong, so that the answer gives the reason. */
     private static boolean isAskedWrongly(Exception thrown) {
         return thrown instanceof ProblemException failure && failure.problem().status() < Problem.RATE_LIMITED.status();
     }
@@ -79,9 +90,9 @@ public final class BlobDoor extends SosDoor {
 
     private Answer list(HttpServletRequest request) {
         try {
-            Listing listing = blobs.list();
+            IdList ids = blobs.list(request);
             return Answer.of(200).with("Content-Type", Plain.TYPE).with("X-Content-Type-Options", "nosniff")
-                    .body(out -> CutOff.guard(request, "list of blobs", () -> listing.writeTo(out)));
+                    .body(out -> CutOff.guard(request, "list of blobs", () -> ids.writeTo(out)));
         } catch (RuntimeException e) {
             return Plain.unread(e, request);
         }

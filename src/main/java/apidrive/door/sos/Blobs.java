@@ -1,51 +1,67 @@
 package apidrive.door.sos;
 
+import static apidrive.problem.Problem.FILE_NOT_FOUND;
+
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
+import apidrive.access.ClientAddresses;
+import apidrive.directory.Caller;
+import apidrive.directory.Directory;
+import apidrive.directory.FilePath;
+import apidrive.directory.FileVersion;
+import apidrive.directory.Listing;
+import apidrive.directory.Precondition;
+import apidrive.directory.Written;
 import apidrive.door.api.Admission;
 import apidrive.door.api.Answer;
+import apidrive.door.api.Senders;
 import apidrive.door.object.Handout;
+import apidrive.drive.Files;
 import apidrive.manifest.Label;
-import apidrive.name.HashNames;
-import apidrive.name.Mode;
-import apidrive.name.NameKey;
-import apidrive.name.NameRecord;
-import apidrive.name.Names;
+import apidrive.manifest.StoredObject;
 import apidrive.object.Condition;
-import apidrive.object.Named;
-import apidrive.object.ObjectRemoval;
+import apidrive.object.ObjectReader;
 import apidrive.object.ObjectWriter;
+import apidrive.object.OpenObject;
 import apidrive.object.Places;
+import apidrive.problem.ProblemException;
 import apidrive.repair.NetworkChunks;
-import apidrive.repair.Wish;
 import jakarta.servlet.http.HttpServletRequest;
 
-/** The network's objects by SOS ids: those that its clients gave, and the SHA-1 of whatever came in by any door. Threads share it. */
+/**
+ * The blobs of SOS clients: files in the space {@code sos}, whose names are the ids. A SHA-1 is also the id of any other public object with
+ * these bytes. Thread-safe.
+ */
 public final class Blobs {
-    static final String NAMESPACE = "sos";
+    private static final String SPACE = "sos";
+    private static final FilePath ALL = FilePath.parse(SPACE, "");
     private static final Pattern ID = Pattern.compile("[a-z0-9]+");
     private static final Pattern SHA1 = Pattern.compile("[0-9a-f]{40}");
 
-    private final Names names;
-    private final ObjectWriter writer;
-    private final ObjectRemoval removal;
-    private final Handout handout;
-    private final NetworkChunks chunks;
+    /** The objects that blobs are written and read with. */
+    public record Parts(Files files, Directory directory, Listing listing, ObjectWriter writer, ObjectReader reader, Handout handout,
+            NetworkChunks chunks, ClientAddresses addresses) {
+    }
+
+    /** A blob that was stored. */
+    record Stored(String id, long size) {
+    }
+
+    private final Parts parts;
     private final Places places;
     private final Admission admission;
     private final boolean isStrict;
 
-    /** {@code places} bound downloads at once. {@code isStrict}: an id that looks like a SHA-1 is the one of its bytes. */
-    public Blobs(Names names, ObjectWriter writer, ObjectRemoval removal, Handout handout, NetworkChunks chunks, Places places, Admission admission,
-            boolean isStrict) {
-        this.names = names;
-        this.writer = writer;
-        this.removal = removal;
-        this.handout = handout;
-        this.chunks = chunks;
+    /**
+     * {@code places} limits how many downloads run at the same time. If {@code isStrict}, an id that looks like a SHA-1
+     * must be the SHA-1 of the bytes.
+     */
+    public Blobs(Parts parts, Places places, Admission admission, boolean isStrict) {
+        this.parts = parts;
         this.places = places;
         this.admission = admission;
         this.isStrict = isStrict;
@@ -56,46 +72,60 @@ public final class Blobs {
     }
 
     /**
-     * Stores the request's body, which is all that its id, empty for its SHA-1, means from then on; returns that id and the bytes.
-     * Throws IOException where the body breaks off, DIGEST_MISMATCH, and what a store of an object throws.
+     * Stores the body of a request under an id; if that is empty, under its SHA-1. Throws IOException if the body breaks off,
+     * DIGEST_MISMATCH, and what storing an object throws.
      */
-    NameRecord put(Optional<String> id, HttpServletRequest request) throws IOException {
+    Stored put(Optional<String> id, HttpServletRequest request) throws IOException {
         Map<String, String> metadata = Metadata.of(request);
-        Label label = Metadata.label(metadata);
         Condition condition = isStrict ? id.filter(Blobs::isSha1).map(Condition::ofSha1).orElse(Condition.NONE) : Condition.NONE;
-        writer.requireAllowed(request.getContentLengthLong(), condition);
+        parts.writer().requireAllowed(request.getContentLengthLong(), condition);
         admission.foresee(request, ObjectWriter.chunks(Math.max(0, request.getContentLengthLong())));
-        Wish wish = chunks.wish(null, null);
-        return writer.write(request.getInputStream(), condition, label, wish, () -> admission.admit(request), (object, holder) ->
-                Named.of(names.putStored(new NameKey(NAMESPACE, id.orElse(object.digests().sha1())), object, metadata, Mode.VERSIONED, wish,
-                        holder, Optional.empty()).record()));
+        Written written = parts.files().put(object -> path(id.orElse(object.digests().sha1())), caller(request), Precondition.NONE,
+                new Files.Upload(request.getInputStream(), Metadata.label(metadata), metadata, condition,
+                        parts.chunks().wish(null, null), () -> admission.admit(request)));
+        StoredObject object = written.version().object();
+        return new Stored(id.orElse(object.digests().sha1()), object.size());
     }
 
-    /** The answer to a GET or HEAD of what an id means; empty where it means nothing. Throws as {@link Handout#of} does. */
+    /** Returns the answer to a GET or HEAD; empty if there is no such blob. Throws what {@link Handout#of} throws. */
     Optional<Answer> get(String id, HttpServletRequest request) {
-        return find(id).map(found -> handout.of(found, Metadata.fields(found.metadata()), request));
-    }
-
-    /**
-     * Takes what clients stored under an id from these doors, on all nodes; false where they stored nothing. As long as the deletion is
-     * remembered, and nobody stores it again, it is not found by its SHA-1 either, whoever else keeps it. Throws NAME_AWAY.
-     */
-    public boolean delete(String id) {
-        return isId(id) && removal.remove(new NameKey(NAMESPACE, id), chunks.wish(null, null)).isPresent();
-    }
-
-    /** All ids that clients gave, in order, to be written. Throws why they cannot be listed. */
-    Listing list() {
-        return new Listing(after -> names.texts(NAMESPACE, "", after, Listing.PAGE), chunks.wish(null, null).copies(), places.take());
-    }
-
-    private Optional<NameRecord> find(String id) {
-        Optional<NameRecord> known = names.findRecord(new NameKey(NAMESPACE, id));
-        Optional<NameRecord> given = known.filter(record -> !record.isDeleted());
-        if (!isSha1(id) || known.isPresent() && given.isEmpty()) {
-            return given;
+        Optional<FileVersion> found = parts.files().find(path(id), caller(request))
+                .filter(file -> !isStrict || !isSha1(id) || file.object().digests().sha1().equals(id));
+        if (found.isPresent()) {
+            FileVersion file = found.get();
+            return Optional.of(parts.handout().of(parts.reader().open(file.object()),
+                    Label.of(file.object().label().mediaType(), null), file.modifiedAt(), Metadata.fields(file.metadata()), request));
         }
-        return given.filter(found -> !isStrict || found.digests().sha1().equals(id)).or(() -> HashNames.parse(id).flatMap(names::find));
+        Optional<OpenObject> other = isSha1(id) ? parts.reader().openByHash(id) : Optional.empty();
+        return other.map(object -> parts.handout().of(object, object.object().label(), Instant.EPOCH, Map.of(), request));
+    }
+
+    /** Deletes a blob; returns false if there is none. Other files with the same bytes stay. */
+    public boolean delete(String id, Caller administrator) {
+        try {
+            parts.directory().delete(path(id), administrator, Precondition.NONE, false);
+            return true;
+        } catch (ProblemException e) {
+            if (e.problem() == FILE_NOT_FOUND) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    /** Returns all ids in order. */
+    IdList list(HttpServletRequest request) {
+        Caller caller = caller(request);
+        return new IdList(after -> parts.listing().page(ALL, caller, new Listing.Question("", after, IdList.PAGE, false)),
+                places.take());
+    }
+
+    private Caller caller(HttpServletRequest request) {
+        return new Caller(SPACE, Senders.client(parts.addresses(), request), true, Optional.empty());
+    }
+
+    private static FilePath path(String id) {
+        return FilePath.parse(SPACE, id);
     }
 
     private static boolean isSha1(String id) {

@@ -8,7 +8,7 @@ import apidrive.door.api.ProblemAnswers;
 import apidrive.problem.ProblemException;
 import jakarta.servlet.http.HttpServletRequest;
 
-/** Answers in the original's form, which is text whatever it says; where it has words of its own they are the original's to the byte. */
+/** Creates answers as SOS sends them: plain text, with exactly the same bytes where SOS has a text for the case. */
 final class Plain {
     static final String TYPE = "text/plain; charset=utf-8";
     private static final String UNREADABLE = "failed to read body\n";
@@ -20,15 +20,15 @@ final class Plain {
         return worded(Answer.of(status), text);
     }
 
-    /** A store that failed, with the status of its problem; {@code words} are the original's for it. */
+    /** Answers a store that failed, with the status of its problem and {@code words}, the text of SOS. */
     static Answer unstored(Exception thrown, HttpServletRequest request, String words) {
         return thrown instanceof IOException ? of(500, UNREADABLE) : worded(ProblemAnswers.of(thrown, request), words);
     }
 
-    /** A read that failed, with the status of its problem, in our words, for the original has none. */
+    /** Answers a read that failed, with the status and detail of its problem, because SOS has no text for it. */
     static Answer unread(RuntimeException thrown, HttpServletRequest request) {
         return worded(ProblemAnswers.of(thrown, request),
-                (thrown instanceof ProblemException failure ? failure.detail() : "not to be had now") + "\n");
+                (thrown instanceof ProblemException failure ? failure.detail() : "not available now") + "\n");
     }
 
     private static Answer worded(Answer answer, String text) {

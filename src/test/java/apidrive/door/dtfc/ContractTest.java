@@ -170,7 +170,7 @@ class ContractTest {
     }
 
     @Test
-    void dt_17_and_fault_11_the_last_name_counts_and_only_some_are_kept() {
+    void dt_17_and_fault_11_the_last_name_counts_and_a_deletion_removes_all() {
         byte[] data = bytes("seventeen");
         for (int i = 0; i < 20; i++) {
             put("/name" + i + ".txt", data);
@@ -181,8 +181,11 @@ class ContractTest {
         HttpResponse<byte[]> got = web.call("GET", "/" + hash, null);
         assertThat(header(got, "Content-Disposition")).isEqualTo("attachment; filename=\"last-one.md\"");
         assertThat(type(got)).isEqualTo("text/x-markdown; charset=utf-8");
-        assertThat(node.database().number("SELECT length(metadata->>'files') FROM apidrive.name WHERE is_newest AND namespace = 'dtfc' AND name = '"
-                + hash + "'")).isLessThan(100);
+        assertThat(node.database().number("SELECT count(*) FROM apidrive.version JOIN apidrive.entry USING (space, entry)"
+                + " WHERE key = '" + hash + "'")).as("versions").isOne();
+        web.call("DELETE", "/" + hash, null);
+        assertThat(node.database().number("SELECT count(*) FROM apidrive.dtfc_name WHERE sha512 = '\\x" + hash + "'"))
+                .as("file names").isZero();
     }
 
     @Test

@@ -175,7 +175,8 @@ class DtfcBoundsTest {
             String hash = put(web, "/wanted.bin", wanted);
             byte[] others = random(150_001);
             byte[] root = lyingRoot(web, others, hash);
-            node.database().execute("UPDATE apidrive.name SET digest = '\\x" + Chunk.of(root).digest() + "' WHERE sha512 = '\\x" + hash + "'");
+            node.database().execute("UPDATE apidrive.content SET root = '\\x" + Chunk.of(root).digest() + "',"
+                    + " size = 150001, sha1 = decode(repeat('00', 20), 'hex'), sha256 = decode(repeat('00', 32), 'hex')");
 
             assertThatThrownBy(() -> web.call("GET", "/" + hash, null)).isInstanceOf(RuntimeException.class);
             String answer = raw(node, "GET /" + hash + " HTTP/1.1\r\nHost: x\r\n");
@@ -190,8 +191,7 @@ class DtfcBoundsTest {
             Web web = new Web(node);
             String hash = put(web, "/wanted.bin", random(1_000));
             web.stored(random(2_000));
-            node.database().execute("UPDATE apidrive.name SET digest = (SELECT digest FROM apidrive.object WHERE sha512 = '\\x"
-                    + Sha512.of(random(2_000)) + "') WHERE sha512 = '\\x" + hash + "'");
+            node.database().execute("UPDATE apidrive.content SET root = '\\x" + Chunk.of(random(2_000)).digest() + "'");
             assertThat(web.call("GET", "/" + hash, null).statusCode()).isEqualTo(404);
         }
     }

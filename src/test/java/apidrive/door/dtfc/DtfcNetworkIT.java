@@ -23,12 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import apidrive.TestNetwork;
-import apidrive.admin.AdminCaller;
 import apidrive.door.object.Web;
 import apidrive.wire.Chunk;
-import apidrive.wire.Document;
 
-/** The dtfc door of nodes that are one network, each with a database of its own. */
+/** The dtfc protocol in an open network, where each node has a directory of its own. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DtfcNetworkIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -57,7 +55,6 @@ class DtfcNetworkIT {
             assertThat(got.body()).as("node %d", i).isEqualTo(data);
             assertThat(header(got, "Content-Disposition")).isEqualTo("attachment; filename=\"holiday-film.mp4\"");
             assertThat(web(i).call("HEAD", "/dtfc/" + hash, null).statusCode()).isEqualTo(200);
-            assertThat(text(web(i).call("GET", "/dtfc/holiday-film.mp4/sha512", null))).contains(hash);
         }
     }
 
@@ -110,63 +107,6 @@ class DtfcNetworkIT {
             hanging.rollback();
         }
         assertThat(web(asking).call("GET", "/" + hash, null).body()).isEqualTo(data);
-    }
-
-    @Test
-    void dt_7_and_fault_15_a_deletion_reaches_a_node_that_was_away_and_a_new_upload_too() {
-        byte[] data = bytes("deleted while one is away");
-        String hash = put(0, "/away.txt", data);
-        assertThat(text(web(3).call("GET", "/" + hash, null))).isEqualTo("deleted while one is away");
-        network.stop(3);
-        try {
-            assertThat(web(0).call("DELETE", "/" + hash + "/allpeers", null).statusCode()).isEqualTo(200);
-            assertThat(web(1).call("GET", "/" + hash, null).statusCode()).isEqualTo(404);
-            assertThat(web(2).call("HEAD", "/" + hash, null).statusCode()).isEqualTo(404);
-        } finally {
-            network.startAgain(3);
-        }
-        network.awaitWhole();
-        Awaitility.await().atMost(PATIENCE).untilAsserted(() -> assertThat(web(3).call("GET", "/" + hash, null).statusCode()).isEqualTo(404));
-        for (int other : new int[] {0, 1, 2}) {
-            assertThat(web(other).call("GET", "/" + hash, null).statusCode()).as("nobody brings it back").isEqualTo(404);
-        }
-        put(2, "/away.txt", data);
-        assertThat(text(web(0).call("GET", "/" + hash, null))).isEqualTo("deleted while one is away");
-    }
-
-    @Test
-    void dt_12_a_mark_set_on_one_node_holds_on_all_for_get_and_head_and_nobody_takes_it_away_by_storing_or_deleting() {
-        byte[] data = bytes("marked");
-        String hash = put(0, "/marked.txt", data);
-        AdminCaller admin = new AdminCaller(network.node(1)).signedIn();
-        admin.put("dtfc/marks/" + hash, new Document().with("Status", 403));
-        for (int i = 0; i < SIZE; i++) {
-            assertThat(text(web(i).call("GET", "/" + hash, null))).as("node %d", i).isEqualTo("403 Forbidden.\n");
-            assertThat(web(i).call("HEAD", "/" + hash, null).statusCode()).isEqualTo(403);
-            assertThat(web(i).call("DELETE", "/" + hash, null).statusCode()).isEqualTo(403);
-            assertThat(web(i).call("PUT", "/marked.txt", data).statusCode()).isEqualTo(403);
-        }
-        admin.put("dtfc/marks/" + hash, new Document().with("Status", 404));
-        assertThat(text(web(2).call("GET", "/" + hash, null))).isEqualTo("404 Not Found.\n");
-        assertThat(web(2).call("HEAD", "/" + hash, null).statusCode()).isEqualTo(404);
-        assertThat(web(2).call("PUT", "/marked.txt", data).statusCode()).isEqualTo(410);
-
-        admin.delete("dtfc/marks/" + hash);
-        assertThat(text(web(3).call("GET", "/" + hash, null))).isEqualTo("marked");
-    }
-
-    @Test
-    void dt_12_what_never_came_can_be_marked_and_is_free_again_after_that() {
-        byte[] data = bytes("marked before it came");
-        String hash = Sha512.of(data);
-        AdminCaller admin = new AdminCaller(network.node(0)).signedIn();
-        admin.put("dtfc/marks/" + hash, new Document().with("Status", 403));
-        assertThat(web(1).call("GET", "/" + hash, null).statusCode()).isEqualTo(403);
-        assertThat(web(1).call("PUT", "/a.txt", data).statusCode()).isEqualTo(403);
-        admin.delete("dtfc/marks/" + hash);
-        assertThat(web(1).call("GET", "/" + hash, null).statusCode()).as("of an upload that was refused nothing is left").isEqualTo(404);
-        put(1, "/a.txt", data);
-        assertThat(header(web(2).call("GET", "/" + hash, null), "Content-Disposition")).contains("a.txt");
     }
 
     @Test

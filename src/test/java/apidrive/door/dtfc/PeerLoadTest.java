@@ -124,7 +124,7 @@ class PeerLoadTest {
             HttpResponse<byte[]> lie = web.call("GET", "/" + hash, null);
             assertThat(lie.statusCode()).isEqualTo(404);
             assertThat(text(lie)).isEqualTo("404 Not Found.\n");
-            assertThat(node.database().number("SELECT count(*) FROM apidrive.name")).isZero();
+            assertThat(node.database().number("SELECT count(*) FROM apidrive.content")).isZero();
             other.keep(data, "honest.txt");
             HttpResponse<byte[]> got = web.call("GET", "/" + hash, null);
             assertThat(got.body()).isEqualTo(data);

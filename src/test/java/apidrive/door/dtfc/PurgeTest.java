@@ -115,8 +115,8 @@ class PurgeTest {
                 : list.equals("LONG") ? "a".repeat(1_000) : list;
         HttpResponse<byte[]> refused = call("?most=10", body);
         assertThat(refused.statusCode()).as(text(refused)).isEqualTo(400);
-        assertThat(text(refused)).contains(list.equals("UNSORTED") ? "not in order"
-                : list.equals("LONG") ? "more than 200 bytes" : "no SHA-512");
+        assertThat(text(refused)).contains(list.equals("UNSORTED") ? "not sorted"
+                : list.equals("LONG") ? "more than 200 bytes" : "not a SHA-512");
         assertThat(seen(hashes)).hasSize(3);
     }
 
@@ -154,9 +154,10 @@ class PurgeTest {
 
     /** Everything was stored so much earlier. */
     private void age(String duration) {
-        node.database().execute("UPDATE apidrive.name SET made_at = made_at - interval '" + duration + "',"
-                + " metadata = CASE WHEN jsonb_exists(metadata, 'stored') THEN metadata || '{\"stored\": \"earlier\"}' ELSE metadata END"
-                + " WHERE namespace = 'dtfc' AND name !~ '^file:'");
+        for (String table : List.of("entry", "version")) {
+            node.database().execute("UPDATE apidrive." + table + " SET modified_at = modified_at - interval '" + duration
+                    + "'");
+        }
     }
 
     private List<String> seen(List<String> hashes) {

@@ -92,7 +92,7 @@ class ToolsIT {
         run("curl", "-fsSOJ", url("/" + Sha512.of(film)));
         assertThat(folder.resolve("holiday-film.mp4")).hasBinaryContent(film);
         assertThat(run("curl", "-sS", url("/" + Sha512.of(secret)))).isEqualTo("403 Forbidden.\n");
-        assertThat(node.database().texts("SELECT file_name FROM apidrive_view.names WHERE namespace = 'dtfc' AND is_newest AND sha512 = '"
+        assertThat(node.database().texts("SELECT file_name FROM apidrive_view.objects WHERE sha512 = '"
                 + Sha512.of(film) + "'")).as("as SQL shows it").contains("holiday-film.mp4");
     }
 

@@ -13,16 +13,8 @@ import apidrive.sql.EmbeddedDatabase;
 public final class Counts {
     /** By how much what is counted differs from the rows. */
     static final String DIFFERENCE = """
-            WITH named AS (
-                SELECT root_sha256, size FROM apidrive_view.names
-                 WHERE is_newest AND NOT is_deleted AND (pin IS NOT NULL OR namespace NOT IN ('sha1', 'sha256', 'sha512')))
-            SELECT (SELECT abs(used - count(id)) + abs(slots.bytes - COALESCE(sum(size), 0))
-                      FROM apidrive_view.slots LEFT JOIN apidrive_view.chunks ON true GROUP BY used, slots.bytes)
-                 + (SELECT abs(names - count(size)) + abs(logical_bytes - COALESCE(sum(size), 0))
-                      FROM apidrive_view.usage LEFT JOIN named ON true GROUP BY names, logical_bytes)
-                 + (SELECT abs(content_bytes - COALESCE(sum(size), 0))
-                      FROM apidrive_view.usage LEFT JOIN (SELECT DISTINCT root_sha256, size FROM named) AS contents ON true
-                     GROUP BY content_bytes)""";
+            SELECT abs(used - count(id)) + abs(slots.bytes - COALESCE(sum(size), 0))
+              FROM apidrive_view.slots LEFT JOIN apidrive_view.chunks ON true GROUP BY used, slots.bytes""";
     static final String CHUNKS = "SELECT count(*) FROM apidrive.chunk";
     static final String PINS = "SELECT count(*) FROM apidrive.pin";
     static final String LEFTOVERS = "SELECT leftovers FROM apidrive_view.slots";

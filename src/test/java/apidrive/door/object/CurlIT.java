@@ -93,19 +93,6 @@ class CurlIT {
         assertThat(folder.resolve("big.apidrive")).isNotEmptyFile();
     }
 
-    @Test
-    void documented_commands_store_list_and_delete_names() throws Exception {
-        Files.write(folder.resolve("cat.jpg"), Arrays.copyOf(DATA, 200_000));
-        String root = new Web(node).stored(Arrays.copyOf(DATA, 100_000));
-        String out = DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL, "url=" + url(""), "root=" + root,
-                DocumentedCommands.blocks("names.md").get(0), "cmp by-hash cat.jpg",
-                "curl -s $url/api/drive/name/photos/the-same.jpg | sha256sum",
-                "command curl -s -o /dev/null -w '%{http_code}' $url/api/drive/name/photos/2026/cat.jpg");
-
-        assertThat(out).contains("\"Metadata\":{\"colour\":\"red\"}").contains("apidrive-meta-colour: red")
-                .contains(Digest.of(Arrays.copyOf(DATA, 100_000)) + "  -").endsWith("404");
-    }
-
     /** What it prints; it may fail. */
     private String curl(String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("curl", "--noproxy", "*"));

@@ -309,6 +309,25 @@ class ObjectTest {
     }
 
     @Test
+    void a_file_with_a_forged_root_is_not_found_by_the_hashes_that_the_root_claims() {
+        byte[] wanted = random(4_322);
+        String sha1 = sha("SHA-1", wanted);
+        String sha512 = sha("SHA-512", wanted);
+        byte[] forged = web.call("GET", "/api/drive/chunk/" + root, null).body().clone();
+        System.arraycopy(HexFormat.of().parseHex(sha1 + sha("SHA-256", wanted) + sha512), 0, forged, 32, 20 + 32 + 64);
+        String liar = document(web.call("PUT", "/api/drive/chunk", forged)).text("Id").orElseThrow();
+        HttpResponse<byte[]> file = web.call("PUT", "/api/drive/files/public/forged?root=" + liar, null);
+        assertThat(file.statusCode()).as(Web.text(file)).isEqualTo(201);
+        assertThat(header(file, "ETag")).as("the claim").contains(sha("SHA-256", wanted));
+
+        List<String> paths = List.of(PATH + "/" + sha1, PATH + "/" + sha("SHA-256", wanted), PATH + "/" + sha512,
+                "/fetch/" + sha1, "/blob/" + sha1, "/" + sha512);
+        assertThat(paths).allSatisfy(path -> assertThat(web.call("GET", path, null).statusCode()).isEqualTo(404));
+        web.stored(wanted);
+        assertThat(paths).allSatisfy(path -> assertThat(web.call("GET", path, null).body()).isEqualTo(wanted));
+    }
+
+    @Test
     void an_object_that_lost_a_chunk_is_a_problem_at_its_beginning_and_a_broken_connection_later() throws Exception {
         byte[] data = random(3_000_000);
         String lost = web.stored(data);

@@ -101,11 +101,10 @@ class UploadTest {
         byte[] data = random(70_003);
         String upload = header(create(data.length, "Upload-Metadata", "lifetime UDJE"), "Location");  // P2D
         patch(upload, 0, data);
-        HttpResponse<byte[]> named = web.call("GET", "/api/drive/name/sha256/" + header(web.call("GET", header(head(upload),
-                "Object-Location"), null), "ETag").replace("\"", ""), null);
+        String root = header(head(upload), "Object-Location").replaceFirst(".*/", "");
 
-        assertThat(ZonedDateTime.parse(header(named, "Apidrive-Ends"), DateTimeFormatter.RFC_1123_DATE_TIME).toInstant())
-                .isBetween(Instant.now().plus(Duration.ofHours(47)), Instant.now().plus(Duration.ofHours(49)));
+        assertThat(node.database().number("SELECT count(*) FROM apidrive.object_pin WHERE root = '" + root
+                + "' AND ends_at BETWEEN now() + interval '47 hours' AND now() + interval '49 hours'")).isOne();
         assertThat(create(1, "Upload-Metadata", "lifetime " + Base64.getEncoder().encodeToString("for ever".getBytes(StandardCharsets.UTF_8))).statusCode()).isEqualTo(400);
         assertThat(create(1, "Upload-Metadata", "lifetime").statusCode()).isEqualTo(400);
     }

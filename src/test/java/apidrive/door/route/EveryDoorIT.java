@@ -36,23 +36,21 @@ class EveryDoorIT {
 
     /** A way in. */
     private enum Way {
-        OBJECT, RESUMABLE, NAME, SOS_UPLOAD, SOS_BLOB, DTFC, BELOW_SOS, BELOW_DTFC
+        OBJECT, RESUMABLE, FILE, SOS_UPLOAD, SOS_BLOB, DTFC, BELOW_SOS, BELOW_DTFC
     }
 
-    /** A file that was stored, and all that it is found by. */
+    /** A file that was stored, and the paths at which every node finds it. */
     private record Stored(String what, byte[] data, List<String> paths) {
-        /** {@code own} are the paths that only its own door can name it by. */
-        private static Stored of(String what, byte[] data, List<String> own) {
+        private static Stored of(String what, byte[] data) {
             String sha1 = hash("SHA-1", data);
             String sha256 = hash("SHA-256", data);
             String sha512 = hash("SHA-512", data);
-            List<String> paths = new ArrayList<>(own);
+            List<String> paths = new ArrayList<>();
             for (String id : List.of(root(data), sha1, sha256, sha512)) {
                 paths.add("/api/drive/object/" + id);
             }
-            paths.addAll(List.of("/api/drive/name/sha1/" + sha1, "/api/drive/name/sha256/" + sha256, "/api/drive/name/sha512/" + sha512,
-                    "/fetch/" + sha1, "/sos/fetch/" + sha1 + ".ext", "/blob/" + sha1, "/sos/blob/" + sha1, "/" + sha512,
-                    "/dtfc/" + sha512));
+            paths.addAll(List.of("/fetch/" + sha1, "/sos/fetch/" + sha1 + ".ext", "/blob/" + sha1, "/sos/blob/" + sha1,
+                    "/" + sha512, "/dtfc/" + sha512));
             return new Stored(what, data, paths);
         }
     }
@@ -95,7 +93,7 @@ class EveryDoorIT {
         byte[] data = random(number % 2 == 0 ? 50_000 + number : 140_000 + number);
         String what = way + " " + number;
         return switch (way) {
-            case OBJECT -> stored(what, data, web.call("PUT", "/api/drive/object", data), List.of());
+            case OBJECT -> stored(what, data, web.call("PUT", "/api/drive/object", data));
             case RESUMABLE -> {
                 HttpResponse<byte[]> upload = web.call("POST", "/api/drive/upload", null, TUS, "1.0.0", "Upload-Length",
                         Integer.toString(data.length));
@@ -103,22 +101,20 @@ class EveryDoorIT {
                 int half = data.length / 2;
                 append(web, url, data, 0, half);
                 append(web, url, data, half, data.length);
-                yield Stored.of(what, data, List.of());
+                yield Stored.of(what, data);
             }
-            case NAME -> stored(what, data, web.call("PUT", "/api/drive/name/files/file" + number, data),
-                    List.of("/api/drive/name/files/file" + number));
-            case SOS_UPLOAD -> stored(what, data, web.call("POST", "/upload", data), List.of());
-            case BELOW_SOS -> stored(what, data, web.call("POST", "/sos/upload", data), List.of());
-            case SOS_BLOB -> stored(what, data, web.call("POST", "/blob/file" + number, data),
-                    List.of("/blob/file" + number, "/sos/fetch/file" + number + ".txt"));
-            case DTFC -> stored(what, data, web.call("PUT", "/file" + number + ".bin", data), List.of());
-            case BELOW_DTFC -> stored(what, data, web.call("PUT", "/dtfc/file" + number + ".bin", data), List.of());
+            case FILE -> stored(what, data, web.call("PUT", "/api/drive/files/public/file" + number, data));
+            case SOS_UPLOAD -> stored(what, data, web.call("POST", "/upload", data));
+            case BELOW_SOS -> stored(what, data, web.call("POST", "/sos/upload", data));
+            case SOS_BLOB -> stored(what, data, web.call("POST", "/blob/file" + number, data));
+            case DTFC -> stored(what, data, web.call("PUT", "/file" + number + ".bin", data));
+            case BELOW_DTFC -> stored(what, data, web.call("PUT", "/dtfc/file" + number + ".bin", data));
         };
     }
 
-    private static Stored stored(String what, byte[] data, HttpResponse<byte[]> answer, List<String> own) {
+    private static Stored stored(String what, byte[] data, HttpResponse<byte[]> answer) {
         assertThat(answer.statusCode()).as(what + " " + text(answer)).isIn(200, 201);
-        return Stored.of(what, data, own);
+        return Stored.of(what, data);
     }
 
     private static void append(Web web, String url, byte[] data, int from, int to) {
@@ -139,12 +135,10 @@ class EveryDoorIT {
         });
     }
 
-    /** Returns when three nodes have each chunk and each name: two that are lost take none along then. */
+    /** Returns when three nodes have each chunk, so that the loss of two nodes loses none. */
     private static void awaitCopies(TestNetwork network) {
-        Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> {
-            assertThat(rare(network, "SELECT id::text FROM apidrive.chunk")).as("chunks on fewer than three nodes").isEmpty();
-            assertThat(rare(network, "SELECT id::text FROM apidrive.name WHERE is_newest")).as("names on fewer than three nodes").isEmpty();
-        });
+        Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofMillis(500)).untilAsserted(() ->
+                assertThat(rare(network, "SELECT id::text FROM apidrive.chunk")).as("chunks on fewer nodes").isEmpty());
     }
 
     private static List<String> rare(TestNetwork network, String query) {

@@ -41,6 +41,7 @@ import apidrive.wire.Document;
 /** DT-25 and C9a: one switch has every write, by every door, bring a token. */
 @Timeout(120)
 class WriteTokensTest {
+    private static final String ENTRIES = "SELECT count(*) FROM apidrive.entry";
     private static final byte[] DATA = random(3_000);
     private static final String CHUNK = "/api/drive/chunk/" + Chunk.of(DATA).id();
     private static final String NOBODY = "apidrive_" + "0".repeat(32) + "_" + "a".repeat(43);
@@ -65,8 +66,8 @@ class WriteTokensTest {
     @ParameterizedTest
     @CsvSource(nullValues = "-", value = {"PUT,/api/drive/chunk,-", "POST,/api/drive/chunk,-", "POST,/api/drive/store,-",
         "POST,/api/drive/batch/store,-", "PUT,/api/drive/object,-", "POST,/api/drive/object,-", "DELETE,/api/drive/object/abc,-",
-        "PUT,/api/drive/name/a/b,-",
-        "DELETE,/api/drive/name/a/b,-", "POST,/api/drive/upload,-", "PATCH,/api/drive/upload/x,-", "DELETE,/api/drive/upload/x,-",
+        "PUT,/api/drive/files/public/a,-", "DELETE,/api/drive/files/public/a,-",
+        "POST,/api/drive/upload,-", "PATCH,/api/drive/upload/x,-", "DELETE,/api/drive/upload/x,-",
         "PUT,/API/Drive/Chunk/,-", "PROPFIND,/api/drive/slots,-",
         "POST,/upload,{\"error\":\"upload failed\"}", "POST,/sos/upload,{\"error\":\"upload failed\"}",
         "POST,/blob/abc,whoever writes", "POST,/sos/blob/abc,whoever writes", "PUT,/a.txt,401 Unauthorized.",
@@ -93,8 +94,10 @@ class WriteTokensTest {
         assertThat(web.call("POST", "/upload", data, proof).statusCode()).isEqualTo(200);
         assertThat(web.call("POST", "/sos/blob/abc", data, proof).statusCode()).isEqualTo(200);
         assertThat(web.call("PUT", "/a.txt", data, proof).statusCode()).isEqualTo(200);
-        assertThat(web.call("PUT", "/api/drive/name/files/a", data, proof).statusCode()).isIn(200, 201);
-        assertThat(web.call("DELETE", "/api/drive/name/files/a", null, proof).statusCode()).isEqualTo(204);
+        HttpResponse<byte[]> file = web.call("PUT", "/api/drive/files/public/a", data, proof);
+        assertThat(file.statusCode()).isEqualTo(201);
+        assertThat(web.call("DELETE", "/api/drive/files/public/a", null, "Authorization", proof[1], "Apidrive-Secret",
+                document(file).text("Secret").orElseThrow()).statusCode()).isEqualTo(204);
         String hash = document(web.call("PUT", "/dtfc/b.txt", data, proof)).text("sha512").orElseThrow();
         assertThat(web.call("DELETE", "/" + hash, null, proof).statusCode()).isEqualTo(200);
         HttpResponse<byte[]> upload = web.call("POST", "/api/drive/upload", null, "Authorization", proof[1], "Tus-Resumable", "1.0.0",
@@ -192,14 +195,16 @@ class WriteTokensTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/api/drive/name/files/../../../admin/x", "/api/drive/name/files/../../../peer/x",
-        "/api/admin/../drive/name/files/x", "/api/admin/..;/drive/name/files/x",
-        "/api/drive/name/files/x/../../../../../api/drive/retrieve", "//api/drive/name/files/x",
-        "/api/drive/name/files/%2e%2e/%2e%2e/%2e%2e/admin/x", "/api/admin/%2e%2e/drive/chunk", "/api/drive;x/name/files/x",
+    @ValueSource(strings = {"/api/drive/files/public/../../../admin/x", "/api/drive/files/public/../../../peer/x",
+        "/api/admin/../drive/files/public/x", "/api/admin/..;/drive/files/public/x",
+        "/api/drive/files/public/x/../../../../../api/drive/retrieve", "//api/drive/files/public/x",
+        "/api/drive/files/public/%2e%2e/%2e%2e/%2e%2e/admin/x", "/api/admin/%2e%2e/drive/chunk",
+        "/api/drive;x/files/public/x",
         "/api/drive/retrieve/../chunk"})
     void no_detour_leads_past_it(String path) throws IOException {
+        long before = node.database().number(ENTRIES);
         assertThat(raw("PUT " + path + " HTTP/1.1\r\n")).matches("(?s)HTTP/1.1 4\\d\\d .*").doesNotContain("\"Root\"");
-        assertThat(node.database().number("SELECT count(*) FROM apidrive.name WHERE namespace = 'files' AND name LIKE '%x%'")).isZero();
+        assertThat(node.database().number(ENTRIES)).isEqualTo(before);
     }
 
     @Test

@@ -179,7 +179,7 @@ class ApiServerTest {
         try (TestNode node = TestNode.start()) {
             Web there = new Web(node);
             there.call("POST", "/blob/kept", random(5));
-            node.database().execute("ALTER TABLE apidrive.name RENAME TO elsewhere");
+            node.database().execute("ALTER TABLE apidrive.entry RENAME TO elsewhere");
             assertThat(there.call("GET", "/blob/kept", null).statusCode()).isGreaterThanOrEqualTo(500);
             assertThat(there.call("HEAD", "/fetch/kept", null).statusCode()).isGreaterThanOrEqualTo(500);
             assertThat(there.call("GET", "/blobs", null).statusCode()).isGreaterThanOrEqualTo(500);

@@ -80,7 +80,7 @@ class BreaksTest {
     void sos_3_more_names_than_a_page_has_are_all_listed_in_order() throws Exception {
         try (TestNode many = TestNode.start()) {
             Web there = new Web(many);
-            int count = Listing.PAGE + 1;
+            int count = IdList.PAGE + 1;
             ExecutorService threads = Executors.newFixedThreadPool(8);
             try {
                 List<Callable<Integer>> posts = IntStream.range(0, count).<Callable<Integer>>mapToObj(i -> () -> there.call("POST",

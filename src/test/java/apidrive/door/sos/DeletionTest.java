@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -35,20 +36,16 @@ class DeletionTest {
     }
 
     @Test
-    void a_blob_is_gone_by_every_route_until_somebody_stores_it_again() {
+    void a_deleted_blob_is_gone_by_every_route_until_a_client_stores_it_again() {
         byte[] data = random(70_000);
         String id = Sha1.of(data);
         web.call("POST", "/upload", data, "X-Colour", "blue");
-        web.call("POST", "/blob/named", data);
         assertThat(admin.delete("sos/" + id).statusCode()).isEqualTo(204);
+        assertThat(text(web.call("GET", "/blobs", null))).doesNotContain(id);
         for (String path : List.of("/fetch/" + id, "/fetch/" + id + ".jpg", "/blob/" + id, "/sos/blob/" + id)) {
-            assertThat(web.call("GET", path, null).statusCode()).as(path).isEqualTo(404);
+            Awaitility.await(path).until(() -> web.call("GET", path, null).statusCode() == 404);
             assertThat(web.call("HEAD", path, null).statusCode()).as(path).isEqualTo(404);
         }
-        assertThat(text(web.call("GET", "/blobs", null))).doesNotContain(id).contains("named");
-        assertThat(web.call("GET", "/blob/named", null).body()).as("another id of the same bytes").isEqualTo(data);
-        assertThat(admin.delete("sos/named").statusCode()).isEqualTo(204);
-        assertThat(web.call("GET", "/blob/named", null).statusCode()).isEqualTo(404);
         assertThat(admin.delete("sos/" + id).statusCode()).as("twice").isEqualTo(404);
 
         web.call("POST", "/upload", data);
@@ -57,16 +54,21 @@ class DeletionTest {
     }
 
     @Test
-    void what_other_doors_keep_of_it_they_keep() {
+    void a_deletion_leaves_objects_and_files_with_the_same_bytes() {
         byte[] data = random(80_000);
+        String id = Sha1.of(data);
         String root = web.stored(data);
-        web.call("PUT", "/api/drive/name/files/kept", data);
+        web.call("PUT", "/api/drive/files/public/kept", data);
+        web.call("POST", "/blob/named", data);
         web.call("POST", "/upload", data);
-        assertThat(admin.delete("sos/" + Sha1.of(data)).statusCode()).isEqualTo(204);
-        assertThat(web.call("GET", "/fetch/" + Sha1.of(data), null).statusCode()).isEqualTo(404);
-        assertThat(web.call("GET", "/api/drive/object/" + root, null).body()).isEqualTo(data);
-        assertThat(web.call("GET", "/api/drive/object/" + Sha1.of(data), null).body()).isEqualTo(data);
-        assertThat(web.call("GET", "/api/drive/name/files/kept", null).body()).isEqualTo(data);
+        assertThat(admin.delete("sos/" + id).statusCode()).isEqualTo(204);
+        assertThat(text(web.call("GET", "/blobs", null))).doesNotContain(id).contains("named");
+        Awaitility.await("pins of the others").until(() ->
+                node.database().number("SELECT count(*) FROM apidrive.pin WHERE chunk = '" + root + "'") == 3);
+        for (String path : List.of("/blob/named", "/fetch/" + id, "/api/drive/object/" + root,
+                "/api/drive/files/public/kept")) {
+            assertThat(web.call("GET", path, null).body()).as(path).isEqualTo(data);
+        }
     }
 
     @Test

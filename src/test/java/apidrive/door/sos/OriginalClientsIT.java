@@ -6,6 +6,8 @@ import static apidrive.door.object.Web.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -14,6 +16,7 @@ import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 import apidrive.TestNetwork;
 import apidrive.TestNode;
@@ -68,8 +71,10 @@ class OriginalClientsIT {
     }
 
     @Test
-    void sos_27_and_31_what_one_node_takes_every_node_gives_out_without_any_job_also_when_two_of_five_are_down() throws Exception {
-        try (TestNetwork network = TestNetwork.start(5, FAST)) {
+    void sos_27_and_31_what_one_node_takes_every_node_gives_out_without_any_job_also_when_two_of_five_are_down(@TempDir Path folder)
+            throws Exception {
+        Path key = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share");
+        try (TestNetwork network = TestNetwork.startWithDirectory(5, key)) {
             byte[] data = random(400_000);
             assertThat(new Web(network.node(0)).call("POST", "/upload", data, "X-Colour", "blue").statusCode()).isEqualTo(200);
             new Web(network.node(1)).call("POST", "/blob/other", random(10));
@@ -91,9 +96,9 @@ class OriginalClientsIT {
             });
             String[] all = IntStream.range(0, 5).mapToObj(i -> network.node(i).uri("").toString()).toArray(String[]::new);
             assertThat(new OriginalApi(all).replicate()).isEqualTo(new OriginalApi.Mirrored(0, List.of()));
-            network.stop(0);
-            network.stop(1);
-            for (int i = 2; i < 5; i++) {
+            network.stop(3);
+            network.stop(4);
+            for (int i = 0; i < 3; i++) {
                 Web web = new Web(network.node(i));
                 assertThat(web.call("GET", "/fetch/" + Sha1.of(data), null).body()).as("node %d", i).isEqualTo(data);
                 assertThat(text(web.call("GET", "/blobs", null))).isEqualTo("[\"" + Sha1.of(data) + "\",\"other\"]");
@@ -134,11 +139,14 @@ class OriginalClientsIT {
             Web web = new Web(node);
             web.call("POST", "/blob/id000000", random(100));
             node.database().execute("""
-                    INSERT INTO apidrive.name
-                    SELECT md5('id' || i)::uuid, version, sum + i, true, namespace, 'id' || lpad(i::text, 6, '0'), digest, size, sha1,
-                           sha256, sha512, media_type, file_name, metadata - 'apidrive:holder', made_at
-                      FROM apidrive.name, generate_series(1, 99999) AS i
-                     WHERE namespace = 'sos' AND is_newest""");
+                    WITH first AS (SELECT * FROM apidrive.entry JOIN apidrive.version USING (space, entry, version, modified_at)
+                                    WHERE key = 'id000000'),
+                         added AS (INSERT INTO apidrive.entry (space, parent, key, version, modified_at)
+                                   SELECT space, parent, 'id' || lpad(i::text, 6, '0'), version, modified_at
+                                     FROM first, generate_series(1, 99999) AS i
+                                   RETURNING entry)
+                    INSERT INTO apidrive.version (space, entry, version, content, media_type, metadata, modified_at)
+                    SELECT space, added.entry, version, content, media_type, metadata, modified_at FROM first, added""");
             String list = text(web.call("GET", "/blobs", null));
             String[] ids = list.substring(2, list.length() - 2).split("\",\"");
             assertThat(ids).hasSize(100_000).isSorted().startsWith("id000000", "id000001").endsWith("id099999");

@@ -1,0 +1,34 @@
+CREATE TABLE apidrive.dtfc_switch (
+    verb   text        NOT NULL PRIMARY KEY CHECK (verb IN ('put', 'get', 'head', 'delete')),
+    off_at timestamptz NOT NULL DEFAULT now()
+);
+
+COMMENT ON TABLE apidrive.dtfc_switch IS
+    'One row per HTTP method that an administrator disabled for the dtfc protocol';
+COMMENT ON COLUMN apidrive.dtfc_switch.verb IS 'The HTTP method, in lower case';
+COMMENT ON COLUMN apidrive.dtfc_switch.off_at IS 'When an administrator disabled the method';
+
+-- A mark belongs to the hash and not to a file: an administrator can mark bytes that nobody has stored yet.
+CREATE TABLE apidrive.dtfc_mark (
+    sha512    bytea       NOT NULL PRIMARY KEY CHECK (octet_length(sha512) = 64),
+    status    smallint    NOT NULL CHECK (status IN (403, 404, 410)),
+    marked_at timestamptz NOT NULL DEFAULT now()
+);
+
+COMMENT ON TABLE apidrive.dtfc_mark IS 'One row per SHA-512 whose bytes clients of the dtfc protocol cannot read';
+COMMENT ON COLUMN apidrive.dtfc_mark.sha512 IS 'SHA-512 of the bytes';
+COMMENT ON COLUMN apidrive.dtfc_mark.status IS
+    '403 or 404: clients get this status, as an administrator decided; 410: a client deleted the bytes';
+COMMENT ON COLUMN apidrive.dtfc_mark.marked_at IS 'When the row was written';
+
+CREATE TABLE apidrive.dtfc_name (
+    name   text COLLATE "C" NOT NULL PRIMARY KEY,
+    sha512 bytea            NOT NULL CHECK (octet_length(sha512) = 64)
+);
+
+-- Finds the file names of bytes that a client deletes.
+CREATE INDEX dtfc_name_by_sha512 ON apidrive.dtfc_name (sha512);
+
+COMMENT ON TABLE apidrive.dtfc_name IS 'One row per file name that clients of the dtfc protocol used';
+COMMENT ON COLUMN apidrive.dtfc_name.name IS 'File name as the dtfc protocol writes it: in lower case, without accents';
+COMMENT ON COLUMN apidrive.dtfc_name.sha512 IS 'SHA-512 of the bytes that were last stored under this name';

@@ -1,0 +1,286 @@
+-- Views for people and programs. They run with the rights of their owner, so a reader needs only USAGE on this schema
+-- and SELECT on the views.
+CREATE SCHEMA apidrive_view;
+
+COMMENT ON SCHEMA apidrive_view IS 'A supported interface: views keep their columns, new ones come at the end';
+
+CREATE VIEW apidrive_view.chunks AS
+SELECT id, size, encode(digest, 'hex') AS sha256, apidrive.real_time(stored_at) AS stored_at,
+       apidrive.real_time(leased_until) AS leased_until, is_pinned, apidrive.real_time(damaged_at) AS damaged_at,
+       apidrive.real_time(checked_at) AS checked_at, epoch, copies
+  FROM apidrive.chunk;
+
+COMMENT ON VIEW apidrive_view.chunks IS
+    'One row per chunk on this node, expired chunks included until their slot is freed';
+COMMENT ON COLUMN apidrive_view.chunks.id IS 'Id of the chunk';
+COMMENT ON COLUMN apidrive_view.chunks.size IS 'Size in bytes';
+COMMENT ON COLUMN apidrive_view.chunks.sha256 IS 'SHA-256 of the bytes';
+COMMENT ON COLUMN apidrive_view.chunks.stored_at IS 'When the chunk was stored';
+COMMENT ON COLUMN apidrive_view.chunks.leased_until IS
+    'End of the lease, which each retrieval extends; in the past if the chunk has none';
+COMMENT ON COLUMN apidrive_view.chunks.is_pinned IS
+    'Whether a file or object needs the chunk, which keeps it without a lease';
+COMMENT ON COLUMN apidrive_view.chunks.damaged_at IS
+    'When the bytes were found not to match the SHA-256; null: they match';
+COMMENT ON COLUMN apidrive_view.chunks.checked_at IS 'When the bytes last matched the SHA-256; null: not read yet';
+COMMENT ON COLUMN apidrive_view.chunks.epoch IS
+    'Number of the partition that holds the bytes; 0: that of pinned chunks';
+COMMENT ON COLUMN apidrive_view.chunks.copies IS 'Copies that the network should have';
+
+CREATE VIEW apidrive_view.expiry_calendar AS
+SELECT ((leased_until + (SELECT apidrive.real_time(now()) - now())) AT TIME ZONE 'UTC')::date AS day,
+       count(*) AS chunks, sum(size)::bigint AS bytes
+  FROM apidrive.chunk
+ WHERE NOT is_pinned
+ GROUP BY 1;
+
+COMMENT ON VIEW apidrive_view.expiry_calendar IS
+    'One row per day on which chunks expire, unless their leases are extended';
+COMMENT ON COLUMN apidrive_view.expiry_calendar.day IS 'Day in UTC';
+COMMENT ON COLUMN apidrive_view.expiry_calendar.chunks IS 'Number of chunks that expire on this day';
+COMMENT ON COLUMN apidrive_view.expiry_calendar.bytes IS 'Bytes of these chunks';
+
+CREATE VIEW apidrive_view.epochs AS
+SELECT epoch, apidrive.real_time(starts_at) AS starts_at, apidrive.real_time(ends_at) AS ends_at,
+       'apidrive.' || relname AS partition, pg_total_relation_size(pg_class.oid) AS bytes
+  FROM (SELECT epoch, starts_at, ends_at FROM apidrive.chunk_epoch UNION ALL SELECT 0, NULL, NULL) AS epochs
+  JOIN pg_class ON relname = 'chunk_data_' || epoch
+  JOIN pg_namespace ON pg_namespace.oid = relnamespace AND nspname = 'apidrive';
+
+COMMENT ON VIEW apidrive_view.epochs IS 'One row per partition of chunk_data';
+COMMENT ON COLUMN apidrive_view.epochs.epoch IS 'Number of the partition; 0: that of pinned chunks';
+COMMENT ON COLUMN apidrive_view.epochs.starts_at IS
+    'The partition holds chunks whose lease ends at this time or later; null: that of pinned chunks';
+COMMENT ON COLUMN apidrive_view.epochs.ends_at IS 'The partition is dropped soon after this time; null: never';
+COMMENT ON COLUMN apidrive_view.epochs.partition IS 'Name of the table';
+COMMENT ON COLUMN apidrive_view.epochs.bytes IS 'Size on disk in bytes, indexes included';
+
+CREATE VIEW apidrive_view.slots AS
+SELECT sum(used)::bigint AS used, sum(bytes)::bigint AS bytes, (SELECT count(*) FROM apidrive.leftover) AS leftovers
+  FROM apidrive.slot_shard;
+
+COMMENT ON VIEW apidrive_view.slots IS 'One row: the slots in use; APIDRIVE_SLOTS sets how many there are';
+COMMENT ON COLUMN apidrive_view.slots.used IS 'Number of chunks on this node';
+COMMENT ON COLUMN apidrive_view.slots.bytes IS 'Bytes of these chunks';
+COMMENT ON COLUMN apidrive_view.slots.leftovers IS 'Deleted chunks whose bytes are still on disk';
+
+CREATE VIEW apidrive_view.pins AS
+SELECT pin, chunk FROM apidrive.pin;
+
+COMMENT ON VIEW apidrive_view.pins IS
+    'One row per pin and chunk on this node: the chunk is kept for the file or object that has the pin';
+COMMENT ON COLUMN apidrive_view.pins.pin IS
+    'Id of the pin; begins with the first 8 bytes of the id of the node that releases it';
+COMMENT ON COLUMN apidrive_view.pins.chunk IS 'Id of the chunk';
+
+CREATE VIEW apidrive_view.shared AS
+SELECT count(*) FILTER (WHERE uses > 1) AS chunks, COALESCE(sum(size) FILTER (WHERE uses > 1), 0)::bigint AS bytes,
+       COALESCE(sum(size * uses), 0)::bigint AS logical_bytes
+  FROM (SELECT size, (SELECT count(*) FROM apidrive.pin WHERE pin.chunk = chunk.id)
+                     + (leased_until + (SELECT apidrive.real_time(now()) - now()) > now())::integer AS uses
+          FROM apidrive.chunk) AS used;
+
+COMMENT ON VIEW apidrive_view.shared IS
+    'One row: the chunks that several files or objects contain; a lease counts as an object';
+COMMENT ON COLUMN apidrive_view.shared.chunks IS 'Number of these chunks';
+COMMENT ON COLUMN apidrive_view.shared.bytes IS 'Bytes of these chunks';
+COMMENT ON COLUMN apidrive_view.shared.logical_bytes IS
+    'Bytes of all chunks, counted once for each file and object that contains them';
+
+CREATE VIEW apidrive_view.consumers AS
+SELECT usage.client, usage.period_start, usage.chunks, allowed.client IS NOT NULL AS has_own_limit,
+       allowed.chunks AS own_limit
+  FROM apidrive.client_usage AS usage LEFT JOIN apidrive.client_limit AS allowed USING (client);
+
+COMMENT ON VIEW apidrive_view.consumers IS 'One row per client address and period of the rate limit';
+COMMENT ON COLUMN apidrive_view.consumers.client IS 'Address of the client; for IPv6 its /64 network';
+COMMENT ON COLUMN apidrive_view.consumers.period_start IS 'Start of the period';
+COMMENT ON COLUMN apidrive_view.consumers.chunks IS 'Chunks that the client stored in the period';
+COMMENT ON COLUMN apidrive_view.consumers.has_own_limit IS 'Whether an administrator set a limit for this address';
+COMMENT ON COLUMN apidrive_view.consumers.own_limit IS
+    'That limit, in chunks per period; null: none was set, or no limit applies';
+
+CREATE VIEW apidrive_view.audit AS
+SELECT number, at, actor, client, action, subject, outcome FROM apidrive.audit;
+
+COMMENT ON VIEW apidrive_view.audit IS 'One row per action of an administrator';
+COMMENT ON COLUMN apidrive_view.audit.number IS 'Position in the order of the actions';
+COMMENT ON COLUMN apidrive_view.audit.at IS 'When the action was done';
+COMMENT ON COLUMN apidrive_view.audit.actor IS 'Name of the token that the administrator used';
+COMMENT ON COLUMN apidrive_view.audit.client IS
+    'Address of the client; for IPv6 its /64 network; null: the command line';
+COMMENT ON COLUMN apidrive_view.audit.action IS 'What was done';
+COMMENT ON COLUMN apidrive_view.audit.subject IS 'What it was done to';
+COMMENT ON COLUMN apidrive_view.audit.outcome IS 'Result of the action';
+
+CREATE VIEW apidrive_view.peers AS
+SELECT id, url, zone, grouped, CASE WHEN declared = 'left' THEN 'left'
+                                    WHEN observed IN ('suspect', 'dead') THEN observed
+                                    ELSE declared END AS state,
+       since, slots, weight, preferred, version, sequence, id = (SELECT node.id FROM apidrive.node) AS is_this_node
+  FROM apidrive.peer;
+
+COMMENT ON VIEW apidrive_view.peers IS 'One row per node of the network, as this node saw it some seconds ago';
+COMMENT ON COLUMN apidrive_view.peers.id IS 'Id of the node';
+COMMENT ON COLUMN apidrive_view.peers.url IS 'URL at which other nodes reach the node';
+COMMENT ON COLUMN apidrive_view.peers.zone IS 'Zone of the node; copies of a chunk are spread over zones';
+COMMENT ON COLUMN apidrive_view.peers.grouped IS 'Group under which the node is listed (APIDRIVE_GROUP)';
+COMMENT ON COLUMN apidrive_view.peers.state IS
+    'suspect or dead if the node does not answer, else active, read-only, draining or left';
+COMMENT ON COLUMN apidrive_view.peers.since IS 'When the node started or stopped answering';
+COMMENT ON COLUMN apidrive_view.peers.slots IS 'Number of slots of the node';
+COMMENT ON COLUMN apidrive_view.peers.weight IS
+    'Share of the network''s chunks, relative to the weights of other nodes';
+COMMENT ON COLUMN apidrive_view.peers.preferred IS 'Whether clients should ask this node first';
+COMMENT ON COLUMN apidrive_view.peers.version IS 'Version of API Drive that the node runs';
+COMMENT ON COLUMN apidrive_view.peers.sequence IS 'Number of the last announcement of the node';
+COMMENT ON COLUMN apidrive_view.peers.is_this_node IS 'Whether the row is the node of this database';
+
+CREATE VIEW apidrive_view.blocks AS
+SELECT chunk, apidrive.real_time(changed_at) AS since, has_bytes FROM apidrive.block_list WHERE is_blocked;
+
+COMMENT ON VIEW apidrive_view.blocks IS 'One row per blocked chunk: no node stores or serves it';
+COMMENT ON COLUMN apidrive_view.blocks.chunk IS 'Id of the chunk; this node need not have it';
+COMMENT ON COLUMN apidrive_view.blocks.since IS 'When this node learned that the chunk is blocked';
+COMMENT ON COLUMN apidrive_view.blocks.has_bytes IS 'Whether the bytes are still to be deleted, a day after since';
+
+CREATE VIEW apidrive_view.heal_queue AS
+SELECT heal.chunk, heal.node, cardinality(heal.sources) + (chunk.id IS NOT NULL)::integer AS copies_known,
+       heal.attempts, apidrive.real_time(heal.made_at) AS made_at, apidrive.real_time(heal.due_at) AS due_at,
+       heal.last_error
+  FROM apidrive.heal LEFT JOIN apidrive.chunk ON chunk.id = heal.chunk AND chunk.damaged_at IS NULL;
+
+COMMENT ON VIEW apidrive_view.heal_queue IS 'One row per missing copy: the node lacks the chunk';
+COMMENT ON COLUMN apidrive_view.heal_queue.chunk IS 'Id of the chunk';
+COMMENT ON COLUMN apidrive_view.heal_queue.node IS 'Id of the node that lacks the chunk';
+COMMENT ON COLUMN apidrive_view.heal_queue.copies_known IS 'Copies known on this and other nodes';
+COMMENT ON COLUMN apidrive_view.heal_queue.attempts IS 'Number of attempts to make the copy';
+COMMENT ON COLUMN apidrive_view.heal_queue.made_at IS 'When the missing copy was noted';
+COMMENT ON COLUMN apidrive_view.heal_queue.due_at IS 'When the next attempt may start';
+COMMENT ON COLUMN apidrive_view.heal_queue.last_error IS 'Why the last attempt failed; null: none has failed';
+
+CREATE VIEW apidrive_view.under_replicated AS
+SELECT chunk, count(*) AS missing, max(copies_known) AS known
+  FROM apidrive_view.heal_queue
+ GROUP BY chunk;
+
+COMMENT ON VIEW apidrive_view.under_replicated IS 'One row per chunk that lacks copies';
+COMMENT ON COLUMN apidrive_view.under_replicated.chunk IS 'Id of the chunk';
+COMMENT ON COLUMN apidrive_view.under_replicated.missing IS 'Number of missing copies';
+COMMENT ON COLUMN apidrive_view.under_replicated.known IS 'Number of known copies';
+
+CREATE VIEW apidrive_view.copies AS
+SELECT wanted, known, chunks, survey.at
+  FROM apidrive.survey_copies CROSS JOIN apidrive.survey;
+
+COMMENT ON VIEW apidrive_view.copies IS
+    'Number of chunks by wanted and known copies: chunks on this node, and others known to lack a copy';
+COMMENT ON COLUMN apidrive_view.copies.wanted IS
+    'Copies that the network should have; null: unknown, as this node does not have the chunks';
+COMMENT ON COLUMN apidrive_view.copies.known IS 'Copies known on nodes that answer';
+COMMENT ON COLUMN apidrive_view.copies.chunks IS 'Number of chunks';
+COMMENT ON COLUMN apidrive_view.copies.at IS 'When the copies were counted';
+
+CREATE VIEW apidrive_view.risk AS
+SELECT COALESCE(peers.id, survey_risk.server) AS server, peers.url, peers.state,
+       COALESCE(survey_risk.chunks, 0) AS chunks, survey.at
+  FROM apidrive_view.peers FULL JOIN apidrive.survey_risk ON survey_risk.server = peers.id
+ CROSS JOIN apidrive.survey;
+
+COMMENT ON VIEW apidrive_view.risk IS 'One row per node: the chunks that the network would lose with it';
+COMMENT ON COLUMN apidrive_view.risk.server IS 'Id of the node';
+COMMENT ON COLUMN apidrive_view.risk.url IS 'URL at which other nodes reach the node';
+COMMENT ON COLUMN apidrive_view.risk.state IS 'As in apidrive_view.peers';
+COMMENT ON COLUMN apidrive_view.risk.chunks IS 'Chunks without a known copy on another node that answers';
+COMMENT ON COLUMN apidrive_view.risk.at IS 'When the copies were counted';
+
+CREATE VIEW apidrive_view.parts AS
+SELECT whole, parts, chunks, survey.at
+  FROM apidrive.survey_parts CROSS JOIN apidrive.survey;
+
+COMMENT ON VIEW apidrive_view.parts IS
+    'Number of partitions of the id space that this node replicates, by complete copies';
+COMMENT ON COLUMN apidrive_view.parts.whole IS 'Copies of the partition known to be complete';
+COMMENT ON COLUMN apidrive_view.parts.parts IS 'Number of partitions';
+COMMENT ON COLUMN apidrive_view.parts.chunks IS 'Chunks of these partitions on this node';
+COMMENT ON COLUMN apidrive_view.parts.at IS 'When the copies were counted';
+
+CREATE VIEW apidrive_view.comparisons AS
+SELECT server, at, different, error FROM apidrive.survey_comparison;
+
+COMMENT ON VIEW apidrive_view.comparisons IS 'One row per peer that answers: the result of the last sync with it';
+COMMENT ON COLUMN apidrive_view.comparisons.server IS 'Id of the peer';
+COMMENT ON COLUMN apidrive_view.comparisons.at IS 'When the two nodes were compared';
+COMMENT ON COLUMN apidrive_view.comparisons.different IS 'Partitions of the id space in which the two nodes differed';
+COMMENT ON COLUMN apidrive_view.comparisons.error IS 'Why the comparison failed; null: it succeeded';
+
+CREATE VIEW apidrive_view.objects AS
+SELECT object.root, object.size, encode(sha1, 'hex') AS sha1, encode(sha256, 'hex') AS sha256,
+       encode(sha512, 'hex') AS sha512, media_type, file_name, apidrive.real_time(chunk.stored_at) AS stored_at
+  FROM apidrive.object JOIN apidrive.chunk ON chunk.id = object.root;
+
+COMMENT ON VIEW apidrive_view.objects IS
+    'One row per object whose root chunk is on this node, the bytes of files included';
+COMMENT ON COLUMN apidrive_view.objects.root IS 'Id of the root chunk, by which clients retrieve the object';
+COMMENT ON COLUMN apidrive_view.objects.size IS 'Size in bytes';
+COMMENT ON COLUMN apidrive_view.objects.sha1 IS 'SHA-1 of the bytes';
+COMMENT ON COLUMN apidrive_view.objects.sha256 IS 'SHA-256 of the bytes';
+COMMENT ON COLUMN apidrive_view.objects.sha512 IS 'SHA-512 of the bytes';
+COMMENT ON COLUMN apidrive_view.objects.media_type IS 'Media type that the client gave';
+COMMENT ON COLUMN apidrive_view.objects.file_name IS 'File name that the client gave; null: none';
+COMMENT ON COLUMN apidrive_view.objects.stored_at IS 'When this node got the root chunk';
+
+CREATE VIEW apidrive_view.silent_owners AS
+SELECT silent_owner.owner, apidrive.real_time(silent_owner.since) AS since, peers.url,
+       (SELECT count(DISTINCT chunk) FROM apidrive.pin
+         WHERE pin BETWEEN overlay(owner::text PLACING '0000-000000000000' FROM 20)::uuid
+                       AND overlay(owner::text PLACING 'ffff-ffffffffffff' FROM 20)::uuid) AS chunks
+  FROM apidrive.silent_owner LEFT JOIN apidrive_view.peers ON left(peers.id::text, 18) = left(owner::text, 18);
+
+COMMENT ON VIEW apidrive_view.silent_owners IS
+    'One row per node that does not answer, although chunks here are kept for files and objects that it stored';
+COMMENT ON COLUMN apidrive_view.silent_owners.owner IS
+    'Id of the node; only the first 8 bytes are known if it has left the network';
+COMMENT ON COLUMN apidrive_view.silent_owners.since IS 'When it first did not answer';
+COMMENT ON COLUMN apidrive_view.silent_owners.url IS 'URL of the node; null: it has left the network';
+COMMENT ON COLUMN apidrive_view.silent_owners.chunks IS 'Number of these chunks';
+
+CREATE VIEW apidrive_view.files AS
+WITH RECURSIVE folder AS (
+    SELECT space, entry, '' COLLATE "C" AS path FROM apidrive.entry WHERE parent IS NULL AND key = '/'
+     UNION ALL
+    SELECT entry.space, entry.entry, folder.path || entry.key
+      FROM folder JOIN apidrive.entry ON entry.space = folder.space AND entry.parent = folder.entry
+     WHERE version IS NULL)
+SELECT space.name AS space, folder.path || entry.key AS path, content.size,
+       (SELECT count(*) FROM apidrive.version AS kept
+         WHERE kept.space = entry.space AND kept.entry = entry.entry) AS versions,
+       version.media_type, entry.modified_at
+  FROM folder
+  JOIN apidrive.space ON space.space = folder.space
+  JOIN apidrive.entry ON entry.space = folder.space AND entry.parent = folder.entry
+  JOIN apidrive.version ON version.space = entry.space AND version.entry = entry.entry
+                       AND version.version = entry.version
+  JOIN apidrive.content ON content.space = version.space AND content.content = version.content;
+
+COMMENT ON VIEW apidrive_view.files IS 'One row per file, without those in the trash';
+COMMENT ON COLUMN apidrive_view.files.space IS 'Name of the space that contains the file';
+COMMENT ON COLUMN apidrive_view.files.path IS 'Path below the space';
+COMMENT ON COLUMN apidrive_view.files.size IS 'Size of the current version in bytes';
+COMMENT ON COLUMN apidrive_view.files.versions IS 'Number of versions, the current one included';
+COMMENT ON COLUMN apidrive_view.files.media_type IS 'Media type that the client gave for the current version';
+COMMENT ON COLUMN apidrive_view.files.modified_at IS 'When the current version was written';
+
+CREATE VIEW apidrive_view.spaces AS
+SELECT name, (SELECT count(*) FROM apidrive_view.files WHERE files.space = name) AS files,
+       (SELECT COALESCE(sum(size), 0)::bigint FROM apidrive.content WHERE content.space = space.space) AS bytes,
+       (SELECT count(*) FROM apidrive.trash WHERE trash.space = space.space AND ends_at > now()) AS in_trash
+  FROM apidrive.space;
+
+COMMENT ON VIEW apidrive_view.spaces IS 'One row per space';
+COMMENT ON COLUMN apidrive_view.spaces.name IS 'First part of the path of each file in the space';
+COMMENT ON COLUMN apidrive_view.spaces.files IS 'Number of files, without those in the trash';
+COMMENT ON COLUMN apidrive_view.spaces.bytes IS
+    'Bytes of all versions, those in the trash included; copies of a file count once';
+COMMENT ON COLUMN apidrive_view.spaces.in_trash IS
+    'Number of files and folders that were moved to the trash; the files in such a folder do not count';

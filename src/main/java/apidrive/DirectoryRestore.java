@@ -1,0 +1,147 @@
+package apidrive;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+import javax.net.ssl.SSLContext;
+
+import apidrive.config.NodeConfig;
+import apidrive.directory.Dump;
+import apidrive.directory.DumpList;
+import apidrive.directory.SealedFile;
+import apidrive.peer.Envelope;
+import apidrive.peer.NodeKey;
+import apidrive.peer.PeerAddress;
+import apidrive.peer.PeerClient;
+import apidrive.peer.PeerFailure;
+import apidrive.problem.ProblemException;
+import apidrive.sql.Database;
+import apidrive.sql.Schema;
+import apidrive.sql.Sql;
+import apidrive.sql.SqlFailure;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Restores the newest dump of the directory into the database of a new node, which replaces the node that was lost. */
+public final class DirectoryRestore {
+    private static final Logger LOG = LoggerFactory.getLogger(DirectoryRestore.class);
+    private static final String IS_NEW = "SELECT key IS NULL FROM apidrive.node";
+    private static final String FILES = "SELECT count(*) FROM apidrive.entry WHERE version IS NOT NULL";
+
+    private DirectoryRestore() {
+    }
+
+    /**
+     * Restores the dump into the database of {@code config}, which no node may have used yet. Returns a message for the
+     * operator. Throws {@link IllegalStateException} with such a message.
+     */
+    public static String run(NodeConfig config) {
+        byte[] key = config.network().key().orElseThrow(() -> new IllegalStateException(
+                "Only a closed network has dumps of its directory. "
+                + "Give its key with --network-key-file, or use a join token.")).bytes();
+        if (config.network().join().isEmpty()) {
+            throw new IllegalStateException("Give the URL of a server of the network with --join.");
+        }
+        config.directory().node().ifPresent(url -> {
+            throw new IllegalStateException("The join token says that " + url + " has the files. Add --url " + url + ", also when you start the "
+                    + "server, so that this server takes its place.");
+        });
+        try (NodeDatabase database = NodeDatabase.open(config, config.databaseWait()); PeerClient peers = client(config)) {
+            Schema.migrate(database.owner(), database.runner());
+            Database runner = new Database(database.runner());
+            if (!runner.autocommit(connection -> Sql.first(connection, IS_NEW, row -> row.getBoolean(1))).orElseThrow()) {
+                throw new IllegalStateException("A node uses this database already. Restore into a new one, for example with --data FOLDER.");
+            }
+            for (Found dump : dumps(peers, config)) {
+                Path file = Files.createTempFile("apidrive-directory-", ".dump");
+                try {
+                    download(dump, file);
+                    restore(new Database(database.owner()), file, key);
+                    long files = runner.autocommit(connection -> Sql.first(connection, FILES, row -> row.getLong(1))).orElseThrow();
+                    return "Restored " + files + " files as they were at " + dump.stored().at() + ".";
+                } catch (IOException e) {
+                    LOG.warn("dump of the directory not usable at={} cause={}", dump.stored().at(), e.getMessage());
+                } finally {
+                    Files.delete(file);
+                }
+            }
+            throw new IllegalStateException("The servers that were asked have no usable dump of the directory.");
+        } catch (IOException e) {
+            throw new IllegalStateException(e.getMessage(), e);
+        }
+    }
+
+    /** A dump, and a node that can read it. */
+    private record Found(URI node, DumpList.Stored stored) {
+    }
+
+    /** The dumps of the server that is replaced, the newest first. */
+    private static List<Found> dumps(PeerClient peers, NodeConfig config) {
+        List<Found> all = config.network().join().stream().flatMap(url -> dumps(peers, url))
+                .sorted(Comparator.comparing((Found dump) -> dump.stored().at()).reversed()).toList();
+        List<String> urls = all.stream().map(dump -> dump.stored().url()).distinct().toList();
+        String replaced = urls.size() == 1 ? urls.get(0) : config.url().toString();
+        if (urls.size() > 1 && !urls.contains(replaced)) {
+            throw new IllegalStateException("Several servers had files: " + String.join(", ", urls) + ". Name the one to replace with --url.");
+        }
+        return all.stream().filter(dump -> dump.stored().url().equals(replaced)).toList();
+    }
+
+    private static Stream<Found> dumps(PeerClient peers, URI node) {
+        try {
+            return DumpList.ask(peers, node).stream().map(dump -> new Found(node, dump));
+        } catch (ProblemException | PeerFailure e) {
+            LOG.warn("{} does not answer: {}", node, e.getMessage());
+            return Stream.empty();
+        }
+    }
+
+    private static void download(Found dump, Path file) throws IOException {
+        try (InputStream in = URI.create(dump.node() + "/api/drive/object/" + dump.stored().root()).toURL().openStream()) {
+            Files.copy(in, file, StandardCopyOption.REPLACE_EXISTING);
+        }
+    }
+
+    private static void restore(Database owner, Path file, byte[] key) throws IOException {
+        try (InputStream in = SealedFile.read(file, key)) {
+            owner.inTransaction(connection -> read(connection, in));
+        } catch (SqlFailure e) {
+            throw new IllegalStateException("The dump could not be restored: " + e.getMessage(), e);
+        }
+    }
+
+    private static Void read(Connection connection, InputStream in) throws SQLException {
+        try {
+            Dump.read(connection, in);
+            return null;
+        } catch (IOException e) {
+            throw new SQLException(e);
+        }
+    }
+
+    private static PeerClient client(NodeConfig config) {
+        NodeConfig.Network network = config.network();
+        Envelope envelope = new Envelope(network.name(), network.partitionBits(), network.key().map(NodeConfig.Key::bytes),
+                NodeKey.generate(new SecureRandom()), InstantSource.system());
+        try {
+            return new PeerClient(envelope, new PeerAddress(network.allowPrivatePeers(), InetAddress::getAllByName), SSLContext.getDefault(),
+                    new SimpleMeterRegistry());
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("Java has no default settings for TLS", e);
+        }
+    }
+}

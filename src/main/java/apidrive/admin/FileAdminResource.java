@@ -1,0 +1,98 @@
+package apidrive.admin;
+
+import java.util.List;
+
+import apidrive.access.Audit;
+import apidrive.api.files.FileDocuments;
+import apidrive.directory.Directory;
+import apidrive.directory.FilePath;
+import apidrive.directory.Listing;
+import apidrive.directory.Precondition;
+import apidrive.sql.Database;
+import apidrive.sql.Sql;
+import apidrive.wire.Document;
+import apidrive.wire.Format;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+
+/** The spaces of the directory, with their files and folders. */
+@Path("/api/admin")
+@Produces(Format.JSON_TYPE)
+@Administration
+public final class FileAdminResource {
+    private static final String NAMES = "SELECT name FROM apidrive.space ORDER BY name";
+    private static final String USAGE = "SELECT name, files, bytes, in_trash FROM apidrive_view.spaces ORDER BY name";
+
+    private final Database database;
+    private final Directory directory;
+    private final Listing listing;
+    private final DirectoryPlace place;
+    private final SlowQuery<List<Document>> usage;
+    private final Deeds deeds;
+
+    /** {@code database} has the directory. */
+    public FileAdminResource(Database database, Directory directory, Listing listing, DirectoryPlace place,
+            Audit audit) {
+        this.database = database;
+        this.directory = directory;
+        this.listing = listing;
+        this.place = place;
+        this.usage = new SlowQuery<>(this::countFiles);
+        this.deeds = new Deeds(audit);
+    }
+
+    /** Returns the names of the spaces; if another node has the directory, only the URL of that node. */
+    @GET
+    @Path("files")
+    public Document spaces() {
+        return new Document().with("DirectoryNode", place.otherNode().map(Object::toString).orElse(null))
+                .with("Spaces", place.otherNode().isPresent() ? List.of() : database.autocommit(connection ->
+                        Sql.rows(connection, NAMES, row -> row.getString(1))));
+    }
+
+    /** Returns the number of files and bytes in each space. In a large directory they may be minutes old. */
+    @GET
+    @Path("spaces")
+    public List<Document> usage() {
+        place.requireHere();
+        return usage.result();
+    }
+
+    /** Returns a page of the folder {@code path}. An empty path is the top folder; other paths end in a slash. */
+    @GET
+    @Path("files/{space}")
+    public Document page(@PathParam("space") String space, @QueryParam("path") @DefaultValue("") String path,
+            @QueryParam("after") @DefaultValue("") String after, @QueryParam("limit") @DefaultValue("50") String limit,
+            @Context HttpServletRequest request) {
+        place.requireHere();
+        Listing.Page page = listing.page(FilePath.parse(space, path), Gate.caller(request),
+                new Listing.Question("", after, Query.limit(limit), false));
+        return new Document().with("Entries", page.entries().stream().map(FileDocuments::entry).toList())
+                .with("Next", page.next().orElse(null));
+    }
+
+    /** Deletes a file with all its versions, or a folder with everything in it. Nothing of it goes to the trash. */
+    @DELETE
+    @Path("files/{space}")
+    public void delete(@PathParam("space") String space, @QueryParam("path") @DefaultValue("") String path,
+            @Context HttpServletRequest request) {
+        place.requireHere();
+        deeds.audited(Gate.actor(request), "delete-file", space + "/" + path, () -> {
+            directory.delete(FilePath.parse(space, path), Gate.caller(request), Precondition.NONE, true);
+            return null;
+        });
+    }
+
+    private List<Document> countFiles() {
+        return database.autocommit(connection -> Sql.rows(connection, USAGE, row -> new Document()
+                .with("Name", row.getString(1)).with("Files", row.getLong(2)).with("Bytes", row.getLong(3))
+                .with("InTrash", row.getLong(4))));
+    }
+}

@@ -1,0 +1,63 @@
+package apidrive.admin;
+
+import java.time.InstantSource;
+import java.util.List;
+
+import apidrive.access.Audit;
+import apidrive.chunk.Releases;
+import apidrive.sql.Database;
+import apidrive.sql.Instants;
+import apidrive.sql.Sql;
+import apidrive.wire.Document;
+import apidrive.wire.Format;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+
+/** Chunks of deleted files, and chunks of which this node cannot find out whether they are still needed. */
+@Path("/api/admin/network")
+@Produces(Format.JSON_TYPE)
+@Administration
+public final class ReleaseResource {
+    private static final String SILENT = """
+            SELECT owner::text, url, since, chunks FROM apidrive_view.silent_owners WHERE chunks > 0 ORDER BY since""";
+
+    private final Database database;
+    private final Releases releases;
+    private final InstantSource clock;
+    private final Audit audit;
+    private final SlowQuery<List<Document>> silent;
+
+    /** {@code database} is that of this node, {@code releases} are those of the database that has the directory. */
+    public ReleaseResource(Database database, Releases releases, InstantSource clock, Audit audit) {
+        this.database = database;
+        this.releases = releases;
+        this.clock = clock;
+        this.audit = audit;
+        this.silent = new SlowQuery<>(this::countChunks);
+    }
+
+    /** Deletes the bytes of deleted files now, although a backup of the last days may still need them. */
+    @POST
+    @Path("release")
+    public void release(@Context HttpServletRequest request) {
+        releases.hasten(clock.instant());
+        audit.add(Gate.actor(request), "release-now", "network", Audit.DONE);
+    }
+
+    /** Returns the servers that do not answer, although this node keeps chunks for their files and objects. */
+    @GET
+    @Path("silent")
+    public List<Document> silent() {
+        return silent.result();
+    }
+
+    private List<Document> countChunks() {
+        return database.autocommit(connection -> Sql.rows(connection, SILENT, row -> new Document()
+                .with("Id", row.getString(1)).with("Url", row.getString(2)).with("Since", Instants.instant(row, 3))
+                .with("Chunks", row.getLong(4))));
+    }
+}

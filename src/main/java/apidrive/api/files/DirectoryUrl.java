@@ -1,0 +1,53 @@
+package apidrive.api.files;
+
+import java.net.URI;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import apidrive.repair.Network;
+import apidrive.sql.Database;
+import apidrive.sql.Sql;
+import apidrive.wire.NodeId;
+
+/**
+ * The URL of the node that has the directory. This node remembers the id of that node, so it finds the directory again after it was restored
+ * at another URL. Thread-safe.
+ */
+public final class DirectoryUrl implements Supplier<URI> {
+    private static final String SAVED = "SELECT directory FROM apidrive.node";
+    private static final String SAVE = "UPDATE apidrive.node SET directory = ?";
+
+    private final URI configured;
+    private final Network network;
+    private final Database database;
+    private volatile Optional<NodeId> node = Optional.empty();
+
+    /** {@code configured} has no slash at its end. */
+    public DirectoryUrl(URI configured, Network network, Database database) {
+        this.configured = configured;
+        this.network = network;
+        this.database = database;
+    }
+
+    @Override
+    public URI get() {
+        if (node.isEmpty()) {
+            node = find();
+        }
+        return node.flatMap(network::url).orElse(configured);
+    }
+
+    /** Returns the node with the configured URL. If there is none any more, returns the node that had it last. */
+    private Optional<NodeId> find() {
+        Optional<NodeId> found = Stream.concat(network.reachable().stream(), network.away().stream())
+                .filter(one -> network.url(one).filter(configured::equals).isPresent()).findFirst();
+        if (found.isPresent()) {
+            database.autocommit(connection -> Sql.run(connection, SAVE, found.get().uuid()));
+            return found;
+        }
+        return database.autocommit(connection -> Sql.first(connection, SAVED, row -> Optional.ofNullable(row.getObject(1, UUID.class))))
+                .orElseThrow().map(NodeId::new);
+    }
+}

@@ -1,0 +1,48 @@
+package apidrive.directory;
+
+import java.util.List;
+import java.util.UUID;
+
+import apidrive.object.KeptObjects;
+import apidrive.sql.Database;
+import apidrive.sql.Instants;
+import apidrive.sql.Sql;
+import apidrive.wire.ChunkId;
+import apidrive.wire.Digest;
+
+/** The stored contents of all files, including older versions and files in the trash. Thread-safe. */
+public final class Contents implements KeptObjects {
+    private static final String AFTER = """
+            SELECT content, root, stored_at FROM apidrive.content WHERE content > ? ORDER BY content LIMIT ?""";
+    private static final String PATH = """
+            WITH RECURSIVE found AS (
+                (SELECT space, parent, COALESCE(trash.path, key) AS path
+                   FROM apidrive.content JOIN apidrive.version USING (space, content) JOIN apidrive.entry USING (space, entry)
+                   LEFT JOIN apidrive.trash USING (space, entry)
+                  WHERE content = ? LIMIT 1)
+                 UNION ALL
+                SELECT entry.space, entry.parent, COALESCE(trash.path, entry.key) || found.path
+                  FROM found JOIN apidrive.entry ON entry.space = found.space AND entry.entry = found.parent
+                  LEFT JOIN apidrive.trash ON trash.space = entry.space AND trash.entry = entry.entry)
+            SELECT space.name || CASE WHEN path LIKE 'trash/%' THEN substr(path, 6) || ' (in the trash)' ELSE path END
+              FROM found JOIN apidrive.space USING (space) WHERE parent IS NULL""";
+
+    private final Database database;
+
+    public Contents(Database database) {
+        this.database = database;
+    }
+
+    @Override
+    public List<Kept> after(UUID pin, int limit) {
+        return database.inTransactionByIndex(connection -> Sql.rows(connection, AFTER, row -> new Kept(row.getObject(1, UUID.class),
+                ChunkId.of(Digest.ofBytes(row.getBytes(2))), Instants.instant(row, 3)), pin, limit));
+    }
+
+    /** Returns the space and path of a file that has these bytes, and whether it is in the trash. */
+    @Override
+    public String name(UUID pin) {
+        return database.inTransactionByIndex(connection ->
+                Sql.first(connection, PATH, row -> row.getString(1), pin)).orElse("");
+    }
+}

@@ -1,0 +1,39 @@
+package apidrive.object;
+
+import static apidrive.problem.Problem.MALFORMED;
+
+import apidrive.manifest.Label;
+import apidrive.manifest.ObjectDigests;
+import apidrive.manifest.StoredObject;
+import apidrive.wire.Digest;
+import apidrive.wire.Document;
+
+/** Writes objects as documents, for clients and other nodes, and reads them. */
+public final class ObjectDocument {
+    private ObjectDocument() {
+    }
+
+    public static Document of(StoredObject object) {
+        return new Document().with("Root", object.id()).with("RootDigest", object.root().toString()).with("Size", object.size())
+                .with("Sha1", object.digests().sha1()).with("Sha256", object.digests().sha256())
+                .with("Sha512", object.digests().sha512()).with("MediaType", object.label().mediaType())
+                .with("FileName", object.label().fileName().orElse(null));
+    }
+
+    /** Reads what another node wrote. Throws MALFORMED. */
+    static StoredObject read(Document document) {
+        String mediaType = Label.of(document.text("MediaType").orElse(null), null).mediaType();
+        return new StoredObject(Digest.parse(text(document, "RootDigest")).orElseThrow(() -> malformed("RootDigest")),
+                document.number("Size").orElseThrow(() -> malformed("Size")),
+                new ObjectDigests(text(document, "Sha1"), text(document, "Sha256"), text(document, "Sha512")),
+                new Label(mediaType, document.text("FileName")));
+    }
+
+    private static String text(Document document, String member) {
+        return document.text(member).filter(text -> text.matches("[0-9a-f]+")).orElseThrow(() -> malformed(member));
+    }
+
+    private static RuntimeException malformed(String member) {
+        return MALFORMED.because("an object's " + member + " is missing or malformed");
+    }
+}

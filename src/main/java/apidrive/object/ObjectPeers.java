@@ -1,0 +1,179 @@
+package apidrive.object;
+
+import static apidrive.problem.Problem.CHUNK_AWAY;
+import static apidrive.problem.Problem.MALFORMED;
+
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+
+import apidrive.chunk.ObjectTable;
+import apidrive.manifest.ObjectDigests;
+import apidrive.manifest.StoredObject;
+import apidrive.peer.PeerClient;
+import apidrive.peer.PeerRoute;
+import apidrive.repair.Network;
+import apidrive.wire.ChunkId;
+import apidrive.wire.Document;
+import apidrive.wire.Format;
+import apidrive.wire.NodeId;
+
+/** Asks other nodes for objects by their hashes, and tells them which objects clients delete. Thread-safe. */
+public final class ObjectPeers {
+    private static final String FIND = "/api/peer/find-object";
+    private static final String DELETE = "/api/peer/delete-object";
+    private static final Duration LIMIT = Duration.ofSeconds(5);
+    private static final Duration RETRY = Duration.ofSeconds(2);
+    private static final int MOST_BYTES = 8_192;  // of a call or an answer
+
+    private final ObjectTable table;
+    private final ObjectPins pins;
+    private final Network network;
+    private final PeerClient client;
+    private final int copies;
+
+    /** {@code copies} is the usual number of copies of a chunk. */
+    public ObjectPeers(ObjectTable table, ObjectPins pins, Network network, PeerClient client, int copies) {
+        this.table = table;
+        this.pins = pins;
+        this.network = network;
+        this.client = client;
+        this.copies = copies;
+    }
+
+    /** The calls that other nodes make; {@code areDeletionsTaken}: whether they may delete objects of this node. */
+    public List<PeerRoute> routes(boolean areDeletionsTaken) {
+        PeerRoute find = route(FIND, body -> {
+            String text = body.text("Object").orElse("");
+            Optional<ChunkId> root = ChunkId.parse(text);
+            Optional<StoredObject> found = root.isPresent() ? Optional.ofNullable(table.find(root.stream().toList()).get(root.get()))
+                    : ObjectLookup.hash(text).flatMap(table::find);
+            return found.map(ObjectDocument::of).orElseGet(Document::new);
+        });
+        PeerRoute delete = route(DELETE, body -> {
+            ChunkId root = body.id("Root").orElseThrow(() -> MALFORMED.because("Root is missing"));
+            Optional<Instant> until = body.text("Until").map(Instant::parse);
+            until.ifPresent(time -> pins.delete(root, time));
+            return new Document().with("StoredAt", pins.storedAt(root).map(Instant::toString).orElse(null));
+        });
+        return areDeletionsTaken ? List.of(find, delete) : List.of(find);
+    }
+
+    /**
+     * Asks other nodes for the object with this hash or root. Throws CHUNK_AWAY if no node that answers knows it, and
+     * so many do not answer that they may have all copies of the root.
+     */
+    Optional<StoredObject> find(String text) {
+        Collection<NodeId> asked = network.reachable();
+        CompletableFuture<Optional<StoredObject>> first = new CompletableFuture<>();
+        AtomicInteger left = new AtomicInteger(asked.size());
+        AtomicInteger silent = new AtomicInteger(network.away().size());
+        for (NodeId node : asked) {
+            call(node, FIND, new Document().with("Object", text)).thenApply(ObjectPeers::object).whenComplete((found, failure) -> {
+                if (failure != null) {
+                    silent.incrementAndGet();
+                } else if (found.filter(object -> isAskedFor(object, text)).isPresent()) {
+                    first.complete(found);
+                }
+                if (left.decrementAndGet() == 0) {
+                    first.complete(Optional.empty());
+                }
+            });
+        }
+        Optional<StoredObject> found = asked.isEmpty() ? Optional.empty() : await(first);
+        if (found.isEmpty() && silent.get() >= copies) {
+            throw CHUNK_AWAY.because(silent.get() + " servers that may have the object do not answer", RETRY);
+        }
+        return found;
+    }
+
+    private static Optional<StoredObject> object(Document answer) {
+        return answer.members().isEmpty() ? Optional.empty() : Optional.of(ObjectDocument.read(answer));
+    }
+
+    private static boolean isAskedFor(StoredObject object, String text) {
+        ObjectDigests digests = object.digests();
+        return List.of(object.id().toString(), digests.sha1(), digests.sha256(), digests.sha512()).contains(text);
+    }
+
+    /** Whether this node can trust the answers of others: in a closed network, all nodes have its key. */
+    boolean areTrusted() {
+        return network.isClosed();
+    }
+
+    /**
+     * Deletes an object that clients stored without a path, on this node and on all others that answer. Returns false
+     * if no client stored it. Throws CHUNK_AWAY if that is not certain, because a node does not answer.
+     */
+    public boolean delete(ChunkId root) {
+        AtomicInteger silent = new AtomicInteger(network.away().size());
+        AtomicInteger deleted = new AtomicInteger();
+        pins.storedAt(root).ifPresent(time -> deleted.addAndGet(pins.delete(root, time)));
+        await(CompletableFuture.allOf(network.reachable().stream().map(node -> deleteOn(node, root)
+                .handle((isDeleted, failure) -> failure != null ? silent.incrementAndGet() : deleted.addAndGet(isDeleted ? 1 : 0)))
+                .toArray(CompletableFuture[]::new)));
+        if (deleted.get() == 0 && silent.get() > 0 && (!table.find(List.of(root)).isEmpty() || find(root.toString()).isPresent())) {
+            throw CHUNK_AWAY.because("the server through which the object was stored does not answer", RETRY);
+        }
+        return deleted.get() > 0;
+    }
+
+    /** Deletes what the node has now, so that a late call does not delete the same bytes when a client stores them again. */
+    private CompletableFuture<Boolean> deleteOn(NodeId node, ChunkId root) {
+        Document asked = new Document().with("Root", root);
+        return call(node, DELETE, asked).thenCompose(answer -> {
+            Optional<String> storedAt = answer.text("StoredAt");
+            return storedAt.isEmpty() ? CompletableFuture.completedFuture(false)
+                    : call(node, DELETE, asked.with("Until", storedAt.get())).thenApply(deleted -> true);
+        });
+    }
+
+    private CompletableFuture<Document> call(NodeId node, String path, Document body) {
+        Optional<URI> url = network.url(node);
+        if (url.isEmpty()) {
+            return CompletableFuture.failedFuture(new IllegalStateException("the server has left"));
+        }
+        return client.send(node, url.get(), path, List.of(ByteBuffer.wrap(Format.BSON.write(body))), LIMIT, MOST_BYTES)
+                .thenApply(Format.BSON::readDocument);
+    }
+
+    private static <T> T await(CompletableFuture<T> answer) {
+        try {
+            return answer.get(2 * LIMIT.toSeconds(), TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            throw CHUNK_AWAY.because("a server does not answer", RETRY, e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw CHUNK_AWAY.because("this node is stopping", RETRY, e);
+        }
+    }
+
+    private static PeerRoute route(String path, Function<Document, Document> answer) {
+        return new PeerRoute() {
+            @Override
+            public String path() {
+                return path;
+            }
+
+            @Override
+            public int mostBytes() {
+                return MOST_BYTES;
+            }
+
+            @Override
+            public List<ByteBuffer> handle(NodeId sender, byte[] body) {
+                return List.of(ByteBuffer.wrap(Format.BSON.write(answer.apply(Format.BSON.readDocument(body)))));
+            }
+        };
+    }
+}

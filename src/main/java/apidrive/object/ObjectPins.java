@@ -1,0 +1,136 @@
+package apidrive.object;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.chunk.PostgresReleases;
+import apidrive.manifest.StoredObject;
+import apidrive.repair.PinId;
+import apidrive.sql.Database;
+import apidrive.sql.Instants;
+import apidrive.sql.Sql;
+import apidrive.wire.ChunkId;
+import apidrive.wire.NodeId;
+
+/** The objects that clients stored through this node without a path: rows of {@code object_pin}. Thread-safe. */
+public final class ObjectPins implements KeptObjects {
+    private static final String INSERT = "INSERT INTO apidrive.object_pin (pin, root, stored_at, ends_at) VALUES (?, ?, ?, ?)";
+    private static final String AFTER = """
+            SELECT pin, root, stored_at FROM apidrive.object_pin WHERE pin > ? ORDER BY pin LIMIT ?""";
+    private static final String ROOT = "SELECT root FROM apidrive.object_pin WHERE pin = ?";
+    private static final String DELETE = "DELETE FROM apidrive.object_pin WHERE root = ? AND stored_at <= ? RETURNING pin";
+    private static final String STORED_AT = "SELECT max(stored_at) FROM apidrive.object_pin WHERE root = ?";
+    private static final String OWNED = "SELECT pin, root, ends_at FROM apidrive.object_pin WHERE pin > ? ORDER BY pin LIMIT ?";
+    private static final String UNSETTLED = """
+            SELECT (SELECT count(*) FROM apidrive.object_pin) + (SELECT count(*) FROM apidrive.pending_release)
+                 + (SELECT count(*) FROM apidrive.released_pin WHERE NOT is_sent)""";
+    private static final String DELETE_ONE = "DELETE FROM apidrive.object_pin WHERE pin = ? RETURNING pin";
+    private static final String DELETE_DUE = """
+            DELETE FROM apidrive.object_pin
+             WHERE pin = ANY (ARRAY(
+                   SELECT pin FROM apidrive.object_pin WHERE ends_at <= ? ORDER BY ends_at LIMIT ? FOR UPDATE SKIP LOCKED))
+            RETURNING pin""";
+
+    /** A stored object. It is deleted at {@code endsAt}; if that is empty, only when a client deletes it. */
+    public record Stored(UUID pin, StoredObject object, Optional<Instant> endsAt) {
+    }
+
+    private final Database database;
+    private final NodeId self;
+    private final InstantSource clock;
+
+    public ObjectPins(Database database, NodeId self, InstantSource clock) {
+        this.database = database;
+        this.self = self;
+        this.clock = clock;
+    }
+
+    /** Keeps objects for {@code lifetime}; if that is empty, until a client deletes them. */
+    public Keeper<Stored> keeper(Optional<Duration> lifetime) {
+        return new Keeper<>() {
+            @Override
+            public UUID newPin() {
+                return PinId.create(self);
+            }
+
+            @Override
+            public Stored keep(StoredObject object, UUID pin) {
+                return database.autocommit(connection -> add(connection, object, pin, lifetime, clock.instant()));
+            }
+
+            @Override
+            public void release(UUID pin) {
+                new PostgresReleases(database).schedule(List.of(pin), clock.instant());
+            }
+        };
+    }
+
+    /** Adds an object within the caller's transaction. */
+    static Stored add(Connection connection, StoredObject object, UUID pin, Optional<Duration> lifetime,
+            Instant now) throws SQLException {
+        Optional<Instant> endsAt = lifetime.map(now::plus);
+        Sql.run(connection, INSERT, pin, object.id().uuid(), now, endsAt.orElse(null));
+        return new Stored(pin, object, endsAt);
+    }
+
+    /** Returns when a client last stored the object through this node; empty if none did. */
+    Optional<Instant> storedAt(ChunkId root) {
+        return database.autocommit(connection ->
+                Sql.first(connection, STORED_AT, row -> Instants.nullable(row, 1), root.uuid())).orElseThrow();
+    }
+
+    /** Deletes the object as often as clients stored it until that time; returns how often. */
+    int delete(ChunkId root, Instant until) {
+        return delete(DELETE, Duration.ZERO, root.uuid(), until);
+    }
+
+    /** An object and the end of its lifetime; empty if it stays until a client deletes it. */
+    record Owned(UUID pin, ChunkId root, Optional<Instant> endsAt) {
+    }
+
+    /** Returns at most {@code limit} objects after this pin, in the order of their pins. */
+    List<Owned> owned(UUID after, int limit) {
+        return database.autocommit(connection -> Sql.rows(connection, OWNED, row -> new Owned(row.getObject(1, UUID.class),
+                new ChunkId(row.getObject(2, UUID.class)), Instants.nullable(row, 3)), after, limit));
+    }
+
+    /** Returns how many objects and releases of this node other nodes do not know yet. */
+    public long unsettled() {
+        return database.autocommit(connection -> Sql.first(connection, UNSETTLED, row -> row.getLong(1))).orElseThrow();
+    }
+
+    /** Deletes one object that a client stored. Its chunks are kept for {@code delay}. */
+    public void delete(UUID pin, Duration delay) {
+        delete(DELETE_ONE, delay, pin);
+    }
+
+    /** Deletes at most {@code limit} objects whose lifetime has ended; returns how many. */
+    int deleteDue(Instant now, int limit) {
+        return delete(DELETE_DUE, Duration.ZERO, now, limit);
+    }
+
+    @Override
+    public List<Kept> after(UUID pin, int limit) {
+        return database.inTransactionByIndex(connection -> Sql.rows(connection, AFTER, row ->
+                new Kept(row.getObject(1, UUID.class), new ChunkId(row.getObject(2, UUID.class)), Instants.instant(row, 3)), pin, limit));
+    }
+
+    @Override
+    public String name(UUID pin) {
+        return database.autocommit(connection -> Sql.first(connection, ROOT, row -> "object " + row.getString(1), pin)).orElse("");
+    }
+
+    private int delete(String sql, Duration delay, Object... values) {
+        return database.inTransactionByIndex(connection -> {
+            List<UUID> pins = Sql.rows(connection, sql, row -> row.getObject(1, UUID.class), values);
+            PostgresReleases.schedule(connection, pins, clock.instant().plus(delay));
+            return pins.size();
+        });
+    }
+}

@@ -1,0 +1,81 @@
+package apidrive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Properties;
+
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import apidrive.admin.AdminCaller;
+import apidrive.config.JoinToken;
+import apidrive.config.NodeConfig;
+import apidrive.config.Settings;
+import apidrive.door.object.Web;
+
+/** The server that has all folders and files is lost, and a new one continues from its last dump. */
+@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class DirectoryRestoreIT {
+    private static final String FILES = "/api/drive/files/public/";
+    private static final String[] SECRET = {"Apidrive-Secret", "a-secret-that-is-long-enough-for-this-test-0"};
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void a_new_server_takes_the_place_of_a_lost_one() throws Exception {
+        Path key = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share");
+        Map<String, String> settings = new HashMap<>(TestNetwork.closed(key));
+        settings.put("restore-window", "PT1H");
+        byte[] kept = Web.random(200_000);
+        byte[] deleted = Web.random(100_000);
+        try (TestDatabase lost = TestDatabase.opened(); TestDatabase empty = TestDatabase.migrated()) {
+            TestNode first = TestNode.start(lost, settings);
+            String token = new JoinToken(first.uri(""), first.uri(""), new NodeConfig.Key(Files.readAllBytes(key))).text();
+            try (TestNode second = TestNode.start(Map.of("join", token, "gossip-period", "PT0.5S", "allow-private-peers", "true"))) {
+                Web web = new Web(second);
+                Awaitility.await().until(() -> web.call("PUT", FILES + "a/kept?ack=all", kept, SECRET).statusCode() < 300);
+                assertThat(web.call("PUT", FILES + "a/deleted?ack=all", deleted, SECRET).statusCode()).isEqualTo(201);
+                new AdminCaller(first).signedIn().send("POST", "jobs/directory-dump/run", null);
+                Awaitility.await().until(() -> second.database()
+                        .number("SELECT count(*) FROM apidrive.directory_dump") == 1);
+                web.call("DELETE", FILES + "a/deleted", null, SECRET);
+                first.close();
+
+                Map<String, String> others = new HashMap<>(settings);
+                others.put("join", second.uri("").toString());
+                assertThat(DirectoryRestore.run(config(empty, others))).startsWith("Restored 2 files from directory-");
+                assertThatThrownBy(() -> DirectoryRestore.run(config(empty, others))).hasMessageContaining("uses this database already");
+                try (TestNode restored = TestNode.start(empty, others)) {
+                    for (TestNode node : new TestNode[] {restored, second}) {
+                        Awaitility.await().untilAsserted(() ->
+                                assertThat(new Web(node).call("GET", FILES + "a/kept", null).body()).isEqualTo(kept));
+                        assertThat(new Web(node).call("GET", FILES + "a/deleted", null).body()).isEqualTo(deleted);
+                    }
+                    assertThat(web.call("DELETE", FILES + "a/kept", null, SECRET).statusCode()).isEqualTo(204);
+
+                    try (TestNode old = TestNode.start(lost, others)) {
+                        Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() ->
+                                assertThat(Web.text(new Web(old).call("GET", "/health/ready", null))).contains("\"Identity\":\"down\""));
+                        assertThat(Web.text(new Web(restored).call("GET", "/health/ready", null))).doesNotContain("down");
+                    }
+                }
+            }
+        }
+    }
+
+    private static NodeConfig config(TestDatabase database, Map<String, String> settings) {
+        Map<String, String> environment = new HashMap<>(Map.of("APIDRIVE_JDBC_URL", database.jdbcUrl(),
+                "APIDRIVE_JDBC_USER", TestDatabase.RUNNER, "APIDRIVE_JDBC_OWNER", TestDatabase.OWNER));
+        settings.forEach((name, value) -> environment.put("APIDRIVE_" + name.toUpperCase().replace('-', '_'), value));
+        return NodeConfig.of(Settings.of(new Properties(), environment));
+    }
+}

@@ -1,0 +1,142 @@
+// The spaces of the drive, and their folders page by page. The address names the folder: #files/public/photos/
+
+import * as api from '../api.js';
+import { confirmed } from '../confirm.js';
+import { card, el, head, svg, table } from '../dom.js';
+import { bytes, count, date, some } from '../words.js';
+
+const ROWS = 50;
+const FOLDER = 'M3.5 7.5A1.5 1.5 0 0 1 5 6h4l2 2.3h8a1.5 1.5 0 0 1 1.5 1.5v7.7A1.5 1.5 0 0 1 19 19H5a1.5 1.5 0 0 1-1.5-1.5z';
+const FILE = 'M6.5 3.5h7l4 4v13h-11zM13.5 3.5v4h4';
+const PURPOSES = { public: 'Everybody can add files', sos: 'Files of SOS clients', dtfc: 'Files of dtfc clients' };
+
+export const files = {
+  title: 'Files',
+  async show(view, { attempt, tell, place }) {
+    const { DirectoryNode: elsewhere, Spaces: spaces } = await api.get('files');
+    if (elsewhere) {
+      view.replaceChildren(head('Files'), card('The files are on another server',
+        el('p', {}, el('a', { href: `${elsewhere}/admin/#files` }, `Open them on ${new URL(elsewhere).host}`))));
+    } else if (place) {
+      await showFolder(view, decodeURIComponent(place), attempt, tell);
+    } else {
+      showSpaces(view, spaces, attempt, tell);
+    }
+  },
+};
+
+/** All spaces. Their sizes follow when they are counted. */
+function showSpaces(view, spaces, attempt, tell) {
+  const sum = el('p', { role: 'status' });
+  const box = card('');
+  const draw = (usage) => box.replaceChildren(table('Spaces', [
+    { title: 'Space', cell: (name) => named(folder(), el('a', { href: link(`${name}/`) }, name), PURPOSES[name]) },
+    { title: 'Files', kind: 'number', cell: (name) => (usage ? count(usage.get(name).Files) : '…') },
+    { title: 'Size', kind: 'number', cell: (name) => (usage ? bytes(usage.get(name).Bytes) : '…') },
+    { title: 'In the trash', kind: 'number spread', cell: (name) => (usage ? count(usage.get(name).InTrash) : '…') },
+  ], spaces, 'There is no space.'));
+  const free = async () => {
+    if (await confirmed({
+      title: 'Free the space of deleted files now?', button: 'Free space', word: 'free',
+      text: 'If you restore the database from a backup of the last days, files that were deleted since then cannot be opened any more.',
+    })) {
+      await attempt(async () => {
+        await api.post('network/release');
+        tell('The space of deleted files is being freed.');
+      });
+    }
+  };
+  draw(null);
+  view.replaceChildren(el('div', { class: 'head' }, el('h1', {}, 'Files'), sum), box,
+    card('Deleted files', el('div', { class: 'aside' },
+      el('p', {}, 'Their space is freed after a few days. Until then, a restored backup of the database has all its files.'),
+      el('button', { class: 'quiet', type: 'button', click: free }, 'Free it now'))));
+  attempt(async () => {
+    const usage = await api.get('spaces');
+    const total = (member) => usage.reduce((all, space) => all + space[member], 0);
+    draw(new Map(usage.map((space) => [space.Name, space])));
+    sum.textContent = `${some(total('Files'), 'file', 'files')}, ${bytes(total('Bytes'))}`;
+  });
+}
+
+/** A folder; `place` is the space and the path below it, with a slash at the end. */
+async function showFolder(view, place, attempt, tell) {
+  const space = place.split('/', 1)[0];
+  const above = place.slice(space.length + 1);
+  const address = (path) => `files/${encodeURIComponent(space)}?path=${encodeURIComponent(path)}`;
+  const box = card('');
+  let pages = [''];
+
+  const load = async () => {
+    const found = await api.get(`${address(above)}&limit=${ROWS}&after=${encodeURIComponent(pages.at(-1))}`);
+    if (found.Entries.length === 0 && pages.length > 1) {
+      pages.pop(); // its last file has been deleted
+      await load();
+      return;
+    }
+    const turn = (change) => () => attempt(async () => {
+      change();
+      await load();
+    });
+    box.replaceChildren(table('Files', [
+      { title: 'Name', kind: 'name', cell: (entry) => entryName(place, entry) },
+      { title: 'Size', kind: 'number spread', cell: (entry) => (entry.Kind === 'file' ? bytes(entry.Size) : '') },
+      { title: 'Changed', kind: 'nowrap spread', cell: (entry) => date(entry.ModifiedAt) },
+      { title: 'Actions', spoken: true, kind: 'actions', cell: (entry) => [
+        entry.Kind === 'file' ? el('a', { class: 'spread', href: `#objects/${entry.Root}`, 'aria-label': `Copies of ${entry.Name}` }, 'Copies') : null,
+        el('button', { class: 'small quiet danger', type: 'button', 'aria-label': `Delete ${entry.Name}`, click: () => drop(entry) }, 'Delete')]
+        .filter((part) => part) },
+    ], found.Entries, 'This folder is empty.'),
+    pages.length === 1 && found.Next === null ? '' : el('div', { class: 'row end' },
+      el('button', { class: 'quiet', type: 'button', disabled: pages.length === 1, click: turn(() => pages.pop()) }, 'Previous'),
+      el('button', { class: 'quiet', type: 'button', disabled: found.Next === null, click: turn(() => pages.push(found.Next)) }, 'Next')));
+  };
+  const drop = async (entry) => {
+    const isFolder = entry.Kind === 'folder';
+    if (await confirmed({
+      title: `Delete “${entry.Name}”?`, button: 'Delete', word: 'delete',
+      text: `${isFolder ? 'The folder is deleted with everything in it' : 'The file is deleted with all its versions'}, for everybody. `
+        + 'It does not go to the trash.',
+    })) {
+      await attempt(async () => {
+        await api.remove(address(above + entry.Name + (isFolder ? '/' : '')));
+        await load();
+        tell(`“${entry.Name}” is deleted.`);
+      });
+    }
+  };
+  view.replaceChildren(crumbs(place), box);
+  await load();
+}
+
+/** The way from all spaces to the folder. */
+function crumbs(place) {
+  const names = place.split('/').slice(0, -1);
+  const above = names.slice(0, -1).map((name, i) => el('li', {}, el('a', { href: link(`${names.slice(0, i + 1).join('/')}/`) }, name)));
+  return el('nav', { class: 'crumbs', 'aria-label': 'Folder' }, el('ol', {},
+    el('li', {}, el('a', { href: '#files' }, 'Files')), ...above, el('li', {}, el('h1', {}, names.at(-1)))));
+}
+
+function entryName(place, entry) {
+  if (entry.Kind === 'folder') {
+    return named(folder(), el('a', { href: link(`${place}${entry.Name}/`) }, entry.Name));
+  }
+  const ending = /\.(\w{1,4})$/.exec(entry.Name)?.[1].toUpperCase();
+  return named(tile('', ending ?? icon(FILE)),
+    el('a', { href: `../api/drive/files/${encoded(place + entry.Name)}` }, entry.Name), `${bytes(entry.Size)}, ${date(entry.ModifiedAt)}`, 'folded');
+}
+
+/** A picture, a name, and what is said below it; `kind` is a class of that. */
+function named(picture, name, below, kind = '') {
+  return el('div', { class: 'named' }, picture, el('div', {}, name, below ? el('p', { class: `under ${kind}` }, below) : null));
+}
+
+const tile = (kind, content) => el('span', { class: `tile ${kind}`, 'aria-hidden': 'true' }, content);
+
+const icon = (path) => svg('svg', { class: 'icon', viewBox: '0 0 24 24' }, svg('path', { d: path }));
+
+const folder = () => tile('folder', icon(FOLDER));
+
+const encoded = (path) => path.split('/').map(encodeURIComponent).join('/');
+
+const link = (place) => `#files/${encoded(place)}`;
