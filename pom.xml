@@ -165,6 +165,11 @@
       <artifactId>bcprov-jdk18on</artifactId>
       <version>1.86</version>
     </dependency>
+    <dependency>
+      <groupId>com.nimbusds</groupId>
+      <artifactId>nimbus-jose-jwt</artifactId>
+      <version>10.10</version>
+    </dependency>
     <!-- What files are by their names, and what pictures, sound and films tell of themselves -->
     <dependency>
       <groupId>org.apache.tika</groupId>

@@ -7,8 +7,8 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.heal, apidrive.block_list TO "$
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.leftover, apidrive.silent_owner, apidrive.unknown_pin TO "${runner}";
 GRANT SELECT, UPDATE ON apidrive.slot_shard TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.pin, apidrive.released_pin, apidrive.pending_release TO "${runner}";
-GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.admin_token, apidrive.admin_session, apidrive.admin_failure
-      TO "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.account, apidrive.membership, apidrive.credential, apidrive.session,
+      apidrive.sign_in_failure TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.client_limit TO "${runner}";
 GRANT SELECT, INSERT ON apidrive.audit TO "${runner}";
 GRANT SELECT, INSERT, DELETE ON apidrive.dtfc_switch TO "${runner}";
@@ -18,7 +18,7 @@ GRANT SELECT, INSERT, UPDATE ON apidrive.survey TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.survey_copies, apidrive.survey_risk, apidrive.survey_parts,
       apidrive.survey_comparison TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.object, apidrive.object_pin, apidrive.upload TO "${runner}";
-GRANT SELECT ON apidrive.space TO "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.space, apidrive.share TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.entry, apidrive.version, apidrive.content, apidrive.right, apidrive.trash
       TO "${runner}";
 GRANT SELECT, INSERT, DELETE ON apidrive.change, apidrive.directory_dump TO "${runner}";

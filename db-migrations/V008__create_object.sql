@@ -30,6 +30,7 @@ COMMENT ON COLUMN apidrive.object.file_name IS 'File name that the same client g
 CREATE TABLE apidrive.object_pin (
     pin       uuid        NOT NULL PRIMARY KEY,
     root      uuid        NOT NULL,
+    uploader  text        NOT NULL,
     stored_at timestamptz NOT NULL,
     ends_at   timestamptz
 );
@@ -43,6 +44,8 @@ CREATE INDEX object_pin_by_end ON apidrive.object_pin (ends_at) WHERE ends_at IS
 COMMENT ON TABLE apidrive.object_pin IS 'One row per object that a client stored through this node without a path';
 COMMENT ON COLUMN apidrive.object_pin.pin IS 'Pin of the chunks, which are kept as long as this row exists';
 COMMENT ON COLUMN apidrive.object_pin.root IS 'Id of the root chunk';
+COMMENT ON COLUMN apidrive.object_pin.uploader IS
+    'SHA-256 of the root and the uploader''s account or secret; needed to delete the object';
 COMMENT ON COLUMN apidrive.object_pin.stored_at IS 'When the object was stored';
 COMMENT ON COLUMN apidrive.object_pin.ends_at IS
     'When the node deletes the object; null: it stays until a client deletes it';
@@ -62,6 +65,7 @@ CREATE TABLE apidrive.upload (
     tail         bytea       NOT NULL CHECK (octet_length(tail) < 65536),
     root         uuid,
     pin          uuid,
+    uploader     text        NOT NULL,
     writer       uuid,
     writer_until timestamptz,
     created_at   timestamptz NOT NULL,
@@ -84,6 +88,7 @@ COMMENT ON COLUMN apidrive.upload.tree IS 'The unfinished tree of the chunks rec
 COMMENT ON COLUMN apidrive.upload.tail IS 'Bytes received after the last full chunk';
 COMMENT ON COLUMN apidrive.upload.root IS 'Id of the root chunk of the object; null: the upload is not complete';
 COMMENT ON COLUMN apidrive.upload.pin IS 'Pin of the chunks; null: the upload is complete';
+COMMENT ON COLUMN apidrive.upload.uploader IS 'Account or secret of the uploader, written like the subject of a right';
 COMMENT ON COLUMN apidrive.upload.writer IS 'Random id of the request that writes to the upload; null: none';
 COMMENT ON COLUMN apidrive.upload.writer_until IS 'When another request may write instead';
 COMMENT ON COLUMN apidrive.upload.created_at IS 'When the upload was created';

@@ -5,7 +5,12 @@ CREATE TABLE apidrive.space (
     space        integer          NOT NULL GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
     name         text COLLATE "C" NOT NULL UNIQUE CHECK (octet_length(name) BETWEEN 1 AND 255 AND name !~ '[/[:cntrl:]]'),
     max_versions integer          NOT NULL DEFAULT 10 CHECK (max_versions BETWEEN 1 AND 1000),
-    created_at   timestamptz      NOT NULL DEFAULT now()
+    created_at   timestamptz      NOT NULL DEFAULT now(),
+    account      uuid             UNIQUE REFERENCES apidrive.account,
+    quota        bigint           CHECK (quota >= 0),
+    used         bigint           CHECK (used >= 0),
+    CHECK ((account IS NULL) = (name IN ('public', 'sos', 'dtfc'))),
+    CHECK ((quota IS NULL) = (used IS NULL))
 );
 
 COMMENT ON TABLE apidrive.space IS 'One row per space: a drive with folders and files';
@@ -13,6 +18,10 @@ COMMENT ON COLUMN apidrive.space.space IS 'Number of the space';
 COMMENT ON COLUMN apidrive.space.name IS 'First part of the path of each file in the space';
 COMMENT ON COLUMN apidrive.space.max_versions IS 'Versions that are kept of each file, the current one included';
 COMMENT ON COLUMN apidrive.space.created_at IS 'When the space was created';
+COMMENT ON COLUMN apidrive.space.account IS 'Account or group that owns this private space; null: a public space';
+COMMENT ON COLUMN apidrive.space.quota IS 'Limit for the bytes of all contents; null: none';
+COMMENT ON COLUMN apidrive.space.used IS
+    'Bytes of all contents; null without a quota, so that writers need not wait for this row';
 
 -- A folder has a key that ends in a slash, so a file "a" and a folder "a/" can exist side by side, as S3 clients
 -- expect. Two folders in each space have no parent: "/", the top folder, and "trash/", which contains deleted files
@@ -52,6 +61,7 @@ CREATE TABLE apidrive.content (
     sha256    bytea       NOT NULL CHECK (octet_length(sha256) = 32),
     sha512    bytea       NOT NULL CHECK (octet_length(sha512) = 64),
     stored_at timestamptz NOT NULL,
+    aes_key   bytea       CHECK (octet_length(aes_key) = 32),
     PRIMARY KEY (space, content)
 );
 
@@ -68,6 +78,8 @@ COMMENT ON COLUMN apidrive.content.sha1 IS 'SHA-1 of the bytes';
 COMMENT ON COLUMN apidrive.content.sha256 IS 'SHA-256 of the bytes';
 COMMENT ON COLUMN apidrive.content.sha512 IS 'SHA-512 of the bytes';
 COMMENT ON COLUMN apidrive.content.stored_at IS 'When the bytes were stored';
+COMMENT ON COLUMN apidrive.content.aes_key IS
+    'AES-256-CTR key of the chunks; null in public spaces. The hashes are those of the plain bytes';
 
 CREATE TABLE apidrive.version (
     space       integer     NOT NULL,
@@ -97,13 +109,16 @@ COMMENT ON COLUMN apidrive.version.modified_at IS 'When the version was written'
 CREATE TABLE apidrive.right (
     space       integer          NOT NULL,
     entry       bigint           NOT NULL,
-    subject     text COLLATE "C" NOT NULL CHECK (subject ~ '^(everybody|secret [0-9a-f]{64})$'),
+    subject     text COLLATE "C" NOT NULL
+        CHECK (subject ~ '^(everybody|protocol|(secret|link) [0-9a-f]{64}|account [0-9a-f-]{36}|address \S+)$'),
     is_for_all  boolean          NOT NULL,
     may_see     boolean          NOT NULL,
     may_read    boolean          NOT NULL,
     may_add     boolean          NOT NULL,
     may_change  boolean          NOT NULL,
     may_delete  boolean          NOT NULL,
+    ends_at     timestamptz,
+    CHECK (may_see OR NOT (may_read OR may_change OR may_delete)),
     PRIMARY KEY (space, entry, subject),
     FOREIGN KEY (space, entry) REFERENCES apidrive.entry ON DELETE CASCADE
 );
@@ -112,7 +127,7 @@ COMMENT ON TABLE apidrive.right IS 'One row per right: what a subject may do wit
 COMMENT ON COLUMN apidrive.right.space IS 'Space that contains the entry';
 COMMENT ON COLUMN apidrive.right.entry IS 'Number of the entry';
 COMMENT ON COLUMN apidrive.right.subject IS
-    'The subject that has the right: everybody, or "secret" and the SHA-256 of the secret that a client sends';
+    'everybody, protocol (SOS and dtfc clients), account ID, address CIDR, link SHA-256, or secret SHA-256 (uploader)';
 COMMENT ON COLUMN apidrive.right.is_for_all IS
     'Whether the right applies to the folder and everything in it; false: only to the entry itself';
 COMMENT ON COLUMN apidrive.right.may_see IS 'Whether the subject may see the name, size and times';
@@ -120,6 +135,40 @@ COMMENT ON COLUMN apidrive.right.may_read IS 'Whether the subject may read the b
 COMMENT ON COLUMN apidrive.right.may_add IS 'Whether the subject may add files and folders to the folder';
 COMMENT ON COLUMN apidrive.right.may_change IS 'Whether the subject may write new versions, rename and move';
 COMMENT ON COLUMN apidrive.right.may_delete IS 'Whether the subject may delete';
+COMMENT ON COLUMN apidrive.right.ends_at IS 'When the right ends; null: never';
+
+CREATE TABLE apidrive.share (
+    space         integer          NOT NULL,
+    entry         bigint           NOT NULL,
+    subject       text COLLATE "C" NOT NULL,
+    id            uuid             NOT NULL,
+    creator       uuid             REFERENCES apidrive.account,
+    created_at    timestamptz      NOT NULL,
+    secret        text             CHECK ((secret IS NOT NULL) = (subject LIKE 'link %')),
+    password      text,
+    max_downloads integer          CHECK (max_downloads > 0),
+    downloads     bigint           NOT NULL DEFAULT 0 CHECK (downloads BETWEEN 0 AND max_downloads),
+    PRIMARY KEY (space, entry, subject),
+    FOREIGN KEY (space, entry, subject) REFERENCES apidrive.right ON DELETE CASCADE
+);
+
+-- Find a share by its id, a link by its secret, and the shares that an account has received or created.
+CREATE INDEX share_by_id ON apidrive.share (id);
+CREATE INDEX share_by_subject ON apidrive.share (subject);
+CREATE INDEX share_by_creator ON apidrive.share (creator);
+
+COMMENT ON TABLE apidrive.share IS 'One row per right that a person has given, by a link or directly';
+COMMENT ON COLUMN apidrive.share.space IS 'Space that contains the entry';
+COMMENT ON COLUMN apidrive.share.entry IS 'Number of the shared file or folder';
+COMMENT ON COLUMN apidrive.share.subject IS 'Subject of the right';
+COMMENT ON COLUMN apidrive.share.id IS 'Random id, by which clients delete the share';
+COMMENT ON COLUMN apidrive.share.creator IS 'Account that created the share; null: an administrator''s token';
+COMMENT ON COLUMN apidrive.share.created_at IS 'When the share was created';
+COMMENT ON COLUMN apidrive.share.secret IS
+    'Secret of the link, encrypted with the master key (JWE, RFC 7516); null: not a link';
+COMMENT ON COLUMN apidrive.share.password IS 'Argon2id hash of the link''s password; null: none';
+COMMENT ON COLUMN apidrive.share.max_downloads IS 'The link ends after this number of downloads; null: no limit';
+COMMENT ON COLUMN apidrive.share.downloads IS 'Downloads through the link so far';
 
 CREATE TABLE apidrive.trash (
     space      integer     NOT NULL,
@@ -159,9 +208,10 @@ COMMENT ON TABLE apidrive.change IS 'One row per change of a file or folder: the
 COMMENT ON COLUMN apidrive.change.space IS 'Space that was changed';
 COMMENT ON COLUMN apidrive.change.number IS 'Number of the change';
 COMMENT ON COLUMN apidrive.change.at IS 'When the change was made; the row is deleted after a year';
-COMMENT ON COLUMN apidrive.change.actor IS 'Name of the administrator''s token, or everybody';
+COMMENT ON COLUMN apidrive.change.actor IS 'Name of the account, token or protocol; link and its id; or everybody';
 COMMENT ON COLUMN apidrive.change.client IS 'Address of the client; for IPv6 its /64 network';
-COMMENT ON COLUMN apidrive.change.action IS 'What the client did: write, create, move, copy, trash, restore or delete';
+COMMENT ON COLUMN apidrive.change.action IS
+    'What the client did: write, create, move, copy, trash, restore, delete, share or unshare';
 COMMENT ON COLUMN apidrive.change.path IS
     'Path of the file or folder; for a move or copy also the new path, after an arrow';
 
@@ -176,7 +226,7 @@ COMMENT ON COLUMN apidrive.directory_dump.root IS 'Root of the object that is th
 COMMENT ON COLUMN apidrive.directory_dump.url IS 'URL of the server that had the directory';
 COMMENT ON COLUMN apidrive.directory_dump.stored_at IS 'When that server made the dump';
 
--- Everybody may read all spaces. In the public space everybody may also add files, and uploaders get the rights to
+-- Everybody may read these spaces. In the public space everybody may also add files, and uploaders get the rights to
 -- change and delete theirs. Clients of the SOS and dtfc protocols write to the spaces of these names, by the rules of
 -- the protocol.
 WITH space AS (
@@ -187,4 +237,7 @@ top AS (
     RETURNING space, entry, key)
 INSERT INTO apidrive.right (space, entry, subject, is_for_all, may_see, may_read, may_add, may_change, may_delete)
 SELECT space, entry, 'everybody', true, true, true, name = 'public', false, false
-  FROM top JOIN space USING (space) WHERE key = '/';
+  FROM top JOIN space USING (space) WHERE key = '/'
+ UNION ALL
+SELECT space, entry, 'protocol', true, true, true, true, true, true
+  FROM top JOIN space USING (space) WHERE key = '/' AND name <> 'public';

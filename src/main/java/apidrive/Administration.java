@@ -6,11 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 
-import apidrive.access.AdminSessions;
-import apidrive.access.AdminTokens;
 import apidrive.access.Audit;
-import apidrive.access.Bearers;
-import apidrive.access.ClientAddresses;
 import apidrive.access.ClientLimits;
 import apidrive.access.SignInLock;
 import apidrive.access.StoreQuota;
@@ -19,10 +15,8 @@ import apidrive.admin.AuditResource;
 import apidrive.admin.BlockResource;
 import apidrive.admin.ChunkAdminResource;
 import apidrive.admin.ChunkTable;
-import apidrive.admin.Cleaning;
 import apidrive.admin.ClientResource;
 import apidrive.admin.DatabaseResource;
-import apidrive.admin.DirectoryPlace;
 import apidrive.admin.DocumentReader;
 import apidrive.admin.DtfcPurgeResource;
 import apidrive.admin.DtfcResource;
@@ -43,6 +37,7 @@ import apidrive.admin.RepairResource;
 import apidrive.admin.SessionResource;
 import apidrive.admin.SosResource;
 import apidrive.admin.TokenResource;
+import apidrive.api.auth.Authenticator;
 import apidrive.chunk.ChunkService;
 import apidrive.chunk.Inventory;
 import apidrive.chunk.Lease;
@@ -53,6 +48,8 @@ import apidrive.chunk.PostgresReleases;
 import apidrive.chunk.SlotCheck;
 import apidrive.config.NodeConfig;
 import apidrive.directory.Listing;
+import apidrive.directory.account.SessionExpiry;
+import apidrive.directory.account.Sessions;
 import apidrive.door.api.NodeResource;
 import apidrive.door.dtfc.Purge;
 import apidrive.job.JobRunner;
@@ -77,10 +74,7 @@ final class Administration implements AutoCloseable {
     private final Database database;
     private final InstantSource clock;
     private final Instant startedAt;
-    private final AdminTokens tokens;
-    private final AdminSessions sessions;
     private final SignInLock lock;
-    private final Bearers bearers;
     private final Audit audit;
     private final History history;
 
@@ -91,28 +85,20 @@ final class Administration implements AutoCloseable {
         this.database = database;
         this.clock = clock;
         this.startedAt = clock.instant();
-        this.tokens = new AdminTokens(database);
-        this.sessions = new AdminSessions(database);
-        this.lock = new SignInLock(database);
-        this.bearers = new Bearers(tokens, lock, clock);
+        this.lock = new SignInLock(database, clock);
         this.audit = new Audit(database);
         this.history = new History(metrics);
     }
 
-    /** Checks the tokens of requests. */
-    Bearers bearers() {
-        return bearers;
-    }
-
     /** The resources and providers of {@code /api/admin}. */
-    List<Object> doors(ChunkService chunks, Copies copies, StoreQuota quota, ClientLimits limits, ClientAddresses addresses,
+    List<Object> doors(ChunkService chunks, Copies copies, StoreQuota quota, ClientLimits limits, Authenticator authenticator,
             JobRunner jobs, Network network, Database directory) {
         ChunkTable table = new ChunkTable(database);
         boolean isDirectoryHere = config.directory().node().isEmpty() && config.directory().jdbc().isEmpty();
         BooleanSupplier hasFiles = () -> isDirectoryHere && !new Listing(directory).isEmpty();
-        return List.of(new Gate(bearers, sessions, addresses, clock), new Privacy(), new DocumentReader(),
-                new SessionResource(database, tokens, sessions, lock, audit, addresses, clock),
-                new TokenResource(database, tokens, sessions, audit, config.url(), clock),
+        return List.of(new Gate(authenticator), new Privacy(), new DocumentReader(),
+                new SessionResource(authenticator, new Sessions(database), lock, audit),
+                new TokenResource(database, config.url(), clock),
                 new NodeView(identity, startedAt, config.settings(), chunks, table,
                         network.membership()), new HistoryResource(history),
                 new JobResource(jobs, audit), new ClientResource(database, quota, limits, audit, clock),
@@ -131,12 +117,11 @@ final class Administration implements AutoCloseable {
 
     /** The resources of files. {@code directory} is the database that has the directory. */
     List<Object> drive(Drive drive, Database directory) {
-        DirectoryPlace place = new DirectoryPlace(config.directory().node());
-        return List.of(new FileAdminResource(directory, drive.directory(), drive.listing(), place, audit),
+        return List.of(new FileAdminResource(directory, drive.directory(), drive.listing(), audit),
                 new ReleaseResource(database, new PostgresReleases(directory), clock, audit),
-                new SosResource(drive.blobs(), place, audit),
-                new DtfcResource(database, drive.dtfc().switches(), drive.dtfc().marks(), place, audit),
-                new DtfcPurgeResource(new Purge(drive.dtfc().contents(), clock), place, audit));
+                new SosResource(drive.blobs(), audit),
+                new DtfcResource(database, drive.dtfc().switches(), drive.dtfc().marks(), audit),
+                new DtfcPurgeResource(new Purge(drive.dtfc().contents(), clock), audit));
     }
 
     /** The resource of objects of the whole network. */
@@ -157,11 +142,11 @@ final class Administration implements AutoCloseable {
 
     /** Starts the jobs. At the first start on a database, logs a link to the admin page. */
     void start(JobRunner jobs) {
-        jobs.start(new Cleaning(tokens, sessions, lock));
+        jobs.start(new SessionExpiry(database, lock));
         jobs.start(history);
         if (audit.isEmpty()) {
             LOG.info("the admin page opens once, within {} hours, at {} ; 'apidrive admin-link' makes another link",
-                    AdminTokens.LINK_LIFETIME.toHours(), AdminLink.make(database, config.url(), "first start", clock));
+                    AdminLink.LIFETIME.toHours(), AdminLink.make(database, config.url(), "first start", clock));
         }
     }
 

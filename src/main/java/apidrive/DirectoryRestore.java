@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.URI;
+import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -14,14 +15,17 @@ import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
-
 import javax.net.ssl.SSLContext;
 
+import apidrive.api.auth.Forwarded;
 import apidrive.config.NodeConfig;
+import apidrive.config.PublicAccess;
 import apidrive.directory.Dump;
 import apidrive.directory.DumpList;
 import apidrive.directory.SealedFile;
+import apidrive.directory.account.Identity;
 import apidrive.peer.Envelope;
 import apidrive.peer.NodeKey;
 import apidrive.peer.PeerAddress;
@@ -69,7 +73,7 @@ public final class DirectoryRestore {
             for (Found dump : dumps(peers, config)) {
                 Path file = Files.createTempFile("apidrive-directory-", ".dump");
                 try {
-                    download(dump, file);
+                    download(dump, file, key);
                     restore(new Database(database.owner()), file, key);
                     long files = runner.autocommit(connection -> Sql.first(connection, FILES, row -> row.getLong(1))).orElseThrow();
                     return "Restored " + files + " files as they were at " + dump.stored().at() + ".";
@@ -110,8 +114,14 @@ public final class DirectoryRestore {
         }
     }
 
-    private static void download(Found dump, Path file) throws IOException {
-        try (InputStream in = URI.create(dump.node() + "/api/drive/object/" + dump.stored().root()).toURL().openStream()) {
+    /** Authenticates like a node that forwards a request, because the other node may be closed to the public. */
+    private static void download(Found dump, Path file, byte[] key) throws IOException {
+        URLConnection connection = URI.create(dump.node() + "/api/drive/object/" + dump.stored().root()).toURL()
+                .openConnection();
+        Identity self = new Identity("directory restore", Optional.empty(), false);
+        connection.setRequestProperty(Forwarded.HEADER, new Forwarded("127.0.0.1/32", false, PublicAccess.NONE,
+                Optional.of(self)).sign(Forwarded.signer(key, InstantSource.system())));
+        try (InputStream in = connection.getInputStream()) {
             Files.copy(in, file, StandardCopyOption.REPLACE_EXISTING);
         }
     }

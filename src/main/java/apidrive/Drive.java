@@ -7,18 +7,19 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-import apidrive.access.Bearers;
 import apidrive.access.ClientAddresses;
-import apidrive.api.files.DirectoryUrl;
+import apidrive.api.files.FileRoutes;
 import apidrive.api.files.FilesServlet;
-import apidrive.api.files.ForwardedDoor;
-import apidrive.api.files.RemoteFilesServlet;
+import apidrive.api.files.LinkServlet;
+import apidrive.api.forward.DirectoryProxy;
+import apidrive.api.forward.ForwardedDoor;
 import apidrive.config.NodeConfig;
 import apidrive.directory.Cleaning;
 import apidrive.directory.Contents;
 import apidrive.directory.Directory;
 import apidrive.directory.DumpList;
 import apidrive.directory.Dumping;
+import apidrive.directory.Links;
 import apidrive.directory.Listing;
 import apidrive.directory.Trash;
 import apidrive.door.api.Admission;
@@ -35,7 +36,6 @@ import apidrive.job.Job;
 import apidrive.job.JobRunner;
 import apidrive.object.OwnObjects;
 import apidrive.peer.PeerAddress;
-import apidrive.repair.MembersNetwork;
 import apidrive.repair.NetworkChunks;
 import apidrive.sql.Database;
 
@@ -48,7 +48,7 @@ final class Drive implements AutoCloseable {
     private final Listing listing;
     private final Files files;
     private final Contents contents;
-    private final ApiServlet servlet;
+    private final List<ApiServlet> servlets;
     private final Blobs blobs;
     private final Dtfc dtfc;
     private final List<Door> doors;
@@ -58,31 +58,30 @@ final class Drive implements AutoCloseable {
      * {@code database} has the directory, {@code own} the other tables of this node. {@code peers} decides which
      * addresses this node may call; {@code isReady} tells whether the node can do its work.
      */
-    Drive(NodeConfig config, Database database, Database own, MembersNetwork network, InstantSource clock, Objects objects, NetworkChunks chunks,
-            OwnObjects ownObjects, Bearers bearers, ClientAddresses addresses, Traffic traffic, Admission admission, PeerAddress peers,
+    Drive(NodeConfig config, Database database, Database own, InstantSource clock, Objects objects, NetworkChunks chunks,
+            OwnObjects ownObjects, Access access, ClientAddresses addresses, Traffic traffic, Admission admission, PeerAddress peers,
             BooleanSupplier isReady, DumpList dumps) {
-        Optional<DirectoryUrl> node = config.directory().node().map(url -> new DirectoryUrl(url, network, own));
+        Optional<DirectoryProxy> proxy = access.proxy();
         this.directory = new Directory(database, clock, config.directory().restoreWindow());
         this.listing = new Listing(database);
         this.files = new Files(directory, listing, objects.writer(), objects.claim(), objects.reader());
         this.contents = new Contents(database);
-        this.servlet = node.<ApiServlet>map(url -> new RemoteFilesServlet(url, new RemoteFilesServlet.Parts(
-                objects.writer(), objects.reader(), objects.pins(), objects.handout(), chunks), traffic, admission))
-                .orElseGet(() -> new FilesServlet(new FilesServlet.Parts(files, directory, listing,
-                        new Trash(directory, database), objects.handout(), chunks, bearers, addresses), traffic,
-                        admission));
+        FileRoutes.Parts parts = new FileRoutes.Parts(files, directory, listing, new Trash(directory, database),
+                objects.handout(), chunks, access.authenticator());
+        this.servlets = List.of(new FilesServlet(parts, traffic, admission),
+                new LinkServlet(parts, new Links(database, clock), traffic, admission));
         this.blobs = new Blobs(new Blobs.Parts(files, directory, listing, objects.writer(), objects.reader(), objects.handout(), chunks,
                 addresses), objects.downloading(), admission, config.doors().sosStrict());
         this.dtfc = new Dtfc(config, own, new Marks(database), this, objects, chunks, ownObjects, peers, admission, addresses, isReady);
         this.doors = Stream.of(new UploadDoor(blobs), new DownloadDoor(blobs), new BlobDoor(blobs), dtfc.door())
-                .map(door -> node.<Door>map(url -> new ForwardedDoor(door, url)).orElse(door)).toList();
+                .map(door -> proxy.<Door>map(to -> new ForwardedDoor(door, to)).orElse(door)).toList();
         jobs.add(new Cleaning(database, config.directory().restoreWindow()));
-        if (node.isEmpty() && config.directory().jdbc().isEmpty()) {
+        if (proxy.isEmpty() && config.directory().jdbc().isEmpty()) {
             config.network().key().ifPresent(key ->
                     jobs.add(new Dumping(database, objects.writer(), objects.pins(), chunks.wish(null, null), key.bytes(), dumps,
                             config.url())));
         }
-        if (node.isPresent() && !listing.isEmpty()) {
+        if (proxy.isPresent() && !listing.isEmpty()) {
             throw new IllegalStateException("This node has files, but APIDRIVE_DIRECTORY_NODE or a "
                     + "join token says that another node has the files. Start this node without it, download the "
                     + "files with 'apidrive cp -r drive:/ FOLDER', and delete them here. Then "
@@ -106,8 +105,8 @@ final class Drive implements AutoCloseable {
         return contents;
     }
 
-    ApiServlet servlet() {
-        return servlet;
+    List<ApiServlet> servlets() {
+        return servlets;
     }
 
     Blobs blobs() {

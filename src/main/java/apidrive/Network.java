@@ -1,16 +1,20 @@
 package apidrive;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.net.InetAddress;
 import java.security.NoSuchAlgorithmException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Supplier;
-
 import javax.net.ssl.SSLContext;
 
+import apidrive.access.Secret;
 import apidrive.config.NodeConfig;
+import apidrive.config.PublicAccess;
 import apidrive.door.api.Admission;
 import apidrive.door.api.Traffic;
 import apidrive.door.peer.PeerServlet;
@@ -44,8 +48,11 @@ final class Network implements AutoCloseable {
         PeerStore store = new PeerStore(database);
         PeerStore.Own own = store.own();
         this.addresses = new PeerAddress(network.allowPrivatePeers(), InetAddress::getAllByName);
-        this.envelope = new Envelope(network.name(), network.partitionBits(), network.key().map(NodeConfig.Key::bytes),
-                own.key(), clock);
+        Optional<byte[]> key = network.key().map(NodeConfig.Key::bytes);
+        if (key.isEmpty() && config.access().publicAccess() == PublicAccess.NONE) {
+            key = Optional.of(Secret.random().getBytes(UTF_8));  // otherwise any node could join and read all chunks
+        }
+        this.envelope = new Envelope(network.name(), network.partitionBits(), key, own.key(), clock);
         this.client = new PeerClient(envelope, addresses, tls(), metrics);
         Profile profile = new Profile(config.url(), config.zone(), network.group(), config.slots(), network.weight(),
                 network.preferred(), Declared.ACTIVE, version);

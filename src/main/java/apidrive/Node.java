@@ -15,10 +15,14 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import apidrive.access.ClientAddresses;
 import apidrive.access.ClientLimits;
 import apidrive.access.StoreQuota;
+import apidrive.api.auth.AccessFilter;
+import apidrive.api.auth.Authenticator;
+import apidrive.api.forward.ForwardingFilter;
 import apidrive.chunk.ChunkService;
 import apidrive.chunk.EpochJob;
 import apidrive.chunk.Lease;
@@ -31,6 +35,7 @@ import apidrive.chunk.PostgresInventory;
 import apidrive.config.NodeConfig;
 import apidrive.directory.DumpList;
 import apidrive.door.api.Admission;
+import apidrive.door.api.ApiPathFilter;
 import apidrive.door.api.ApiServlet;
 import apidrive.door.api.BatchResource;
 import apidrive.door.api.ContractServlet;
@@ -46,8 +51,7 @@ import apidrive.door.api.RawServlet;
 import apidrive.door.api.Readiness;
 import apidrive.door.api.ServersResource;
 import apidrive.door.api.Traffic;
-import apidrive.door.api.WriteFilter;
-import apidrive.door.api.WriteGate;
+import apidrive.door.object.CutOff;
 import apidrive.door.route.DoorFilter;
 import apidrive.door.web.PageFilter;
 import apidrive.job.Job;
@@ -71,6 +75,7 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import jakarta.servlet.Filter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -94,8 +99,8 @@ public final class Node implements AutoCloseable {
     private final Administration administration;
     private final JvmGcMetrics gcMetrics = new JvmGcMetrics();
     private final List<ApiServlet> servlets;
-    private final DoorFilter otherDoors;
-    private final WriteFilter writes;
+    private final Access access;
+    private final List<Filter> filters = new ArrayList<>();
     private final Set<Object> doors = new LinkedHashSet<>();
     private final Thread atExit = new Thread(this::stop, "apidrive-exit");
     private boolean stopped;
@@ -147,8 +152,6 @@ public final class Node implements AutoCloseable {
         NodeResource.Identity identity =
                 new NodeResource.Identity(network.membership().id(), config.url(), config.zone(), version);
         this.administration = new Administration(config, identity, database, clock, metrics);
-        WriteGate gate = new WriteGate(config.writeTokens(), administration.bearers(), addresses);
-        this.writes = new WriteFilter(gate, traffic);
         Map<String, BooleanSupplier> checks = new LinkedHashMap<>();
         checks.put("Database",
                 () -> database.autocommit(connection -> Sql.first(connection, NODE_ID, row -> true)).isPresent());
@@ -164,6 +167,8 @@ public final class Node implements AutoCloseable {
         MembersNetwork seen = new MembersNetwork(network.membership().id(), network.membership().table(),
                 config.network().partitionBits(), network.isClosed(),
                 () -> network.membership().self().profile().declared());
+        this.access = new Access(config, database, directory, seen, addresses, clock);
+        Authenticator authenticator = access.authenticator();
         this.copies = new Copies(config, database, store, chunks, lease, leaseClock, clock, seen,
                 network.client(), metrics);
         doors.add(new BatchResource(copies.chunks(), admission));
@@ -172,25 +177,35 @@ public final class Node implements AutoCloseable {
         doors.add(new NetworkFacts(config.network().name(), config.network().partitionBits(), config.network().copies(),
                 config.network().ack(), network.isClosed()));
         doors.add(new HealthResource(readiness, metrics));
-        doors.addAll(administration.doors(chunks, copies, quota, limits, addresses, jobs, network, directory));
-        this.objects = new Objects(config, database, copies.chunks(), seen, network.client(), clock, admission, addresses, metrics);
+        doors.addAll(administration.doors(chunks, copies, quota, limits, authenticator, jobs, network, directory));
+        this.objects = new Objects(config, database, copies.chunks(), seen, network.client(), clock, admission, addresses,
+                authenticator, metrics);
         doors.addAll(objects.doors());
         doors.addAll(administration.repair(seen, copies, objects, inventory, jobs, leaseClock));
         DumpList dumps = new DumpList(database, seen, network.client());
-        this.drive = new Drive(config, directory, database, seen, clock, objects, copies.chunks(),
-                new OwnObjects(objects.reader(chunks::retrieve), inventory, leaseClock), administration.bearers(), addresses, traffic,
+        this.drive = new Drive(config, directory, database, clock, objects, copies.chunks(),
+                new OwnObjects(objects.reader(chunks::retrieve), inventory, leaseClock), access, addresses, traffic,
                 admission, network.addresses(), readiness::isReady, dumps);
         List<PeerRoute> routes = new ArrayList<>(copies.routes());
         routes.addAll(objects.routes());
         if (network.isClosed()) {
             routes.add(dumps);
         }
-        this.servlets = List.of(new ContractServlet(copies.chunks(), traffic, admission), drive.servlet(),
-                new RawServlet(copies.chunks(), traffic, admission), network.door(routes, traffic, admission));
+        this.servlets = Stream.concat(drive.servlets().stream(), Stream.of(
+                new ContractServlet(copies.chunks(), traffic, admission),
+                new RawServlet(copies.chunks(), traffic, admission),
+                network.door(routes, traffic, admission))).toList();
         doors.add(administration.objects(objects, copies));
         doors.add(administration.fsck(objects, drive, copies, leaseClock));
         doors.addAll(administration.drive(drive, directory));
-        this.otherDoors = new DoorFilter(drive.doors(), config.doors(), PageFilter::isOurs, gate, traffic);
+        doors.addAll(access.resources(directory, drive.directory()));
+        filters.add(new CutOff());
+        filters.add(access.forwardedVerifier());
+        filters.add(new DoorFilter(drive.doors(), config.doors(), PageFilter::isOurs, authenticator, traffic));
+        filters.add(new PageFilter());
+        access.proxy().ifPresent(proxy -> filters.add(new ForwardingFilter(proxy, traffic)));
+        filters.add(new AccessFilter(authenticator, traffic));
+        filters.add(new ApiPathFilter());
         jobs.start(new EpochJob(store, lease), leaseClock);
         jobs.start(blocks, leaseClock);
         jobs.start(new LeftoverJob(new Leftovers(database)));
@@ -217,14 +232,9 @@ public final class Node implements AutoCloseable {
         return servlets;
     }
 
-    /** The filter that serves the protocols of other systems, before all other routes. */
-    DoorFilter otherDoors() {
-        return otherDoors;
-    }
-
-    /** The filter that checks whether a request may write. */
-    WriteFilter writes() {
-        return writes;
+    /** The filters that a request passes, in order, before it reaches a servlet or resource. */
+    List<Filter> filters() {
+        return filters;
     }
 
     /** The JAX-RS resources and providers. */
@@ -249,6 +259,7 @@ public final class Node implements AutoCloseable {
             administration.close();
             network.close();
             jobs.close();
+            access.close();
             drive.close();
             objects.close();
             copies.close();

@@ -10,14 +10,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
-import org.glassfish.jersey.servlet.ServletContainer;
-
-import apidrive.door.api.ApiPathFilter;
 import apidrive.door.api.ApiServlet;
 import apidrive.door.api.Negotiation;
 import apidrive.door.api.ProblemAnswers;
 import apidrive.door.api.RequestPath;
-import apidrive.door.object.CutOff;
 import apidrive.door.web.PageFilter;
 import apidrive.wire.Format;
 import jakarta.servlet.DispatcherType;
@@ -30,6 +26,7 @@ import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
 import jakarta.servlet.http.HttpServletResponse;
+import org.glassfish.jersey.servlet.ServletContainer;
 
 /**
  * Passes every request through the filters and servlets of the node, and answers 503 until there is a node. A
@@ -93,8 +90,7 @@ final class NodeFilter implements Filter {
         DriveApplication application = new DriveApplication(node.doors(), PageFilter.folders());
         ServletContainer resources = new ServletContainer(application);
         List<Filter> last = List.of(new Servlets(node.servlets()), resources);
-        List<Filter> filters = new ArrayList<>(
-                List.of(new CutOff(), node.otherDoors(), node.writes(), new ApiPathFilter(), new PageFilter()));
+        List<Filter> filters = new ArrayList<>(node.filters());
         filters.addAll(last);
         for (Filter filter : filters) {
             filter.init(config);

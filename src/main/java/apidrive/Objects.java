@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 import apidrive.access.ClientAddresses;
+import apidrive.api.auth.Authenticator;
 import apidrive.chunk.ObjectTable;
 import apidrive.config.NodeConfig;
 import apidrive.door.api.Admission;
@@ -57,10 +58,10 @@ final class Objects implements AutoCloseable {
     private final List<Object> doors;
     private final ObjectCleaning cleaning;
     private final ObjectHandover handover;
-    private final boolean areDeletionsTaken;
 
     Objects(NodeConfig config, Database database, NetworkChunks chunks, MembersNetwork network, PeerClient client, InstantSource clock,
-            Admission admission, ClientAddresses addresses, MeterRegistry metrics) {
+            Admission admission, ClientAddresses addresses, Authenticator authenticator,
+            MeterRegistry metrics) {
         NodeConfig.Objects bounds = config.objects();
         this.fetching = fetching(GROUPS * (bounds.downloads() + bounds.uploads()));
         ObjectTable table = new ObjectTable(database);
@@ -76,11 +77,9 @@ final class Objects implements AutoCloseable {
         Uploads uploads = new Uploads(database, chunks, network.self(), new Appending.Reading(chunks, bounds.readAhead(), fetching), clock,
                 uploading, bounds.most(), bounds.uploadLifetime());
         this.cleaning = new ObjectCleaning(uploads, pins);
-        this.areDeletionsTaken = network.isClosed() || !config.writeTokens();  // otherwise others could delete without a token
         this.handover = new ObjectHandover(pins, reader, claim, network, client);
         this.handout = new Handout(downloading);
-        this.doors = List.of(new ObjectResource(writer, reader, pins, peers, chunks, new Serving(downloading), downloading, admission,
-                addresses), new UploadResource(uploads, chunks, admission), new Tus());
+        this.doors = List.of(new ObjectResource(writer, reader, pins, peers, chunks, new Serving(downloading), downloading, admission, addresses, authenticator), new UploadResource(uploads, chunks, admission, authenticator), new Tus());
         measure(uploading, "apidrive.object.uploads", "Uploads of objects that run now", metrics);
         measure(downloading, "apidrive.object.downloads", "Downloads of objects that run now", metrics);
     }
@@ -96,7 +95,7 @@ final class Objects implements AutoCloseable {
 
     /** The calls of other nodes about objects. */
     List<PeerRoute> routes() {
-        return Stream.concat(peers.routes(areDeletionsTaken).stream(), Stream.of(handover)).toList();
+        return Stream.concat(peers.routes().stream(), Stream.of(handover)).toList();
     }
 
     ObjectPeers peers() {

@@ -43,7 +43,7 @@ class PackagesTest {
             .whereLayer("launch").mayNotBeAccessedByAnyLayer()
             .whereLayer("node").mayOnlyBeAccessedByLayers("launch")
             .whereLayer("admin").mayOnlyBeAccessedByLayers("node")
-            .whereLayer("api").mayOnlyBeAccessedByLayers("node", "admin")
+            .whereLayer("api").mayOnlyBeAccessedByLayers("node", "admin", "door")
             .whereLayer("door").mayOnlyBeAccessedByLayers("node", "admin", "api")
             .whereLayer("drive").mayOnlyBeAccessedByLayers("node", "api", "door")
             .whereLayer("directory").mayOnlyBeAccessedByLayers("node", "admin", "api", "door", "drive")
@@ -51,7 +51,7 @@ class PackagesTest {
             .whereLayer("repair").mayOnlyBeAccessedByLayers("node", "admin", "api", "door", "drive", "directory", "object")
             .whereLayer("peer").mayOnlyBeAccessedByLayers("node", "admin", "door", "directory", "object", "repair")
             .whereLayer("chunk").mayOnlyBeAccessedByLayers("node", "admin", "door", "directory", "object", "repair")
-            .whereLayer("access").mayOnlyBeAccessedByLayers("node", "admin", "api", "door", "chunk")
+            .whereLayer("access").mayOnlyBeAccessedByLayers("node", "admin", "api", "door", "directory", "chunk")
             .whereLayer("client").mayOnlyBeAccessedByLayers("launch")
             .whereLayer("manifest").mayOnlyBeAccessedByLayers("admin", "api", "client", "door", "drive", "directory", "object",
                     "repair", "chunk")

@@ -8,15 +8,14 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Instant;
 import java.util.Map;
 
-import com.zaxxer.hikari.HikariConfig;
-import com.zaxxer.hikari.HikariDataSource;
-
-import apidrive.access.AdminTokens;
+import apidrive.directory.account.Credential;
+import apidrive.directory.account.Credentials;
 import apidrive.sql.Database;
 import apidrive.sql.EmbeddedDatabase;
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
 
 /** The one PostgreSQL of a run: the product's own embedded server, with a database for each who takes part. */
 final class Databases implements AutoCloseable {
@@ -119,7 +118,7 @@ final class Databases implements AutoCloseable {
     String adminToken(String name) {
         try (HikariDataSource source = pool(name, 1)) {
             Database database = new Database(source);
-            return database.inTransaction(connection -> new AdminTokens(database).make(connection, "bench", Instant.now()));
+            return database.inTransaction(connection -> Credentials.create(connection, Credential.Draft.nodeToken("bench", true)).text());
         }
     }
 

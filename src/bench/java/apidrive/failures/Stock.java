@@ -5,7 +5,6 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,7 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import apidrive.access.AdminTokens;
+import apidrive.directory.account.Credential;
+import apidrive.directory.account.Credentials;
 import apidrive.sql.EmbeddedDatabase;
 
 /**
@@ -70,7 +70,7 @@ record Stock(List<Set<String>> sound, long unsound, long owed) {
     /** A token for the node's administration, made as the command line makes one: in its database. */
     static String adminToken(ClusterNode node) throws SQLException {
         try (Connection connection = connect(node)) {
-            return new AdminTokens(null).make(connection, "failures", Instant.now());
+            return Credentials.create(connection, Credential.Draft.nodeToken("failures", true)).text();
         }
     }
 

@@ -15,7 +15,7 @@ import org.bouncycastle.crypto.params.Argon2Parameters;
  * Argon2id (RFC 9106) in PHC string format, {@code $argon2id$v=19$m=19456,t=2,p=1$salt$hash}. A hash takes 19 MiB and some
  * 40 ms; at most two are made at once.
  */
-final class Argon2Hash {
+public final class Argon2Hash {
     private static final int MEMORY_KIB = 19_456;  // OWASP's least for t = 2, p = 1
     private static final int ITERATIONS = 2;
     private static final int LANES = 1;
@@ -30,7 +30,7 @@ final class Argon2Hash {
     }
 
     /** A hash of {@code secret} with a fresh salt. */
-    static String of(String secret) {
+    public static String of(String secret) {
         byte[] salt = new byte[SALT_BYTES];
         RANDOM.nextBytes(salt);
         Base64.Encoder base64 = Base64.getEncoder().withoutPadding();
@@ -40,7 +40,7 @@ final class Argon2Hash {
     }
 
     /** Whether {@code phc} is a hash of {@code secret}; false also when it is none of Argon2id. */
-    static boolean matches(String phc, String secret) {
+    public static boolean matches(String phc, String secret) {
         Matcher parts = PHC.matcher(phc);
         if (!parts.matches()) {
             return false;

@@ -10,7 +10,7 @@ import apidrive.sql.Database;
 import apidrive.sql.Instants;
 import apidrive.sql.Sql;
 
-/** The append-only table of what administrators did. Threads may share it. */
+/** The append-only table of sign-ins, changes of accounts, and actions of administrators. Threads may share it. */
 public final class Audit {
     /** The outcome of what was done as asked. */
     public static final String DONE = "done";
@@ -38,7 +38,7 @@ public final class Audit {
     }
 
     /** Adds a row in the transaction that did {@code action}, so that neither is there without the other. */
-    public void done(Connection connection, Actor actor, String action, String subject) throws SQLException {
+    public static void done(Connection connection, Actor actor, String action, String subject) throws SQLException {
         add(connection, actor, action, subject, DONE);
     }
 

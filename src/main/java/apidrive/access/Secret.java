@@ -5,6 +5,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.HexFormat;
 
 /** 256 random bits that prove who somebody is, as text of 43 URL-safe characters (RFC 4648 §5). */
 public final class Secret {
@@ -30,13 +31,18 @@ public final class Secret {
         }
     }
 
+    /** Returns the SHA-256 of the text in lower-case hexadecimal digits. */
+    public static String hash(String text) {
+        return HexFormat.of().formatHex(sha256(text));
+    }
+
     /** A secret that follows from {@code secret} for one {@code purpose}, and from which it cannot be found. */
-    static String derived(String secret, String purpose) {
+    public static String derived(String secret, String purpose) {
         return text(sha256(purpose + ":" + secret));
     }
 
     /** Whether they are equal, in a time that does not tell how far. */
-    static boolean areEqual(String one, String other) {
+    public static boolean areEqual(String one, String other) {
         return MessageDigest.isEqual(one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
     }
 

@@ -4,56 +4,105 @@ import static apidrive.problem.Problem.LOCKED_OUT;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import apidrive.sql.Database;
 import apidrive.sql.Instants;
 import apidrive.sql.Sql;
 
 /**
- * Locks an address out for 15 minutes after five failed attempts to sign in within 15 minutes, on every WAR of the
- * database. An attempt counts before it is looked at, so that many at once are no more than many in turn.
+ * Limits how fast clients can guess passwords. It counts failures in the database, so all WARs on it agree, and refuses
+ * further attempts until 15 minutes after the last failure. Thread-safe.
  */
 public final class SignInLock {
-    static final int MOST_FAILURES = 5;
-    static final Duration LOCK = Duration.ofMinutes(15);
+    private static final int PER_ADDRESS_AND_TARGET = 5;
+    private static final int PER_ADDRESS = 50;  // an attacker tries one password with many accounts
+    private static final int PER_TARGET = 100;  // an attacker has many addresses
+    private static final Duration LOCK = Duration.ofMinutes(15);
+    private static final int MONITORS = 64;
 
+    private static final String LOCKED = """
+            SELECT failed_at FROM apidrive.sign_in_failure WHERE counter = ? AND failures >= ? AND failed_at > ?""";
     private static final String COUNT = """
-            INSERT INTO apidrive.admin_failure AS known (client, failures, failed_at) VALUES (?::cidr, 1, ?)
-                ON CONFLICT (client) DO UPDATE
-               SET failures = CASE WHEN known.failed_at <= ? THEN 1 ELSE LEAST(known.failures, ?) + 1 END,
-                   failed_at = CASE WHEN known.failed_at > ? AND known.failures >= ? THEN known.failed_at
-                                    ELSE excluded.failed_at END
-            RETURNING failures, failed_at""";
-    private static final String FORGET = "DELETE FROM apidrive.admin_failure WHERE client = ?::cidr";
-    private static final String DELETE_OLD = "DELETE FROM apidrive.admin_failure WHERE failed_at <= ?";
+            INSERT INTO apidrive.sign_in_failure AS known (counter, failures, failed_at) VALUES (?, 1, ?)
+                ON CONFLICT (counter) DO UPDATE
+               SET failures = CASE WHEN known.failed_at > ? THEN known.failures + 1 ELSE 1 END,
+                   failed_at = excluded.failed_at""";
+    private static final String RESET = "DELETE FROM apidrive.sign_in_failure WHERE counter = ?";
+    private static final String DELETE_OLD = "DELETE FROM apidrive.sign_in_failure WHERE failed_at <= ?";
+
+    private record Counter(String name, int limit) {
+        /** Names are hashed, because people sometimes type their password into the field for the name. */
+        byte[] key() {
+            return Secret.sha256(name);
+        }
+    }
 
     private final Database database;
+    private final InstantSource clock;
+    private final Object[] monitors = Stream.generate(Object::new).limit(MONITORS).toArray();
 
-    public SignInLock(Database database) {
+    public SignInLock(Database database, InstantSource clock) {
         this.database = database;
+        this.clock = clock;
     }
 
-    /** Counts an attempt from the address; throws LOCKED_OUT where there were too many. {@link #succeeded} takes it back. */
-    public void attempt(String client, Instant now) {
-        Instant forgotten = now.minus(LOCK);
-        Optional<Instant> lockedUntil = database.autocommit(connection -> Sql.first(connection, COUNT, row -> {
-            boolean isLocked = row.getInt(1) > MOST_FAILURES;
-            return isLocked ? Optional.of(Instants.instant(row, 2).plus(LOCK)) : Optional.<Instant>empty();
-        }, client, now, forgotten, MOST_FAILURES, forgotten, MOST_FAILURES).orElseThrow());
-        lockedUntil.ifPresent(until -> {
-            throw LOCKED_OUT.because("too many attempts from this address failed; it may try again after " + until,
-                    Duration.between(now, until).plusSeconds(1));
-        });
+    /**
+     * Runs {@code check}, and counts a failure if its result is empty. Attempts from one address run one after another,
+     * so concurrent requests get no additional guesses. Throws LOCKED_OUT.
+     *
+     * @param target what the password opens, such as {@code account ada}
+     */
+    public <T> Optional<T> attempt(String target, String client, Supplier<Optional<T>> check) {
+        Counter both = new Counter(client + " " + target, PER_ADDRESS_AND_TARGET);
+        List<Counter> counters = List.of(both, new Counter(client, PER_ADDRESS), new Counter(target, PER_TARGET));
+        synchronized (monitor(client)) {
+            counters.forEach(this::requireBelowLimit);
+            Optional<T> result = check.get();
+            if (result.isPresent()) {
+                database.autocommit(connection -> Sql.run(connection, RESET, (Object) both.key()));
+            } else {
+                counters.forEach(this::add);
+            }
+            return result;
+        }
     }
 
-    /** Forgets the failures of the address. */
-    public void succeeded(String client) {
-        database.autocommit(connection -> Sql.run(connection, FORGET, client));
+    /** Counts an event that an address may cause five times, such as a wrong token. Throws LOCKED_OUT after that. */
+    public void count(String event, String client) {
+        Counter counter = new Counter(client + " " + event, PER_ADDRESS_AND_TARGET);
+        synchronized (monitor(client)) {
+            requireBelowLimit(counter);
+            add(counter);
+        }
     }
 
-    /** Deletes what no longer locks anybody out. */
-    public int deleteOld(Instant now) {
-        return database.autocommit(connection -> Sql.run(connection, DELETE_OLD, now.minus(LOCK)));
+    /** Deletes counters that have no effect any more. */
+    public void deleteOld(Instant now) {
+        database.autocommit(connection -> Sql.run(connection, DELETE_OLD, now.minus(LOCK)));
+    }
+
+    private Object monitor(String client) {
+        return monitors[Math.floorMod(client.hashCode(), MONITORS)];
+    }
+
+    private void add(Counter counter) {
+        Instant now = clock.instant();
+        database.autocommit(connection -> Sql.run(connection, COUNT, counter.key(), now, now.minus(LOCK)));
+    }
+
+    private void requireBelowLimit(Counter counter) {
+        Instant now = clock.instant();
+        Optional<Instant> failedAt = database.autocommit(connection -> Sql.first(connection, LOCKED,
+                row -> Instants.instant(row, 1), counter.key(), counter.limit(), now.minus(LOCK)));
+        if (failedAt.isPresent()) {
+            Duration left = Duration.between(now, failedAt.get().plus(LOCK));
+            throw LOCKED_OUT.because("there were too many attempts; try again in " + (left.toMinutes() + 1) + " min",
+                    left.plusSeconds(1));
+        }
     }
 }

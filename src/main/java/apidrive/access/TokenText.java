@@ -10,24 +10,34 @@ import java.util.regex.Pattern;
  *
  * @param secret as {@link Secret#random} makes it; nothing else can prove who has it
  */
-record TokenText(UUID id, String secret) {
+public record TokenText(UUID id, String secret) {
     private static final String BEGINNING = "apidrive_";
     private static final Pattern TEXT = Pattern.compile(BEGINNING + "([0-9a-f]{32})_([A-Za-z0-9_-]{43})");
 
     /** A fresh one. */
-    static TokenText random() {
+    public static TokenText random() {
         return new TokenText(UUID.randomUUID(), Secret.random());
     }
 
     /** Empty for what is no token. */
-    static Optional<TokenText> parse(String text) {
+    public static Optional<TokenText> parse(String text) {
         Matcher parts = TEXT.matcher(text);
         return parts.matches() ? Optional.of(new TokenText(uuid(parts.group(1)), parts.group(2))) : Optional.empty();
     }
 
     /** The whole text, as {@link #parse} reads it. */
-    String text() {
+    public String text() {
         return BEGINNING + id.toString().replace("-", "") + "_" + secret;
+    }
+
+    /** What the database stores in place of the secret. */
+    public String hash() {
+        return Secret.hash(secret);
+    }
+
+    /** Compares with a stored {@link #hash()}, in constant time. */
+    public boolean matches(String hash) {
+        return Secret.areEqual(hash(), hash);
     }
 
     /** Without the secret. */

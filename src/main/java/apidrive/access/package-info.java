@@ -6,8 +6,7 @@
  * seconds, so that it survives a restart and several WARs on one database share it; exact sharing would cost a row lock
  * for every chunk. Reading is not counted: it takes no room, and the queues bound its load.
  *
- * <p>{@link apidrive.access.AdminTokens} are the secrets of administrators and of writers, {@link apidrive.access.Bearers} lets in who
- * brings one; whom it let write it remembers for seconds, since a look at the database would cost as much as a store.
- * A table of users was ruled out here: nothing that is stored has an owner yet.
+ * <p>Accounts are in {@link apidrive.directory.account}. This package has their building blocks: random secrets,
+ * password hashes, the lock-out, and the {@link apidrive.access.MasterKey}.
  */
 package apidrive.access;

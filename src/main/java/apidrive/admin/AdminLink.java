@@ -1,27 +1,35 @@
 package apidrive.admin;
 
 import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Optional;
 
-import apidrive.access.AdminTokens;
 import apidrive.access.Audit;
+import apidrive.directory.account.Credential;
+import apidrive.directory.account.Credentials;
 import apidrive.sql.Database;
 
-/** The address that opens the admin page once: its token stands behind the #, which browsers send to nobody. */
+/** Links that open the admin page once. The token follows the #, so browsers do not send it to servers or logs. */
 public final class AdminLink {
+    /** How long a link can be used. */
+    public static final Duration LIFETIME = Duration.ofHours(24);
+
     private AdminLink() {
     }
 
-    /** The address for a token of a node that is reached at {@code url}. */
-    static String of(URI url, String token) {
-        return url + "/admin/#" + token;
+    /** Creates a link when no administrator is signed in: at the first start, or on the command line. */
+    public static String make(Database database, URI url, String by, InstantSource clock) {
+        return make(database, url, by, new Audit.Actor(by, null), clock.instant().plus(LIFETIME));
     }
 
-    /** Makes a link from where no administrator is signed in: the node's own start, or the command line. */
-    public static String make(Database database, URI url, String by, InstantSource clock) {
+    static String make(Database database, URI url, String name, Audit.Actor actor, Instant endsAt) {
+        Credential.Draft link = new Credential.Draft(Optional.empty(), Credential.Kind.LINK, name, true,
+                Optional.of(endsAt));
         return database.inTransaction(connection -> {
-            new Audit(database).done(connection, new Audit.Actor(by, null), "make-link", by);
-            return of(url, new AdminTokens(database).makeLink(connection, by, clock.instant()));
+            Audit.done(connection, actor, "make-link", link.name());
+            return url + "/admin/#" + Credentials.create(connection, link).text();
         });
     }
 }

@@ -76,7 +76,7 @@ public final class ClientResource {
         }
         database.inTransaction(connection -> {
             limits.set(connection, client, chunks);
-            audit.done(connection, Gate.actor(request), "set-limit", client + " to "
+            Audit.done(connection, Gate.actor(request), "set-limit", client + " to "
                     + (chunks.isPresent() ? chunks.getAsLong() + " chunks" : "no limit"));
             return null;
         });
@@ -93,7 +93,7 @@ public final class ClientResource {
             if (!limits.clear(connection, client)) {
                 throw NOT_FOUND.because(client + " has no limit of its own");
             }
-            audit.done(connection, Gate.actor(request), "clear-limit", client);
+            Audit.done(connection, Gate.actor(request), "clear-limit", client);
             return null;
         });
         limits.refresh();

@@ -27,12 +27,10 @@ public final class DtfcPurgeResource {
     private static final String USUAL_AGE = "P7D";
 
     private final Purge purge;
-    private final DirectoryPlace directory;
     private final Deeds deeds;
 
-    public DtfcPurgeResource(Purge purge, DirectoryPlace directory, Audit audit) {
+    public DtfcPurgeResource(Purge purge, Audit audit) {
         this.purge = purge;
-        this.directory = directory;
         this.deeds = new Deeds(audit);
     }
 
@@ -43,7 +41,6 @@ public final class DtfcPurgeResource {
     @POST
     public Document purge(InputStream tracked, @QueryParam("age") String age, @QueryParam("most") String most,
             @Context HttpServletRequest request) throws IOException {
-        directory.requireHere();
         Duration least = age(age == null ? USUAL_AGE : age);
         if (most == null) {
             return described(purge.run(tracked, least, 0, Gate.caller(request)));

@@ -35,15 +35,13 @@ public final class DtfcResource {
     private final Database database;
     private final Switches switches;
     private final Marks marks;
-    private final DirectoryPlace directory;
     private final Audit audit;
     private final Deeds deeds;
 
-    public DtfcResource(Database database, Switches switches, Marks marks, DirectoryPlace directory, Audit audit) {
+    public DtfcResource(Database database, Switches switches, Marks marks, Audit audit) {
         this.database = database;
         this.switches = switches;
         this.marks = marks;
-        this.directory = directory;
         this.audit = audit;
         this.deeds = new Deeds(audit);
     }
@@ -63,7 +61,7 @@ public final class DtfcResource {
         boolean isOff = wanted.get("Off", Boolean.class).orElseThrow(() -> MALFORMED.because("Off is true or false"));
         database.inTransaction(connection -> {
             switches.set(connection, verb, isOff);
-            audit.done(connection, Gate.actor(request), "switch-dtfc", verb.text() + (isOff ? " off" : " on"));
+            Audit.done(connection, Gate.actor(request), "switch-dtfc", verb.text() + (isOff ? " off" : " on"));
             return null;
         });
         return verbs();
@@ -106,7 +104,6 @@ public final class DtfcResource {
     }
 
     private String sha512(String text) {
-        directory.requireHere();
         if (!SHA512.matcher(text).matches()) {
             throw MALFORMED.because("'" + text + "' is no SHA-512 of 128 hexadecimal digits");
         }

@@ -33,27 +33,25 @@ public final class FileAdminResource {
     private final Database database;
     private final Directory directory;
     private final Listing listing;
-    private final DirectoryPlace place;
     private final SlowQuery<List<Document>> usage;
     private final Deeds deeds;
 
     /** {@code database} has the directory. */
-    public FileAdminResource(Database database, Directory directory, Listing listing, DirectoryPlace place,
+    public FileAdminResource(Database database, Directory directory, Listing listing,
             Audit audit) {
         this.database = database;
         this.directory = directory;
         this.listing = listing;
-        this.place = place;
         this.usage = new SlowQuery<>(this::countFiles);
         this.deeds = new Deeds(audit);
     }
 
-    /** Returns the names of the spaces; if another node has the directory, only the URL of that node. */
+    /** Returns the names of the spaces. */
     @GET
     @Path("files")
     public Document spaces() {
-        return new Document().with("DirectoryNode", place.otherNode().map(Object::toString).orElse(null))
-                .with("Spaces", place.otherNode().isPresent() ? List.of() : database.autocommit(connection ->
+        return new Document().with("Spaces",
+                database.autocommit(connection ->
                         Sql.rows(connection, NAMES, row -> row.getString(1))));
     }
 
@@ -61,7 +59,6 @@ public final class FileAdminResource {
     @GET
     @Path("spaces")
     public List<Document> usage() {
-        place.requireHere();
         return usage.result();
     }
 
@@ -71,7 +68,6 @@ public final class FileAdminResource {
     public Document page(@PathParam("space") String space, @QueryParam("path") @DefaultValue("") String path,
             @QueryParam("after") @DefaultValue("") String after, @QueryParam("limit") @DefaultValue("50") String limit,
             @Context HttpServletRequest request) {
-        place.requireHere();
         Listing.Page page = listing.page(FilePath.parse(space, path), Gate.caller(request),
                 new Listing.Question("", after, Query.limit(limit), false));
         return new Document().with("Entries", page.entries().stream().map(FileDocuments::entry).toList())
@@ -83,7 +79,6 @@ public final class FileAdminResource {
     @Path("files/{space}")
     public void delete(@PathParam("space") String space, @QueryParam("path") @DefaultValue("") String path,
             @Context HttpServletRequest request) {
-        place.requireHere();
         deeds.audited(Gate.actor(request), "delete-file", space + "/" + path, () -> {
             directory.delete(FilePath.parse(space, path), Gate.caller(request), Precondition.NONE, true);
             return null;

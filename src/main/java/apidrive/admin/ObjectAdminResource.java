@@ -103,7 +103,7 @@ public final class ObjectAdminResource {
     public void delete(@PathParam("id") String id, @Context HttpServletRequest request) {
         ChunkId root = reader.open(id).object().id();
         deeds.audited(Gate.actor(request), "delete-object", root.toString(), () -> {
-            peers.delete(root);
+            peers.delete(root, List.of(), true);
             return null;
         });
     }

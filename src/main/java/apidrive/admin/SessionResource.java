@@ -1,15 +1,16 @@
 package apidrive.admin;
 
-import java.time.Instant;
-import java.time.InstantSource;
+import static apidrive.problem.Problem.UNAUTHENTICATED;
 
-import apidrive.access.AdminSessions;
-import apidrive.access.AdminTokens;
+import java.net.URI;
+import java.util.Optional;
+
 import apidrive.access.Audit;
-import apidrive.access.ClientAddresses;
 import apidrive.access.SignInLock;
-import apidrive.door.api.Senders;
-import apidrive.sql.Database;
+import apidrive.api.auth.AuthHeaders;
+import apidrive.api.auth.Authenticator;
+import apidrive.directory.account.Identity;
+import apidrive.directory.account.Sessions;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 import jakarta.servlet.http.HttpServletRequest;
@@ -21,82 +22,65 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
-import jakarta.ws.rs.core.NewCookie;
 import jakarta.ws.rs.core.Response;
 
-/** Signs a browser in by a token or a link, tells who it is, and signs it out. */
+/** Signs a browser in with a token or link of this node, which works while the directory is down. */
 @Path("/api/admin/session")
 @Produces(Format.JSON_TYPE)
 public final class SessionResource {
-    private static final String SIGN_IN = "sign-in";
-    private static final String STRANGER = "unknown";
-
-    private final Database database;
-    private final AdminTokens tokens;
-    private final AdminSessions sessions;
+    private final Authenticator authenticator;
+    private final Sessions sessions;
     private final SignInLock lock;
     private final Audit audit;
-    private final ClientAddresses addresses;
-    private final InstantSource clock;
 
-    public SessionResource(Database database, AdminTokens tokens, AdminSessions sessions, SignInLock lock, Audit audit,
-            ClientAddresses addresses, InstantSource clock) {
-        this.database = database;
-        this.tokens = tokens;
+    public SessionResource(Authenticator authenticator, Sessions sessions, SignInLock lock, Audit audit) {
+        this.authenticator = authenticator;
         this.sessions = sessions;
         this.lock = lock;
         this.audit = audit;
-        this.addresses = addresses;
-        this.clock = clock;
     }
 
-    /** {@code Token}: a token, or what stands behind the # of a link, which is used up. */
+    /** {@code Token} is a token, or the text after the # of a link, which is then used up. */
     @POST
     @Consumes(Format.JSON_TYPE)
-    public Response open(Document credentials, @Context HttpServletRequest request) {
-        String client = Senders.client(addresses, request);
-        Instant now = clock.instant();
-        lock.attempt(client, now);
-        AdminTokens.Token token = tokens.accept(credentials.text("Token").orElse("").strip(), now).orElse(null);
-        if (token == null) {
-            audit.add(new Audit.Actor(STRANGER, client), SIGN_IN, client, "refused");
-            throw Gate.unauthenticated("the token is not valid: a link works once, within "
-                    + AdminTokens.LINK_LIFETIME.toHours() + " hours. 'apidrive admin-link' makes another");
+    public Response open(Document body, @Context HttpServletRequest request) {
+        Sessions.Device device = authenticator.device(request, true);
+        // The target includes the address, so that other addresses cannot lock the administrators out.
+        Optional<Sessions.Opened> session = lock.attempt("admin page from " + device.client(), device.client(),
+                () -> sessions.openWithToken(body.text("Token").orElse("").strip(), device));
+        if (session.isEmpty()) {
+            audit.add(new Audit.Actor("unknown", device.client()), "sign-in", device.client(), "refused");
+            throw UNAUTHENTICATED.because("the token is not valid: a link works once, within "
+                    + AdminLink.LIFETIME.toHours() + " hours. 'apidrive admin-link' makes another");
         }
-        lock.succeeded(client);
-        AdminSessions.Session session = database.inTransaction(connection -> {
-            audit.done(connection, new Audit.Actor(token.name(), client), SIGN_IN, token.once() ? "by link" : "by token");
-            return sessions.open(connection, token, client, now);
-        });
-        return Response.ok(described(session)).cookie(cookie(request, session.cookie(),
-                (int) AdminSessions.LONGEST.toSeconds())).header(HttpHeaders.CACHE_CONTROL, "no-store").build();
+        String cookie = session.get().secret().text();
+        return Response.ok(describe(session.get().identity().name(), Optional.of(cookie)))
+                .header(HttpHeaders.SET_COOKIE, authenticator.cookie(request, AuthHeaders.SESSION, cookie, "/"))
+                .header(HttpHeaders.CACHE_CONTROL, "no-store").build();
     }
 
     @GET
     @Administration
     public Document get(@Context HttpServletRequest request) {
-        return Gate.session(request).map(SessionResource::described)
-                .orElseGet(() -> new Document().with("Name", Gate.actor(request).name()));
+        return describe(Gate.actor(request).name(), AuthHeaders.cookie(request, AuthHeaders.SESSION));
     }
 
+    /** Ends a session of this node. That of an account is in the directory, so its client is redirected. */
     @DELETE
     @Administration
     public Response close(@Context HttpServletRequest request) {
-        Gate.session(request).ifPresent(session -> database.inTransaction(connection -> {
-            sessions.close(connection, session.cookie());
-            audit.done(connection, Gate.actor(request), "sign-out", session.tokenName());
-            return null;
-        }));
-        return Response.noContent().cookie(cookie(request, "", 0)).build();
+        Identity identity = authenticator.require(request);
+        if (identity.account().isPresent()) {
+            return Response.temporaryRedirect(URI.create("../drive/session")).build();
+        }
+        identity.session().ifPresent(id -> sessions.end(Optional.empty(), id, Gate.actor(request)));
+        return Response.noContent()
+                .header(HttpHeaders.SET_COOKIE, authenticator.cookie(request, AuthHeaders.SESSION, "", "/")).build();
     }
 
-    private static Document described(AdminSessions.Session session) {
-        return new Document().with("Name", session.tokenName()).with("ExpiresAt", session.expiresAt())
-                .with("Csrf", session.csrf());
-    }
-
-    private NewCookie cookie(HttpServletRequest request, String value, int seconds) {
-        return new NewCookie.Builder(Gate.COOKIE).value(value).path(request.getContextPath() + "/").maxAge(seconds)
-                .httpOnly(true).sameSite(NewCookie.SameSite.STRICT).secure(Senders.isSecure(addresses, request)).build();
+    private static Document describe(String name, Optional<String> cookie) {
+        Document session = new Document().with("Name", name);
+        cookie.ifPresent(text -> session.with("Csrf", AuthHeaders.csrfToken(text)));
+        return session;
     }
 }

@@ -18,12 +18,10 @@ import jakarta.ws.rs.core.Context;
 @Administration
 public final class SosResource {
     private final Blobs blobs;
-    private final DirectoryPlace directory;
     private final Deeds deeds;
 
-    public SosResource(Blobs blobs, DirectoryPlace directory, Audit audit) {
+    public SosResource(Blobs blobs, Audit audit) {
         this.blobs = blobs;
-        this.directory = directory;
         this.deeds = new Deeds(audit);
     }
 
@@ -31,7 +29,6 @@ public final class SosResource {
     @DELETE
     @Path("{id}")
     public void delete(@PathParam("id") String id, @Context HttpServletRequest request) {
-        directory.requireHere();
         boolean isDeleted = deeds.audited(Gate.actor(request), "delete-blob", id, () -> blobs.delete(id, Gate.caller(request)));
         if (!isDeleted) {
             throw FILE_NOT_FOUND.because("there is no blob " + id);

@@ -2,9 +2,8 @@
  * The administration of a node: what is kept, who uses it, what each job is doing, and what an administrator may change.
  * {@code /api/admin/*}, in JSON; the page at {@code /admin/} shows it and does nothing that a program with a token cannot.
  *
- * <p>{@link apidrive.admin.Gate} lets in who brings a token, or the cookie of a session and with it the text that a foreign
- * page cannot know. {@link apidrive.admin.SessionResource} and {@link apidrive.admin.TokenResource} hand these out, with what
- * {@link apidrive.access.AdminTokens} and {@link apidrive.access.AdminSessions} keep. The other resources each show one
+ * <p>{@link apidrive.admin.Gate} admits administrators: accounts, and the node's own tokens and links, which
+ * {@link apidrive.admin.TokenResource} creates. The other resources each show one
  * thing: {@link apidrive.admin.NodeView} the node, its settings, slots and calendar, {@link apidrive.admin.ChunkTable},
  * {@link apidrive.admin.HealTable} and {@link apidrive.admin.DatabaseFacts} what the database knows,
  * {@link apidrive.admin.FileAdminResource} the spaces with their files,

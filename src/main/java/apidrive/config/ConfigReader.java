@@ -67,7 +67,7 @@ final class ConfigReader {
                 duration(DATABASE_WAIT, Duration.ZERO, Duration.ofHours(1)), pool,
                 slots, duration(LIFETIME, Duration.ofMinutes(1), Duration.ofDays(3_650)), size(CACHE_BYTES, 1L << 40),
                 store, read(pool - store.writers() - 1), objects(), doors(port),
-                flag(WRITE_TOKENS), number(RATE_CHUNKS, 0, Long.MAX_VALUE),
+                access(), number(RATE_CHUNKS, 0, Long.MAX_VALUE),
                 duration(RATE_PERIOD, Duration.ofSeconds(1), Duration.ofDays(366)),
                 ranges(TRUSTED_PROXIES), network(slots), settings);
         if (!faults.isEmpty()) {
@@ -88,6 +88,18 @@ final class ConfigReader {
             faults.add(name(READERS) + " and " + name(STORE_WRITERS) + " must leave one connection of " + name(POOL));
         }
         return new NodeConfig.Read(readers, queue);
+    }
+
+    private NodeConfig.Access access() {
+        PublicAccess access = Arrays.stream(PublicAccess.values())
+                .filter(one -> one.text().equals(settings.text(PUBLIC_ACCESS))).findFirst()
+                .orElseGet(() -> fault(PUBLIC_ACCESS, "must be write, read or none", PublicAccess.WRITE));
+        boolean joins = !settings.text(JOIN).isEmpty() || !settings.text(JOIN_FILE).isEmpty();
+        if (access == PublicAccess.NONE && joins && settings.text(NETWORK_KEY_FILE).isEmpty() && token().isEmpty()) {
+            faults.add(name(PUBLIC_ACCESS) + "=none needs " + name(NETWORK_KEY_FILE)
+                    + " to join a network: in an open network any node can read all chunks");
+        }
+        return new NodeConfig.Access(access, flag(REGISTRATION), optionalPath(MASTER_KEY_FILE));
     }
 
     private NodeConfig.Objects objects() {

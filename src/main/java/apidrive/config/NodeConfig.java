@@ -28,7 +28,7 @@ import java.util.Set;
  * @param read        bounds of retrieving
  * @param objects     bounds of objects
  * @param doors       ways in for clients of other systems
- * @param writeTokens whether only who brings a token may write
+ * @param access      what clients need in order to use the node
  * @param rateChunks  chunks an address may store a period; 0 for no limit
  * @param ratePeriod  that period
  * @param trustedProxies whose X-Forwarded-For is believed
@@ -40,7 +40,7 @@ public record NodeConfig(
         Duration databaseWait,
         int pool,
         long slots, Duration lifetime, long cacheBytes, Store store, Read read, Objects objects,
-        Doors doors, boolean writeTokens, long rateChunks, Duration ratePeriod, List<AddressRange> trustedProxies, Network network,
+        Doors doors, Access access, long rateChunks, Duration ratePeriod, List<AddressRange> trustedProxies, Network network,
         Settings settings) {
 
     /** An external database and the roles to reach it by; {@code owner} equals {@code runner} where only one is named. */
@@ -53,6 +53,10 @@ public record NodeConfig(
      * @param restoreWindow how long the bytes of deleted files are kept
      */
     public record Directory(Optional<Jdbc> jdbc, Optional<URI> node, Duration restoreWindow) {
+    }
+
+    /** {@code masterKeyFile} is empty unless the setting names a file. */
+    public record Access(PublicAccess publicAccess, boolean isRegistrationOpen, Optional<Path> masterKeyFile) {
     }
 
     /** A PostgreSQL role. The password never shows in {@link #toString()}. */

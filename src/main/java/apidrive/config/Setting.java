@@ -71,8 +71,11 @@ public enum Setting {
             + "client requests, the node gets it from the first of them that has it; read again when it changes"),
     DTFC_COUCHDB("", "URL of a CouchDB; DTFC_TRANSFERS then limits each user with a session there (cookie "
             + "AuthSession) instead of the address; empty: none"),
-    WRITE_TOKENS("false", "Whether clients need a token from an administrator to store, change or delete, in all "
-            + "protocols; reading stays open"),
+    PUBLIC_ACCESS("write", "What clients may do without signing in, in all protocols: write (add and read public "
+            + "files), read, or none; shared links always work"),
+    REGISTRATION("false", "Whether people can create their own accounts, without an invitation"),
+    MASTER_KEY_FILE("", "File with the key that encrypts shared links and signs JWTs, created if it is missing; "
+            + "empty: the network's key, or else DATA/master.key"),
     RATE_CHUNKS("1000000", "Chunks that one address (IPv6: one /64) may store in a period, 0 for no limit"),
     RATE_PERIOD("P1D", "Period of RATE_CHUNKS, PT1S to P366D"),
     TRUSTED_PROXIES("", "Addresses or CIDR ranges of proxies, comma-separated; only their X-Forwarded-For counts"),

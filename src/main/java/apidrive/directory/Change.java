@@ -1,7 +1,6 @@
 package apidrive.directory;
 
 import static apidrive.problem.Problem.FILE_EXISTS;
-import static apidrive.problem.Problem.FORBIDDEN;
 import static apidrive.problem.Problem.MALFORMED;
 
 import java.sql.Connection;
@@ -9,24 +8,17 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
 
 import apidrive.directory.PathLookup.Found;
-import apidrive.manifest.StoredObject;
 
 /**
  * A transaction that changes files or folders for a caller. {@link Directory#change} has locked the space, so no other
  * transaction moves or deletes a folder there before this one ends.
  */
 final class Change {
-    /** A version to be written. {@code content} is the pin of a content that has its row already. */
-    record Draft(UUID content, StoredObject object, Map<String, String> metadata) {
-        static Draft of(FileRows.Stored stored) {
-            return new Draft(stored.content(), stored.version().object(), stored.version().metadata());
-        }
-    }
+    private static final int MAX_NUMBERED = 20;  // names that are tried in order; after these, random numbers
 
     /**
      * A file or folder that no other transaction changes before this one ends.
@@ -36,12 +28,17 @@ final class Change {
      */
     record Target(int space, FilePath path, long folder, long entry, Optional<FileRows.Stored> current, Rights rights,
             Rights inherited) {
+        /** Throws FORBIDDEN unless the caller has these rights. */
+        void require(Right... needed) {
+            rights.require(path, needed);
+        }
     }
 
     private final Connection connection;
     private final Caller caller;
     private final Instant now;
     private final Instant releaseAt;
+    private long addedBytes;
 
     /** Pins of deleted contents are released at {@code releaseAt}. */
     Change(Connection connection, Caller caller, Instant now, Instant releaseAt) {
@@ -59,9 +56,19 @@ final class Change {
         return now;
     }
 
-    /** Deletes files with all their versions. */
+    /** The bytes of the contents that this transaction has added, less those that it has deleted. */
+    long addedBytes() {
+        return addedBytes;
+    }
+
+    void addContent(int space, Draft draft) throws SQLException {
+        FileRows.insertContent(connection, space, draft, now);
+        addedBytes += draft.object().size();
+    }
+
+    /** Deletes a file with all its versions. */
     void delete(int space, long file) throws SQLException {
-        FileRows.deleteAll(connection, space, List.of(file), releaseAt);
+        addedBytes -= FileRows.deleteAll(connection, space, List.of(file), releaseAt);
         EntryRows.delete(connection, space, List.of(file));
     }
 
@@ -75,18 +82,18 @@ final class Change {
         if (found.exists()) {
             return found;
         }
-        requireAdd(found.rights());
+        found.require(Right.ADD);
         List<Long> entries = new ArrayList<>(found.entries());
         for (String key : path.keys().subList(entries.size() - 1, path.keys().size())) {
             Optional<Long> created = EntryRows.insertFolder(connection, found.space(), entries.get(entries.size() - 1),
-                    key, caller.owner(), now);
+                    key, caller.owner(path), now);
             if (created.isEmpty()) {
                 return folder(path);  // another transaction created it meanwhile
             }
             entries.add(created.get());
         }
         return new Found(found.space(), path, entries, found.inherited(),
-                caller.owner() == null ? found.inherited() : Rights.ALL);
+                caller.owner(path) == null ? found.inherited() : Rights.ALL);
     }
 
     /**
@@ -106,19 +113,48 @@ final class Change {
                 found.rights(), found.inherited());
     }
 
-    /** Writes a new file, or a new version of one that exists. Throws FORBIDDEN, and what {@code condition} throws. */
+    /**
+     * Writes a new file, or a new version of one that exists. If the name belongs to a file that the caller may not
+     * see, writes a new file with a number in its name. Throws FORBIDDEN, and what {@code condition} throws.
+     */
     Written write(Found folder, String key, Draft draft, Precondition condition) throws SQLException {
         Optional<EntryRows.Locked> existing = EntryRows.lock(connection, folder.space(), folder.last(), key);
         if (existing.isPresent()) {
-            return new Written(replace(folder, key, existing.get(), draft, condition), false);
+            Rights rights = folder.inherited().has(Right.CHANGE) ? folder.inherited()
+                    : PathLookup.find(connection, folder.path().child(key), caller).rights();
+            if (rights.has(Right.SEE)) {
+                condition.require(current(folder.space(), existing.get(), key).map(FileRows.Stored::version));
+                rights.require(folder.path(), Right.CHANGE);
+                return new Written(replace(folder, existing.get(), draft), false);
+            }
         }
+        folder.require(Right.ADD);
         condition.require(Optional.empty());
-        requireAdd(folder.rights());
-        FileVersion version = new FileVersion(1, draft.object(), draft.metadata(), now);
-        Optional<Long> created = EntryRows.insertFile(connection, folder.space(), folder.last(), key, caller.owner(),
+        FileVersion version = draft.version(1, now);
+        Optional<Long> created = EntryRows.insertFile(connection, folder.space(), folder.last(),
+                existing.isPresent() ? freeName(folder, key) : key, caller.owner(folder.path()),
                 new FileRows.Stored(version, draft.content()));
         return created.isPresent() ? new Written(version, true)
                 : write(folder, key, draft, condition);  // another transaction created it meanwhile
+    }
+
+    private String freeName(Found folder, String name) throws SQLException {
+        for (int number = 2; number <= MAX_NUMBERED; number++) {
+            String numbered = FilePath.numbered(name, number);
+            if (EntryRows.find(connection, folder.space(), folder.last(), numbered).isEmpty()) {
+                return numbered;
+            }
+        }
+        return FilePath.numbered(name, ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE));
+    }
+
+    /**
+     * Returns the folder of the new path of a move or copy, and creates it if it is missing. The caller needs the right
+     * to see there, because the result shows whether the name is in use.
+     */
+    Found destinationFolder(FilePath path) throws SQLException {
+        PathLookup.find(connection, path, caller).require(Right.SEE);
+        return folder(path.parent());
     }
 
     /** Throws FILE_EXISTS if {@code path}, which is in {@code folder}, exists. */
@@ -128,34 +164,17 @@ final class Change {
         }
     }
 
-    private FileVersion replace(Found folder, String key, EntryRows.Locked file, Draft draft,
-            Precondition condition) throws SQLException {
-        condition.require(current(folder.space(), file, key).map(FileRows.Stored::version));
-        if (!folder.inherited().change() && !PathLookup.find(connection, folder.path().child(key), caller).rights()
-                .change()) {
-            throw notOwned("change");
-        }
-        FileVersion version = new FileVersion(file.version().orElseThrow() + 1, draft.object(), draft.metadata(), now);
+    private FileVersion replace(Found folder, EntryRows.Locked file, Draft draft) throws SQLException {
+        FileVersion version = draft.version(file.version().orElseThrow() + 1, now);
         FileRows.insertVersion(connection, folder.space(), file.entry(), new FileRows.Stored(version, draft.content()));
         EntryRows.setVersion(connection, folder.space(), file.entry(), version);
-        FileRows.deleteOld(connection, folder.space(), file.entry(), version.number(), releaseAt);
+        addedBytes -= FileRows.deleteOld(connection, folder.space(), file.entry(), version.number(), releaseAt);
         return version;
     }
 
     private Optional<FileRows.Stored> current(int space, EntryRows.Locked entry, String name) throws SQLException {
         return entry.version().isEmpty() ? Optional.empty()
                 : FileRows.find(connection, space, entry.entry(), entry.version().get(), name);
-    }
-
-    static void requireAdd(Rights toFolder) {
-        if (!toFolder.add()) {
-            throw FORBIDDEN.because("you may not add files or folders here");
-        }
-    }
-
-    static RuntimeException notOwned(String action) {
-        return FORBIDDEN.because("only an administrator or the uploader may " + action + " this; "
-                + "the uploader proves this with the header Apidrive-Secret");
     }
 
     static RuntimeException exists(FilePath path) {

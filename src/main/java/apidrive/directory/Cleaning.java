@@ -23,12 +23,12 @@ public final class Cleaning implements Job {
     private static final Duration LOG_INTERVAL = Duration.ofHours(1);
 
     private static final String DUE = """
-            SELECT space, entry FROM apidrive.trash
-             WHERE ends_at <= ? ORDER BY ends_at LIMIT 1 FOR UPDATE SKIP LOCKED""";
+            SELECT space, name, entry FROM apidrive.trash JOIN apidrive.space USING (space)
+             WHERE ends_at <= ? ORDER BY ends_at LIMIT 1 FOR UPDATE OF trash SKIP LOCKED""";
     private static final String CHILDREN = """
             SELECT entry, version IS NULL FROM apidrive.entry WHERE space = ? AND parent = ? LIMIT ?""";
 
-    private record Due(int space, long entry) {
+    private record Due(int space, String name, long entry) {
     }
 
     private record Child(long entry, boolean isFolder) {
@@ -68,15 +68,17 @@ public final class Cleaning implements Job {
 
     /** Returns false if nothing is due. */
     private boolean deleteBatch(Connection connection, Instant now) throws SQLException {
-        Optional<Due> due = Sql.first(connection, DUE, row -> new Due(row.getInt(1), row.getLong(2)), now);
-        if (due.isPresent()) {
-            deleteBatch(connection, due.get().space(), due.get().entry(), now.plus(restoreWindow));
+        Optional<Due> due = Sql.first(connection, DUE,
+                row -> new Due(row.getInt(1), row.getString(2), row.getLong(3)), now);
+        if (due.isPresent() && Spaces.tryLock(connection, due.get().name())) {  // waiting could deadlock with a restore
+            long freed = deleteBatch(connection, due.get().space(), due.get().entry(), now.plus(restoreWindow));
+            Spaces.addUsed(connection, due.get().name(), -freed);
         }
         return due.isPresent();
     }
 
-    /** Deletes files in the first folder that has no subfolders, and the folder itself once it is empty. */
-    private static void deleteBatch(Connection connection, int space, long top, Instant releaseAt) throws SQLException {
+    /** Deletes files in the first folder that has no subfolders, and the folder once it is empty; returns the bytes. */
+    private static long deleteBatch(Connection connection, int space, long top, Instant releaseAt) throws SQLException {
         long entry = top;
         while (true) {
             List<Child> children = Sql.rows(connection, CHILDREN, row -> new Child(row.getLong(1), row.getBoolean(2)),
@@ -87,9 +89,9 @@ public final class Cleaning implements Job {
                 if (children.size() < BATCH) {
                     deleted.add(entry);
                 }
-                FileRows.deleteAll(connection, space, deleted, releaseAt);
+                long freed = FileRows.deleteAll(connection, space, deleted, releaseAt);
                 EntryRows.delete(connection, space, deleted);
-                return;
+                return freed;
             }
             entry = folder.get().entry();
         }

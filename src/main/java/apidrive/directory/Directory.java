@@ -1,7 +1,6 @@
 package apidrive.directory;
 
 import static apidrive.problem.Problem.FOLDER_NOT_EMPTY;
-import static apidrive.problem.Problem.FORBIDDEN;
 import static apidrive.problem.Problem.MALFORMED;
 
 import java.sql.SQLException;
@@ -9,13 +8,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.chunk.PostgresReleases;
 import apidrive.directory.PathLookup.Found;
-import apidrive.manifest.StoredObject;
 import apidrive.repair.PinId;
 import apidrive.sql.Database;
 import apidrive.sql.Sql;
@@ -26,19 +23,10 @@ import apidrive.wire.NodeId;
  * and adds a row to the log of changes. If several clients change a file at the same time with the precondition that
  * it is unchanged, exactly one of them succeeds. Thread-safe.
  *
- * <p>Methods throw SPACE_NOT_FOUND, FILE_NOT_FOUND, FORBIDDEN, MALFORMED, and what the precondition throws.
+ * <p>Methods throw FILE_NOT_FOUND, FORBIDDEN, QUOTA_EXCEEDED, MALFORMED, and what the precondition throws.
  */
 public final class Directory {
-    private static final int LOCK_CLASS = 0x64697265;  // any number that no other advisory lock uses
-    /**
-     * Locks a space. The same round trip turns off plans that read whole tables, like
-     * {@link Database#inTransactionByIndex}.
-     */
-    private static final String LOCK = """
-            SELECT set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true),
-                   pg_advisory_xact_lock(?, hashtext(?))""";
     private static final String OWNER = "SELECT id FROM apidrive.node";
-    private static final String LOCK_SHARED = LOCK.replace("xact_lock", "xact_lock_shared");
 
     private final Database database;
     private final InstantSource clock;
@@ -72,50 +60,51 @@ public final class Directory {
         new PostgresReleases(database).schedule(List.of(pin), clock.instant());
     }
 
-    /** Throws what {@link #put} would throw now, before the client sends the bytes. Changes and logs nothing. */
-    public void requirePut(FilePath path, Caller caller, Precondition condition) {
+    /**
+     * Throws what {@link #put} would throw now, before the client sends the bytes. Changes and logs nothing.
+     *
+     * @return the bytes that the quota has room for; {@link Long#MAX_VALUE} without a quota
+     */
+    public long requirePut(FilePath path, Caller caller, Precondition condition) {
         requireFile(path);
-        database.inTransactionByIndex(connection -> {
+        return database.inTransactionByIndex(connection -> {
             Found found = PathLookup.find(connection, path, caller);
-            if (!found.exists()) {
+            if (found.isVisible()) {
+                condition.require(Optional.of(Reading.current(connection, found).version()));
+                found.require(Right.CHANGE);
+            } else {
+                found.require(Right.ADD);
                 condition.require(Optional.empty());
-                Change.requireAdd(found.rights());
-                return null;
             }
-            condition.require(Optional.of(Reading.current(connection, found).version()));
-            if (!found.rights().change()) {
-                throw Change.notOwned("change");
-            }
-            return null;
+            return Spaces.room(connection, path.space());
         });
     }
 
-    /**
-     * Writes a file, and creates the folders that are missing.
-     *
-     * @param pin the pin that all chunks of the object have already
-     */
-    public Written put(FilePath path, Caller caller, Precondition condition, UUID pin, StoredObject object,
-            Map<String, String> metadata) {
+    /** Writes a file, and creates the folders that are missing. */
+    public Written put(FilePath path, Caller caller, Precondition condition, Draft draft) {
         requireFile(path);
+        if (path.isPublic() == draft.key().isPresent()) {
+            throw new IllegalArgumentException("contents have a key in private spaces, and only there");
+        }
         return change(path, false, caller, change -> {
             Found folder = change.folder(path.parent());
-            FileRows.insertContent(change.connection(), folder.space(), pin, object, change.now());
-            Written written = change.write(folder, path.key(), new Change.Draft(pin, object, metadata), condition);
+            change.addContent(folder.space(), draft);
+            Written written = change.write(folder, path.key(), draft, condition);
             change.log(folder.space(), "write", path.toString());
             return written;
         });
     }
 
-    /** Creates a folder, and the missing folders above it; returns false if it exists already. */
+    /** Creates a folder, and the missing folders above it; returns false if it exists and the caller may see it. */
     public boolean createFolder(FilePath path, Caller caller) {
         return change(path, false, caller, change -> {
-            boolean isNew = !PathLookup.find(change.connection(), path, caller).exists();
-            Found folder = change.folder(path);
-            if (isNew) {
-                change.log(folder.space(), "create", path.toString());
+            Found found = PathLookup.find(change.connection(), path, caller);
+            if (found.isVisible()) {
+                return false;
             }
-            return isNew;
+            found.require(Right.ADD);
+            change.log(change.folder(path).space(), "create", path.toString());
+            return true;
         });
     }
 
@@ -127,7 +116,7 @@ public final class Directory {
         change(path, path.isFolder(), caller, change -> {
             Change.Target target = change.target(path);
             condition.require(target.current().map(FileRows.Stored::version));
-            requireDelete(target);
+            target.require(Right.DELETE);
             if (!path.isFolder()) {
                 change.delete(target.space(), target.entry());
             } else if (EntryRows.isEmpty(change.connection(), target.space(), target.entry())) {
@@ -144,7 +133,8 @@ public final class Directory {
     }
 
     /**
-     * Renames or moves a file, or a folder with everything in it.
+     * Renames or moves a file, or a folder with everything in it. Renaming needs the right to change. Moving to
+     * another folder or onto another file also needs the rights to read and delete, because other rights apply there.
      *
      * @param to          the new path; for a file it may also be the folder to move it to
      * @param isOverwrite whether a file that exists at the new path gets a new version; otherwise throws FILE_EXISTS
@@ -153,22 +143,28 @@ public final class Directory {
     public FilePath move(FilePath from, FilePath to, Caller caller, Precondition condition, boolean isOverwrite) {
         FilePath wanted = destination(from, to);
         return change(from, from.isFolder(), caller, change -> {
-            Found folder = change.folder(wanted.parent());
             Change.Target source = change.target(from);
+            Found folder = change.destinationFolder(wanted);
             condition.require(source.current().map(FileRows.Stored::version));
-            requireChange(source, caller, change);
+            source.require(Right.CHANGE);
+            if (isOverwrite || source.folder() != folder.last()) {
+                source.require(Right.READ, Right.DELETE);
+            }
+            if (from.isFolder() && !source.inherited().has(Right.CHANGE)) {
+                FolderRows.requireRights(change.connection(), source, caller);
+            }
             if (folder.entries().contains(source.entry())) {
                 throw MALFORMED.because("a folder cannot be moved into itself");
             }
             Optional<EntryRows.Locked> existing = EntryRows.lock(change.connection(), folder.space(), folder.last(),
                     wanted.key());
             if (existing.isEmpty()) {
-                Change.requireAdd(folder.rights());
+                folder.require(Right.ADD);
                 FolderRows.requireDepth(change.connection(), source.space(), source.entry(), from, wanted);
                 EntryRows.move(change.connection(), folder.space(), source.entry(), folder.last(), wanted.key());
             } else if (existing.get().entry() != source.entry()) {
                 requireOverwrite(wanted, isOverwrite);
-                change.write(folder, wanted.key(), Change.Draft.of(source.current().orElseThrow()), Precondition.NONE);
+                change.write(folder, wanted.key(), Draft.of(source.current().orElseThrow()), Precondition.NONE);
                 change.delete(source.space(), source.entry());
             }
             change.log(folder.space(), "move", from + " → " + wanted);
@@ -189,15 +185,15 @@ public final class Directory {
             boolean isOverwrite) {
         FilePath wanted = destination(from, to);
         return change(from, false, caller, change -> {
-            Found folder = change.folder(wanted.parent());
             Found source = Reading.requireRead(change.connection(), from, caller);
+            Found folder = change.destinationFolder(wanted);
             if (from.isFolder()) {
-                Change.requireAdd(folder.rights());
+                folder.require(Right.ADD);
                 FolderRows.copy(change, source, folder, wanted, caller);
             } else {
                 condition.require(Optional.of(Reading.current(change.connection(), source).version()));
                 FileRows.Stored copied = Reading.version(change.connection(), source, version);
-                change.write(folder, wanted.key(), Change.Draft.of(copied), existing -> {
+                change.write(folder, wanted.key(), Draft.of(copied), existing -> {
                     if (existing.isPresent()) {
                         requireOverwrite(wanted, isOverwrite);
                     }
@@ -219,9 +215,12 @@ public final class Directory {
      */
     <T> T change(FilePath path, boolean isExclusive, Caller caller, Work<T> work) {
         return database.inTransaction(connection -> {
-            Sql.rows(connection, isExclusive ? LOCK : LOCK_SHARED, row -> row, LOCK_CLASS, path.space());
+            Spaces.lock(connection, path.space(), isExclusive);
             Instant now = clock.instant();
-            return work.on(new Change(connection, caller, now, now.plus(restoreWindow)));
+            Change change = new Change(connection, caller, now, now.plus(restoreWindow));
+            T result = work.on(change);
+            Spaces.addUsed(connection, path.space(), change.addedBytes());
+            return result;
         });
     }
 
@@ -231,35 +230,17 @@ public final class Directory {
         }
     }
 
-    static void requireDelete(Change.Target target) {
-        if (!target.rights().delete()) {
-            throw Change.notOwned("delete");
-        }
-    }
-
-    private static void requireChange(Change.Target source, Caller caller, Change change) throws SQLException {
-        if (!source.rights().change()) {
-            throw Change.notOwned("move");
-        }
-        if (source.path().isFolder()) {
-            FolderRows.requireRights(change.connection(), source, caller);
-        }
-    }
-
     private static void requireOverwrite(FilePath path, boolean isOverwrite) {
         if (!isOverwrite || path.isFolder()) {
             throw Change.exists(path);
         }
     }
 
-    /** Returns the new path of a file or folder. Throws FORBIDDEN for another space: each has its own contents. */
+    /** Returns the new path of a file or folder. It must be in the same space, because each has its own contents. */
     private static FilePath destination(FilePath from, FilePath to) {
         if (!from.space().equals(to.space())) {
-            throw FORBIDDEN.because("a file or folder cannot be moved or copied to another space");
+            throw new IllegalArgumentException("rows cannot be moved or copied to another space");
         }
-        if (from.isTop() || to.isTop() && from.isFolder()) {
-            throw MALFORMED.because("the top folder of a space cannot be moved, copied or replaced");
-        }
-        return from.isFolder() ? to.asFolder() : to.isFolder() ? to.child(from.key()) : to;
+        return from.destination(to);
     }
 }

@@ -22,8 +22,8 @@ import apidrive.sql.Sql;
  * of COPY. The identity is needed to release the pins of the files.
  */
 public final class Dump {
-    private static final List<String> TABLES = List.of("space", "entry", "content", "version", "right", "trash", "change", "object_pin",
-            "dtfc_mark", "dtfc_name");
+    private static final List<String> TABLES = List.of("account", "membership", "credential", "space", "entry",
+            "content", "version", "right", "share", "trash", "change", "object_pin", "dtfc_mark", "dtfc_name");
     private static final String NODE = "node";
     private static final String VERSION = "flyway";
     private static final String COPY_NODE = "COPY (SELECT id, key, epoch, sequence FROM apidrive.node) TO STDOUT";
@@ -71,7 +71,8 @@ public final class Dump {
      * another schema version.
      */
     public static void read(Connection connection, InputStream in) throws SQLException, IOException {
-        Sql.run(connection, "TRUNCATE " + TABLES.stream().map("apidrive."::concat).collect(Collectors.joining(", ")));
+        Sql.run(connection, "TRUNCATE apidrive.session, "
+                + TABLES.stream().map("apidrive."::concat).collect(Collectors.joining(", ")));
         CopyManager copies = connection.unwrap(PGConnection.class).getCopyAPI();
         ZipInputStream zip = new ZipInputStream(in);
         for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {

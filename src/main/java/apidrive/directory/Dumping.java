@@ -14,11 +14,13 @@ import java.util.Deque;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.directory.account.Accounts;
 import apidrive.job.Job;
 import apidrive.manifest.Label;
 import apidrive.object.Condition;
 import apidrive.object.ObjectPins;
 import apidrive.object.ObjectWriter;
+import apidrive.object.Uploader;
 import apidrive.repair.Wish;
 import apidrive.sql.Database;
 
@@ -66,7 +68,7 @@ public final class Dumping implements Job {
 
     @Override
     public Duration step(Instant now) {
-        if (listing.isEmpty()) {
+        if (listing.isEmpty() && new Accounts(database).all().isEmpty()) {
             return INTERVAL;
         }
         long begun = System.nanoTime();
@@ -83,12 +85,12 @@ public final class Dumping implements Job {
                 }));
                 Label label = new Label("application/octet-stream", Optional.empty());
                 try (InputStream in = Files.newInputStream(file)) {
-                    ObjectPins.Stored dump = writer.write(in, Condition.NONE, label, wish, () -> { }, pins.keeper(Optional.of(LONGEST)));
+                    ObjectPins.Stored dump = writer.write(in, Condition.NONE, label, wish, () -> { }, pins.keeper(Optional.of(LONGEST), Uploader.unknown()));
                     list.add(new DumpList.Stored(dump.object().id(), url.toString(), now));
                     stored.add(dump.pin());
                 }
                 if (stored.size() > KEPT) {
-                    pins.delete(stored.remove(), Duration.ZERO);
+                    pins.delete(stored.remove());
                 }
             } finally {
                 Files.delete(file);

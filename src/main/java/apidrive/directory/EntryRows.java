@@ -11,7 +11,7 @@ import apidrive.sql.Sql;
 /** Reads and changes rows of {@code entry}. The calling method owns the transaction. */
 final class EntryRows {
     /**
-     * Adds an entry. A caller with a secret gets all rights to it; for a folder, these do not apply to what other
+     * Adds an entry. The owner, if there is one, gets all rights to it; for a folder, these do not apply to what other
      * callers add to the folder.
      */
     private static final String INSERT = """

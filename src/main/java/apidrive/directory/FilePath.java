@@ -5,6 +5,7 @@ import static apidrive.problem.Problem.MALFORMED;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The path of a file or folder in a space. It has exactly the characters that the client sent.
@@ -15,12 +16,14 @@ import java.util.List;
 public record FilePath(String space, List<String> keys) {
     static final int MAX_NAME_BYTES = 1_024;
     static final int MAX_NAMES = 100;
+    private static final Set<String> PUBLIC_SPACES = Set.of("public", "sos", "dtfc");
 
     /** Throws MALFORMED if there are too many names. */
     public FilePath {
         if (keys.size() > MAX_NAMES) {
             throw MALFORMED.because("a path has at most " + MAX_NAMES + " names");
         }
+        requireCharacters(space);
         keys = List.copyOf(keys);
     }
 
@@ -54,6 +57,36 @@ public record FilePath(String space, List<String> keys) {
         if (text.indexOf('\0') >= 0 || text.codePoints().anyMatch(point -> point == Character.MAX_CODE_POINT)) {
             throw MALFORMED.because("a name contains neither U+0000 nor U+10FFFF");
         }
+    }
+
+    /** Whether a space has no owner. Its bytes are not encrypted, so clients can also read them by their hashes. */
+    public static boolean isPublic(String space) {
+        return PUBLIC_SPACES.contains(space);
+    }
+
+    /** Whether the path is in a {@linkplain #isPublic(String) public space}. */
+    public boolean isPublic() {
+        return isPublic(space);
+    }
+
+    /** Returns a path below this folder. Throws MALFORMED. */
+    public FilePath resolve(String relative) {
+        return parse(space, this + relative);
+    }
+
+    /** Returns the path after a move or copy to {@code to}, which for a file may be its new folder. */
+    public FilePath destination(FilePath to) {
+        if (isTop() || to.isTop() && isFolder()) {
+            throw MALFORMED.because("the top folder of a space cannot be moved, copied or replaced");
+        }
+        return isFolder() ? to.asFolder() : to.isFolder() ? to.child(key()) : to;
+    }
+
+    /** Returns {@code a (2).txt} for {@code a.txt} and 2; only {@code (2)} if the name would be too long. */
+    static String numbered(String name, long number) {
+        int dot = name.lastIndexOf('.') > 0 ? name.lastIndexOf('.') : name.length();
+        String numbered = name.substring(0, dot) + " (" + number + ")" + name.substring(dot);
+        return numbered.getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES ? "(" + number + ")" : numbered;
     }
 
     /** Whether this is the top folder of the space. */

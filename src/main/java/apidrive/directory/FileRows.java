@@ -10,7 +10,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +21,7 @@ import apidrive.chunk.PostgresReleases;
 import apidrive.manifest.Label;
 import apidrive.manifest.ObjectDigests;
 import apidrive.manifest.StoredObject;
+import apidrive.object.ContentKey;
 import apidrive.sql.Instants;
 import apidrive.sql.Sql;
 import apidrive.wire.Digest;
@@ -36,14 +36,15 @@ final class FileRows {
      */
     static final String COLUMNS = """
             version.version, root, size, sha1, sha256, sha512, media_type, metadata::text,
-            version.modified_at, content""";
+            version.modified_at,
+            content, aes_key""";
 
     private static final String VERSION = """
             SELECT %s FROM apidrive.version JOIN apidrive.content USING (space, content)
              WHERE space = ? AND entry = ? AND version = ?""".formatted(COLUMNS);
     private static final String INSERT_CONTENT = """
-            INSERT INTO apidrive.content (space, content, root, size, sha1, sha256, sha512, stored_at)
-            SELECT ?, ?, ?, ?, ?, ?, ?, ? WHERE NOT EXISTS (SELECT FROM apidrive.content WHERE content = ?)""";
+            INSERT INTO apidrive.content (space, content, root, size, sha1, sha256, sha512, stored_at, aes_key)
+            SELECT ?, ?, ?, ?, ?, ?, ?, ?, ? WHERE NOT EXISTS (SELECT FROM apidrive.content WHERE content = ?)""";
     private static final String INSERT_VERSION = """
             INSERT INTO apidrive.version (space, entry, version, content, media_type, metadata, modified_at)
             VALUES (?, ?, ?, ?, ?, ?::jsonb, ?)""";
@@ -63,7 +64,7 @@ final class FileRows {
              WHERE space = ? AND content = ANY (?)
                AND NOT EXISTS (SELECT FROM apidrive.version
                                 WHERE version.space = content.space AND version.content = content.content)
-            RETURNING content""";
+            RETURNING content, size""";
 
     /** Waits for transactions that delete other versions with these contents. */
     private static final String LOCK_CONTENT = """
@@ -83,7 +84,8 @@ final class FileRows {
         StoredObject object = new StoredObject(Digest.ofBytes(row.getBytes(first + 1)), row.getLong(first + 2),
                 ObjectDigests.of(row.getBytes(first + 3), row.getBytes(first + 4), row.getBytes(first + 5)),
                 new Label(row.getString(first + 6), Optional.of(name)));
-        return new Stored(new FileVersion(row.getInt(first), object, metadata(row.getString(first + 7)), Instants.instant(row, first + 8)),
+        Optional<ContentKey> key = Optional.ofNullable(row.getBytes(first + 10)).map(ContentKey::new);
+        return new Stored(new FileVersion(row.getInt(first), object, key, metadata(row.getString(first + 7)), Instants.instant(row, first + 8)),
                 row.getObject(first + 9, UUID.class));
     }
 
@@ -93,12 +95,13 @@ final class FileRows {
     }
 
     /** Throws BUSY if another content has the pin: of a billion random pins, two may be equal. */
-    static void insertContent(Connection connection, int space, UUID pin, StoredObject object,
-            Instant now) throws SQLException {
+    static void insertContent(Connection connection, int space, Draft draft, Instant now) throws SQLException {
+        UUID pin = draft.content();
+        StoredObject object = draft.object();
         HexFormat hex = HexFormat.of();
         int rows = Sql.run(connection, INSERT_CONTENT, space, pin, object.root().bytes(), object.size(),
                 hex.parseHex(object.digests().sha1()),
-                hex.parseHex(object.digests().sha256()), hex.parseHex(object.digests().sha512()), now, pin);
+                hex.parseHex(object.digests().sha256()), hex.parseHex(object.digests().sha512()), now, draft.key().map(ContentKey::bytes).orElse(null), pin);
         if (rows == 0) {
             throw BUSY.because("the node chose an id that is in use; try again", RETRY);
         }
@@ -129,34 +132,36 @@ final class FileRows {
 
     /**
      * Deletes the oldest versions of a file, so that as many remain as the space allows. {@code newest} is the number
-     * of the current version.
+     * of the current version. Returns the bytes that this frees.
      */
-    static void deleteOld(Connection connection, int space, long entry, int newest, Instant releaseAt) throws SQLException {
-        release(connection, space, Sql.rows(connection, DELETE_OLD, FileRows::content, space, entry, newest, space),
+    static long deleteOld(Connection connection, int space, long entry, int newest, Instant releaseAt) throws SQLException {
+        return release(connection, space,
+                Sql.rows(connection, DELETE_OLD, FileRows::content, space, entry, newest, space),
                 releaseAt);
     }
 
-    /** Deletes all versions of these files. */
-    static void deleteAll(Connection connection, int space, List<Long> entries, Instant releaseAt) throws SQLException {
-        release(connection, space, Sql.rows(connection, DELETE_ALL, FileRows::content, space,
+    /** Deletes all versions of these files; returns the bytes that this frees. */
+    static long deleteAll(Connection connection, int space, List<Long> entries, Instant releaseAt) throws SQLException {
+        return release(connection, space, Sql.rows(connection, DELETE_ALL, FileRows::content, space,
                 connection.createArrayOf("bigint", entries.toArray())), releaseAt);
     }
 
-    /** Deletes the contents that no version has any more, and releases their pins at that time. */
-    private static void release(Connection connection, int space, List<UUID> contents,
+    /** Deletes the contents that no version has any more, and releases their pins at that time; returns their bytes. */
+    private static long release(Connection connection, int space, List<UUID> contents,
             Instant releaseAt) throws SQLException {
         if (contents.isEmpty()) {
-            return;
+            return 0;
         }
-        Set<UUID> released = new HashSet<>();
+        Map<UUID, Long> released = new HashMap<>();
         Array all = connection.createArrayOf("uuid", contents.toArray());
-        Sql.each(connection, DELETE_CONTENT, row -> released.add(content(row)), space, all);
+        Sql.each(connection, DELETE_CONTENT, row -> released.put(content(row), row.getLong(2)), space, all);
         if (released.size() < Set.copyOf(contents).size()
                 && !Sql.rows(connection, LOCK_CONTENT, FileRows::content, space, all).isEmpty()) {
             // Two transactions that delete the last two versions each see the other's: the second one looks again.
-            Sql.each(connection, DELETE_CONTENT, row -> released.add(content(row)), space, all);
+            Sql.each(connection, DELETE_CONTENT, row -> released.put(content(row), row.getLong(2)), space, all);
         }
-        PostgresReleases.schedule(connection, released, releaseAt);
+        PostgresReleases.schedule(connection, released.keySet(), releaseAt);
+        return released.values().stream().mapToLong(Long::longValue).sum();
     }
 
     private static UUID content(ResultSet row) throws SQLException {

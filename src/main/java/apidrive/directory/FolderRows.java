@@ -68,9 +68,10 @@ final class FolderRows {
 
     /** Throws FORBIDDEN if the caller may not delete the folder and everything in it. */
     static void requireRights(Connection connection, Change.Target folder, Caller caller) throws SQLException {
-        if (!folder.inherited().delete() && number(connection, NOT_OWNED, folder.space(), folder.entry(),
-                folder.space(), folder.space(), connection.createArrayOf("text", caller.subjects())) != 0) {
-            throw FORBIDDEN.because("the folder contains files or folders that are not yours");
+        if (!folder.inherited().has(Right.DELETE) && number(connection, NOT_OWNED, folder.space(), folder.entry(),
+                folder.space(), folder.space(), caller.subjects(connection)) != 0) {
+            throw FORBIDDEN.because("the folder contains files or folders that are not yours, to which you do not "
+                    + "have the right 'delete'");
         }
     }
 
@@ -95,7 +96,7 @@ final class FolderRows {
         }
         requireDepth(change.connection(), source.space(), source.last(), source.path(), to);
         Sql.run(change.connection(), COPY, source.space(), source.last(), source.space(), folder.space(),
-                folder.last(), to.key(), change.now(), caller.owner());
+                folder.last(), to.key(), change.now(), caller.owner(to));
     }
 
     private static long number(Connection connection, String sql, Object... values) throws SQLException {

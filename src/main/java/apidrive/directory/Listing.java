@@ -10,7 +10,7 @@ import apidrive.sql.Database;
 import apidrive.sql.Sql;
 
 /**
- * Reads files and folders of the directory. Thread-safe. Methods throw SPACE_NOT_FOUND, FILE_NOT_FOUND and FORBIDDEN.
+ * Reads files and folders of the directory. Thread-safe. Methods throw FILE_NOT_FOUND and FORBIDDEN.
  */
 public final class Listing {
     private static final String ANY = """
@@ -56,6 +56,18 @@ public final class Listing {
                 Reading.version(connection, Reading.requireRead(connection, file, caller), version).version());
     }
 
+    /** Returns the current version of a file that the caller may see. Use {@link #open} to read its bytes. */
+    public FileVersion describe(FilePath file, Caller caller) {
+        return database.inTransactionByIndex(connection ->
+                Reading.current(connection, PathLookup.require(connection, file, caller)).version());
+    }
+
+    /** Checks that a file or folder exists, and that the caller has these rights to it. */
+    public void require(FilePath path, Caller caller, Right... needed) {
+        database.inTransactionByIndex(connection -> PathLookup.require(connection, path, caller)).rights()
+                .require(path, needed);
+    }
+
     /** Returns all versions that a file still has, the newest first. */
     public List<FileVersion> versions(FilePath file, Caller caller) {
         return database.inTransactionByIndex(connection -> {
@@ -81,7 +93,7 @@ public final class Listing {
         String above = question.prefix().substring(0, slash);
         FilePath from = FilePath.parse(folder.space(), folder + above);
         Found found = PathLookup.find(connection, from, caller);
-        if (!found.exists() || !found.inherited().see()) {
+        if (!found.exists() || !found.inherited().has(Right.SEE)) {
             return new Page(List.of(), Optional.empty());
         }
         Walk walk = new Walk(connection, found.space(), question.limit(), question.isRecursive());

@@ -1,7 +1,6 @@
 package apidrive.directory;
 
 import static apidrive.problem.Problem.FILE_NOT_FOUND;
-import static apidrive.problem.Problem.SPACE_NOT_FOUND;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -9,7 +8,7 @@ import java.util.List;
 
 import apidrive.sql.Sql;
 
-/** Finds the entries of a path, and what the caller may do with them. */
+/** Finds the entries of a path, and the caller's rights to them. Each read and each change of a file begins here. */
 final class PathLookup {
     private static final String FIND = """
             WITH RECURSIVE found AS (
@@ -23,6 +22,7 @@ final class PathLookup {
             SELECT found.space, found.entry, depth, is_for_all, may_see, may_read, may_add, may_change, may_delete
               FROM found LEFT JOIN apidrive.right AS granted
                                 ON granted.space = found.space AND granted.entry = found.entry AND subject = ANY (?)
+               AND (ends_at IS NULL OR ends_at > now())
              ORDER BY depth""";
 
     /**
@@ -38,6 +38,16 @@ final class PathLookup {
             return entries.size() == path.keys().size() + 1;
         }
 
+        /** Whether the file or folder exists, and the caller may see it. */
+        boolean isVisible() {
+            return exists() && rights.has(Right.SEE);
+        }
+
+        /** Throws FORBIDDEN unless the caller has this right to the last entry that exists. */
+        void require(Right right) {
+            rights.require(path, right);
+        }
+
         /** The number of the last entry that exists. */
         long last() {
             return entries.get(entries.size() - 1);
@@ -51,14 +61,14 @@ final class PathLookup {
     private PathLookup() {
     }
 
-    /** Finds those entries of the path that exist. Throws SPACE_NOT_FOUND. */
+    /** Finds those entries of the path that exist. An unknown space looks like one in which the caller has no right. */
     static Found find(Connection connection, FilePath path, Caller caller) throws SQLException {
         List<Step> steps = Sql.rows(connection, FIND,
                 row -> new Step(row.getInt(1), row.getLong(2), row.getInt(3), row.getBoolean(4),
                 Rights.of(row, 5)), path.space(), connection.createArrayOf("text", path.keys().toArray()),
-                connection.createArrayOf("text", caller.subjects()));
+                caller.subjects(connection));
         if (steps.isEmpty()) {
-            throw SPACE_NOT_FOUND.because("there is no space '" + path.space() + "'");
+            return new Found(0, path, List.of(0L), Rights.NONE, Rights.NONE);
         }
         int last = steps.get(steps.size() - 1).depth();
         Rights inherited = caller.isAdministrator() ? Rights.ALL : Rights.NONE;
@@ -74,10 +84,10 @@ final class PathLookup {
                 inherited.or(own));
     }
 
-    /** Finds a file or folder that the caller may see. Throws FILE_NOT_FOUND and SPACE_NOT_FOUND. */
+    /** Finds a file or folder that the caller may see. Throws FILE_NOT_FOUND. */
     static Found require(Connection connection, FilePath path, Caller caller) throws SQLException {
         Found found = find(connection, path, caller);
-        if (!found.exists() || !found.rights().see()) {
+        if (!found.isVisible()) {
             throw notFound(path);
         }
         return found;

@@ -1,7 +1,6 @@
 package apidrive.directory;
 
 import static apidrive.problem.Problem.FILE_NOT_FOUND;
-import static apidrive.problem.Problem.FORBIDDEN;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -24,9 +23,7 @@ final class Reading {
     /** Finds a file or folder that the caller may read. Throws FILE_NOT_FOUND and FORBIDDEN. */
     static Found requireRead(Connection connection, FilePath path, Caller caller) throws SQLException {
         Found found = PathLookup.require(connection, path, caller);
-        if (!found.rights().read()) {
-            throw FORBIDDEN.because("you may not read this");
-        }
+        found.require(Right.READ);
         return found;
     }
 

@@ -31,7 +31,8 @@ public final class Trash {
              WHERE space = ? AND ends_at > ? AND entry > ?
                AND (? OR EXISTS (SELECT FROM apidrive.right AS granted
                                   WHERE granted.space = trash.space AND granted.entry = trash.entry
-                                    AND subject = ANY (?) AND may_delete))
+                                    AND subject = ANY (?) AND may_delete
+                                    AND (granted.ends_at IS NULL OR granted.ends_at > now())))
              ORDER BY entry LIMIT ?""";
     private static final String REMOVE = "DELETE FROM apidrive.trash WHERE space = ? AND entry = ? AND ends_at > ?";
     private static final String SET_END =
@@ -62,7 +63,7 @@ public final class Trash {
         directory.change(path, path.isFolder(), caller, change -> {
             Change.Target target = change.target(path);
             condition.require(target.current().map(FileRows.Stored::version));
-            Directory.requireDelete(target);
+            target.require(Right.DELETE);
             if (path.isFolder()) {
                 FolderRows.requireRights(change.connection(), target, caller);
             }
@@ -81,7 +82,7 @@ public final class Trash {
             Found top = PathLookup.find(connection, FilePath.parse(space, ""), caller);
             return Sql.rows(connection, ITEMS, row -> new Item(row.getLong(1), FilePath.parse(space, row.getString(2)),
                     Instants.instant(row, 3), Instants.instant(row, 4)), top.space(), directory.now(), after,
-                    top.inherited().delete(), connection.createArrayOf("text", caller.subjects()), limit);
+                    top.inherited().has(Right.DELETE), caller.subjects(connection), limit);
         });
     }
 
@@ -90,7 +91,8 @@ public final class Trash {
         Item item = item(space, number, caller);
         return directory.change(item.path(), true, caller, change -> {
             Found folder = change.folder(item.path().parent());
-            Change.requireAdd(folder.rights());
+            folder.require(Right.ADD);
+            folder.require(Right.SEE);
             if (Sql.run(change.connection(), REMOVE, folder.space(), number, change.now()) == 0) {
                 throw missing(number);
             }

@@ -13,6 +13,10 @@
  * being deleted. Locking the row of each folder in a path was rejected: it took a fifth of the time of writing a small
  * file.
  *
+ * <p>{@link apidrive.directory.PathLookup} finds a path together with the caller's rights, for all protocols. Rights
+ * only add up: there are no denials. A {@link apidrive.directory.Share} belongs to its entry and moves with it. An
+ * entry that the caller may not see gives the same answers as one that does not exist.
+ *
  * <p>Paths were not chosen as keys, because renaming a folder of 10,000 files would then change 10,000 rows. A version
  * has only one content, because all parts of an upload can share one pin.
  */

@@ -11,14 +11,17 @@ import java.util.function.Function;
 
 import apidrive.directory.Caller;
 import apidrive.directory.Directory;
+import apidrive.directory.Draft;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Listing;
 import apidrive.directory.Precondition;
+import apidrive.directory.Spaces;
 import apidrive.directory.Written;
 import apidrive.manifest.Label;
 import apidrive.manifest.StoredObject;
 import apidrive.object.Condition;
+import apidrive.object.ContentKey;
 import apidrive.object.Keeper;
 import apidrive.object.ObjectClaim;
 import apidrive.object.ObjectReader;
@@ -26,6 +29,7 @@ import apidrive.object.ObjectWriter;
 import apidrive.object.OpenObject;
 import apidrive.problem.ProblemException;
 import apidrive.repair.Wish;
+import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 
 /** Writes and reads files: their bytes in the network, and their rows in the directory. Thread-safe. */
@@ -33,11 +37,20 @@ public final class Files {
     /**
      * What a client sends to be stored as a file.
      *
+     * @param length    number of bytes; -1 if it is not known
      * @param condition condition on the bytes
      * @param admission runs before each chunk is stored, and throws if the client exceeds its limits
      */
-    public record Upload(InputStream bytes, Label label, Map<String, String> metadata, Condition condition, Wish wish,
-            Runnable admission) {
+    public record Upload(InputStream bytes, long length, Label label, Map<String, String> metadata, Condition condition,
+            Wish wish, Runnable admission) {
+    }
+
+    /**
+     * Bytes in the network that a client makes a file of.
+     *
+     * @param key the key of a private resumable upload; empty if the bytes are not encrypted
+     */
+    public record Source(ChunkId root, Optional<ContentKey> key) {
     }
 
     /** A version of a file, and its bytes. */
@@ -61,23 +74,50 @@ public final class Files {
     /**
      * Writes a file, and returns when its bytes and its name are durable. After a failure the file is unchanged. Throws
      * what {@link Directory#put} throws, DIGEST_MISMATCH, TOO_LARGE, and what storing a chunk throws.
-     *
-     * @param path returns the path of the file, which may contain the hash of the stored bytes
      */
-    public Written put(Function<StoredObject, FilePath> path, Caller caller, Precondition condition,
-            Upload upload) throws IOException {
-        return writer.write(upload.bytes(), upload.condition(), upload.label(), upload.wish(), upload.admission(),
-                keeper(path, caller, condition, upload.metadata()));
+    public Written put(FilePath path, Caller caller, Precondition condition, Upload upload) throws IOException {
+        boolean isSmall = upload.length() >= 0 && upload.length() <= Chunk.MAX_BYTES;
+        if (path.isPublic() && isSmall) {
+            return put(object -> path, caller, condition, upload);  // an early check would cost more than it saves
+        }
+        InputStream bytes = new QuotaStream(upload.bytes(), requireRoom(path, caller, condition, upload.length()));
+        Optional<ContentKey> key = path.isPublic() ? Optional.empty() : Optional.of(ContentKey.random());
+        Keeper<Written> keeper = keeper(object -> path, caller, condition, key, upload.metadata());
+        return key.isEmpty()
+                ? writer.write(bytes, upload.condition(), upload.label(), upload.wish(), upload.admission(), keeper)
+                : writer.writeEncrypted(bytes, key.get(), upload.condition(), upload.label(), upload.wish(),
+                        upload.admission(), keeper);
     }
 
     /**
-     * Writes a file whose bytes are an object in the network already. Throws what {@link Directory#put}
-     * throws, and OBJECT_NOT_FOUND if some of the bytes are missing.
+     * Writes a public file whose path depends on its bytes, such as on their hash. Throws like
+     * {@link #put(FilePath, Caller, Precondition, Upload)}.
      */
-    public Written link(FilePath path, Caller caller, Precondition condition, ChunkId root, Label label, Map<String,
-            String> metadata) {
-        directory.requirePut(path, caller, condition);
-        return claim.claim(reader.open(root), label, keeper(object -> path, caller, condition, metadata));
+    public Written put(Function<StoredObject, FilePath> path, Caller caller, Precondition condition, Upload upload)
+            throws IOException {
+        return writer.write(upload.bytes(), upload.condition(), upload.label(), upload.wish(), upload.admission(),
+                keeper(path, caller, condition, Optional.empty(), upload.metadata()));
+    }
+
+    /**
+     * Writes a file with the bytes of {@code source} in place of those of {@code upload}. They are stored again only if
+     * they must be encrypted or decrypted for the space. Throws what {@link Directory#put} throws, and OBJECT_NOT_FOUND
+     * if some of the bytes are missing.
+     */
+    public Written link(FilePath path, Caller caller, Precondition condition, Source source, Upload upload)
+            throws IOException {
+        OpenObject stored = reader.open(source.root());
+        long size = stored.object().size();
+        requireRoom(path, caller, condition, size);
+        OpenObject plain = source.key().map(stored::decrypted).orElse(stored);
+        if (path.isPublic() == source.key().isEmpty()) {
+            return claim.claim(plain, upload.label(),
+                    keeper(object -> path, caller, condition, source.key(), upload.metadata()));
+        }
+        try (OpenObject.Passage all = plain.passage(0, size)) {
+            return put(path, caller, condition, new Upload(all.stream(), size, upload.label(), upload.metadata(),
+                    Condition.NONE, upload.wish(), upload.admission()));
+        }
     }
 
     /**
@@ -86,7 +126,8 @@ public final class Files {
      */
     public Open open(FilePath path, Caller caller, Optional<Integer> version) {
         FileVersion found = listing.open(path, caller, version);
-        return new Open(found, reader.open(found.object()));
+        return new Open(found, found.key().map(key -> reader.open(found.object(), key))
+                .orElseGet(() -> reader.open(found.object())));
     }
 
     /** Returns the current version of a file; empty if there is none that the caller may see. */
@@ -101,8 +142,18 @@ public final class Files {
         }
     }
 
+    /** Refuses a file before its bytes are read; returns the bytes that the quota has room for. */
+    private long requireRoom(FilePath path, Caller caller, Precondition condition, long length) {
+        long room = directory.requirePut(path, caller, condition);
+        writer.requireAllowed(length, Condition.NONE);
+        if (length > room) {
+            throw Spaces.quotaExceeded();
+        }
+        return room;
+    }
+
     private Keeper<Written> keeper(Function<StoredObject, FilePath> path, Caller caller, Precondition condition,
-            Map<String, String> metadata) {
+            Optional<ContentKey> key, Map<String, String> metadata) {
         return new Keeper<>() {
             @Override
             public UUID newPin() {
@@ -111,7 +162,7 @@ public final class Files {
 
             @Override
             public Written keep(StoredObject object, UUID pin) {
-                return directory.put(path.apply(object), caller, condition, pin, object, metadata);
+                return directory.put(path.apply(object), caller, condition, new Draft(pin, object, key, metadata));
             }
 
             @Override

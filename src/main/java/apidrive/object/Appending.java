@@ -69,17 +69,19 @@ public final class Appending {
         this.savedBytes = claim.row().upload().received();
     }
 
-    Upload run(InputStream in, Optional<Checksum> checksum) throws IOException {
+    Upload run(InputStream in, Optional<Checksum> checksum, Optional<ContentKey> key) throws IOException {
+        UnaryOperator<InputStream> stored = plain ->
+                key.map(one -> one.encrypt(plain, claim.row().upload().received(), data -> { })).orElse(plain);
         ObjectHash hash = hashed();
         hashes.put(claim.id(), hash.copy());
         Intake intake = new Intake(pipe, hash, claim.row().state());
         if (checksum.isPresent()) {
             MessageDigest digest = checksum.get().digest();
-            take(intake, hash, new DigestInputStream(in, digest), false);
+            take(intake, hash, stored.apply(new DigestInputStream(in, digest)), false);
             checksum.get().require(digest);
         } else {
             try {
-                take(intake, hash, in, true);
+                take(intake, hash, stored.apply(in), true);
             } catch (IOException broken) {
                 save(intake, hash);
                 throw broken;

@@ -20,6 +20,7 @@ import apidrive.peer.PeerRoute;
 import apidrive.problem.ProblemException;
 import apidrive.repair.Network;
 import apidrive.wire.ChunkId;
+import apidrive.wire.Digest;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 import apidrive.wire.NodeId;
@@ -72,7 +73,7 @@ public final class ObjectHandover implements Job, PeerRoute {
         }
         for (ObjectPins.Owned object : some) {
             if (isTaken(object, now)) {
-                pins.delete(object.pin(), Duration.ZERO);
+                pins.delete(object.pin());
             }
         }
         after = some.get(some.size() - 1).pin();
@@ -86,7 +87,7 @@ public final class ObjectHandover implements Job, PeerRoute {
         if (node.isEmpty()) {
             return false;
         }
-        Document body = new Document().with("Root", object.root())
+        Document body = new Document().with("Root", object.root()).with("Uploader", object.proof())
                 .with("Seconds", object.endsAt().map(end -> Math.max(1, Duration.between(now, end).toSeconds())).orElse(null));
         try {
             client.call(node.get(), network.url(node.get()).orElseThrow(), path(), List.of(ByteBuffer.wrap(Format.BSON.write(body))), LIMIT,
@@ -114,8 +115,10 @@ public final class ObjectHandover implements Job, PeerRoute {
         Document asked = Format.BSON.readDocument(body);
         ChunkId root = asked.id("Root").orElseThrow(() -> MALFORMED.because("Root is missing"));
         Optional<Duration> lifetime = asked.number("Seconds").stream().mapToObj(Duration::ofSeconds).findFirst();
+        String proof = asked.text("Uploader").flatMap(Digest::parse).map(Digest::toString)
+                .orElseThrow(() -> MALFORMED.because("Uploader is missing"));
         OpenObject object = reader.open(root);
-        claim.claim(object, object.object().label(), pins.keeper(lifetime));
+        claim.claim(object, object.object().label(), pins.keeper(lifetime, same -> proof));
         return List.of(ByteBuffer.wrap(Format.BSON.write(new Document())));
     }
 }

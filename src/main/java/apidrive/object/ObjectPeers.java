@@ -24,6 +24,7 @@ import apidrive.peer.PeerClient;
 import apidrive.peer.PeerRoute;
 import apidrive.repair.Network;
 import apidrive.wire.ChunkId;
+import apidrive.wire.Digest;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 import apidrive.wire.NodeId;
@@ -51,8 +52,8 @@ public final class ObjectPeers {
         this.copies = copies;
     }
 
-    /** The calls that other nodes make; {@code areDeletionsTaken}: whether they may delete objects of this node. */
-    public List<PeerRoute> routes(boolean areDeletionsTaken) {
+    /** The calls that other nodes make. In an open network, their administrators cannot delete objects here. */
+    public List<PeerRoute> routes() {
         PeerRoute find = route(FIND, body -> {
             String text = body.text("Object").orElse("");
             Optional<ChunkId> root = ChunkId.parse(text);
@@ -62,11 +63,15 @@ public final class ObjectPeers {
         });
         PeerRoute delete = route(DELETE, body -> {
             ChunkId root = body.id("Root").orElseThrow(() -> MALFORMED.because("Root is missing"));
+            List<?> proofs = body.get("Uploaders", List.class).orElse(List.of());
+            ObjectPins.Selection selected = new ObjectPins.Selection(root,
+                    areTrusted() && body.get("IsAll", Boolean.class).orElse(false),
+                    proofs.stream().map(String::valueOf).filter(proof -> Digest.parse(proof).isPresent()).toList());
             Optional<Instant> until = body.text("Until").map(Instant::parse);
-            until.ifPresent(time -> pins.delete(root, time));
-            return new Document().with("StoredAt", pins.storedAt(root).map(Instant::toString).orElse(null));
+            until.ifPresent(time -> pins.delete(selected, time));
+            return new Document().with("StoredAt", pins.storedAt(selected).map(Instant::toString).orElse(null));
         });
-        return areDeletionsTaken ? List.of(find, delete) : List.of(find);
+        return List.of(find, delete);
     }
 
     /**
@@ -112,14 +117,18 @@ public final class ObjectPeers {
     }
 
     /**
-     * Deletes an object that clients stored without a path, on this node and on all others that answer. Returns false
-     * if no client stored it. Throws CHUNK_AWAY if that is not certain, because a node does not answer.
+     * Deletes an object that these uploaders stored without a path, on this node and on all others that answer. Returns
+     * false if they did not store it. Throws CHUNK_AWAY if that is not certain, because a node does not answer.
+     *
+     * @param isAll whether to delete it for all other uploaders as well, as an administrator may
      */
-    public boolean delete(ChunkId root) {
+    public boolean delete(ChunkId root, List<Uploader> uploaders, boolean isAll) {
+        ObjectPins.Selection selected = new ObjectPins.Selection(root, isAll,
+                uploaders.stream().map(uploader -> uploader.proof(root)).toList());
         AtomicInteger silent = new AtomicInteger(network.away().size());
         AtomicInteger deleted = new AtomicInteger();
-        pins.storedAt(root).ifPresent(time -> deleted.addAndGet(pins.delete(root, time)));
-        await(CompletableFuture.allOf(network.reachable().stream().map(node -> deleteOn(node, root)
+        pins.storedAt(selected).ifPresent(time -> deleted.addAndGet(pins.delete(selected, time)));
+        await(CompletableFuture.allOf(network.reachable().stream().map(node -> deleteOn(node, selected)
                 .handle((isDeleted, failure) -> failure != null ? silent.incrementAndGet() : deleted.addAndGet(isDeleted ? 1 : 0)))
                 .toArray(CompletableFuture[]::new)));
         if (deleted.get() == 0 && silent.get() > 0 && (!table.find(List.of(root)).isEmpty() || find(root.toString()).isPresent())) {
@@ -129,8 +138,9 @@ public final class ObjectPeers {
     }
 
     /** Deletes what the node has now, so that a late call does not delete the same bytes when a client stores them again. */
-    private CompletableFuture<Boolean> deleteOn(NodeId node, ChunkId root) {
-        Document asked = new Document().with("Root", root);
+    private CompletableFuture<Boolean> deleteOn(NodeId node, ObjectPins.Selection selected) {
+        Document asked = new Document().with("Root", selected.root()).with("IsAll", selected.isAll())
+                .with("Uploaders", selected.proofs());
         return call(node, DELETE, asked).thenCompose(answer -> {
             Optional<String> storedAt = answer.text("StoredAt");
             return storedAt.isEmpty() ? CompletableFuture.completedFuture(false)

@@ -8,6 +8,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 
 import apidrive.chunk.PostgresReleases;
 import apidrive.manifest.StoredObject;
@@ -20,13 +21,18 @@ import apidrive.wire.NodeId;
 
 /** The objects that clients stored through this node without a path: rows of {@code object_pin}. Thread-safe. */
 public final class ObjectPins implements KeptObjects {
-    private static final String INSERT = "INSERT INTO apidrive.object_pin (pin, root, stored_at, ends_at) VALUES (?, ?, ?, ?)";
+    private static final String INSERT = """
+            INSERT INTO apidrive.object_pin (pin, root, uploader, stored_at, ends_at) VALUES (?, ?, ?, ?, ?)""";
     private static final String AFTER = """
             SELECT pin, root, stored_at FROM apidrive.object_pin WHERE pin > ? ORDER BY pin LIMIT ?""";
     private static final String ROOT = "SELECT root FROM apidrive.object_pin WHERE pin = ?";
-    private static final String DELETE = "DELETE FROM apidrive.object_pin WHERE root = ? AND stored_at <= ? RETURNING pin";
-    private static final String STORED_AT = "SELECT max(stored_at) FROM apidrive.object_pin WHERE root = ?";
-    private static final String OWNED = "SELECT pin, root, ends_at FROM apidrive.object_pin WHERE pin > ? ORDER BY pin LIMIT ?";
+    private static final String DELETE = """
+            DELETE FROM apidrive.object_pin WHERE root = ? AND (? OR uploader = ANY (?)) AND stored_at <= ?
+            RETURNING pin""";
+    private static final String STORED_AT = """
+            SELECT max(stored_at) FROM apidrive.object_pin WHERE root = ? AND (? OR uploader = ANY (?))""";
+    private static final String OWNED = """
+            SELECT pin, root, ends_at, uploader FROM apidrive.object_pin WHERE pin > ? ORDER BY pin LIMIT ?""";
     private static final String UNSETTLED = """
             SELECT (SELECT count(*) FROM apidrive.object_pin) + (SELECT count(*) FROM apidrive.pending_release)
                  + (SELECT count(*) FROM apidrive.released_pin WHERE NOT is_sent)""";
@@ -41,6 +47,10 @@ public final class ObjectPins implements KeptObjects {
     public record Stored(UUID pin, StoredObject object, Optional<Instant> endsAt) {
     }
 
+    /** The uploads of an object that a client deletes: all, or those that have one of these {@link Uploader#proof}s. */
+    record Selection(ChunkId root, boolean isAll, List<String> proofs) {
+    }
+
     private final Database database;
     private final NodeId self;
     private final InstantSource clock;
@@ -52,7 +62,12 @@ public final class ObjectPins implements KeptObjects {
     }
 
     /** Keeps objects for {@code lifetime}; if that is empty, until a client deletes them. */
-    public Keeper<Stored> keeper(Optional<Duration> lifetime) {
+    public Keeper<Stored> keeper(Optional<Duration> lifetime, Uploader uploader) {
+        return keeper(lifetime, uploader::proof);
+    }
+
+    /** {@code proof} returns the {@link Uploader#proof} for a root. */
+    Keeper<Stored> keeper(Optional<Duration> lifetime, Function<ChunkId, String> proof) {
         return new Keeper<>() {
             @Override
             public UUID newPin() {
@@ -61,7 +76,8 @@ public final class ObjectPins implements KeptObjects {
 
             @Override
             public Stored keep(StoredObject object, UUID pin) {
-                return database.autocommit(connection -> add(connection, object, pin, lifetime, clock.instant()));
+                return database.autocommit(connection ->
+                        add(connection, object, pin, proof.apply(object.id()), lifetime, clock.instant()));
             }
 
             @Override
@@ -72,32 +88,34 @@ public final class ObjectPins implements KeptObjects {
     }
 
     /** Adds an object within the caller's transaction. */
-    static Stored add(Connection connection, StoredObject object, UUID pin, Optional<Duration> lifetime,
+    static Stored add(Connection connection, StoredObject object, UUID pin, String proof, Optional<Duration> lifetime,
             Instant now) throws SQLException {
         Optional<Instant> endsAt = lifetime.map(now::plus);
-        Sql.run(connection, INSERT, pin, object.id().uuid(), now, endsAt.orElse(null));
+        Sql.run(connection, INSERT, pin, object.id().uuid(), proof, now, endsAt.orElse(null));
         return new Stored(pin, object, endsAt);
     }
 
     /** Returns when a client last stored the object through this node; empty if none did. */
-    Optional<Instant> storedAt(ChunkId root) {
+    Optional<Instant> storedAt(Selection selected) {
         return database.autocommit(connection ->
-                Sql.first(connection, STORED_AT, row -> Instants.nullable(row, 1), root.uuid())).orElseThrow();
+                Sql.first(connection, STORED_AT, row -> Instants.nullable(row, 1),
+                selected.root().uuid(), selected.isAll(), selected.proofs().toArray(String[]::new))).orElseThrow();
     }
 
     /** Deletes the object as often as clients stored it until that time; returns how often. */
-    int delete(ChunkId root, Instant until) {
-        return delete(DELETE, Duration.ZERO, root.uuid(), until);
+    int delete(Selection selected, Instant until) {
+        return delete(DELETE, selected.root().uuid(), selected.isAll(),
+                selected.proofs().toArray(String[]::new), until);
     }
 
     /** An object and the end of its lifetime; empty if it stays until a client deletes it. */
-    record Owned(UUID pin, ChunkId root, Optional<Instant> endsAt) {
+    record Owned(UUID pin, ChunkId root, Optional<Instant> endsAt, String proof) {
     }
 
     /** Returns at most {@code limit} objects after this pin, in the order of their pins. */
     List<Owned> owned(UUID after, int limit) {
         return database.autocommit(connection -> Sql.rows(connection, OWNED, row -> new Owned(row.getObject(1, UUID.class),
-                new ChunkId(row.getObject(2, UUID.class)), Instants.nullable(row, 3)), after, limit));
+                new ChunkId(row.getObject(2, UUID.class)), Instants.nullable(row, 3), row.getString(4)), after, limit));
     }
 
     /** Returns how many objects and releases of this node other nodes do not know yet. */
@@ -105,14 +123,14 @@ public final class ObjectPins implements KeptObjects {
         return database.autocommit(connection -> Sql.first(connection, UNSETTLED, row -> row.getLong(1))).orElseThrow();
     }
 
-    /** Deletes one object that a client stored. Its chunks are kept for {@code delay}. */
-    public void delete(UUID pin, Duration delay) {
-        delete(DELETE_ONE, delay, pin);
+    /** Deletes one object that a client stored. */
+    public void delete(UUID pin) {
+        delete(DELETE_ONE, pin);
     }
 
     /** Deletes at most {@code limit} objects whose lifetime has ended; returns how many. */
     int deleteDue(Instant now, int limit) {
-        return delete(DELETE_DUE, Duration.ZERO, now, limit);
+        return delete(DELETE_DUE, now, limit);
     }
 
     @Override
@@ -126,10 +144,10 @@ public final class ObjectPins implements KeptObjects {
         return database.autocommit(connection -> Sql.first(connection, ROOT, row -> "object " + row.getString(1), pin)).orElse("");
     }
 
-    private int delete(String sql, Duration delay, Object... values) {
+    private int delete(String sql, Object... values) {
         return database.inTransactionByIndex(connection -> {
             List<UUID> pins = Sql.rows(connection, sql, row -> row.getObject(1, UUID.class), values);
-            PostgresReleases.schedule(connection, pins, clock.instant().plus(delay));
+            PostgresReleases.schedule(connection, pins, clock.instant());
             return pins.size();
         });
     }

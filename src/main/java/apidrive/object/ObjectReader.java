@@ -94,6 +94,11 @@ public final class ObjectReader {
         return open;
     }
 
+    /** Opens an object that {@link ObjectWriter#writeEncrypted} stored. Throws like {@link #open(StoredObject)}. */
+    public OpenObject open(StoredObject plain, ContentKey key) {
+        return open(plain.id(), root -> plain.label()).decrypted(key, plain);
+    }
+
     private OpenObject open(ChunkId id, Function<TreeNode, Label> label) {
         GetResult result = chunks.retrieve(List.of(id)).get(id);
         if (result.refusal().filter(CHUNK_NOT_FOUND::equals).isPresent()) {

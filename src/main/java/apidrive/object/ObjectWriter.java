@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.UUID;
+import java.util.function.Function;
 
 import apidrive.manifest.Label;
 import apidrive.manifest.ObjectDigests;
@@ -48,14 +49,35 @@ public final class ObjectWriter {
      */
     public <T> T write(InputStream in, Condition condition, Label label, Wish wish, Runnable admission, Keeper<T> keeper)
             throws IOException {
-        try (Places.Place place = places.take()) {
+        return write(in, wish, admission, keeper,
+                intake -> intake.finish(label, digests -> require(digests, condition)));
+    }
+
+    /**
+     * Encrypts all bytes of {@code in}, and stores them like {@link #write}. Only {@code keeper} gets the label and the
+     * hashes of the plain bytes.
+     */
+    public <T> T writeEncrypted(InputStream in, ContentKey key, Condition condition, Label label, Wish wish,
+            Runnable admission, Keeper<T> keeper) throws IOException {
+        ObjectHash plain = new ObjectHash();
+        return write(key.encrypt(in, 0, plain::update), wish, admission, keeper, intake -> {
+            ObjectDigests digests = plain.digests();
+            StoredObject stored = intake.finish(Label.NONE, encrypted -> require(digests, condition));
+            return new StoredObject(stored.root(), stored.size(), digests, label);
+        });
+    }
+
+    private <T> T write(InputStream in, Wish wish, Runnable admission, Keeper<T> keeper,
+            Function<Intake, StoredObject> finish) throws IOException {
+        Places.Place place = places.take();
+        try (place) {
             UUID pin = keeper.newPin();
-            return write(in, condition, label, new ChunkPipe(chunks, wish, admission, pin), pin, keeper);
+            return write(in, new ChunkPipe(chunks, wish, admission, pin), pin, keeper, finish);
         }
     }
 
-    private <T> T write(InputStream in, Condition condition, Label label, ChunkPipe pipe, UUID pin, Keeper<T> keeper)
-            throws IOException {
+    private <T> T write(InputStream in, ChunkPipe pipe, UUID pin, Keeper<T> keeper,
+            Function<Intake, StoredObject> finish) throws IOException {
         long begun = System.nanoTime();
         boolean isRecording = false;
         try {
@@ -64,7 +86,7 @@ public final class ObjectWriter {
             if (intake.bytes() == most && in.read() >= 0) {
                 throw tooLarge();
             }
-            StoredObject object = intake.finish(label, digests -> require(digests, condition));
+            StoredObject object = finish.apply(intake);
             if (System.nanoTime() - begun > LIMIT.toNanos()) {
                 throw TOO_LARGE.because("an upload takes at most " + LIMIT.toDays() + " days in one request");
             }

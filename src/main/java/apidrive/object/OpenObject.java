@@ -1,10 +1,14 @@
 package apidrive.object;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.Arrays;
 import java.util.Iterator;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import apidrive.manifest.StoredObject;
@@ -20,13 +24,13 @@ public final class OpenObject {
         private final ReadAhead leaves;
         private final long from;
         private final long to;
-        private final Consumer<byte[]> witness;
+        private final Function<ReadAhead.Fetched, byte[]> decoder;
 
-        private Passage(ReadAhead leaves, long from, long to, Consumer<byte[]> witness) {
+        private Passage(ReadAhead leaves, long from, long to, Function<ReadAhead.Fetched, byte[]> decoder) {
             this.leaves = leaves;
             this.from = from;
             this.to = to;
-            this.witness = witness;
+            this.decoder = decoder;
         }
 
         /** Waits for the first bytes. Throws if they cannot be read. */
@@ -37,12 +41,26 @@ public final class OpenObject {
 
         /** Writes the bytes, leaf by leaf. After an exception some of them have been written. */
         public void writeTo(OutputStream out) throws IOException {
-            for (ReadAhead.Fetched next = leaves.next(); next != null; next = leaves.next()) {
-                witness.accept(next.data());
-                long offset = next.leaf().offset();
-                int first = (int) Math.max(0, from - offset);
-                out.write(next.data(), first, (int) Math.min(next.data().length, to - offset) - first);
+            for (byte[] data = next(); data != null; data = next()) {
+                out.write(data);
             }
+        }
+
+        /** Returns the bytes as a stream, which can be read until this passage is closed. */
+        public InputStream stream() {
+            return new BlockStream(this::next);
+        }
+
+        /** Returns the bytes of the next leaf that are in the range; null after the last. */
+        private byte[] next() {
+            ReadAhead.Fetched next = leaves.next();
+            if (next == null) {
+                return null;
+            }
+            byte[] data = decoder.apply(next);
+            int first = (int) Math.max(0, from - next.leaf().offset());
+            int end = (int) Math.min(data.length, to - next.leaf().offset());
+            return end - first == data.length ? data : Arrays.copyOfRange(data, first, end);
         }
 
         @Override
@@ -58,13 +76,14 @@ public final class OpenObject {
     private final int readAhead;
     private final Executor executor;
     private final Supplier<Consumer<byte[]>> witnesses;  // one for each read of all bytes
+    private final Optional<ContentKey> key;
 
     OpenObject(ChunkSource chunks, StoredObject object, TreeNode root, TreeWalk.Nodes nodes, int readAhead, Executor executor) {
-        this(chunks, object, root, nodes, readAhead, executor, () -> leaf -> { });
+        this(chunks, object, root, nodes, readAhead, executor, () -> leaf -> { }, Optional.empty());
     }
 
     private OpenObject(ChunkSource chunks, StoredObject object, TreeNode root, TreeWalk.Nodes nodes, int readAhead, Executor executor,
-            Supplier<Consumer<byte[]>> witnesses) {
+            Supplier<Consumer<byte[]>> witnesses, Optional<ContentKey> key) {
         this.chunks = chunks;
         this.object = object;
         this.root = root;
@@ -72,6 +91,7 @@ public final class OpenObject {
         this.readAhead = readAhead;
         this.executor = executor;
         this.witnesses = witnesses;
+        this.key = key;
     }
 
     /**
@@ -80,7 +100,24 @@ public final class OpenObject {
      * have it.
      */
     OpenObject proving(String hash, Runnable proven) {
-        return new OpenObject(chunks, object, root, nodes, readAhead, executor, () -> new Proof(root.bytes(), hash, proven)::take);
+        return new OpenObject(chunks, object, root, nodes, readAhead, executor,
+                () -> new Proof(root.bytes(), hash, proven)::take, key);
+    }
+
+    /** Returns the plain bytes of this encrypted object. {@code plain} has their hashes and label. */
+    OpenObject decrypted(ContentKey key, StoredObject plain) {
+        return new OpenObject(chunks, plain, root, nodes, readAhead, executor, witnesses, Optional.of(key));
+    }
+
+    /** Returns the plain bytes of this encrypted object. Reads all of them once, to compute their hashes. */
+    public OpenObject decrypted(ContentKey key) {
+        ObjectHash hash = new ObjectHash();
+        try (Passage all = decrypted(key, object).passage(0, object.size())) {
+            for (byte[] data = all.next(); data != null; data = all.next()) {
+                hash.update(data);
+            }
+        }
+        return decrypted(key, new StoredObject(object.root(), object.size(), hash.digests(), object.label()));
     }
 
     public StoredObject object() {
@@ -92,8 +129,11 @@ public final class OpenObject {
      */
     public Passage passage(long from, long to) {
         boolean isAll = from == 0 && to == root.bytes();
-        return new Passage(new ReadAhead(chunks, leaves(from, to), readAhead, executor), from, to,
-                isAll ? witnesses.get() : leaf -> { });
+        Consumer<byte[]> witness = isAll ? witnesses.get() : leaf -> { };
+        return new Passage(new ReadAhead(chunks, leaves(from, to), readAhead, executor), from, to, fetched -> {
+            witness.accept(fetched.data());
+            return key.isPresent() ? key.get().decrypt(fetched.data(), fetched.leaf().offset()) : fetched.data();
+        });
     }
 
     /** Returns all leaves in order. */

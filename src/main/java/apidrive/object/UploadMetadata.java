@@ -38,6 +38,11 @@ public final class UploadMetadata {
         return Optional.ofNullable(values(field).get(LIFETIME)).map(Lifetime::parse);
     }
 
+    /** Whether the field has the name {@code private}, which asks the node to encrypt the bytes. */
+    static boolean isPrivate(String field) {
+        return values(field).containsKey("private");
+    }
+
     private static Map<String, String> values(String field) {
         Map<String, String> values = new HashMap<>();
         for (String pair : (field == null ? "" : field).split(",")) {

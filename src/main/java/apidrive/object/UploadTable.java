@@ -33,10 +33,11 @@ import apidrive.wire.Digest;
 final class UploadTable {
     private static final Duration RETRY = Duration.ofSeconds(2);
     private static final String COLUMNS = "length, received, metadata, expires_at, root, media_type, file_name, copies, ack, tree, tail, "
-            + "created_at, pin";
+            + "created_at, pin, uploader";
     private static final String CREATE = """
-            INSERT INTO apidrive.upload (id, length, metadata, media_type, file_name, copies, ack, tree, tail, created_at, expires_at, pin)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
+            INSERT INTO apidrive.upload (id, length, metadata, media_type, file_name, copies, ack, tree, tail, created_at, expires_at, pin,
+                                         uploader)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
     private static final String FIND = "SELECT " + COLUMNS + " FROM apidrive.upload WHERE id = ? AND expires_at > ?";
     private static final String LOCK = "SELECT " + COLUMNS + ", writer IS NOT NULL AND writer_until > ? FROM apidrive.upload "
             + "WHERE id = ? AND expires_at > ? FOR UPDATE";
@@ -64,7 +65,8 @@ final class UploadTable {
      *
      * @param pin pin of the chunks; empty once the upload is complete
      */
-    record Row(Upload upload, Label label, Wish wish, Intake.State state, Instant createdAt, Optional<UUID> pin) {
+    record Row(Upload upload, Label label, Wish wish, Intake.State state, Instant createdAt, Optional<UUID> pin,
+            Uploader uploader) {
     }
 
     /** The lock of one request on one upload. */
@@ -83,7 +85,8 @@ final class UploadTable {
         database.autocommit(connection -> Sql.run(connection, CREATE, id.bytes(), nullable(upload.length()),
                 upload.metadata(), row.label().mediaType(), row.label().fileName().orElse(null), row.wish().copies(),
                 row.wish().ack(), row.state().tree(), row.state().tail(), row.createdAt(), upload.expiresAt(),
-                row.pin().orElse(null)));
+                row.pin().orElse(null),
+                row.uploader().subject()));
     }
 
     /** Throws UPLOAD_NOT_FOUND if the upload is unknown or has expired. */
@@ -128,7 +131,8 @@ final class UploadTable {
             require(Sql.run(connection, FINISH, nullable(upload.length()), upload.received(), object.id().uuid(),
                     upload.expiresAt(), claim.id().bytes(), claim.writer()));
             return ObjectPins.add(connection, object, claim.row().pin().orElseThrow(),
-                    UploadMetadata.lifetime(upload.metadata()), now);
+
+                    claim.row().uploader().proof(object.id()), UploadMetadata.lifetime(upload.metadata()), now);
         });
     }
 
@@ -169,7 +173,7 @@ final class UploadTable {
 
     private static Row lock(Connection connection, Digest id, Instant now) throws SQLException {
         return Sql.first(connection, LOCK, row -> {
-            if (row.getBoolean(14)) {
+            if (row.getBoolean(15)) {
                 throw UPLOAD_LOCKED.because("another request writes to this upload", RETRY);
             }
             return row(row);
@@ -182,7 +186,8 @@ final class UploadTable {
                 Instants.instant(row, 4), Optional.ofNullable(row.getObject(5, UUID.class)).map(ChunkId::new));
         return new Row(upload, new Label(row.getString(6), Optional.ofNullable(row.getString(7))),
                 new Wish(row.getInt(8), row.getInt(9)), new Intake.State(row.getBytes(10), row.getBytes(11)),
-                Instants.instant(row, 12), Optional.ofNullable(row.getObject(13, UUID.class)));
+                Instants.instant(row, 12), Optional.ofNullable(row.getObject(13, UUID.class)),
+                new Uploader(row.getString(14)));
     }
 
     private static Long nullable(OptionalLong length) {

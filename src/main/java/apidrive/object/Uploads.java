@@ -78,7 +78,7 @@ public final class Uploads {
      *
      * @param length size of the object in bytes; empty if the client sends it later
      */
-    public String create(OptionalLong length, Label label, String metadata, Wish wish) {
+    public String create(OptionalLong length, Label label, String metadata, Wish wish, Uploader uploader) {
         requireSize(length.orElse(0));
         if (metadata.length() > MOST_METADATA) {
             throw MALFORMED.because("the metadata has more than " + MOST_METADATA + " characters");
@@ -89,9 +89,15 @@ public final class Uploads {
         String secret = HexFormat.of().formatHex(random);
         Instant now = clock.instant();
         Upload upload = new Upload(0, length, metadata, expiry(now), Optional.empty());
-        table.create(key(secret), new UploadTable.Row(upload, label, wish, Intake.State.EMPTY, now,
-                Optional.of(PinId.create(self))));
+        table.create(key(secret), new UploadTable.Row(upload, UploadMetadata.isPrivate(metadata) ? Label.NONE : label,
+                wish, Intake.State.EMPTY, now, Optional.of(PinId.create(self)), uploader));
         return secret;
+    }
+
+    /** Returns the key of a private upload. It is derived from the upload's secret, so the node does not store it. */
+    public static Optional<ContentKey> contentKey(String secret, Upload upload) {
+        return !UploadMetadata.isPrivate(upload.metadata()) ? Optional.empty() : Optional.of(
+                new ContentKey(Digest.of(("content key:" + secret).getBytes(StandardCharsets.UTF_8)).bytes()));
     }
 
     /** Throws UPLOAD_NOT_FOUND. */
@@ -124,7 +130,8 @@ public final class Uploads {
                     return before;
                 }
                 ChunkPipe pipe = new ChunkPipe(chunks, claim.row().wish(), admission, claim.row().pin().orElseThrow());
-                return new Appending(table, claim, whole, most, pipe, hashes, reading, clock, this::expiry).run(in, checksum);
+                return new Appending(table, claim, whole, most, pipe, hashes, reading, clock, this::expiry)
+                        .run(in, checksum, contentKey(secret, before));
             } catch (ProblemException failure) {
                 if (!GONE.contains(failure.problem())) {
                     throw failure;

@@ -29,12 +29,14 @@ public enum Problem {
     UPLOAD_NOT_FOUND(404, "No such upload"),
     /** There is no such file or folder, or the caller may not see it. */
     FILE_NOT_FOUND(404, "No such file or folder"),
-    SPACE_NOT_FOUND(404, "No such space"),
+    /** The link is unknown, or has ended. */
+    LINK_NOT_FOUND(404, "No such link"),
     METHOD_NOT_ALLOWED(405, "Method not allowed"),
     NOT_ACCEPTABLE(406, "No acceptable representation"),
     /** Other bytes are already kept under the id. */
     ID_TAKEN(409, "The id belongs to other bytes"),
     FILE_EXISTS(409, "A file or folder of this name exists"),
+    NAME_TAKEN(409, "The name is in use"),
     FOLDER_NOT_EMPTY(409, "The folder is not empty"),
     /** The bytes sent do not follow those that have come: the client asks where the upload stands, and goes on from there. */
     OFFSET_MISMATCH(409, "The upload stands elsewhere"),
@@ -68,6 +70,7 @@ public enum Problem {
     CHUNK_AWAY(503, "A server that may keep the chunk is away"),
     /** The node that has the directory does not answer; it may have done what it was asked for. */
     DIRECTORY_AWAY(503, "The directory is away"),
+    QUOTA_EXCEEDED(507, "The quota is used up"),
     NO_FREE_SLOT(507, "No free slot");
 
     private static final String TYPE_PREFIX = "urn:apidrive:problem:";
@@ -89,7 +92,7 @@ public enum Problem {
 
     /** Whether it is the request that was not granted, and not the server that failed (RFC 9110 §15.5, §15.6). */
     public boolean isRefusal() {
-        return status < INTERNAL.status;
+        return status < INTERNAL.status || this == QUOTA_EXCEEDED;
     }
 
     public String title() {

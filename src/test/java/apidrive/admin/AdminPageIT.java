@@ -65,11 +65,11 @@ class AdminPageIT {
     @Test
     void the_link_signs_in_once_and_leaves_no_trace_in_the_address() {
         assertThat(browser.driver.getCurrentUrl()).doesNotContain("apidrive_");
-        assertThat(browser.driver.manage().getCookieNamed("apidrive_admin").isHttpOnly()).isTrue();
+        assertThat(browser.driver.manage().getCookieNamed("apidrive_session").isHttpOnly()).isTrue();
         assertThat(browser.driver.executeScript("return document.cookie")).isEqualTo("");
         browser.click("Sign out");
         browser.awaitView("sign-in");
-        assertThat(browser.driver.manage().getCookieNamed("apidrive_admin")).isNull();
+        assertThat(browser.driver.manage().getCookieNamed("apidrive_session")).isNull();
         browser.find("#token").sendKeys("wrong", Keys.ENTER);
         browser.await("the refusal", () -> browser.find("#sign-in-error").getText().contains("the token is not valid"));
         browser.screenshot("admin-sign-in");
@@ -211,7 +211,7 @@ class AdminPageIT {
 
     @Test
     void a_session_that_ended_leads_back_to_the_sign_in() {
-        node.database().execute("DELETE FROM apidrive.admin_session");
+        node.database().execute("DELETE FROM apidrive.session");
         browser.driver.executeScript("location.hash = '#jobs'");
         browser.awaitView("sign-in");
         assertThat(browser.find("#sign-in-error").getText()).contains("The session has ended");

@@ -11,14 +11,14 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
+import apidrive.TestNode;
+import apidrive.access.Secret;
+import apidrive.wire.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-
-import apidrive.TestNode;
-import apidrive.wire.Document;
 
 @Timeout(120)
 class SignInTest {
@@ -38,7 +38,7 @@ class SignInTest {
 
     @BeforeEach
     void forget() {
-        node.database().execute("DELETE FROM apidrive.admin_failure");
+        node.database().execute("DELETE FROM apidrive.sign_in_failure");
     }
 
     @Test
@@ -116,11 +116,11 @@ class SignInTest {
         assertThat(browser.get(GUARDED).statusCode()).isEqualTo(401);
 
         AdminCaller idle = new AdminCaller(node).signedIn();
-        node.database().execute("UPDATE apidrive.admin_session SET used_at = used_at - interval '121 minutes'");
+        node.database().execute("UPDATE apidrive.session SET used_at = used_at - interval '121 minutes'");
         assertThat(idle.get(GUARDED).statusCode()).isEqualTo(401);
 
         AdminCaller old = new AdminCaller(node).signedIn();
-        node.database().execute("UPDATE apidrive.admin_session SET expires_at = now() - interval '1 minute'");
+        node.database().execute("UPDATE apidrive.session SET ends_at = now() - interval '1 minute'");
         assertThat(old.get(GUARDED).statusCode()).isEqualTo(401);
     }
 
@@ -169,7 +169,7 @@ class SignInTest {
         assertThat(Long.parseLong(locked.headers().firstValue("Retry-After").orElseThrow())).isBetween(800L, 901L);
         assertThat(document(locked).text("type")).contains("urn:apidrive:problem:locked-out");
         assertThat(signInFrom("192.0.2.67", good).statusCode()).isEqualTo(200);
-        node.database().execute("UPDATE apidrive.admin_failure SET failed_at = failed_at - interval '16 minutes'");
+        node.database().execute("UPDATE apidrive.sign_in_failure SET failed_at = failed_at - interval '16 minutes'");
         assertThat(signInFrom("192.0.2.66", caller.linkToken()).statusCode()).isEqualTo(200);
     }
 
@@ -179,10 +179,10 @@ class SignInTest {
         String token = caller.linkToken();
         String secret = token.substring(token.length() - SECRET_LENGTH);
 
-        assertThat(node.database().number("SELECT count(*) FROM apidrive.admin_token WHERE position('" + secret + "' IN hash) > 0"))
+        assertThat(node.database().number("SELECT count(*) FROM apidrive.credential WHERE position('" + secret + "' IN hash) > 0"))
                 .isZero();
-        assertThat(node.database().number("SELECT count(*) FROM apidrive.admin_token WHERE once AND hash NOT LIKE "
-                + "'$argon2id$v=19$m=19456,t=2,p=1$%'")).isZero();
+        assertThat(node.database().number("SELECT count(*) FROM apidrive.credential WHERE hash = '"
+                + Secret.hash(secret) + "'")).isOne();
         assertThat(caller.signIn(token.replace(secret, secret.substring(1) + "x")).statusCode()).isEqualTo(401);
         assertThat(caller.signIn("").statusCode()).isEqualTo(401);
         assertThat(caller.signIn("x".repeat(20_000)).statusCode()).isEqualTo(413);

@@ -12,7 +12,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -26,7 +25,8 @@ import java.util.concurrent.TimeUnit;
 
 import apidrive.TestDatabase;
 import apidrive.TestNetwork;
-import apidrive.access.AdminTokens;
+import apidrive.directory.account.Credential;
+import apidrive.directory.account.Credentials;
 import apidrive.manifest.ObjectDigests;
 import apidrive.manifest.TreeBuilder;
 import apidrive.manifest.TreeShape;
@@ -65,7 +65,7 @@ class FsckIT {
         network = TestNetwork.start(NODES, TestNetwork.closed(key));
         Database database = new Database(database(0).runner());
         token = Files.writeString(folder.resolve("token"), database.inTransaction(connection ->
-                new AdminTokens(database).make(connection, "test", Instant.now())));
+                Credentials.create(connection, Credential.Draft.nodeToken("test", true)).text()));
     }
 
     @AfterAll

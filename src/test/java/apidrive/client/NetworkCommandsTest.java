@@ -8,19 +8,18 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
 
+import apidrive.TestNode;
+import apidrive.directory.account.Credential;
+import apidrive.directory.account.Credentials;
+import apidrive.sql.Database;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-
-import apidrive.TestNode;
-import apidrive.access.AdminTokens;
-import apidrive.sql.Database;
 
 /** {@code servers}, {@code join}, {@code state} and {@code drain} on two real nodes. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -39,7 +38,7 @@ class NetworkCommandsTest {
         two = TestNode.start(LAB);
         Database database = new Database(one.database().runner());
         token = Files.writeString(folder.resolve("token"),
-                database.inTransaction(connection -> new AdminTokens(database).make(connection, "test", Instant.now())) + "\n");
+                database.inTransaction(connection -> Credentials.create(connection, Credential.Draft.nodeToken("test", true)).text()) + "\n");
     }
 
     @AfterAll

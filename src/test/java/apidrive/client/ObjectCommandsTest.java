@@ -6,21 +6,19 @@ import static org.awaitility.Awaitility.await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 import apidrive.TestNode;
 import apidrive.admin.AdminCaller;
 import apidrive.door.object.Web;
 import apidrive.wire.Chunk;
 import apidrive.wire.Digest;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** {@code put --object} and {@code get ROOT} through a real node. */
 @Timeout(180)
@@ -74,7 +72,7 @@ class ObjectCommandsTest {
 
     @Test
     void where_a_token_is_demanded_of_whoever_writes_commands_bring_it() throws Exception {
-        try (TestNode shut = TestNode.start(Map.of("write-tokens", "true"))) {
+        try (TestNode shut = TestNode.start(Map.of("public-access", "read"))) {
             String server = shut.uri("").toString();
             Path file = Files.write(folder.resolve("a.bin"), Cli.bytes(200_000, 4));
             Path token = Files.writeString(folder.resolve("token"), new AdminCaller(shut).signedIn().token("writer"));

@@ -15,7 +15,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -28,19 +27,19 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 
+import apidrive.TestNode;
+import apidrive.directory.account.Credential;
+import apidrive.directory.account.Credentials;
+import apidrive.manifest.Manifest;
+import apidrive.manifest.ManifestReader;
+import apidrive.sql.Database;
+import apidrive.wire.Chunk;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-
-import apidrive.TestNode;
-import apidrive.access.AdminTokens;
-import apidrive.manifest.Manifest;
-import apidrive.manifest.ManifestReader;
-import apidrive.sql.Database;
-import apidrive.wire.Chunk;
 
 /** The client with a network of real nodes. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -198,7 +197,7 @@ class RealNetworkIT {
     private String token(TestNode node) throws Exception {
         Database database = new Database(node.database().runner());
         return Files.writeString(folder.resolve("token"), database.inTransaction(connection ->
-                new AdminTokens(database).make(connection, "test", Instant.now()))).toString();
+                Credentials.create(connection, Credential.Draft.nodeToken("test", true)).text())).toString();
     }
 
     private TestNode nodeOf(URI place) {

@@ -26,7 +26,7 @@ import apidrive.wire.Document;
 class ReplicateTokenTest {
     private static final int CHUNKS = 20;
     private static final String COUNT = "SELECT count(*) FROM apidrive.chunk";
-    private static final Map<String, String> SETTINGS = Map.of("write-tokens", "true", "allow-private-peers", "true", "gossip-period",
+    private static final Map<String, String> SETTINGS = Map.of("public-access", "read", "allow-private-peers", "true", "gossip-period",
             "PT0.1S");
 
     @TempDir

@@ -32,7 +32,8 @@ import apidrive.wire.Digest;
 /** Random operations leave the same files as they leave in a map of paths. */
 class DirectoryTest {
     private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
-    private static final Caller CALLER = new Caller("test", "127.0.0.1/32", false, Optional.of("0".repeat(64)));
+    private static final Caller CALLER = new Caller("test", "127.0.0.1/32", false, Optional.empty(),
+            Optional.of(Subjects.secret("a secret")), List.of(Subjects.EVERYBODY));
     private static final String FOLDER = "a folder";
     private static final String ROOM = "0123456789";
 
@@ -215,7 +216,8 @@ class DirectoryTest {
             Digest digest = Digest.of(content.getBytes(UTF_8));
             StoredObject object = new StoredObject(digest, content.length(),
                     new ObjectDigests("0".repeat(40), digest.toString(), "0".repeat(128)), Label.of(null, null));
-            directory.put(file(path), CALLER, Precondition.NONE, UUID.randomUUID(), object, Map.of("content", content));
+            directory.put(file(path), CALLER, Precondition.NONE,
+                    new Draft(UUID.randomUUID(), object, Optional.empty(), Map.of("content", content)));
         }
     }
 

@@ -109,12 +109,12 @@ class UploadTableTest {
 
     private static UploadTable.Row upload(long received, Instant expiresAt) {
         return new UploadTable.Row(new Upload(received, OptionalLong.of(10), "", expiresAt, Optional.empty()), LABEL, new Wish(4, 2),
-                Intake.State.EMPTY, NOON, Optional.empty());
+                Intake.State.EMPTY, NOON, Optional.empty(), Uploader.unknown());
     }
 
     private static UploadTable.Row pinned(UUID pin, Instant expiresAt) {
         UploadTable.Row row = upload(0, expiresAt);
-        return new UploadTable.Row(row.upload(), row.label(), row.wish(), row.state(), row.createdAt(), Optional.of(pin));
+        return new UploadTable.Row(row.upload(), row.label(), row.wish(), row.state(), row.createdAt(), Optional.of(pin), Uploader.unknown());
     }
 
     private static StoredObject object(int number, Label label) {

@@ -1,16 +1,14 @@
 package apidrive.api.files;
 
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 
 import apidrive.directory.Entry;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
+import apidrive.directory.Spaces;
 import apidrive.directory.Trash;
 import apidrive.door.object.NameFields;
-import apidrive.manifest.Label;
-import apidrive.manifest.StoredObject;
 import apidrive.wire.Document;
 
 /** Writes files and folders as documents, such as JSON, and as header fields. */
@@ -28,7 +26,8 @@ public final class FileDocuments {
     static Document file(String name, FileVersion version) {
         return new Document().with("Name", name).with("Kind", "file").with("Size", version.object().size())
                 .with("MediaType", version.object().label().mediaType()).with("ModifiedAt", version.modifiedAt())
-                .with("ETag", tag(version)).with("Version", version.number()).with("Root", version.object().id());
+                .with("ETag", tag(version)).with("Version", version.number())
+                .with("Root", version.key().isPresent() ? null : version.object().id());
     }
 
     /** A version with its metadata. */
@@ -38,15 +37,12 @@ public final class FileDocuments {
         return file(path.name(), version).with("Metadata", metadata);
     }
 
-    /** Reads the document that {@link #info} writes. {@code object} is the object that it refers to. */
-    static FileVersion version(Document info, StoredObject object) {
-        Map<String, String> metadata = new HashMap<>();
-        info.get("Metadata", Document.class).ifPresent(all ->
-                all.members().forEach((name, value) -> metadata.put(name, value.toString())));
-        Label label = new Label(info.text("MediaType").orElse(Label.OCTETS), info.text("Name"));
-        return new FileVersion((int) info.number("Version").orElse(0),
-                new StoredObject(object.root(), object.size(), object.digests(), label), metadata,
-                info.text("ModifiedAt").map(Instant::parse).orElse(Instant.EPOCH));
+    /** The quota of a space and what it uses, in bytes. */
+    public static Document usage(Spaces.Usage usage) {
+        return new Document().with("Name", usage.name()).with("IsGroup", usage.isGroup())
+                .with("Quota", usage.quota().orElse(null))
+                .with("Used", usage.files() + usage.versions() + usage.trash()).with("Files", usage.files())
+                .with("Versions", usage.versions()).with("Trash", usage.trash());
     }
 
     static Document item(Trash.Item item) {

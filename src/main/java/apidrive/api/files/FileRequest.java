@@ -17,7 +17,6 @@ import apidrive.wire.Document;
 
 /** A request for a file or folder: its path, parameters and header fields. */
 final class FileRequest {
-    private static final String SECRET = "Apidrive-Secret";
     private static final int PAGE = 100;
     private static final int MAX_PAGE = 1_000;
 
@@ -26,9 +25,9 @@ final class FileRequest {
     private final Map<String, String> query;
 
     /** Throws MALFORMED. */
-    FileRequest(HttpServletRequest http) {
+    FileRequest(HttpServletRequest http, FilePath path) {
         this.http = http;
-        this.path = FileUrl.path(http);
+        this.path = path;
         this.query = FileUrl.query(http);
     }
 
@@ -38,11 +37,6 @@ final class FileRequest {
 
     FilePath path() {
         return path;
-    }
-
-    /** The parameters of the query, decoded. */
-    Map<String, String> query() {
-        return query;
     }
 
     boolean has(String parameter) {
@@ -73,19 +67,11 @@ final class FileRequest {
         return has("version") ? Optional.of((int) number("version", Integer.MAX_VALUE)) : Optional.empty();
     }
 
-    /** Reads a parameter that is a path in the same space. A slash at its start is ignored. */
+    /** Reads a parameter that is a path in this space, or in the parameter {@code space}. Ignores a first slash. */
     FilePath path(String parameter) {
         String text = text(parameter);
-        return FilePath.parse(path.space(), text.startsWith("/") ? text.substring(1) : text);
-    }
-
-    /** The secret that the client chose for its files. It has at least the length of the secrets that a node makes. */
-    Optional<String> secret() {
-        Optional<String> secret = Optional.ofNullable(http.getHeader(SECRET)).map(String::strip);
-        if (secret.filter(text -> !text.matches("[\\w-]{43,128}")).isPresent()) {
-            throw MALFORMED.because(SECRET + " has 43 to 128 letters, digits, underscores and hyphens");
-        }
-        return secret;
+        return FilePath.parse(query.getOrDefault("space", path.space()),
+                text.startsWith("/") ? text.substring(1) : text);
     }
 
     Precondition condition() {

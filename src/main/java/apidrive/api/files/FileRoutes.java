@@ -1,41 +1,49 @@
 package apidrive.api.files;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-import jakarta.servlet.http.HttpServletRequest;
-
+import apidrive.api.auth.Authenticator;
+import apidrive.directory.Caller;
+import apidrive.directory.Directory;
 import apidrive.directory.FileVersion;
+import apidrive.directory.Listing;
+import apidrive.directory.Trash;
 import apidrive.door.api.Admission;
 import apidrive.door.api.Answer;
 import apidrive.door.api.ApiServlet;
 import apidrive.door.api.Traffic;
 import apidrive.door.object.Handout;
-import apidrive.object.OpenObject;
+import apidrive.door.object.NameFields;
+import apidrive.door.object.StoreRequest;
+import apidrive.drive.Files;
+import apidrive.manifest.Label;
+import apidrive.object.Condition;
+import apidrive.repair.NetworkChunks;
+import apidrive.repair.Wish;
 import apidrive.wire.Disposition;
+import apidrive.wire.Document;
+import apidrive.wire.DriveRequest;
+import jakarta.servlet.http.HttpServletRequest;
 
-/** The routes of files and folders, and the answer that contains the bytes of a file. */
-abstract class FileRoutes extends ApiServlet {
+/** What the routes of files and of shared links have in common: listings, downloads and uploads. */
+public abstract class FileRoutes extends ApiServlet {
     private static final long serialVersionUID = 1L;
     private static final String CACHE_CONTROL = "no-cache, no-transform";  // a new version has the same URL
 
-    private final transient Handout handout;
+    /** The objects that the servlets call. */
+    public record Parts(Files files, Directory directory, Listing listing, Trash trash, Handout handout,
+            NetworkChunks chunks, Authenticator authenticator) {
+    }
 
-    FileRoutes(Handout handout, Traffic traffic, Admission admission) {
+    final transient Parts parts;
+
+    FileRoutes(Parts parts, Traffic traffic, Admission admission) {
         super(traffic, admission);
-        this.handout = handout;
-    }
-
-    @Override
-    public final Set<String> paths() {
-        return Set.of(FileUrl.PATH);
-    }
-
-    @Override
-    public final Optional<String> below() {
-        return Optional.of("/{space}/{path}");
+        this.parts = parts;
     }
 
     @Override
@@ -43,34 +51,62 @@ abstract class FileRoutes extends ApiServlet {
         return rest == null ? Set.of() : Set.of("GET", "HEAD", "PUT", "POST", "DELETE");
     }
 
-    @Override
-    protected final Answer answer(HttpServletRequest http) throws IOException {
-        FileRequest request = new FileRequest(http);
-        return switch (http.getMethod()) {
-            case "PUT" -> put(request);
-            case "POST" -> change(request);
-            case "DELETE" -> delete(request);
-            default -> get(request);
-        };
+    /** Answers with a page of a folder. */
+    final Answer list(FileRequest request, Caller caller) {
+        Listing.Page page = parts.listing().page(request.path(), caller, new Listing.Question(request.text("prefix"),
+                request.text("after"), request.limit(), request.isSet("recursive")));
+        return request.answer(new Document().with("Entries", page.entries().stream().map(FileDocuments::entry).toList())
+                .with("Next", page.next().orElse(null)));
     }
 
-    abstract Answer get(FileRequest request);
-
-    /** Writes a file, or creates a folder. */
-    abstract Answer put(FileRequest request) throws IOException;
-
-    /** Moves or copies a file or folder, moves it to the trash, or restores it. */
-    abstract Answer change(FileRequest request);
-
-    abstract Answer delete(FileRequest request);
-
     /** Answers with the bytes of a file, or with the range that the client asks for. */
-    final Answer bytes(FileRequest request, FileVersion version, OpenObject object) {
+    final Answer bytes(FileRequest request, Files.Open file) {
+        FileVersion version = file.version();
         Map<String, String> fields = FileDocuments.fields(version);
         fields.put("Cache-Control", CACHE_CONTROL);
         if (request.isSet("download")) {
             fields.put("Content-Disposition", Disposition.of(true, Optional.of(request.path().name())));
         }
-        return handout.of(object, version.object().label(), version.modifiedAt(), fields, request.http());
+        return parts.handout().of(file.object(), version.object().label(), version.modifiedAt(), fields,
+                request.http());
+    }
+
+    /** Returns the body of a PUT, and what its header says about it. */
+    final Files.Upload upload(FileRequest request) {
+        HttpServletRequest http = request.http();
+        StoreRequest sent = StoreRequest.of(http, null);
+        return new Files.Upload(new LazyBody(http), sent.length(),
+                new Label(sent.label().mediaType(), Optional.of(request.path().name())), NameFields.read(http),
+                Condition.ofSha256(sent.condition().expected()), wish(request), () -> admit(http));
+    }
+
+    /** The write concern that the client asks for with the parameters {@code copies} and {@code ack}. */
+    final Wish wish(FileRequest request) {
+        return parts.chunks().wish(request.has("copies") ? DriveRequest.copies(request.text("copies")) : null,
+                request.has("ack") ? DriveRequest.ack(request.text("ack")) : null);
+    }
+
+    /** Keeps an answer out of shared caches. */
+    static Answer asPrivate(Answer answer) {
+        return answer.with("Cache-Control", "private, " + CACHE_CONTROL);
+    }
+
+    /** Opens the body at the first read. Jetty then sends 100 Continue, which must wait for the check of rights. */
+    private static final class LazyBody extends InputStream {
+        private final HttpServletRequest request;
+
+        LazyBody(HttpServletRequest request) {
+            this.request = request;
+        }
+
+        @Override
+        public int read() throws IOException {
+            return request.getInputStream().read();
+        }
+
+        @Override
+        public int read(byte[] into, int offset, int length) throws IOException {
+            return request.getInputStream().read(into, offset, length);
+        }
     }
 }

@@ -27,9 +27,9 @@ final class FileUrl {
     private FileUrl() {
     }
 
-    /** The path that a request names. Throws MALFORMED. */
-    static FilePath path(HttpServletRequest request) {
-        String prefix = request.getContextPath() + PATH + "/";
+    /** The path that a request names below {@code route}; its first name is the space. Throws MALFORMED. */
+    static FilePath path(HttpServletRequest request, String route) {
+        String prefix = request.getContextPath() + route + "/";
         String uri = request.getRequestURI();
         if (!uri.startsWith(prefix)) {
             throw MALFORMED.because("write " + prefix + " without percent-encoding");
@@ -42,19 +42,8 @@ final class FileUrl {
 
     /** The URL of a file or folder, without scheme and host. */
     static String of(HttpServletRequest request, FilePath path) {
-        return of(request.getContextPath(), path);
-    }
-
-    static String of(String context, FilePath path) {
-        return context + PATH + "/" + encoded(path.space()) + "/"
+        return request.getContextPath() + PATH + "/" + encoded(path.space()) + "/"
                 + path.keys().stream().map(FileUrl::encoded).collect(Collectors.joining());
-    }
-
-    /** Returns a query with these parameters, the question mark included. */
-    static String query(Map<String, String> parameters) {
-        return parameters.entrySet().stream()
-                .map(one -> URLEncoder.encode(one.getKey(), UTF_8) + "=" + URLEncoder.encode(one.getValue(), UTF_8))
-                .collect(Collectors.joining("&", "?", ""));
     }
 
     /** Returns the parameters of the query, decoded. The value of a parameter without {@code =} is empty. */

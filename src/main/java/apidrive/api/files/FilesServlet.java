@@ -1,75 +1,93 @@
 package apidrive.api.files;
 
+import static apidrive.problem.Problem.FILE_NOT_FOUND;
+import static apidrive.problem.Problem.FORBIDDEN;
 import static apidrive.problem.Problem.MALFORMED;
 
 import java.io.IOException;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
-import apidrive.access.Bearers;
-import apidrive.access.ClientAddresses;
 import apidrive.access.Secret;
+import apidrive.api.auth.AuthHeaders;
 import apidrive.directory.Caller;
-import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
-import apidrive.directory.Listing;
+import apidrive.directory.Precondition;
+import apidrive.directory.Spaces;
 import apidrive.directory.Trash;
 import apidrive.directory.Written;
 import apidrive.door.api.Admission;
 import apidrive.door.api.Answer;
 import apidrive.door.api.Conditions;
-import apidrive.door.api.Senders;
 import apidrive.door.api.Traffic;
-import apidrive.door.object.Handout;
-import apidrive.door.object.NameFields;
-import apidrive.door.object.StoreRequest;
+import apidrive.door.object.UploadResource;
 import apidrive.drive.Files;
-import apidrive.manifest.Label;
-import apidrive.object.Condition;
-import apidrive.repair.NetworkChunks;
-import apidrive.repair.Wish;
-import apidrive.wire.Chunk;
+import apidrive.drive.SpaceTransfer;
+import apidrive.object.ContentKey;
+import apidrive.problem.ProblemException;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Document;
-import apidrive.wire.DriveRequest;
 import jakarta.servlet.http.HttpServletRequest;
 
-/** Serves files and folders from a directory that this node reads and changes itself. */
+/** Serves files and folders by their paths. */
 public final class FilesServlet extends FileRoutes {
     private static final long serialVersionUID = 1L;
     /** Stands for the entity tag that folders lack, so that {@code If-None-Match: *} fails if the folder exists. */
     private static final String FOLDER_TAG = "\"folder\"";
 
-    /** The objects that the servlet calls. */
-    public record Parts(Files files, Directory directory, Listing listing, Trash trash, Handout handout,
-            NetworkChunks chunks, Bearers bearers, ClientAddresses addresses) {
-    }
-
-    private final transient Parts parts;
-
     public FilesServlet(Parts parts, Traffic traffic, Admission admission) {
-        super(parts.handout(), traffic, admission);
-        this.parts = parts;
+        super(parts, traffic, admission);
     }
 
     @Override
-    Answer get(FileRequest request) {
+    public Set<String> paths() {
+        return Set.of(FileUrl.PATH);
+    }
+
+    @Override
+    public Optional<String> below() {
+        return Optional.of("/{space}/{path}");
+    }
+
+    /** A client that sends no secret gets a new one, to change its public files later. */
+    @Override
+    protected Answer answer(HttpServletRequest http) throws IOException {
+        FileRequest request = new FileRequest(http, FileUrl.path(http, FileUrl.PATH));
+        boolean isPublic = request.path().isPublic();
+        if (isPublic || request.has("root")) {
+            parts.authenticator().requirePublic(http);
+        }
+        String secret = AuthHeaders.secret(http).orElseGet(Secret::random);
+        Caller caller = parts.authenticator().caller(http, Optional.of(secret));
+        String shownSecret = caller.account().isEmpty() ? secret : null;
+        try {
+            Answer answer = switch (http.getMethod()) {
+                case "PUT" -> put(request, caller, isPublic ? shownSecret : null);
+                case "POST" -> change(request, caller, shownSecret);
+                case "DELETE" -> delete(request, caller);
+                default -> get(request, caller);
+            };
+            return isPublic ? answer : asPrivate(answer);
+        } catch (ProblemException e) {
+            if (!isPublic && (e.problem() == FILE_NOT_FOUND || e.problem() == FORBIDDEN)) {
+                parts.authenticator().require(http);  // many clients send their password only after a 401
+            }
+            throw e;
+        }
+    }
+
+    private Answer get(FileRequest request, Caller caller) {
         FilePath path = request.path();
-        Caller caller = caller(request, request.secret());
         if (request.has("trash")) {
-            List<Trash.Item> items =
-                    parts.trash().items(path.space(), caller, request.number("after"), request.limit());
+            List<Trash.Item> items = parts.trash().items(path.space(), caller, request.number("after"),
+                    request.limit());
+            String next = items.size() < request.limit() ? null : Long.toString(items.get(items.size() - 1).number());
             return request.answer(new Document().with("Entries", items.stream().map(FileDocuments::item).toList())
-                    .with("Next", items.size() < request.limit() ? null
-                            : Long.toString(items.get(items.size() - 1).number())));
+                    .with("Next", next));
         }
         if (path.isFolder()) {
-            Listing.Page page = parts.listing().page(path, caller, new Listing.Question(request.text("prefix"),
-                    request.text("after"), request.limit(), request.isSet("recursive")));
-            return request.answer(new Document()
-                    .with("Entries", page.entries().stream().map(FileDocuments::entry).toList())
-                    .with("Next", page.next().orElse(null)));
+            return list(request, caller);
         }
         if (request.has("versions")) {
             return request.answer(new Document().with("Entries", parts.listing().versions(path, caller).stream()
@@ -78,16 +96,12 @@ public final class FilesServlet extends FileRoutes {
         if (request.isSet("info")) {
             return request.answer(FileDocuments.info(path, parts.listing().open(path, caller, request.version())));
         }
-        Files.Open open = parts.files().open(path, caller, request.version());
-        return bytes(request, open.version(), open.object());
+        return bytes(request, parts.files().open(path, caller, request.version()));
     }
 
-    /** Writes a file, or creates a folder. A client that sends no secret gets a new one, to change the file later. */
-    @Override
-    Answer put(FileRequest request) throws IOException {
+    /** Writes a file, or creates a folder. The answer for a new one contains {@code secret}, which may be null. */
+    private Answer put(FileRequest request, Caller caller, String secret) throws IOException {
         FilePath path = request.path();
-        String secret = request.secret().orElseGet(Secret::random);
-        Caller caller = caller(request, Optional.of(secret));
         if (path.isFolder()) {
             boolean isNew = parts.directory().createFolder(path, caller);
             if (!isNew) {
@@ -97,64 +111,60 @@ public final class FilesServlet extends FileRoutes {
                     new Document().with("Path", path.toString()).with("Secret", isNew ? secret : null));
         }
         if (request.isSet("check")) {
-            parts.directory().requirePut(path, caller, request.condition());
+            if (parts.directory().requirePut(path, caller, request.condition()) < request.number("size")) {
+                throw Spaces.quotaExceeded();
+            }
             return Answer.of(204);
         }
-        Written written = request.has("root") ? link(request, caller) : upload(request, caller);
+        Written written = request.has("root") ? link(request, caller)
+                : parts.files().put(path, caller, request.condition(), upload(request));
         return request.answer(written.isNew() ? 201 : 200, FileDocuments.file(path.name(), written.version())
                 .with("Path", path.toString()).with("Secret", written.isNew() ? secret : null))
                 .with("ETag", FileDocuments.tag(written.version())).with("Location", FileUrl.of(request.http(), path));
     }
 
-    private Written upload(FileRequest request, Caller caller) throws IOException {
-        HttpServletRequest http = request.http();
-        StoreRequest sent = StoreRequest.of(http, null);
-        if (sent.length() < 0 || sent.length() > Chunk.MAX_BYTES) {
-            parts.directory().requirePut(request.path(), caller, request.condition());
-        }
-        return parts.files().put(object -> request.path(), caller, request.condition(), new Files.Upload(http.getInputStream(),
-                new Label(sent.label().mediaType(), Optional.of(request.path().name())), NameFields.read(http),
-                Condition.ofSha256(sent.condition().expected()), wish(request, parts.chunks()), () -> admit(http)));
-    }
-
     /** Writes a file whose bytes are an object in the network already, for example from a resumable upload. */
-    private Written link(FileRequest request, Caller caller) {
-        ChunkId root = ChunkId.parse(request.text("root"))
-                .orElseThrow(() -> MALFORMED.because("root is not a GUID"));
+    private Written link(FileRequest request, Caller caller) throws IOException {
+        Files.Source source = new Files.Source(
+                ChunkId.parse(request.text("root")).orElseThrow(() -> MALFORMED.because("root is not a GUID")),
+                Optional.ofNullable(request.http().getHeader(UploadResource.KEY)).map(ContentKey::parse));
         admit(request.http());
-        return parts.files().link(request.path(), caller, request.condition(), root,
-                Label.of(request.http().getHeader("Content-Type"), null), NameFields.read(request.http()));
+        return parts.files().link(request.path(), caller, request.condition(), source, upload(request));
     }
 
-    @Override
-    Answer change(FileRequest request) {
+    /** Moves or copies a file or folder, moves it to the trash, or restores it. */
+    private Answer change(FileRequest request, Caller caller, String secret) throws IOException {
         FilePath path = request.path();
-        Caller caller = caller(request, request.secret());
+        Precondition condition = request.condition();
         boolean isOverwrite = request.isSet("overwrite");
         if (request.has("move")) {
-            return moved(request, parts.directory()
-                    .move(path, request.path("move"), caller, request.condition(), isOverwrite), new Document());
+            FilePath to = request.path("move");
+            return to.space().equals(path.space())
+                    ? moved(request, parts.directory().move(path, to, caller, condition, isOverwrite), null)
+                    : moved(request, transfer(request, caller).move(path, to, condition, parts.trash()), secret);
         }
         if (request.has("copy")) {
-            String secret = request.secret().orElseGet(Secret::random);
-            return moved(request, parts.directory().copy(path, request.version(), request.path("copy"),
-                    caller(request, Optional.of(secret)), request.condition(), isOverwrite),
-                    new Document().with("Secret", secret));
+            FilePath to = request.path("copy");
+            return moved(request, to.space().equals(path.space())
+                    ? parts.directory().copy(path, request.version(), to, caller, condition, isOverwrite)
+                    : transfer(request, caller).copy(path, request.version(), to, condition), secret);
         }
         if (request.has("trash")) {
-            parts.trash().add(path, caller, request.condition());
+            parts.trash().add(path, caller, condition);
             return Answer.of(204);
         }
         if (request.has("restore")) {
-            return moved(request, parts.trash().restore(path.space(), request.number("restore"), caller),
-                    new Document());
+            return moved(request, parts.trash().restore(path.space(), request.number("restore"), caller), null);
         }
         throw MALFORMED.because("the query needs one of the parameters move, copy, trash and restore");
     }
 
-    @Override
-    Answer delete(FileRequest request) {
-        Caller caller = caller(request, request.secret());
+    private SpaceTransfer transfer(FileRequest request, Caller caller) {
+        return new SpaceTransfer(parts.files(), parts.directory(), parts.listing(), caller, request.isSet("overwrite"),
+                wish(request), () -> admit(request.http()));
+    }
+
+    private Answer delete(FileRequest request, Caller caller) {
         if (request.has("trash")) {
             parts.trash().delete(request.path().space(), request.number("trash"), caller);
         } else {
@@ -163,24 +173,9 @@ public final class FilesServlet extends FileRoutes {
         return Answer.of(204);
     }
 
-    /** The write concern that the client asks for with the parameters {@code copies} and {@code ack}. */
-    static Wish wish(FileRequest request, NetworkChunks chunks) {
-        return chunks.wish(request.has("copies") ? DriveRequest.copies(request.text("copies")) : null,
-                request.has("ack") ? DriveRequest.ack(request.text("ack")) : null);
-    }
-
-    private static Answer moved(FileRequest request, FilePath path, Document document) {
-        return request.answer(document.with("Path", path.toString()))
+    private static Answer moved(FileRequest request, FilePath path, String secret) {
+        Document document = new Document().with("Path", path.toString());
+        return request.answer(secret != null && path.isPublic() ? document.with("Secret", secret) : document)
                 .with("Location", FileUrl.of(request.http(), path));
-    }
-
-    /** Returns the caller. An administrator's token gives all rights; other tokens give no rights to files. */
-    private Caller caller(FileRequest request, Optional<String> secret) {
-        String client = Senders.client(parts.addresses(), request.http());
-        Optional<String> administrator = Optional.ofNullable(request.http().getHeader("Authorization"))
-                .filter(text -> text.startsWith("Bearer ")).map(text -> text.substring("Bearer ".length()).strip())
-                .flatMap(text -> parts.bearers().administrator(text, client)).map(token -> token.name());
-        return new Caller(administrator.orElse(Caller.EVERYBODY), client, administrator.isPresent(),
-                secret.map(text -> HexFormat.of().formatHex(Secret.sha256(text))));
     }
 }

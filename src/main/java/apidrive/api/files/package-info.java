@@ -1,2 +1,5 @@
-/** Files and folders by their paths: {@code /api/drive/files/{space}/{path}}. The files page describes the requests. */
+/**
+ * Files and folders by their paths, {@code /api/drive/files/{space}/{path}}, and by shared links, {@code /s/{secret}}.
+ * The pages on files and on sharing describe the requests.
+ */
 package apidrive.api.files;

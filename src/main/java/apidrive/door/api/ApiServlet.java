@@ -40,15 +40,7 @@ public abstract class ApiServlet extends HttpServlet {
 
     @Override
     protected final void service(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        Traffic.Exchange exchange = traffic.begin(request.getMethod());
-        int status = HttpServletResponse.SC_INTERNAL_SERVER_ERROR;
-        try {
-            Answer answer = answered(request);
-            status = answer.status();
-            answer.write(response);
-        } finally {
-            exchange.end(status);
-        }
+        traffic.answer(request, response, () -> answered(request));
     }
 
     private Answer answered(HttpServletRequest request) {

@@ -42,6 +42,9 @@ public final class ProblemAnswers {
     public static Answer of(Throwable thrown, HttpServletRequest request) {
         if (thrown instanceof ProblemException failure) {
             Answer answer = answer(failure.problem(), failure.detail(), failure.retryAfter(), request);
+            if (failure.problem() == Problem.UNAUTHENTICATED) {  // RFC 9110 §15.5.2
+                answer.with("WWW-Authenticate", "Bearer realm=\"apidrive\"");
+            }
             failure.headers().forEach(answer::with);
             return answer;
         }
@@ -62,6 +65,13 @@ public final class ProblemAnswers {
                 route.find() ? route.group() : "other", thrown);
         return answer(INTERNAL, Replies.problem(INTERNAL, "An error has occurred.")
                 .with("instance", "urn:uuid:" + instance), request);
+    }
+
+    /** Answers a request that a filter refuses, before a route has read its body. */
+    public static Answer refusal(RuntimeException thrown, HttpServletRequest request) {
+        Negotiation.settle(request);
+        Drain.drain(request);
+        return of(thrown, request);
     }
 
     static ProblemException noRoute(HttpServletRequest request) {

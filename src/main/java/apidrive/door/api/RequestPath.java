@@ -1,12 +1,19 @@
 package apidrive.door.api;
 
 import java.util.Objects;
+import java.util.Set;
 
 import jakarta.servlet.http.HttpServletRequest;
 
 /** The path of a request below the context path, decoded by the container. */
 public final class RequestPath {
     private RequestPath() {
+    }
+
+    /** Whether a path is one of these routes, or below one. */
+    public static boolean isIn(String path, Set<String> routes) {
+        return routes.stream().anyMatch(route -> path.equals(route)
+                || path.startsWith(route) && path.charAt(route.length()) == '/');
     }
 
     /** Begins with a slash, whichever filter or servlet asks. */

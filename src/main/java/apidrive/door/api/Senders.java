@@ -3,6 +3,7 @@ package apidrive.door.api;
 import java.util.Collections;
 
 import apidrive.access.ClientAddresses;
+import apidrive.api.auth.Forwarded;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** What a request, and the trusted proxies it came through, say of who sent it. */
@@ -15,12 +16,14 @@ public final class Senders {
 
     /** The sender as {@link ClientAddresses#client} tells it. */
     public static String client(ClientAddresses addresses, HttpServletRequest request) {
-        return addresses.client(request.getRemoteAddr(), Collections.list(request.getHeaders(FORWARDED_FOR)));
+        return Forwarded.of(request).map(Forwarded::client).orElseGet(() ->
+                addresses.client(request.getRemoteAddr(), Collections.list(request.getHeaders(FORWARDED_FOR))));
     }
 
     /** Whether the sender speaks TLS, to this server or to the trusted proxy before it. */
     public static boolean isSecure(ClientAddresses addresses, HttpServletRequest request) {
-        return request.isSecure() || addresses.isProxy(request.getRemoteAddr())
-                && "https".equalsIgnoreCase(request.getHeader(FORWARDED_PROTO));
+        return Forwarded.of(request).map(Forwarded::isSecure).orElseGet(() -> request.isSecure()
+                || addresses.isProxy(request.getRemoteAddr())
+                        && "https".equalsIgnoreCase(request.getHeader(FORWARDED_PROTO)));
     }
 }

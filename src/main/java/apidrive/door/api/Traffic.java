@@ -1,19 +1,22 @@
 package apidrive.door.api;
 
+import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-
-import org.glassfish.jersey.server.monitoring.ApplicationEvent;
-import org.glassfish.jersey.server.monitoring.ApplicationEventListener;
-import org.glassfish.jersey.server.monitoring.RequestEvent;
-import org.glassfish.jersey.server.monitoring.RequestEventListener;
+import java.util.function.Supplier;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import jakarta.ws.rs.core.MediaType;
+import org.glassfish.jersey.server.monitoring.ApplicationEvent;
+import org.glassfish.jersey.server.monitoring.ApplicationEventListener;
+import org.glassfish.jersey.server.monitoring.RequestEvent;
+import org.glassfish.jersey.server.monitoring.RequestEventListener;
 
 /** Counts the requests under way, and times each by method and status. */
 public final class Traffic implements ApplicationEventListener {
@@ -81,6 +84,20 @@ public final class Traffic implements ApplicationEventListener {
                     .description("Requests answered, and how long they took").tag("method", method)
                     .tag("status", Integer.toString(status)).register(metrics))
                     .record(System.nanoTime() - beganNanos, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    /** Writes the answer to a request that does not go through JAX-RS, and counts the request. */
+    public void answer(HttpServletRequest request, HttpServletResponse response, Supplier<Answer> route)
+            throws IOException {
+        Exchange exchange = begin(request.getMethod());
+        int status = HttpServletResponse.SC_INTERNAL_SERVER_ERROR;
+        try {
+            Answer answer = route.get();
+            status = answer.status();
+            answer.write(response);
+        } finally {
+            exchange.end(status);
         }
     }
 }

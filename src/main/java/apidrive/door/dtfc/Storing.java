@@ -62,7 +62,7 @@ public final class Storing {
     private Content write(InputStream in, Condition condition, Label label, String fileName, HttpServletRequest sender) throws IOException {
         String plain = FileNames.plain(fileName);
         Wish wish = chunks.wish(rules.of(plain, label.plainType()), null);
-        return contents.put(caller(sender), new Files.Upload(in, label, Map.of(Contents.FILE_NAME, plain),
+        return contents.put(caller(sender), new Files.Upload(in, -1, label, Map.of(Contents.FILE_NAME, plain),
                 condition, wish, () -> admission.admit(sender)));
     }
 
@@ -72,6 +72,6 @@ public final class Storing {
 
     /** The protocol has no accounts: all clients may write and delete everything. */
     Caller caller(HttpServletRequest sender) {
-        return new Caller(Contents.SPACE, Senders.client(addresses, sender), true, Optional.empty());
+        return Caller.ofProtocol(Contents.SPACE, Senders.client(addresses, sender));
     }
 }

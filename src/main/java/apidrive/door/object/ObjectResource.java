@@ -1,11 +1,16 @@
 package apidrive.door.object;
 
+import static apidrive.problem.Problem.FORBIDDEN;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.Optional;
 
 import apidrive.access.ClientAddresses;
+import apidrive.api.auth.AuthHeaders;
+import apidrive.api.auth.Authenticator;
+import apidrive.directory.Caller;
 import apidrive.door.api.Admission;
 import apidrive.door.api.Senders;
 import apidrive.manifest.StoredObject;
@@ -16,6 +21,7 @@ import apidrive.object.ObjectReader;
 import apidrive.object.ObjectWriter;
 import apidrive.object.OpenObject;
 import apidrive.object.Places;
+import apidrive.object.Uploader;
 import apidrive.repair.NetworkChunks;
 import apidrive.repair.Wish;
 import apidrive.wire.ChunkId;
@@ -53,10 +59,12 @@ public final class ObjectResource {
     private final Places places;
     private final Admission admission;
     private final ClientAddresses addresses;
+    private final Authenticator authenticator;
 
     /** {@code places} bound downloads at once. */
     public ObjectResource(ObjectWriter writer, ObjectReader reader, ObjectPins pins, ObjectPeers peers,
-            NetworkChunks chunks, Serving serving, Places places, Admission admission, ClientAddresses addresses) {
+            NetworkChunks chunks, Serving serving, Places places, Admission admission, ClientAddresses addresses,
+            Authenticator authenticator) {
         this.writer = writer;
         this.reader = reader;
         this.pins = pins;
@@ -66,6 +74,7 @@ public final class ObjectResource {
         this.places = places;
         this.admission = admission;
         this.addresses = addresses;
+        this.authenticator = authenticator;
     }
 
     @PUT
@@ -104,13 +113,17 @@ public final class ObjectResource {
         return serving.head(reader.open(root).object(), new Serving.Manner(download, name), conditions).build();
     }
 
-    /** Deletes the object on all servers that answer. Files with the same bytes stay. */
+    /** Deletes the caller's object on all servers that answer. Files, and uploads of the same bytes by others, stay. */
     @DELETE
     @Path("{root}")
-    public Response delete(@PathParam("root") String root) {
+    public Response delete(@PathParam("root") String root, @Context HttpServletRequest request) {
+        Caller caller = authenticator.caller(request, AuthHeaders.secret(request));
         ChunkId id = ChunkId.parse(root).orElseGet(() -> reader.open(root).object().id());
-        if (!peers.delete(id)) {
-            reader.open(id);  // throws unless a file has the same bytes
+        if (!peers.delete(id, caller.uploaders().stream().map(Uploader::new).toList(), caller.isAdministrator())) {
+            reader.open(id);  // throws if the bytes do not exist
+            throw FORBIDDEN.because("you do not have the right 'delete' here; only administrators and the uploader "
+                    + "have it. The uploader signs in, or sends the header Apidrive-Secret. The bytes of a file are "
+                    + "deleted with the file");
         }
         return Response.noContent().build();
     }
@@ -149,11 +162,13 @@ public final class ObjectResource {
         StoreRequest request = StoreRequest.of(sender, name);
         writer.requireAllowed(request.length(), request.condition());
         admission.foresee(sender, ObjectWriter.chunks(Math.max(0, request.length())));
+        NewUploader client = NewUploader.of(sender, authenticator);
         ObjectPins.Stored stored = writer.write(body, request.condition(), request.label(), wish, () -> admission.admit(sender),
-                pins.keeper(lifetime));
+                pins.keeper(lifetime, client.uploader()));
         StoredObject object = stored.object();
         return Response.status(Response.Status.CREATED)
                 .entity(ObjectDocument.of(object).with("EndsAt", stored.endsAt().orElse(null))).tag(Serving.tag(object))
+                .header(AuthHeaders.SECRET, client.newSecret())
                 .header(HttpHeaders.LOCATION, location(sender, object.id())).build();
     }
 

@@ -8,6 +8,8 @@ import java.io.InputStream;
 import java.util.Optional;
 import java.util.OptionalLong;
 
+import apidrive.api.auth.AuthHeaders;
+import apidrive.api.auth.Authenticator;
 import apidrive.door.api.Admission;
 import apidrive.door.api.HttpDate;
 import apidrive.object.Checksum;
@@ -36,6 +38,8 @@ import jakarta.ws.rs.core.Response;
  */
 @Path(Tus.PATH)
 public final class UploadResource {
+    /** The header with the key of a private upload, which the client needs to make a file of it. */
+    public static final String KEY = "Apidrive-Key";
     private static final String EXTENSIONS = "creation,creation-with-upload,creation-defer-length,expiration,checksum,termination";
     private static final String PART = "application/offset+octet-stream";
     private static final String OFFSET = "Upload-Offset";
@@ -49,11 +53,13 @@ public final class UploadResource {
     private final Uploads uploads;
     private final NetworkChunks chunks;
     private final Admission admission;
+    private final Authenticator authenticator;
 
-    public UploadResource(Uploads uploads, NetworkChunks chunks, Admission admission) {
+    public UploadResource(Uploads uploads, NetworkChunks chunks, Admission admission, Authenticator authenticator) {
         this.uploads = uploads;
         this.chunks = chunks;
         this.admission = admission;
+        this.authenticator = authenticator;
     }
 
     /** What this server understands. */
@@ -79,14 +85,17 @@ public final class UploadResource {
         }
         admission.foresee(sender, ObjectWriter.chunks(Math.min(uploads.most(), length.orElse(0))));
         String metadata = Optional.ofNullable(sender.getHeader(METADATA)).orElse("");
-        String id = uploads.create(length, UploadMetadata.label(metadata), metadata, ObjectResource.wish(chunks, copies, ack));
+        NewUploader client = NewUploader.of(sender, authenticator);
+        String id = uploads.create(length, UploadMetadata.label(metadata), metadata,
+                ObjectResource.wish(chunks, copies, ack), client.uploader());
         boolean isPart = isPart(sender);
         boolean isEmpty = length.isPresent() && length.getAsLong() == 0;
         Upload upload = isPart || isEmpty
                 ? uploads.append(id, 0, OptionalLong.empty(), isPart ? body : InputStream.nullInputStream(),
                         isPart ? sender.getContentLengthLong() : 0, checksum(sender), () -> admission.admit(sender))
                 : uploads.find(id);
-        return described(upload, Response.status(Response.Status.CREATED), sender)
+        return described(id, upload, Response.status(Response.Status.CREATED), sender)
+                .header(AuthHeaders.SECRET, client.newSecret())
                 .header(HttpHeaders.LOCATION, sender.getContextPath() + Tus.PATH + "/" + id).build();
     }
 
@@ -95,7 +104,7 @@ public final class UploadResource {
     @Path("{id}")
     public Response head(@PathParam("id") String id, @Context HttpServletRequest asked) {
         Upload upload = uploads.find(id);
-        Response.ResponseBuilder answer = described(upload, Response.ok(), asked);
+        Response.ResponseBuilder answer = described(id, upload, Response.ok(), asked);
         upload.length().ifPresentOrElse(length -> answer.header(LENGTH, length), () -> answer.header(DEFER, 1));
         if (!upload.metadata().isEmpty()) {
             answer.header(METADATA, upload.metadata());
@@ -114,7 +123,7 @@ public final class UploadResource {
         long offset = number(sender, OFFSET).orElseThrow(() -> MALFORMED.because("the field " + OFFSET + " is missing"));
         Upload upload = uploads.append(id, offset, number(sender, LENGTH), body, sender.getContentLengthLong(), checksum(sender),
                 () -> admission.admit(sender));
-        return described(upload, Response.noContent(), sender).build();
+        return described(id, upload, Response.noContent(), sender).build();
     }
 
     /** Gives the upload up, or forgets a finished one; its object stays. */
@@ -130,7 +139,9 @@ public final class UploadResource {
                 .header("Tus-Max-Size", uploads.most()).header("Tus-Checksum-Algorithm", String.join(",", Checksum.NAMES)).build();
     }
 
-    private static Response.ResponseBuilder described(Upload upload, Response.ResponseBuilder answer, HttpServletRequest asked) {
+    private static Response.ResponseBuilder described(String id, Upload upload, Response.ResponseBuilder answer,
+            HttpServletRequest asked) {
+        Uploads.contentKey(id, upload).ifPresent(key -> answer.header(KEY, key.text()));
         upload.root().ifPresent(root -> answer.header(OBJECT, ObjectResource.location(asked, root)));
         return answer.header(OFFSET, upload.received()).header(EXPIRES, HttpDate.of(upload.expiresAt()))
                 .header(HttpHeaders.CACHE_CONTROL, "no-store");

@@ -11,14 +11,15 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
+import apidrive.api.auth.Authenticator;
 import apidrive.config.DoorName;
 import apidrive.config.NodeConfig;
+import apidrive.config.PublicAccess;
 import apidrive.door.api.Admission;
 import apidrive.door.api.Answer;
 import apidrive.door.api.Drain;
 import apidrive.door.api.RequestPath;
 import apidrive.door.api.Traffic;
-import apidrive.door.api.WriteGate;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpFilter;
@@ -44,7 +45,7 @@ public final class DoorFilter extends HttpFilter {
     private final transient Optional<Door> rest;
     private final transient Predicate<HttpServletRequest> isOurs;
     private final transient Map<Integer, Entrance> ports = new HashMap<>();
-    private final transient WriteGate gate;
+    private final transient Authenticator authenticator;
     private final transient Traffic traffic;
 
     /**
@@ -53,11 +54,11 @@ public final class DoorFilter extends HttpFilter {
      * refused unknown paths.
      */
     public DoorFilter(Collection<Door> doors, NodeConfig.Doors settings, Predicate<HttpServletRequest> isOurs,
-            WriteGate gate, Traffic traffic) {
+            Authenticator authenticator, Traffic traffic) {
         this.open = new Entrance(named(doors, settings.open()));
         this.rest = open.doors().stream().filter(door -> door.name() == DoorName.DTFC).findFirst();
         this.isOurs = isOurs;
-        this.gate = gate;
+        this.authenticator = authenticator;
         settings.ports().forEach((port, names) -> ports.put(port, new Entrance(named(doors, names))));
         this.traffic = traffic;
     }
@@ -65,6 +66,9 @@ public final class DoorFilter extends HttpFilter {
     @Override
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
+        if (authenticator.publicAccess(request) == PublicAccess.NONE) {
+            response.setHeader("Vary", "Authorization, Cookie");  // a shared cache must not answer other clients
+        }
         String path = RequestPath.of(request);
         Entrance only = ports.get(request.getLocalPort());
         Optional<Way> way = only == null ? way(open, request.getMethod(), path).or(() -> refused(request, path))
@@ -77,28 +81,21 @@ public final class DoorFilter extends HttpFilter {
     }
 
     private void answer(Way way, HttpServletRequest request, HttpServletResponse response) throws IOException {
-        Traffic.Exchange exchange = traffic.begin(request.getMethod());
-        int status = HttpServletResponse.SC_INTERNAL_SERVER_ERROR;
-        try {
+        traffic.answer(request, response, () -> {
             Answer answer = answered(way, request);
-            status = answer.status();
-            if (status >= HttpServletResponse.SC_BAD_REQUEST) {
+            if (answer.status() >= HttpServletResponse.SC_BAD_REQUEST) {
                 Drain.drain(request);
             }
             Admission.fields(request).forEach(answer::with);
-            answer.write(response);
-        } finally {
-            exchange.end(status);
-        }
+            return answer;
+        });
     }
 
     private Answer answered(Way way, HttpServletRequest request) {
-        if (gate.isFor(request)) {
-            try {
-                gate.require(request);
-            } catch (RuntimeException e) {
-                return way.door().refusal(e, request);
-            }
+        try {
+            authenticator.requirePublic(request);
+        } catch (RuntimeException e) {
+            return way.door().refusal(e, request);
         }
         return way.door().answer(request, way.path());
     }

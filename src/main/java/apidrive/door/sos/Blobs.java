@@ -81,7 +81,8 @@ public final class Blobs {
         parts.writer().requireAllowed(request.getContentLengthLong(), condition);
         admission.foresee(request, ObjectWriter.chunks(Math.max(0, request.getContentLengthLong())));
         Written written = parts.files().put(object -> path(id.orElse(object.digests().sha1())), caller(request), Precondition.NONE,
-                new Files.Upload(request.getInputStream(), Metadata.label(metadata), metadata, condition,
+                new Files.Upload(request.getInputStream(), request.getContentLengthLong(), Metadata.label(metadata),
+                        metadata, condition,
                         parts.chunks().wish(null, null), () -> admission.admit(request)));
         StoredObject object = written.version().object();
         return new Stored(id.orElse(object.digests().sha1()), object.size());
@@ -121,7 +122,7 @@ public final class Blobs {
     }
 
     private Caller caller(HttpServletRequest request) {
-        return new Caller(SPACE, Senders.client(parts.addresses(), request), true, Optional.empty());
+        return Caller.ofProtocol(SPACE, Senders.client(parts.addresses(), request));
     }
 
     private static FilePath path(String id) {

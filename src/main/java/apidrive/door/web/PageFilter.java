@@ -32,6 +32,8 @@ public final class PageFilter extends HttpFilter {
     private static final String JAR = "META-INF/maven/org.webjars.npm/%s/pom.properties";
     private static final String FILE = "META-INF/resources/webjars/%s/%s/%s";
     private static final Set<String> API = Set.of("api", "health", "metrics");
+    private static final String LINKS = "/s/";
+    private static final String LINK_PAGE = "/link/";
     private static final Set<String> PAGES = Set.of("/", "/index.html", "/style.css", "/favicon.svg");
     private static final String DRIVE = "/api/";
     private static final String NOT_FOUND = "/WEB-INF/not-found.html";
@@ -50,22 +52,23 @@ public final class PageFilter extends HttpFilter {
 
     /** Folders whose files are sent here, below the context; other doors are to leave them alone. */
     public static Set<String> folders() {
-        return Set.of("/page", "/view", "/admin", "/lib");
+        return Set.of("/page", "/view", "/admin", "/account", "/link", "/lib");
     }
 
     /** Whether the request is for the API, or for a page, which may be unknown: a browser gets a page that says so. */
     public static boolean isOurs(HttpServletRequest request) {
         String path = RequestPath.of(request);
-        return path.startsWith(DRIVE) || PAGES.contains(path) || folders().contains('/' + first(path))
+        return path.startsWith(DRIVE) || path.startsWith(LINKS)
+                || PAGES.contains(path) || folders().contains('/' + first(path))
                 || API.contains(first(path).toLowerCase(Locale.ROOT)) || wantsPage(request);
     }
 
     @Override
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        String path = RequestPath.of(request);
+        String path = isLinkPage(request) ? LINK_PAGE : RequestPath.of(request);
         String first = first(path);
-        if (API.contains(first.toLowerCase(Locale.ROOT))) {
+        if (path.startsWith(LINKS) || API.contains(first.toLowerCase(Locale.ROOT))) {
             chain.doFilter(request, response);
             return;
         }
@@ -84,6 +87,13 @@ public final class PageFilter extends HttpFilter {
         } else {
             send(file, type(path.endsWith("/") ? "html" : suffix(path)), request, response);
         }
+    }
+
+    /** Whether a person opens a shared link. Other clients get its file. */
+    private static boolean isLinkPage(HttpServletRequest request) {
+        String query = Objects.requireNonNullElse(request.getQueryString(), "");  // mail and chat programs add theirs
+        return wantsPage(request) && RequestPath.of(request).matches(LINKS + "[^/]+")
+                && !query.matches("(.*&)?(download|raw|info)([=&].*)?");
     }
 
     private static boolean isRead(HttpServletRequest request) {

@@ -291,9 +291,9 @@ class FilesTest {
     }
 
     @Test
-    void an_unknown_space_is_named_in_the_answer() {
-        assertThat(problem(web.call("GET", "/api/drive/files/nowhere/a", null))).isEqualTo("space-not-found");
-        assertThat(problem(web.call("PUT", "/api/drive/files/nowhere/a", ONE))).isEqualTo("space-not-found");
+    void an_unknown_space_asks_to_sign_in_like_a_private_one() {
+        assertThat(problem(web.call("GET", "/api/drive/files/nowhere/a", null))).isEqualTo("unauthenticated");
+        assertThat(problem(web.call("PUT", "/api/drive/files/nowhere/a", ONE))).isEqualTo("unauthenticated");
     }
 
     private static List<Integer> together(List<Callable<Integer>> calls) throws Exception {

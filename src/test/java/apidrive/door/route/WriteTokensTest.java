@@ -21,6 +21,13 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
+import apidrive.DocumentedCommands;
+import apidrive.TestNode;
+import apidrive.access.Secret;
+import apidrive.admin.AdminCaller;
+import apidrive.door.object.Web;
+import apidrive.wire.Chunk;
+import apidrive.wire.Document;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,13 +37,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import apidrive.DocumentedCommands;
-import apidrive.TestNode;
-import apidrive.admin.AdminCaller;
-import apidrive.door.object.Web;
-import apidrive.wire.Chunk;
-import apidrive.wire.Document;
 
 /** DT-25 and C9a: one switch has every write, by every door, bring a token. */
 @Timeout(120)
@@ -52,7 +52,7 @@ class WriteTokensTest {
 
     @BeforeAll
     static void start() {
-        node = TestNode.start(Map.of("write-tokens", "true"));
+        node = TestNode.start(Map.of("public-access", "read"));
         web = new Web(node);
         admin = new AdminCaller(node).signedIn();
         writer = admin.token("writer");
@@ -153,19 +153,19 @@ class WriteTokensTest {
     }
 
     @Test
-    void of_a_token_only_its_argon2_hash_is_kept() {
+    void of_a_token_only_its_hash_is_kept() {
         String secret = writer.substring(42);
-        assertThat(node.database().number("SELECT count(*) FROM apidrive.admin_token"
-                + " WHERE NOT administers AND hash LIKE '$argon2id$v=19$m=19456,%'")).isPositive();
-        assertThat(node.database().number("SELECT count(*) FROM apidrive.admin_token t WHERE t::text LIKE '%" + secret + "%'")).isZero();
+        assertThat(node.database().number("SELECT count(*) FROM apidrive.credential"
+                + " WHERE NOT administers AND hash = '" + Secret.hash(secret) + "'")).isPositive();
+        assertThat(node.database().number("SELECT count(*) FROM apidrive.credential t WHERE t::text LIKE '%" + secret + "%'")).isZero();
         assertThat(node.database().number("SELECT count(*) FROM apidrive.audit a WHERE a::text LIKE '%" + secret + "%'")).isZero();
     }
 
     @Test
     void who_guesses_is_locked_out_and_many_who_come_at_once_with_a_good_token_are_not() {
-        try (TestNode other = TestNode.start(Map.of("write-tokens", "true"))) {
+        try (TestNode other = TestNode.start(Map.of("public-access", "read"))) {
             String good = new AdminCaller(other).signedIn().token("writer");
-            try (TestNode sibling = TestNode.start(other.database(), Map.of("write-tokens", "true"))) {
+            try (TestNode sibling = TestNode.start(other.database(), Map.of("public-access", "read"))) {
                 Web there = new Web(sibling);
                 List<CompletableFuture<Integer>> many = IntStream.range(0, 24).mapToObj(i -> CompletableFuture.supplyAsync(() ->
                         there.call("PUT", "/api/drive/chunk", random(100 + i), "Authorization", proof("Bearer", good)).statusCode()))
@@ -209,7 +209,7 @@ class WriteTokensTest {
 
     @Test
     void a_token_that_another_node_made_opens_this_one_too_once_it_is_told() {
-        try (TestNode other = TestNode.start(Map.of("write-tokens", "true"))) {
+        try (TestNode other = TestNode.start(Map.of("public-access", "read"))) {
             Web there = new Web(other);
             AdminCaller itsAdmin = new AdminCaller(other).signedIn();
             assertThat(there.call("PUT", "/api/drive/chunk", DATA, "Authorization", proof("Bearer", writer)).statusCode()).isEqualTo(401);

@@ -1,4 +1,4 @@
-package apidrive.api.files;
+package apidrive.api.forward;
 
 import java.net.URI;
 import java.util.Optional;

@@ -1,0 +1,145 @@
+-- Accounts and groups, their credentials and sessions, failed sign-ins, and the audit log. Accounts are in the database
+-- of the directory. Each node also has tokens without an account, which work while the directory is down.
+
+CREATE TABLE apidrive.account (
+    account          uuid             NOT NULL PRIMARY KEY DEFAULT gen_random_uuid(),
+    name             text COLLATE "C" NOT NULL UNIQUE CHECK (name ~ '^[a-z0-9][a-z0-9._-]{0,63}$'),
+    display_name     text             NOT NULL CHECK (length(display_name) BETWEEN 1 AND 64),
+    is_group         boolean          NOT NULL,
+    is_administrator boolean          NOT NULL,
+    is_disabled      boolean          NOT NULL DEFAULT false,
+    created_at       timestamptz      NOT NULL DEFAULT now(),
+    CHECK (NOT is_group OR NOT (is_administrator OR is_disabled))
+);
+
+COMMENT ON TABLE apidrive.account IS 'One row per account of a person, and per group';
+COMMENT ON COLUMN apidrive.account.account IS 'Random id; a new account with the name of a deleted one has another id';
+COMMENT ON COLUMN apidrive.account.name IS 'Name for signing in, and name of the space';
+COMMENT ON COLUMN apidrive.account.display_name IS 'Name that other people see';
+COMMENT ON COLUMN apidrive.account.is_group IS 'Whether this is a group, which has members and cannot sign in';
+COMMENT ON COLUMN apidrive.account.is_administrator IS 'Whether the account may do everything';
+COMMENT ON COLUMN apidrive.account.is_disabled IS 'Whether its credentials and the links that it created are refused';
+COMMENT ON COLUMN apidrive.account.created_at IS 'When the account was created';
+
+CREATE TABLE apidrive.membership (
+    member   uuid NOT NULL REFERENCES apidrive.account ON DELETE CASCADE,
+    group_id uuid NOT NULL REFERENCES apidrive.account ON DELETE CASCADE,
+    PRIMARY KEY (member, group_id)
+);
+
+-- Lists the members of a group.
+CREATE INDEX membership_by_group ON apidrive.membership (group_id);
+
+COMMENT ON TABLE apidrive.membership IS 'One row per member of a group';
+COMMENT ON COLUMN apidrive.membership.member IS 'Account of a person, which has all rights of the group';
+COMMENT ON COLUMN apidrive.membership.group_id IS 'The group';
+
+CREATE TABLE apidrive.credential (
+    id          uuid        NOT NULL PRIMARY KEY,
+    account     uuid        REFERENCES apidrive.account ON DELETE CASCADE,
+    kind        text        NOT NULL CHECK (kind IN ('password', 'token', 'app-password', 'access-key', 'link')),
+    name        text        NOT NULL CHECK (length(name) BETWEEN 1 AND 64),
+    hash        text        NOT NULL,
+    administers boolean     NOT NULL,
+    created_at  timestamptz NOT NULL DEFAULT now(),
+    used_at     timestamptz,
+    ends_at     timestamptz,
+    CHECK (account IS NOT NULL OR kind IN ('token', 'link')),
+    CHECK (kind <> 'link' OR ends_at IS NOT NULL)
+);
+
+-- Lists the credentials of an account.
+CREATE INDEX credential_by_account ON apidrive.credential (account);
+
+COMMENT ON TABLE apidrive.credential IS 'One row per password, token, app password, access key or link that works once';
+COMMENT ON COLUMN apidrive.credential.id IS 'Random id; the first part of a token''s text';
+COMMENT ON COLUMN apidrive.credential.account IS
+    'Account that the credential authenticates; null: a token or link of this node';
+COMMENT ON COLUMN apidrive.credential.kind IS
+    'A link sets the account''s password; without an account it opens the admin page';
+COMMENT ON COLUMN apidrive.credential.name IS 'What the credential is used for';
+COMMENT ON COLUMN apidrive.credential.hash IS
+    'Of a password: Argon2id (RFC 9106) in PHC string format; of a secret of 256 random bits: SHA-256';
+COMMENT ON COLUMN apidrive.credential.administers IS
+    'Whether it allows administration; with an account, only if that is an administrator''s';
+COMMENT ON COLUMN apidrive.credential.created_at IS 'When the credential was created';
+COMMENT ON COLUMN apidrive.credential.used_at IS 'Last use, to the minute; null: not used yet';
+COMMENT ON COLUMN apidrive.credential.ends_at IS 'When the credential stops working; null: never';
+
+CREATE TABLE apidrive.session (
+    id         uuid        NOT NULL PRIMARY KEY,
+    hash       text        NOT NULL,
+    is_browser boolean     NOT NULL,
+    account    uuid        REFERENCES apidrive.account ON DELETE CASCADE,
+    credential uuid        REFERENCES apidrive.credential ON DELETE CASCADE,
+    name       text        NOT NULL,
+    client     cidr        NOT NULL,
+    user_agent text        NOT NULL,
+    created_at timestamptz NOT NULL DEFAULT now(),
+    used_at    timestamptz NOT NULL DEFAULT now(),
+    max_idle   interval    NOT NULL,
+    ends_at    timestamptz NOT NULL
+);
+
+-- Find the sessions of an account, and those that end with a credential.
+CREATE INDEX session_by_account ON apidrive.session (account);
+CREATE INDEX session_by_credential ON apidrive.session (credential);
+
+COMMENT ON TABLE apidrive.session IS 'One row per browser or program that is signed in';
+COMMENT ON COLUMN apidrive.session.id IS 'Random id; the first part of the cookie or refresh token';
+COMMENT ON COLUMN apidrive.session.hash IS 'SHA-256 of the secret in the cookie, or in the newest refresh token';
+COMMENT ON COLUMN apidrive.session.is_browser IS 'Whether the session has a cookie; false: a refresh token';
+COMMENT ON COLUMN apidrive.session.account IS
+    'Account that signed in; null: an administrator with a token or link of this node';
+COMMENT ON COLUMN apidrive.session.credential IS 'Password or token that was used to sign in; null: a link';
+COMMENT ON COLUMN apidrive.session.name IS 'Name of the account, token or link';
+COMMENT ON COLUMN apidrive.session.client IS 'Address from which the client signed in; for IPv6 its /64 network';
+COMMENT ON COLUMN apidrive.session.user_agent IS 'Its header User-Agent';
+COMMENT ON COLUMN apidrive.session.created_at IS 'When the client signed in';
+COMMENT ON COLUMN apidrive.session.used_at IS 'Last request, to the minute';
+COMMENT ON COLUMN apidrive.session.max_idle IS 'The session ends after this time without a request';
+COMMENT ON COLUMN apidrive.session.ends_at IS 'When the session ends at the latest';
+
+CREATE TABLE apidrive.sign_in_failure (
+    counter   bytea       NOT NULL PRIMARY KEY,
+    failures  integer     NOT NULL,
+    failed_at timestamptz NOT NULL
+);
+
+COMMENT ON TABLE apidrive.sign_in_failure IS
+    'Counters of wrong passwords and tokens; too many cause a lock-out. Delete the rows to end it';
+COMMENT ON COLUMN apidrive.sign_in_failure.counter IS
+    'SHA-256 of what is counted: an address, an account or link, or both';
+COMMENT ON COLUMN apidrive.sign_in_failure.failures IS 'Failed attempts with less than 15 minutes between them';
+COMMENT ON COLUMN apidrive.sign_in_failure.failed_at IS 'When the last attempt failed';
+
+CREATE TABLE apidrive.audit (
+    number  bigint      NOT NULL GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
+    at      timestamptz NOT NULL DEFAULT now(),
+    actor   text        NOT NULL,
+    client  cidr,
+    action  text        NOT NULL,
+    subject text        NOT NULL,
+    outcome text        NOT NULL
+);
+
+COMMENT ON TABLE apidrive.audit IS
+    'One row per sign-in, change of an account, or action of an administrator; append-only';
+COMMENT ON COLUMN apidrive.audit.number IS 'Position in the order of the actions';
+COMMENT ON COLUMN apidrive.audit.at IS 'When the action was done';
+COMMENT ON COLUMN apidrive.audit.actor IS 'Name of the account or token';
+COMMENT ON COLUMN apidrive.audit.client IS 'Address of the client; for IPv6 its /64 network; null: the command line';
+COMMENT ON COLUMN apidrive.audit.action IS 'What was done';
+COMMENT ON COLUMN apidrive.audit.subject IS 'What it was done to';
+COMMENT ON COLUMN apidrive.audit.outcome IS 'Result of the action';
+
+-- The role of the node has no privilege to change audit rows; the trigger stops the owner of the table as well.
+CREATE FUNCTION apidrive.refuse_change() RETURNS trigger
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    RAISE EXCEPTION 'the audit table is append-only' USING ERRCODE = 'insufficient_privilege';
+END
+$$;
+
+CREATE TRIGGER audit_is_append_only BEFORE UPDATE OR DELETE OR TRUNCATE ON apidrive.audit
+    FOR EACH STATEMENT EXECUTE FUNCTION apidrive.refuse_change();

@@ -1,0 +1,138 @@
+package apidrive.api.account;
+
+import static apidrive.problem.Problem.FORBIDDEN;
+import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.problem.Problem.NOT_FOUND;
+
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+
+import apidrive.access.TokenText;
+import apidrive.api.auth.Authenticator;
+import apidrive.api.files.FileDocuments;
+import apidrive.directory.Spaces;
+import apidrive.directory.account.Accounts;
+import apidrive.directory.account.Credential;
+import apidrive.directory.account.Credentials;
+import apidrive.directory.account.Identity;
+import apidrive.directory.account.Passwords;
+import apidrive.directory.account.Sessions;
+import apidrive.wire.Document;
+import apidrive.wire.Format;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+
+/** The caller's own account: its spaces, password, credentials and sessions. */
+@Path("/api/drive/account")
+@Produces(Format.JSON_TYPE)
+public final class AccountResource {
+    private final Authenticator authenticator;
+    private final Accounts accounts;
+    private final Passwords passwords;
+    private final Sessions sessions;
+    private final Credentials credentials;
+    private final Spaces spaces;
+    private final InstantSource clock;
+
+    public AccountResource(Authenticator authenticator, Accounts accounts, Passwords passwords, Sessions sessions,
+            Credentials credentials, Spaces spaces, InstantSource clock) {
+        this.authenticator = authenticator;
+        this.accounts = accounts;
+        this.passwords = passwords;
+        this.sessions = sessions;
+        this.credentials = credentials;
+        this.spaces = spaces;
+        this.clock = clock;
+    }
+
+    @GET
+    public Document account(@Context HttpServletRequest request) {
+        Identity identity = authenticator.require(request);
+        List<Document> usage = spaces.of(identity.requireAccount()).stream().map(spaces::usage)
+                .map(FileDocuments::usage).toList();
+        return new Document().with("Name", identity.name())
+                .with("DisplayName", accounts.get(identity.name()).displayName())
+                .with("IsAdministrator", identity.isAdministrator()).with("Spaces", usage);
+    }
+
+    @PUT
+    @Path("password")
+    @Consumes(Format.JSON_TYPE)
+    public void changePassword(Document body, @Context HttpServletRequest request) {
+        Fields fields = new Fields(body);
+        passwords.change(signedIn(request), fields.required("OldPassword"), fields.required("Password"),
+                authenticator.client(request));
+    }
+
+    @GET
+    @Path("credentials")
+    public List<Document> credentials(@Context HttpServletRequest request) {
+        return credentials.list(signedIn(request).account()).stream().map(one -> new Document()
+                .with("Id", one.id().toString()).with("Kind", one.kind().text()).with("Name", one.name())
+                .with("CreatedAt", one.createdAt()).with("UsedAt", one.usedAt().orElse(null))
+                .with("EndsAt", one.endsAt().orElse(null))).toList();
+    }
+
+    /** Creates a token, an app password or an access key. Only this answer contains the secret. */
+    @POST
+    @Path("credentials")
+    @Consumes(Format.JSON_TYPE)
+    public Document createCredential(Document body, @Context HttpServletRequest request) {
+        Identity identity = signedIn(request);
+        Fields fields = new Fields(body);
+        Credential.Kind kind = Credential.Kind.parse(fields.required("Kind")).filter(one -> one != Credential.Kind.LINK)
+                .orElseThrow(() -> MALFORMED.because("Kind is token, app-password or access-key"));
+        Credential.Draft draft = new Credential.Draft(identity.account(), kind, fields.required("Name"),
+                kind == Credential.Kind.TOKEN, fields.future("EndsAt", clock.instant()));
+        TokenText secret = credentials.create(identity.session().orElseThrow(), draft,
+                authenticator.actor(identity, request));
+        return new Document().with("Id", secret.id().toString()).with("Kind", kind.text()).with("Name", draft.name())
+                .with("User", kind == Credential.Kind.ACCESS_KEY ? secret.id().toString() : identity.name())
+                .with("Secret", secret.text());
+    }
+
+    @DELETE
+    @Path("credentials/{id}")
+    public void revoke(@PathParam("id") String id, @Context HttpServletRequest request) {
+        Identity identity = signedIn(request);
+        credentials.revoke(identity.account(), Fields.id(id), authenticator.actor(identity, request));
+    }
+
+    @GET
+    @Path("sessions")
+    public List<Document> sessions(@Context HttpServletRequest request) {
+        Identity identity = signedIn(request);
+        return sessions.list(identity.requireAccount()).stream().map(one -> new Document()
+                .with("Id", one.id().toString()).with("Client", one.device().client())
+                .with("UserAgent", one.device().userAgent()).with("CreatedAt", one.createdAt())
+                .with("UsedAt", one.usedAt()).with("IsCurrent", identity.session().equals(Optional.of(one.id()))))
+                .toList();
+    }
+
+    @DELETE
+    @Path("sessions/{id}")
+    public void endSession(@PathParam("id") String id, @Context HttpServletRequest request) {
+        Identity identity = signedIn(request);
+        if (!sessions.end(identity.account(), Fields.id(id), authenticator.actor(identity, request))) {
+            throw NOT_FOUND.because("you have no session " + id);
+        }
+    }
+
+    /** A stolen token must not be able to create more credentials, or to lock the owner out. */
+    private Identity signedIn(HttpServletRequest request) {
+        Identity identity = authenticator.require(request);
+        if (identity.account().isEmpty() || identity.session().isEmpty()) {
+            throw FORBIDDEN.because("sign in with your password for this; a token is not enough");
+        }
+        return identity;
+    }
+}

@@ -1,0 +1,151 @@
+package apidrive.api.account;
+
+import static apidrive.problem.Problem.FORBIDDEN;
+import static apidrive.problem.Problem.MALFORMED;
+
+import java.net.URI;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+import apidrive.access.ClientAddresses;
+import apidrive.api.auth.Authenticator;
+import apidrive.directory.Caller;
+import apidrive.directory.FilePath;
+import apidrive.directory.Right;
+import apidrive.directory.Rights;
+import apidrive.directory.Share;
+import apidrive.directory.Shares;
+import apidrive.directory.Subjects;
+import apidrive.directory.account.Accounts;
+import apidrive.wire.Document;
+import apidrive.wire.Format;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+
+/** Shares files and folders by link, or with an account, a group, an address or everybody. */
+@Path("/api/drive")
+@Produces(Format.JSON_TYPE)
+public final class ShareResource {
+    private static final String FIRST = "00000000-0000-0000-0000-000000000000";
+    private static final String LINK = "link";
+
+    private final Authenticator authenticator;
+    private final Shares shares;
+    private final Accounts accounts;
+    private final URI url;
+    private final InstantSource clock;
+
+    /** Links begin with {@code url}. */
+    public ShareResource(Authenticator authenticator, Shares shares, Accounts accounts, URI url, InstantSource clock) {
+        this.authenticator = authenticator;
+        this.shares = shares;
+        this.accounts = accounts;
+        this.url = url;
+        this.clock = clock;
+    }
+
+    @POST
+    @Path("shares")
+    @Consumes(Format.JSON_TYPE)
+    public Document create(Document body, @Context HttpServletRequest request) {
+        Caller caller = sharer(request);
+        Fields fields = new Fields(body);
+        Rights rights = new Rights(fields.texts("Rights").orElse(List.of(Right.READ.text())).stream().map(Right::parse)
+                .collect(Collectors.toSet()));
+        Shares.Grant grant = new Shares.Grant(FilePath.parse(fields.required("Space"), fields.required("Path")), rights,
+                fields.future("EndsAt", clock.instant()));
+        Optional<String> password = fields.text("Password");
+        Optional<Integer> limit = fields.number("MaxDownloads", 1, Integer.MAX_VALUE).map(Long::intValue);
+        String kind = fields.text("Kind").orElse(fields.text("With").isPresent() ? "account" : LINK);
+        if (password.filter(String::isEmpty).isPresent()) {
+            throw MALFORMED.because("Password is empty; leave it out for a link without a password");
+        }
+        if (kind.equals(LINK)) {
+            return describe(shares.createLink(grant, password, limit, caller), caller);
+        }
+        if (password.isPresent() || limit.isPresent()) {
+            throw MALFORMED.because("only a link can have a password or a download limit");
+        }
+        return describe(shares.create(grant, subject(kind, fields), caller), caller);
+    }
+
+    @GET
+    @Path("shares")
+    public Document given(@QueryParam("after") @DefaultValue(FIRST) String after, @Context HttpServletRequest request) {
+        Caller caller = sharer(request);
+        return page(shares.given(caller, Fields.id(after)), caller);
+    }
+
+    @GET
+    @Path("shares/received")
+    public Document received(@QueryParam("after") @DefaultValue(FIRST) String after,
+            @Context HttpServletRequest request) {
+        Caller caller = sharer(request);
+        return page(shares.received(caller, Fields.id(after)), caller);
+    }
+
+    @DELETE
+    @Path("shares/{id}")
+    public void delete(@PathParam("id") String id, @Context HttpServletRequest request) {
+        Caller caller = sharer(request);
+        shares.delete(Fields.id(id), caller);
+    }
+
+    /** Suggests accounts and groups to share with. */
+    @GET
+    @Path("people")
+    public List<Document> people(@QueryParam("prefix") @DefaultValue("") String prefix,
+            @Context HttpServletRequest request) {
+        sharer(request);
+        return accounts.suggest(prefix).stream().map(account -> new Document().with("Name", account.name())
+                .with("DisplayName", account.displayName()).with("IsGroup", account.isGroup())).toList();
+    }
+
+    private Caller sharer(HttpServletRequest request) {
+        Caller caller = authenticator.requireCaller(request);
+        if (caller.account().isEmpty() && !caller.isAdministrator()) {
+            throw FORBIDDEN.because("this token has no account; sign in with one");
+        }
+        return caller;
+    }
+
+    private String subject(String kind, Fields fields) {
+        return switch (kind) {
+            case "account" -> Subjects.account(accounts.get(fields.required("With")).id());
+            case "address" -> Subjects.address(fields.text("With").filter(text -> !text.contains("/"))
+                    .flatMap(ClientAddresses::canonical)
+                    .orElseThrow(() -> MALFORMED.because("With must be a single IP address")));
+            case Subjects.EVERYBODY -> Subjects.EVERYBODY;
+            default -> throw MALFORMED.because("Kind is link, account, address or everybody");
+        };
+    }
+
+    private Document page(List<Share> page, Caller caller) {
+        return new Document().with("Entries", page.stream().map(share -> describe(share, caller)).toList())
+                .with("Next", page.size() < Shares.PAGE ? null : page.get(page.size() - 1).id().toString());
+    }
+
+    private Document describe(Share share, Caller caller) {
+        return new Document().with("Id", share.id().toString()).with("Space", share.path().space())
+                .with("Path", share.path().toString()).with("Kind", share.kind())
+                .with("With", share.with().orElse(null)).with("Rights", share.rights().texts())
+                .with("EndsAt", share.endsAt().orElse(null)).with("CreatedBy", share.createdBy())
+                .with("CreatedAt", share.createdAt())
+                .with("HasPassword", share.link().flatMap(Share.Link::passwordHash).isPresent())
+                .with("MaxDownloads", share.link().flatMap(Share.Link::maxDownloads).orElse(null))
+                .with("Downloads", share.link().map(Share.Link::downloads).orElse(0L))
+                .with("IsInTrash", share.isInTrash())
+                .with("Url", shares.secret(share, caller).map(secret -> url + "/s/" + secret).orElse(null));
+    }
+}

@@ -1,0 +1,66 @@
+package apidrive.api.auth;
+
+import java.io.IOException;
+import java.util.Locale;
+import java.util.Set;
+
+import apidrive.config.PublicAccess;
+import apidrive.door.api.ProblemAnswers;
+import apidrive.door.api.RequestPath;
+import apidrive.door.api.Traffic;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpFilter;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+
+/**
+ * Applies the node's public access to all routes, except those listed here, which check their callers themselves or
+ * have no data. So a new route is closed with the node, even if its author forgets that.
+ */
+public final class AccessFilter extends HttpFilter {
+    /** The routes of accounts and shares. */
+    public static final Set<String> ACCOUNTS = Set.of("/api/drive/session", "/api/drive/jwt", "/api/drive/registration",
+            "/api/drive/password-link", "/api/drive/account", "/api/drive/people", "/api/drive/shares");
+    /** The routes of files, whose rights the directory checks. */
+    public static final Set<String> FILES = Set.of("/api/drive/files", "/s");
+
+    private static final long serialVersionUID = 1L;
+    private static final Set<String> OTHERS = Set.of("/api/admin", "/api/peer", "/health", "/metrics",
+            "/api/drive/openapi.json");
+    private static final Set<String> READ_BY_POST = Set.of("/api/drive/retrieve", "/api/drive/batch/retrieve",
+            "/api/drive/batch/renew");
+
+    private final transient Authenticator authenticator;
+    private final transient Traffic traffic;
+
+    public AccessFilter(Authenticator authenticator, Traffic traffic) {
+        this.authenticator = authenticator;
+        this.traffic = traffic;
+    }
+
+    @Override
+    protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        try {
+            check(request, response);
+        } catch (RuntimeException e) {
+            traffic.answer(request, response, () -> ProblemAnswers.refusal(e, request));
+            return;
+        }
+        chain.doFilter(request, response);
+    }
+
+    private void check(HttpServletRequest request, HttpServletResponse response) {
+        String path = RequestPath.of(request);
+        // JAX-RS matches the path as it was sent, so a path that the container decoded or shortened is not trusted.
+        String plain = request.getRequestURI().equals(request.getContextPath() + path) ? path : "";
+        if (RequestPath.isIn(plain, ACCOUNTS)) {
+            response.setHeader("Cache-Control", "no-store");
+        } else if (RequestPath.isIn(plain.toLowerCase(Locale.ROOT), READ_BY_POST)) {
+            authenticator.requirePublic(request, PublicAccess.READ);
+        } else if (!RequestPath.isIn(path, FILES) && !RequestPath.isIn(plain, OTHERS)) {
+            authenticator.requirePublic(request);
+        }
+    }
+}

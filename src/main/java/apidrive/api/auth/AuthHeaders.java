@@ -1,0 +1,106 @@
+package apidrive.api.auth;
+
+import static apidrive.problem.Problem.FORBIDDEN;
+import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.problem.Problem.UNAUTHENTICATED;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import apidrive.access.Secret;
+import apidrive.access.TokenText;
+import apidrive.door.api.RequestPath;
+import apidrive.problem.ProblemException;
+import jakarta.servlet.http.Cookie;
+import jakarta.servlet.http.HttpServletRequest;
+
+/** Reads credentials from the header of a request, and writes cookies and challenges. */
+public final class AuthHeaders {
+    /** The header with the secret of an uploader that has no account. */
+    public static final String SECRET = "Apidrive-Secret";
+    /** The cookie of a session. */
+    public static final String SESSION = "apidrive_session";
+    static final String CSRF = "X-CSRF-Token";
+    private static final Set<String> SAFE = Set.of("GET", "HEAD", "OPTIONS");
+    private static final String BASIC_CHALLENGE = "Basic realm=\"apidrive\", charset=\"UTF-8\"";
+    private static final String BEARER_CHALLENGE = "Bearer realm=\"apidrive\"";
+
+    private AuthHeaders() {
+    }
+
+    /** Returns the password of the Basic scheme (RFC 7617), whatever the user name is. */
+    public static Optional<String> basicPassword(HttpServletRequest request) {
+        try {
+            return scheme(request, "Basic ").map(text -> new String(Base64.getDecoder().decode(text), UTF_8))
+                    .map(text -> text.substring(text.indexOf(':') + 1));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the secret that the client chose for its public files. Throws MALFORMED if it could be guessed. */
+    public static Optional<String> secret(HttpServletRequest request) {
+        Optional<String> secret = Optional.ofNullable(request.getHeader(SECRET)).map(String::strip);
+        if (secret.filter(text -> !text.matches("[\\w-]{43,128}")).isPresent()) {
+            throw MALFORMED.because(SECRET + " has 43 to 128 letters, digits, underscores and hyphens");
+        }
+        return secret;
+    }
+
+    public static Optional<String> cookie(HttpServletRequest request, String name) {
+        return Stream.ofNullable(request.getCookies()).flatMap(Arrays::stream)
+                .filter(cookie -> cookie.getName().equals(name)).map(Cookie::getValue).findFirst();
+    }
+
+    /** Returns what a page must send with a session's cookie to change something. Other sites cannot know it. */
+    public static String csrfToken(String cookie) {
+        return Secret.derived(cookie, "csrf");
+    }
+
+    /** Whether a browser sent the request for a page of another origin (RFC 6454 §7). */
+    public static boolean isCrossOrigin(HttpServletRequest request) {
+        String origin = request.getHeader("Origin");
+        return origin != null && !origin.replaceFirst("^https?://", "").equalsIgnoreCase(request.getHeader("Host"));
+    }
+
+    /** Returns a 401 error. Our pages get no Basic challenge, for which the browser would show its own dialog. */
+    public static ProblemException unauthenticated(HttpServletRequest request, String detail) {
+        boolean isOfPage = request.getHeader(CSRF) != null || RequestPath.of(request).startsWith("/api/admin/");
+        return UNAUTHENTICATED.because(detail)
+                .with("WWW-Authenticate", (isOfPage ? "" : BASIC_CHALLENGE + ", ") + BEARER_CHALLENGE);
+    }
+
+    /**
+     * Returns a Bearer token (RFC 6750 §2.1), or a Basic password that looks like one of our tokens; other passwords
+     * are meant for a proxy. Throws FORBIDDEN if another site makes a browser write with a remembered password.
+     */
+    static Optional<String> token(HttpServletRequest request) {
+        Optional<String> password = basicPassword(request).filter(text -> TokenText.parse(text).isPresent());
+        if (password.isPresent() && !isSafe(request) && isCrossOrigin(request)) {
+            throw FORBIDDEN.because("a page of another site cannot use a password that the browser remembers");
+        }
+        return password.or(() -> scheme(request, "Bearer "));
+    }
+
+    /** Returns the cookie of the session, if the request only reads or has the session's CSRF token. */
+    static Optional<String> session(HttpServletRequest request) {
+        return cookie(request, SESSION).filter(cookie ->
+                isSafe(request) || Secret.areEqual(csrfToken(cookie), String.valueOf(request.getHeader(CSRF))));
+    }
+
+    /** Whether the method only reads (RFC 9110 §9.2.1). */
+    static boolean isSafe(HttpServletRequest request) {
+        return SAFE.contains(request.getMethod());
+    }
+
+    /** The names of schemes are not case-sensitive (RFC 9110 §11.1). */
+    private static Optional<String> scheme(HttpServletRequest request, String prefix) {
+        return Optional.ofNullable(request.getHeader("Authorization"))
+                .filter(text -> text.regionMatches(true, 0, prefix, 0, prefix.length()))
+                .map(text -> text.substring(prefix.length()).strip());
+    }
+}

@@ -1,0 +1,153 @@
+package apidrive.api.auth;
+
+import static apidrive.problem.Problem.FORBIDDEN;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+import apidrive.access.Audit;
+import apidrive.access.ClientAddresses;
+import apidrive.access.Secret;
+import apidrive.access.SignInLock;
+import apidrive.config.PublicAccess;
+import apidrive.directory.Caller;
+import apidrive.directory.Subjects;
+import apidrive.directory.account.Identity;
+import apidrive.directory.account.Sessions;
+import apidrive.door.api.Senders;
+import apidrive.problem.ProblemException;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import jakarta.servlet.http.HttpServletRequest;
+
+/**
+ * Authenticates requests. A token that is not valid causes UNAUTHENTICATED, and LOCKED_OUT after five times. A session
+ * that has ended counts as no session. Thread-safe.
+ */
+public final class Authenticator {
+    private static final Duration CACHED_FOR = Duration.ofSeconds(5);
+    private static final long MAX_CACHED = 10_000;
+
+    private final IdentitySource source;
+    private final PublicAccess publicAccess;
+    private final SignInLock lock;
+    private final ClientAddresses addresses;
+    /** By the SHA-256 of the token or cookie. A query for each request would cost as much as storing a chunk. */
+    private final Cache<String, Identity> recent = Caffeine.newBuilder().maximumSize(MAX_CACHED)
+            .expireAfterWrite(CACHED_FOR).executor(Runnable::run).build();
+
+    public Authenticator(IdentitySource source, PublicAccess publicAccess, SignInLock lock, ClientAddresses addresses) {
+        this.source = source;
+        this.publicAccess = publicAccess;
+        this.lock = lock;
+        this.addresses = addresses;
+    }
+
+    /** Returns the client; empty if it is not signed in. */
+    public Optional<Identity> find(HttpServletRequest request) {
+        Optional<Identity> forwarded = Forwarded.of(request).flatMap(Forwarded::identity);
+        if (forwarded.isPresent() || credential(request).isEmpty()) {
+            return forwarded;
+        }
+        Optional<Identity> found = source.find(request);
+        Optional<String> token = AuthHeaders.token(request);
+        if (found.isEmpty() && token.isPresent()) {
+            boolean isJwt = token.get().contains(".");
+            if (!isJwt) {  // JWTs expire all the time, and their clients need the 401 to refresh them
+                lock.count("wrong token", client(request));
+            }
+            throw AuthHeaders.unauthenticated(request, "the token is not valid");
+        }
+        return found;
+    }
+
+    /** Returns the client. Throws UNAUTHENTICATED if it is not signed in, and FORBIDDEN for a wrong CSRF token. */
+    public Identity require(HttpServletRequest request) {
+        return find(request).orElseThrow(() -> signInFirst(request));
+    }
+
+    /**
+     * Checks that the client may read or write public data, as the method of the request says. Throws like
+     * {@link #require}. A revoked credential passes this check for up to five seconds.
+     */
+    public void requirePublic(HttpServletRequest request) {
+        requirePublic(request, needed(request));
+    }
+
+    void requirePublic(HttpServletRequest request, PublicAccess needed) {
+        if (!publicAccess(request).includes(needed)) {
+            credential(request).ifPresentOrElse(text -> recent.get(Secret.hash(text), hash -> require(request)),
+                    () -> require(request));
+        }
+    }
+
+    /** Returns the client with the subjects whose rights it has. {@code secret} is that of an uploader. */
+    public Caller caller(HttpServletRequest request, Optional<String> secret) {
+        return caller(request, find(request), secret);
+    }
+
+    /** Returns a client that is signed in, with the subjects whose rights it has. Throws like {@link #require}. */
+    public Caller requireCaller(HttpServletRequest request) {
+        return caller(request, Optional.of(require(request)), Optional.empty());
+    }
+
+    /** What clients may do without signing in. For a forwarded request, the stricter of both nodes decides. */
+    public PublicAccess publicAccess(HttpServletRequest request) {
+        return Forwarded.of(request).map(Forwarded::publicAccess).filter(publicAccess::includes).orElse(publicAccess);
+    }
+
+    /** The address of the client, as {@link ClientAddresses#client} writes it. */
+    public String client(HttpServletRequest request) {
+        return Senders.client(addresses, request);
+    }
+
+    public Audit.Actor actor(Identity identity, HttpServletRequest request) {
+        return new Audit.Actor(identity.name(), client(request));
+    }
+
+    public Sessions.Device device(HttpServletRequest request, boolean isBrowser) {
+        return new Sessions.Device(isBrowser, client(request),
+                Optional.ofNullable(request.getHeader("User-Agent")).orElse(""));
+    }
+
+    /** Returns the header Set-Cookie for a path below the context. An empty value deletes the cookie. */
+    public String cookie(HttpServletRequest request, String name, String value, String path) {
+        return name + "=" + value + "; Path=" + request.getContextPath() + path + "; Max-Age="
+                + (value.isEmpty() ? 0 : Sessions.BROWSER_LIFETIME.toSeconds()) + "; HttpOnly; SameSite=Strict"
+                + (Senders.isSecure(addresses, request) ? "; Secure" : "");
+    }
+
+    private Caller caller(HttpServletRequest request, Optional<Identity> identity, Optional<String> secret) {
+        String client = client(request);
+        String address = Subjects.address(client);
+        boolean isAdmitted = identity.isPresent() || publicAccess(request).includes(needed(request));
+        List<String> subjects = new ArrayList<>();
+        if (isAdmitted) {
+            subjects.add(Subjects.EVERYBODY);
+        }
+        if (!AuthHeaders.isCrossOrigin(request)) {  // otherwise any site could use the address of its visitors
+            subjects.add(address);
+        }
+        return new Caller(identity.map(Identity::name).orElse(Subjects.EVERYBODY), client,
+                identity.filter(Identity::isAdministrator).isPresent(), identity.flatMap(Identity::account),
+                secret.filter(text -> isAdmitted).map(Subjects::secret), subjects);
+    }
+
+    private static PublicAccess needed(HttpServletRequest request) {
+        return AuthHeaders.isSafe(request) ? PublicAccess.READ : PublicAccess.WRITE;
+    }
+
+    private static Optional<String> credential(HttpServletRequest request) {
+        return AuthHeaders.token(request).or(() -> AuthHeaders.session(request));
+    }
+
+    private static ProblemException signInFirst(HttpServletRequest request) {
+        if (AuthHeaders.cookie(request, AuthHeaders.SESSION).isPresent() && AuthHeaders.session(request).isEmpty()) {
+            return FORBIDDEN.because("the header " + AuthHeaders.CSRF + " does not belong to this session");
+        }
+        return AuthHeaders.unauthenticated(request,
+                "sign in, or send a token as Authorization: Bearer, or an app password as the password of Basic");
+    }
+}

@@ -1,0 +1,71 @@
+package apidrive.api.auth;
+
+import static apidrive.problem.Problem.WRONG_NETWORK_KEY;
+
+import java.time.InstantSource;
+import java.util.Optional;
+
+import apidrive.access.JwtSigner;
+import apidrive.access.MasterKey;
+import apidrive.config.PublicAccess;
+import apidrive.directory.account.Identity;
+import apidrive.door.api.ProblemAnswers;
+import apidrive.wire.Document;
+import jakarta.servlet.Filter;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+
+/**
+ * What a node says about the client whose request it forwards. It travels as a JWT that is signed with the network's
+ * key, so clients cannot forge it.
+ *
+ * @param client       address of the client
+ * @param isSecure     whether the client uses TLS
+ * @param publicAccess the setting of the forwarding node
+ * @param identity     present if the client has a token or session of the forwarding node itself
+ */
+public record Forwarded(String client, boolean isSecure, PublicAccess publicAccess, Optional<Identity> identity) {
+    public static final String HEADER = "Apidrive-Forwarded";
+
+    public static JwtSigner signer(byte[] networkKey, InstantSource clock) {
+        return new MasterKey(networkKey).signer("forwarded requests", clock);
+    }
+
+    /** Returns what {@link #verifier} found in the request; empty if the client sent it to this node. */
+    public static Optional<Forwarded> of(HttpServletRequest request) {
+        return Optional.ofNullable((Forwarded) request.getAttribute(HEADER));
+    }
+
+    /** Returns a filter that verifies the header. In an open network there is no signer, and the header is refused. */
+    public static Filter verifier(Optional<JwtSigner> signer) {
+        return (received, response, chain) -> {
+            HttpServletRequest request = (HttpServletRequest) received;
+            String header = request.getHeader(HEADER);
+            if (header != null) {
+                Optional<Document> claims = signer.flatMap(key -> key.verify(header));
+                if (claims.isEmpty()) {
+                    ProblemAnswers.refusal(WRONG_NETWORK_KEY.because("the node that forwarded this request has another "
+                            + "network key, or its clock is more than " + JwtSigner.LIFETIME.toMinutes()
+                            + " minutes behind"), request).write((HttpServletResponse) response);
+                    return;
+                }
+                request.setAttribute(HEADER, read(claims.get()));
+            }
+            chain.doFilter(request, response);
+        };
+    }
+
+    /** Returns the value of {@link #HEADER}. */
+    public String sign(JwtSigner signer) {
+        return signer.sign(new Document().with("client", client).with("tls", isSecure)
+                .with("access", publicAccess.name()).with("sub", identity.map(Identity::name).orElse(null))
+                .with("admin", identity.filter(Identity::isAdministrator).isPresent())).text();
+    }
+
+    private static Forwarded read(Document claims) {
+        boolean isAdministrator = claims.get("admin", Boolean.class).orElseThrow();
+        return new Forwarded(claims.text("client").orElseThrow(), claims.get("tls", Boolean.class).orElseThrow(),
+                PublicAccess.valueOf(claims.text("access").orElseThrow()),
+                claims.text("sub").map(name -> new Identity(name, Optional.empty(), isAdministrator)));
+    }
+}

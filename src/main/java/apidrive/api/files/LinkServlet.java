@@ -1,0 +1,166 @@
+package apidrive.api.files;
+
+import static apidrive.problem.Problem.FILE_NOT_FOUND;
+import static apidrive.problem.Problem.FORBIDDEN;
+import static apidrive.problem.Problem.MALFORMED;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.Set;
+
+import apidrive.access.Secret;
+import apidrive.api.auth.AuthHeaders;
+import apidrive.directory.Caller;
+import apidrive.directory.FilePath;
+import apidrive.directory.Links;
+import apidrive.directory.Right;
+import apidrive.directory.Share;
+import apidrive.directory.Written;
+import apidrive.door.api.Admission;
+import apidrive.door.api.Answer;
+import apidrive.door.api.Traffic;
+import apidrive.drive.Files;
+import apidrive.problem.ProblemException;
+import apidrive.wire.Document;
+import apidrive.wire.Format;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+
+/**
+ * Serves shared links: {@code /s/{secret}} is the shared file or folder, and {@code /s/{secret}/{path}} is something in
+ * the folder. No answer contains older versions, or the names of the folders above the shared one.
+ */
+public final class LinkServlet extends FileRoutes {
+    private static final long serialVersionUID = 1L;
+    private static final String PATH = "/s";
+    private static final String COOKIE = "apidrive_link";
+    private static final int MAX_UNLOCK_BYTES = 16_384;
+
+    private final transient Links links;
+
+    public LinkServlet(Parts parts, Links links, Traffic traffic, Admission admission) {
+        super(parts, traffic, admission);
+        this.links = links;
+    }
+
+    @Override
+    public Set<String> paths() {
+        return Set.of(PATH);
+    }
+
+    @Override
+    public Optional<String> below() {
+        return Optional.of("/{secret}/{path}");
+    }
+
+    @Override
+    protected Answer answer(HttpServletRequest http) throws IOException {
+        FilePath inLink = FileUrl.path(http, PATH);  // the secret has the place of the space
+        Links.Open link = links.open(inLink.space());
+        if (http.getMethod().equals("POST")) {
+            return unlock(link, http);
+        }
+        requireUnlocked(link, http);
+        FilePath shared = link.share().path();
+        if (!shared.isFolder() && !inLink.isTop()) {
+            throw notFound(inLink);
+        }
+        FileRequest request = new FileRequest(http, shared.resolve(inLink.toString()));
+        Caller caller = link.caller(parts.authenticator().client(http));
+        try {
+            return asPrivate(switch (http.getMethod()) {
+                case "PUT" -> put(request, caller);
+                case "DELETE" -> delete(request, caller);
+                default -> request.has("info") ? request.answer(info(link, caller)) : get(request, link, caller);
+            }).with("Referrer-Policy", "no-referrer").with("X-Robots-Tag", "noindex");
+        } catch (ProblemException e) {
+            if (e.problem() != FILE_NOT_FOUND) {
+                throw e;
+            }
+            throw link.share().rights().has(Right.SEE) ? notFound(inLink)
+                    : FORBIDDEN.because("you do not have the right 'see' here; this link only lets you add files");
+        }
+    }
+
+    /** Gives a browser a cookie for the password, because pictures and downloads cannot send a header. */
+    private Answer unlock(Links.Open link, HttpServletRequest http) throws IOException {
+        if (!FileUrl.query(http).containsKey("unlock") || link.cookie().isEmpty()) {
+            throw MALFORMED.because("POST needs the parameter unlock and a link with a password; add files with PUT");
+        }
+        Document body = Format.JSON.readDocument(http.getInputStream().readNBytes(MAX_UNLOCK_BYTES));
+        requirePassword(link, body.text("Password"), http);
+        return Answer.of(204).with("Set-Cookie",
+                parts.authenticator().cookie(http, COOKIE, link.cookie().get(), PATH + "/" + link.secret()));
+    }
+
+    private void requireUnlocked(Links.Open link, HttpServletRequest http) {
+        String cookie = AuthHeaders.cookie(http, COOKIE).orElse("");
+        if (link.cookie().filter(expected -> !Secret.areEqual(expected, cookie)).isPresent()) {
+            requirePassword(link, AuthHeaders.basicPassword(http), http);
+        }
+    }
+
+    private void requirePassword(Links.Open link, Optional<String> password, HttpServletRequest http) {
+        if (password.isEmpty()) {
+            throw AuthHeaders.unauthenticated(http, "this link needs a password; with curl, add -u :PASSWORD");
+        }
+        if (!links.isPassword(link, password.get(), parts.authenticator().client(http))) {
+            throw AuthHeaders.unauthenticated(http, "that is not the password of this link");
+        }
+    }
+
+    private Document info(Links.Open link, Caller caller) {
+        Share share = link.share();
+        FilePath path = share.path();
+        Document info = path.isFolder()
+                ? new Document().with("Name", path.isTop() ? path.space() : path.name()).with("Kind", "folder")
+                : FileDocuments.file(path.name(), parts.listing().describe(path, caller));
+        return info.with("SharedBy", share.createdBy()).with("Rights", share.rights().texts())
+                .with("EndsAt", share.endsAt().orElse(null)).with("DownloadsLeft",
+                        link.link().maxDownloads().map(limit -> limit - link.link().downloads()).orElse(null));
+    }
+
+    /** Each answer with bytes counts as a download: if ranges did not, a client could read without a limit. */
+    private Answer get(FileRequest request, Links.Open link, Caller caller) {
+        if (request.path().isFolder()) {
+            return list(request, caller);
+        }
+        Files.Open file = parts.files().open(request.path(), caller, Optional.empty());
+        if (request.http().getMethod().equals("HEAD")) {
+            return bytes(request, file);
+        }
+        links.countDownload(link);
+        boolean hasBytes = false;
+        try {
+            Answer answer = bytes(request, file);
+            hasBytes = answer.status() != HttpServletResponse.SC_NOT_MODIFIED;
+            return answer;
+        } finally {
+            if (!hasBytes) {
+                links.uncountDownload(link);
+            }
+        }
+    }
+
+    private Answer put(FileRequest request, Caller caller) throws IOException {
+        FilePath path = request.path();
+        if (path.isFolder()) {
+            if (request.http().getInputStream().read() >= 0) {
+                throw MALFORMED.because("this is a folder; add a slash and the name of the file to the link");
+            }
+            return request.answer(parts.directory().createFolder(path, caller) ? 201 : 200,
+                    new Document().with("Name", path.name()).with("Kind", "folder"));
+        }
+        Written written = parts.files().put(path, caller, request.condition(), upload(request));
+        return request.answer(written.isNew() ? 201 : 200, FileDocuments.file(path.name(), written.version()));
+    }
+
+    private Answer delete(FileRequest request, Caller caller) {
+        parts.trash().add(request.path(), caller, request.condition());
+        return Answer.of(204);
+    }
+
+    private static ProblemException notFound(FilePath inLink) {
+        return FILE_NOT_FOUND.because("this link has no file or folder '" + inLink + "'");
+    }
+}

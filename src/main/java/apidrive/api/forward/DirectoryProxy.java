@@ -1,0 +1,197 @@
+package apidrive.api.forward;
+
+import static apidrive.problem.Problem.DIRECTORY_AWAY;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import apidrive.api.auth.AuthHeaders;
+import apidrive.api.auth.Forwarded;
+import apidrive.api.auth.IdentitySource;
+import apidrive.directory.account.Identity;
+import apidrive.door.api.Answer;
+import apidrive.door.object.CutOff;
+import apidrive.problem.Problem;
+import apidrive.problem.ProblemException;
+import apidrive.wire.Chunk;
+import apidrive.wire.Document;
+import apidrive.wire.Format;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
+import org.apache.hc.client5.http.config.ConnectionConfig;
+import org.apache.hc.client5.http.config.RequestConfig;
+import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
+import org.apache.hc.client5.http.impl.classic.HttpClients;
+import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
+import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpEntity;
+import org.apache.hc.core5.http.config.CharCodingConfig;
+import org.apache.hc.core5.http.io.entity.EntityTemplate;
+import org.apache.hc.core5.http.io.entity.EntityUtils;
+import org.apache.hc.core5.io.CloseMode;
+import org.apache.hc.core5.util.TimeValue;
+import org.apache.hc.core5.util.Timeout;
+
+/** Sends requests to the node that has the directory. Methods throw DIRECTORY_AWAY. Thread-safe. */
+public final class DirectoryProxy implements IdentitySource, AutoCloseable {
+    private static final Timeout CONNECT_LIMIT = Timeout.ofSeconds(5);
+    private static final Timeout READ_LIMIT = Timeout.ofSeconds(60);
+    private static final Timeout WRITE_LIMIT = Timeout.ofHours(1);  // a large copy answers only at its end
+    private static final Duration RETRY = Duration.ofSeconds(5);
+    private static final int MAX_CONNECTIONS = 1_000;  // more than a container has threads
+    private static final int MAX_SESSION_BYTES = 4_096;
+    /** Header fields that belong to one connection, or that the HTTP client or the container writes. */
+    private static final Set<String> NOT_FORWARDED = Set.of("connection", "date", "expect", "host", "keep-alive",
+            "server", "te", "transfer-encoding", "upgrade", "http2-settings");
+
+    private final Supplier<URI> url;
+    private final Function<HttpServletRequest, String> forwarded;
+    private final CloseableHttpClient http = HttpClients.custom().disableAutomaticRetries().disableRedirectHandling()
+            .disableContentCompression().disableCookieManagement().disableDefaultUserAgent()
+            .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create().useSystemProperties()
+                    .setMaxConnTotal(MAX_CONNECTIONS).setMaxConnPerRoute(MAX_CONNECTIONS)
+                    .setConnectionFactory(ManagedHttpClientConnectionFactory.builder().charCodingConfig(
+                            CharCodingConfig.custom().setCharset(StandardCharsets.ISO_8859_1).build()).build())
+                    .setDefaultConnectionConfig(ConnectionConfig.custom().setConnectTimeout(CONNECT_LIMIT)
+                            .setValidateAfterInactivity(TimeValue.ofSeconds(1)).build()).build()).build();
+
+    /**
+     * @param url       returns the URL of the node, without a slash at its end
+     * @param forwarded returns the signed {@link Forwarded} header for a request
+     */
+    public DirectoryProxy(Supplier<URI> url, Function<HttpServletRequest, String> forwarded) {
+        this.url = url;
+        this.forwarded = forwarded;
+    }
+
+    /** Asks the directory whose token or cookie the request has. */
+    @Override
+    public Optional<Identity> find(HttpServletRequest request) {
+        HttpUriRequestBase sent = prepare(request, "GET", "/api/drive/session");
+        copyFields(request, sent, List.of("Authorization", "Cookie"));
+        try (ClassicHttpResponse answer = http.executeOpen(null, sent, null)) {
+            if (answer.getCode() == Problem.UNAUTHENTICATED.status() || answer.getCode() == Problem.LOCKED_OUT.status()) {
+                return Optional.empty();
+            }
+            if (answer.getCode() != HttpServletResponse.SC_OK) {
+                throw new IOException("status " + answer.getCode());
+            }
+            Document session = Format.JSON.readDocument(EntityUtils.toByteArray(answer.getEntity(), MAX_SESSION_BYTES));
+            return session.text("Name").map(name -> new Identity(name, session.text("AccountId").map(UUID::fromString),
+                    session.get("IsAdministrator", Boolean.class).orElse(false)));
+        } catch (IOException e) {
+            throw away(e);
+        }
+    }
+
+    /** Forwards a request, with {@code prefix} before its path. The caller must write the answer. */
+    Answer forward(HttpServletRequest request, String prefix) {
+        String query = request.getQueryString() == null ? "" : "?" + request.getQueryString();
+        String path = prefix + request.getRequestURI().substring(request.getContextPath().length()) + query;
+        HttpUriRequestBase sent = prepare(request, request.getMethod(),
+                new String(path.getBytes(UTF_8), StandardCharsets.ISO_8859_1));
+        copyFields(request, sent, Collections.list(request.getHeaderNames()));
+        sent.removeHeaders("Content-Length");
+        if (!AuthHeaders.isCrossOrigin(request)) {
+            sent.removeHeaders("Origin");  // the other node would compare it with its own host
+        }
+        addBody(request, sent);
+        try {
+            return answer(request, http.executeOpen(null, sent, null)).afterwards(sent::cancel);
+        } catch (IOException e) {
+            throw away(e);
+        }
+    }
+
+    @Override
+    public void close() {
+        http.close(CloseMode.IMMEDIATE);
+    }
+
+    private HttpUriRequestBase prepare(HttpServletRequest request, String method, String path) {
+        if (Forwarded.of(request).isPresent()) {
+            throw DIRECTORY_AWAY.because("two nodes forward requests for files to each other: the node that has the "
+                    + "directory must start without APIDRIVE_DIRECTORY_NODE");
+        }
+        URI node = url.get();
+        HttpUriRequestBase sent = new HttpUriRequestBase(method, node);
+        sent.setPath(node.getRawPath() + path);
+        sent.setConfig(RequestConfig.custom().setAuthenticationEnabled(false).setProtocolUpgradeEnabled(false)
+                .setResponseTimeout(Set.of("PUT", "POST").contains(method) ? WRITE_LIMIT : READ_LIMIT).build());
+        sent.setHeader(Forwarded.HEADER, forwarded.apply(request));
+        return sent;
+    }
+
+    private static void copyFields(HttpServletRequest request, HttpUriRequestBase sent, List<String> names) {
+        names.stream().filter(DirectoryProxy::isForwarded).forEach(name ->
+                Collections.list(request.getHeaders(name)).forEach(value -> sent.addHeader(name, value)));
+    }
+
+    private static void addBody(HttpServletRequest request, HttpUriRequestBase sent) {
+        long length = request.getContentLengthLong();
+        if (length == 0 || length < 0 && !Set.of("PUT", "POST").contains(request.getMethod())) {
+            return;
+        }
+        if (length < 0 || length > Chunk.MAX_BYTES) {
+            sent.setHeader("Expect", "100-continue");  // a refusal then arrives before the bytes are sent
+        }
+        sent.setEntity(new EntityTemplate(length, null, null, out -> {
+            boolean isComplete = false;
+            try {
+                request.getInputStream().transferTo(out);
+                isComplete = true;
+            } finally {
+                if (!isComplete) {
+                    sent.cancel();  // otherwise the library ends a chunked body properly, and half a file is stored
+                }
+            }
+        }));
+    }
+
+    private Answer answer(HttpServletRequest request, ClassicHttpResponse received) {
+        Answer answer = Answer.of(received.getCode());
+        String theirs = Pattern.quote(url.get().getRawPath() + "/");
+        String ours = Matcher.quoteReplacement(request.getContextPath() + "/");
+        for (Header field : received.getHeaders()) {
+            if (isForwarded(field.getName())) {
+                answer.with(field.getName(), switch (field.getName().toLowerCase(Locale.ROOT)) {
+                    case "location" -> field.getValue().replaceFirst("^" + theirs, ours);
+                    case "set-cookie" -> field.getValue().replaceFirst("Path=" + theirs, "Path=" + ours);
+                    default -> field.getValue();
+                });
+            }
+        }
+        HttpEntity body = received.getEntity();
+        return body == null ? answer : answer.body(out -> CutOff.guard(request, "answer of another server", () -> {
+            try {
+                body.getContent().transferTo(out);
+            } catch (IOException e) {
+                throw away(e);  // an IOException would let an incomplete answer end as if it were complete
+            }
+        }));
+    }
+
+    private static boolean isForwarded(String name) {
+        return !NOT_FORWARDED.contains(name.toLowerCase(Locale.ROOT));
+    }
+
+    private static ProblemException away(IOException cause) {
+        return DIRECTORY_AWAY.because("the node that has the directory does not answer", RETRY, cause);
+    }
+}

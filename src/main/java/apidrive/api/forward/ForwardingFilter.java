@@ -1,0 +1,50 @@
+package apidrive.api.forward;
+
+import java.io.IOException;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import apidrive.api.auth.AccessFilter;
+import apidrive.door.api.Answer;
+import apidrive.door.api.Drain;
+import apidrive.door.api.ProblemAnswers;
+import apidrive.door.api.RequestPath;
+import apidrive.door.api.Traffic;
+import jakarta.servlet.Filter;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+
+/** Forwards the routes of the native API that need the directory. */
+public record ForwardingFilter(DirectoryProxy proxy, Traffic traffic) implements Filter {
+    private static final Set<String> ADMIN = Set.of("/api/admin/accounts", "/api/admin/spaces", "/api/admin/files",
+            "/api/admin/sos", "/api/admin/dtfc", "/api/admin/network/release");
+
+    @Override
+    public void doFilter(ServletRequest received, ServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        HttpServletRequest request = (HttpServletRequest) received;
+        String path = RequestPath.of(request).toLowerCase(Locale.ROOT);
+        if (Stream.of(AccessFilter.FILES, AccessFilter.ACCOUNTS, ADMIN).anyMatch(all -> RequestPath.isIn(path, all))) {
+            traffic.answer(request, (HttpServletResponse) response, () -> forward(request));
+        } else {
+            chain.doFilter(request, response);
+        }
+    }
+
+    private Answer forward(HttpServletRequest request) {
+        try {
+            Answer answer = proxy.forward(request, "");
+            if (answer.status() >= HttpServletResponse.SC_BAD_REQUEST) {
+                Drain.drain(request);
+            }
+            return answer;
+        } catch (RuntimeException e) {
+            return ProblemAnswers.refusal(e, request);
+        }
+    }
+}

@@ -1,0 +1,17 @@
+package apidrive.config;
+
+import java.util.Locale;
+
+/** What clients may do without signing in. Shared links and the rights of addresses work in each case. */
+public enum PublicAccess {
+    NONE, READ, WRITE;
+
+    /** The value of the setting. */
+    public String text() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    public boolean includes(PublicAccess other) {
+        return compareTo(other) >= 0;
+    }
+}

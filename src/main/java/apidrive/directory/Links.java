@@ -1,0 +1,76 @@
+package apidrive.directory;
+
+import static apidrive.problem.Problem.LINK_NOT_FOUND;
+
+import java.time.InstantSource;
+import java.util.Optional;
+
+import apidrive.access.Argon2Hash;
+import apidrive.access.Secret;
+import apidrive.access.SignInLock;
+import apidrive.sql.Database;
+import apidrive.sql.Sql;
+
+/** Opens shared links, checks their passwords, and counts their downloads. Thread-safe. */
+public final class Links {
+    private static final String FIND = Share.SELECT + """
+            WHERE subject = ? AND top = '/' AND author.is_disabled IS NOT TRUE
+              AND (ends_at IS NULL OR ends_at > now()) AND (max_downloads IS NULL OR downloads < max_downloads)""";
+    private static final String COUNT = """
+            UPDATE apidrive.share SET downloads = downloads + 1
+             WHERE id = ? AND (max_downloads IS NULL OR downloads < max_downloads)""";
+    private static final String UNCOUNT = "UPDATE apidrive.share SET downloads = downloads - 1 WHERE id = ?";
+
+    /** A link that works, and its secret. */
+    public record Open(Share share, Share.Link link, String secret) {
+        /** A client with this link, which has no other rights. */
+        public Caller caller(String client) {
+            return Caller.ofSubject("link " + share.id(), client, share.subject());
+        }
+
+        /** What a browser gets for the right password, and sends in its place; empty if there is no password. */
+        public Optional<String> cookie() {
+            return link.passwordHash().map(hash -> Secret.derived(secret, hash));
+        }
+    }
+
+    private final Database database;
+    private final SignInLock lock;
+
+    public Links(Database database, InstantSource clock) {
+        this.database = database;
+        this.lock = new SignInLock(database, clock);
+    }
+
+    /**
+     * Finds a link, without checking its password. Throws LINK_NOT_FOUND if it is unknown, has ended or is used up, if
+     * its file is in the trash, or if its creator is disabled.
+     */
+    public Open open(String secret) {
+        return database.inTransactionByIndex(connection ->
+                Sql.first(connection, FIND, Share::of, Subjects.link(secret)))
+                .map(share -> new Open(share, share.link().orElseThrow(), secret)).orElseThrow(Links::ended);
+    }
+
+    /** Whether this is the password of the link. Throws LOCKED_OUT. */
+    public boolean isPassword(Open open, String password, String client) {
+        return lock.attempt("link " + open.share().id(), client,
+                () -> open.link().passwordHash().filter(hash -> Argon2Hash.matches(hash, password))).isPresent();
+    }
+
+    /** Counts a download before its bytes are sent. Throws LINK_NOT_FOUND if other clients got the last ones. */
+    public void countDownload(Open open) {
+        if (database.autocommit(connection -> Sql.run(connection, COUNT, open.share().id())) == 0) {
+            throw ended();
+        }
+    }
+
+    /** Takes back {@link #countDownload} if the answer has no bytes after all. */
+    public void uncountDownload(Open open) {
+        database.autocommit(connection -> Sql.run(connection, UNCOUNT, open.share().id()));
+    }
+
+    private static RuntimeException ended() {
+        return LINK_NOT_FOUND.because("this link does not exist or has ended; ask for a new one");
+    }
+}

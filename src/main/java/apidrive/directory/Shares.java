@@ -1,0 +1,183 @@
+package apidrive.directory;
+
+import static apidrive.problem.Problem.FORBIDDEN;
+import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.problem.Problem.NOT_FOUND;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.access.Argon2Hash;
+import apidrive.access.MasterKey;
+import apidrive.access.Secret;
+import apidrive.directory.PathLookup.Found;
+import apidrive.sql.Database;
+import apidrive.sql.Sql;
+
+/**
+ * Creates, lists and deletes shares. Only the owner of a space, the members of its group and administrators can share,
+ * so a share never leads to another one. Thread-safe.
+ */
+public final class Shares {
+    /** Shares in a page of a list. */
+    public static final int PAGE = 1_000;
+
+    /** Waits for a change of the account or its groups, which deletes the shares that it may no longer have. */
+    private static final String LOCK_CREATOR = """
+            SELECT is_administrator AND NOT is_disabled FROM apidrive.account WHERE account = ? FOR SHARE""";
+    private static final String OWNER = "SELECT account FROM apidrive.space WHERE name = ? AND account IS NOT NULL";
+    private static final String DELETE_RIGHT = """
+            DELETE FROM apidrive.right WHERE space = ? AND entry = ? AND subject = ?""";
+    private static final String INSERT = """
+            WITH granted AS (
+                INSERT INTO apidrive.right
+                       (space, entry, subject, is_for_all, may_see, may_read, may_add, may_change, may_delete, ends_at)
+                VALUES (?, ?, ?, true, ?, ?, ?, ?, ?, ?) RETURNING space, entry, subject)
+            INSERT INTO apidrive.share (space, entry, subject, id, creator, created_at, secret, password, max_downloads)
+            SELECT space, entry, subject, ?, ?::uuid, now(), ?, ?, ?::integer FROM granted""";
+    private static final String BY_ID = Share.SELECT + "WHERE id = ?";
+    private static final String GIVEN = Share.SELECT + """
+            WHERE id > ? AND ('account ' || space.account = ANY (?) OR creator = ?::uuid OR creator IS NULL AND ?)
+            ORDER BY id LIMIT ?""";
+    private static final String RECEIVED = Share.SELECT + """
+            WHERE id > ? AND subject = ANY (?) AND top = '/' AND (ends_at IS NULL OR ends_at > now())
+            ORDER BY id LIMIT ?""";
+    private static final String DELETE = """
+            DELETE FROM apidrive.right AS granted USING apidrive.share
+             WHERE (granted.space, granted.entry, granted.subject) = (share.space, share.entry, share.subject)
+            """;
+    private static final String DELETE_ONE = DELETE + "AND id = ? RETURNING share.space";
+    private static final String DELETE_ALL_OF = DELETE + "AND (creator = ? OR share.subject = ?)";
+    private static final String DELETE_UNAUTHORIZED = DELETE + """
+            AND creator = ? AND NOT (SELECT is_administrator FROM apidrive.account WHERE account = creator)
+            AND (SELECT account FROM apidrive.space WHERE space.space = share.space)
+                <> ALL (creator || ARRAY(SELECT group_id FROM apidrive.membership WHERE member = creator))""";
+
+    /** What a share allows, and until when. */
+    public record Grant(FilePath path, Rights rights, Optional<Instant> endsAt) {
+    }
+
+    private final Directory directory;
+    private final Database database;
+    private final MasterKey key;
+
+    public Shares(Directory directory, Database database, MasterKey key) {
+        this.directory = directory;
+        this.database = database;
+        this.key = key;
+    }
+
+    /**
+     * Shares with one of {@link Subjects}, in place of its earlier share of the same file or folder. Throws
+     * FILE_NOT_FOUND, FORBIDDEN and MALFORMED.
+     */
+    public Share create(Grant grant, String subject, Caller caller) {
+        return create(grant, subject, Optional.empty(), caller);
+    }
+
+    /** Creates a link with a new secret. Throws FILE_NOT_FOUND, FORBIDDEN and MALFORMED. */
+    public Share createLink(Grant grant, Optional<String> password, Optional<Integer> maxDownloads, Caller caller) {
+        String secret = Secret.random();
+        Share.Link link = new Share.Link(key.encrypt(secret), password.map(Argon2Hash::of), maxDownloads, 0);
+        return create(grant, Subjects.link(secret), Optional.of(link), caller);
+    }
+
+    /**
+     * Returns the secret of a link to its creator; empty if the master key has changed. Other members of a group do not
+     * get it, because they would still know it after leaving the group.
+     */
+    public Optional<String> secret(Share share, Caller caller) {
+        return share.link().filter(link -> share.creator().equals(caller.account()))
+                .flatMap(link -> key.decrypt(link.encryptedSecret()));
+    }
+
+    /** Returns a page of the shares in the caller's spaces and of those that it created, sorted by id. */
+    public List<Share> given(Caller caller, UUID after) {
+        return database.inTransactionByIndex(connection -> Sql.rows(connection, GIVEN, Share::of, after,
+                caller.subjects(connection), caller.account().orElse(null), caller.isAdministrator(), PAGE));
+    }
+
+    /** Returns a page of the valid shares with the caller's account and groups, sorted by id. */
+    public List<Share> received(Caller caller, UUID after) {
+        return database.inTransactionByIndex(connection -> Sql.rows(connection, RECEIVED, Share::of, after,
+                connection.createArrayOf("text", caller.accountAndGroups(connection).toArray()), PAGE));
+    }
+
+    /** Deletes a share. Throws NOT_FOUND, also if the caller may not share in its space. */
+    public void delete(UUID id, Caller caller) {
+        database.inTransactionByIndex(connection -> {
+            Optional<Share> share = Sql.first(connection, BY_ID, Share::of, id);
+            if (share.isEmpty() || !mayShare(connection, owner(connection, share.get().path()), caller)) {
+                throw NOT_FOUND.because("you have no share " + id);
+            }
+            for (int space : Sql.rows(connection, DELETE_ONE, row -> row.getInt(1), id)) {
+                ChangeTable.add(connection, space, caller, directory.now(), "unshare", describe(share.get()));
+            }
+            return null;
+        });
+    }
+
+    /** Deletes the shares that an account created in spaces where it may no longer share. */
+    public static void deleteUnauthorized(Connection connection, UUID creator) throws SQLException {
+        Sql.run(connection, DELETE_UNAUTHORIZED, creator);
+    }
+
+    /** Deletes the shares that an account or group has created or received. */
+    public static void deleteAllOf(Connection connection, UUID account) throws SQLException {
+        Sql.run(connection, DELETE_ALL_OF, account, Subjects.account(account));
+    }
+
+    private Share create(Grant grant, String subject, Optional<Share.Link> link, Caller caller) {
+        Rights rights = grant.rights();
+        if (rights.granted().isEmpty() || rights.has(Right.ADD) && !grant.path().isFolder()) {
+            throw MALFORMED.because("a share needs at least one right, and only a folder can have the right 'add'");
+        }
+        return directory.change(grant.path(), false, caller, change -> {
+            Connection connection = change.connection();
+            Found found = PathLookup.require(connection, grant.path(), caller);
+            String owner = owner(connection, grant.path());
+            if (!mayShare(connection, owner, caller)) {
+                throw FORBIDDEN.because("you can share only what is in your own space or in that of your group");
+            }
+            if (subject.equals(owner)) {
+                throw MALFORMED.because("the owner of the space has all rights already");
+            }
+            UUID id = UUID.randomUUID();
+            Sql.run(connection, DELETE_RIGHT, found.space(), found.last(), subject);
+            Sql.run(connection, INSERT, found.space(), found.last(), subject, rights.has(Right.SEE),
+                    rights.has(Right.READ), rights.has(Right.ADD), rights.has(Right.CHANGE), rights.has(Right.DELETE),
+                    grant.endsAt().orElse(null), id, caller.account().orElse(null),
+                    link.map(Share.Link::encryptedSecret).orElse(null),
+                    link.flatMap(Share.Link::passwordHash).orElse(null),
+                    link.flatMap(Share.Link::maxDownloads).orElse(null));
+            Share share = Sql.first(connection, BY_ID, Share::of, id).orElseThrow();
+            change.log(found.space(), "share", describe(share));
+            return share;
+        });
+    }
+
+    /** Returns the subject of the account or group that owns the space. */
+    private static String owner(Connection connection, FilePath path) throws SQLException {
+        return Sql.first(connection, OWNER, row -> Subjects.account(row.getObject(1, UUID.class)), path.space())
+                .orElseThrow(() -> FORBIDDEN.because("files in a public space cannot be shared; send their URL, or "
+                        + "copy them to your own space"));
+    }
+
+    private static boolean mayShare(Connection connection, String owner, Caller caller) throws SQLException {
+        if (caller.account().isEmpty()) {
+            return caller.isAdministrator();
+        }
+        boolean isAdministrator = Sql.first(connection, LOCK_CREATOR, row -> row.getBoolean(1), caller.account().get())
+                .orElse(false);
+        return isAdministrator && caller.isAdministrator() || caller.accountAndGroups(connection).contains(owner);
+    }
+
+    private static String describe(Share share) {
+        return share.path() + " → " + share.kind() + " " + share.with().orElse(share.id().toString()) + " "
+                + share.rights().texts();
+    }
+}

@@ -1,0 +1,164 @@
+package apidrive.directory;
+
+import static apidrive.problem.Problem.FOLDER_NOT_EMPTY;
+import static apidrive.problem.Problem.NOT_FOUND;
+import static apidrive.problem.Problem.QUOTA_EXCEEDED;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.access.Audit;
+import apidrive.problem.ProblemException;
+import apidrive.sql.Database;
+import apidrive.sql.Sql;
+
+/**
+ * The rows of {@code space}: creation, locks and quotas. A quota counts the bytes of all contents, so it includes older
+ * versions and the trash, and copies count once. Static methods run in the caller's transaction. Thread-safe.
+ */
+public final class Spaces {
+    private static final int LOCK_CLASS = 0x64697265;  // any number that no other advisory lock uses
+    /** The same round trip turns off plans that read whole tables, like {@link Database#inTransactionByIndex}. */
+    private static final String LOCK = """
+            SELECT set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true),
+                   pg_advisory_xact_lock(?, hashtext(?))""";
+    private static final String LOCK_SHARED = LOCK.replace("xact_lock", "xact_lock_shared");
+    private static final String TRY_LOCK = "SELECT pg_try_advisory_xact_lock_shared(?, hashtext(?))";
+    private static final String CREATE = """
+            WITH created AS (INSERT INTO apidrive.space (name, account) VALUES (?, ?) RETURNING space),
+            top AS (
+                INSERT INTO apidrive.entry (space, key, modified_at)
+                SELECT space, key, now() FROM created, (VALUES ('/'), ('trash/')) AS folder (key)
+                RETURNING space, entry, key)
+            INSERT INTO apidrive.right
+                   (space, entry, subject, is_for_all, may_see, may_read, may_add, may_change, may_delete)
+            SELECT space, entry, ?, true, true, true, true, true, true FROM top WHERE key = '/'""";
+    private static final String ANY_ENTRY = """
+            SELECT entry FROM apidrive.space JOIN apidrive.entry USING (space)
+             WHERE name = ? AND parent IS NOT NULL LIMIT 1""";
+    private static final String DELETE = """
+            WITH deleted AS (DELETE FROM apidrive.space WHERE name = ? RETURNING space)
+            DELETE FROM apidrive.entry WHERE space = (SELECT space FROM deleted) AND parent IS NULL""";
+    private static final String ROOM = """
+            SELECT GREATEST(0, quota - used) FROM apidrive.space WHERE name = ? AND quota IS NOT NULL""";
+    private static final String ADD_USED = """
+            UPDATE apidrive.space SET used = used + ? WHERE name = ? AND quota IS NOT NULL RETURNING used > quota""";
+    private static final String SET_QUOTA = """
+            UPDATE apidrive.space
+               SET quota = ?, used = CASE WHEN ? THEN
+                   (SELECT COALESCE(sum(size), 0) FROM apidrive.content WHERE content.space = space.space) END
+             WHERE name = ?""";
+    private static final String OF_ACCOUNT = """
+            SELECT name FROM apidrive.space
+             WHERE account = ANY (?::uuid || ARRAY(SELECT group_id FROM apidrive.membership WHERE member = ?))
+             ORDER BY account <> ?, name""";
+    /** A content with several uses counts as the first of: current version (1), older version (2), trash (3). */
+    private static final String USAGE = """
+            WITH RECURSIVE chosen AS (
+                SELECT space, quota, is_group FROM apidrive.space LEFT JOIN apidrive.account USING (account)
+                 WHERE space.name = ?),
+            trashed AS (
+                SELECT space, entry FROM chosen JOIN apidrive.trash USING (space)
+                 UNION ALL
+                SELECT entry.space, entry.entry
+                  FROM trashed JOIN apidrive.entry ON entry.space = trashed.space AND entry.parent = trashed.entry),
+            sizes AS (
+                SELECT size, min(CASE WHEN trashed.entry IS NOT NULL THEN 3
+                                      WHEN version.version < entry.version THEN 2 ELSE 1 END) AS use
+                  FROM chosen JOIN apidrive.content USING (space) JOIN apidrive.version USING (space, content)
+                  JOIN apidrive.entry USING (space, entry) LEFT JOIN trashed USING (space, entry)
+                 GROUP BY content, size)
+            SELECT is_group, quota, sums.*
+              FROM chosen, (SELECT sum(size) FILTER (WHERE use = 1), sum(size) FILTER (WHERE use = 2),
+                                   sum(size) FILTER (WHERE use = 3) FROM sizes) AS sums""";
+
+    /** The quota of a space, and the bytes of its current versions, older versions and trash. */
+    public record Usage(String name, boolean isGroup, Optional<Long> quota, long files, long versions, long trash) {
+    }
+
+    private final Database database;
+
+    public Spaces(Database database) {
+        this.database = database;
+    }
+
+    /** Counts the bytes of a space; this reads all its rows. Throws NOT_FOUND. */
+    public Usage usage(String name) {
+        return database.autocommit(connection -> Sql.first(connection, USAGE, row -> new Usage(name, row.getBoolean(1),
+                Optional.ofNullable(row.getObject(2, Long.class)), row.getLong(3), row.getLong(4), row.getLong(5)),
+                name)).orElseThrow(() -> unknown(name));
+    }
+
+    /** Returns the name of the account's own space, then those of its groups. */
+    public List<String> of(UUID account) {
+        return database.autocommit(connection ->
+                Sql.rows(connection, OF_ACCOUNT, row -> row.getString(1), account, account, account));
+    }
+
+    /** Sets the quota in bytes, or removes it. A space above its quota keeps its files. Throws NOT_FOUND. */
+    public void setQuota(String name, Optional<Long> quota, Audit.Actor actor) {
+        database.inTransaction(connection -> {
+            lock(connection, name, true);
+            if (Sql.run(connection, SET_QUOTA, quota.orElse(null), quota.isPresent(), name) == 0) {
+                throw unknown(name);
+            }
+            Audit.done(connection, actor, "set-quota", name + " " + quota.map(Object::toString).orElse("none"));
+            return null;
+        });
+    }
+
+    /** Creates the private space of an account or group, which gets all rights to it. */
+    public static void create(Connection connection, String name, UUID account) throws SQLException {
+        Sql.run(connection, CREATE, name, account, Subjects.account(account));
+    }
+
+    /** Deletes a space. Throws FOLDER_NOT_EMPTY if it contains anything, in the trash or outside. */
+    public static void delete(Connection connection, String name) throws SQLException {
+        lock(connection, name, true);
+        if (Sql.first(connection, ANY_ENTRY, row -> true, name).isPresent()) {
+            throw FOLDER_NOT_EMPTY.because("the space '" + name + "' or its trash still contains files or folders; "
+                    + "delete them first");
+        }
+        Sql.run(connection, DELETE, name);
+    }
+
+    /** The error for a file that does not fit into the quota. */
+    public static ProblemException quotaExceeded() {
+        return QUOTA_EXCEEDED.because("the file does not fit into the quota, which also counts older versions and the "
+                + "trash; delete files, empty the trash, or ask an administrator for more space");
+    }
+
+    static void lock(Connection connection, String name, boolean isExclusive) throws SQLException {
+        Sql.rows(connection, isExclusive ? LOCK : LOCK_SHARED, row -> row, LOCK_CLASS, name);
+    }
+
+    /** Takes the shared lock, unless the transaction would have to wait for it. */
+    static boolean tryLock(Connection connection, String name) throws SQLException {
+        return Sql.first(connection, TRY_LOCK, row -> row.getBoolean(1), LOCK_CLASS, name).orElseThrow();
+    }
+
+    static long room(Connection connection, String name) throws SQLException {
+        return Sql.first(connection, ROOM, row -> row.getLong(1), name).orElse(Long.MAX_VALUE);
+    }
+
+    /**
+     * Counts added bytes, or freed ones if negative. The transaction has locked the space, and calls this last, because
+     * other writers then wait for its commit. Throws QUOTA_EXCEEDED.
+     */
+    static void addUsed(Connection connection, String name, long bytes) throws SQLException {
+        if (bytes == 0) {
+            return;
+        }
+        boolean isOver = Sql.first(connection, ADD_USED, row -> row.getBoolean(1), bytes, name).orElse(false);
+        if (isOver && bytes > 0) {
+            throw quotaExceeded();
+        }
+    }
+
+    private static ProblemException unknown(String name) {
+        return NOT_FOUND.because("there is no space '" + name + "'");
+    }
+}

@@ -1,0 +1,36 @@
+package apidrive.directory.account;
+
+import static apidrive.problem.Problem.MALFORMED;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
+
+/**
+ * The account of a person, or a group.
+ *
+ * @param hasPassword false until the person accepts the invitation
+ * @param members     names of the members of a group, sorted
+ */
+public record Account(UUID id, String name, String displayName, boolean isGroup, boolean isAdministrator,
+        boolean isDisabled, boolean hasPassword, List<String> members, Instant createdAt) {
+    private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");
+    private static final int MAX_LABEL = 64;
+
+    /** Returns a name in lower case, as it is stored; empty if no account can have it. */
+    static Optional<String> parseName(String text) {
+        return Optional.of(text.strip().toLowerCase(Locale.ROOT)).filter(NAME.asMatchPredicate());
+    }
+
+    /** Returns a display name, or the name of a credential, without spaces around it. Throws MALFORMED. */
+    static String label(String text) {
+        String label = text.strip();
+        if (label.isEmpty() || label.length() > MAX_LABEL || label.chars().anyMatch(Character::isISOControl)) {
+            throw MALFORMED.because("a name must have 1 to " + MAX_LABEL + " characters, and no control characters");
+        }
+        return label;
+    }
+}

@@ -1,0 +1,174 @@
+package apidrive.directory.account;
+
+import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.problem.Problem.NAME_TAKEN;
+import static apidrive.problem.Problem.NOT_FOUND;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.access.Audit;
+import apidrive.directory.FilePath;
+import apidrive.directory.Shares;
+import apidrive.directory.Spaces;
+import apidrive.directory.Subjects;
+import apidrive.sql.Database;
+import apidrive.sql.Instants;
+import apidrive.sql.Sql;
+
+/** Accounts, groups and their members. Each change is one transaction with its row in the audit log. Thread-safe. */
+public final class Accounts {
+    private static final int MAX_SUGGESTIONS = 20;
+    private static final String SELECT = """
+            SELECT account, name, display_name, is_group, is_administrator, is_disabled,
+                   EXISTS (SELECT FROM apidrive.credential WHERE account = found.account AND kind = 'password'),
+                   ARRAY(SELECT name FROM apidrive.membership JOIN apidrive.account ON account = member
+                          WHERE group_id = found.account ORDER BY name),
+                   created_at
+              FROM apidrive.account AS found
+            """;
+    private static final String ALL = SELECT + "ORDER BY name";
+    private static final String BY_NAME = SELECT + "WHERE name = ?";
+    private static final String LOCK = BY_NAME + " FOR NO KEY UPDATE";
+    private static final String BY_PREFIX = SELECT + """
+            WHERE NOT is_disabled AND (starts_with(name, ?) OR starts_with(lower(display_name), ?))
+            ORDER BY name LIMIT ?""";
+    private static final String INSERT = """
+            INSERT INTO apidrive.account (name, display_name, is_group, is_administrator) VALUES (?, ?, ?, ?)
+                ON CONFLICT (name) DO NOTHING RETURNING account""";
+    private static final String UPDATE = """
+            UPDATE apidrive.account SET display_name = ?, is_administrator = ?, is_disabled = ? WHERE account = ?""";
+    private static final String DELETE = "DELETE FROM apidrive.account WHERE account = ?";
+    private static final String ADD_MEMBER = """
+            INSERT INTO apidrive.membership (member, group_id) VALUES (?, ?) ON CONFLICT DO NOTHING""";
+    private static final String REMOVE_MEMBER = "DELETE FROM apidrive.membership WHERE member = ? AND group_id = ?";
+
+    /** A new account or group. Without a display name, people see its name. */
+    public record Draft(String name, Optional<String> displayName, boolean isGroup, boolean isAdministrator) {
+    }
+
+    /** Changes of an account; empty values stay as they are. */
+    public record Update(Optional<String> displayName, Optional<Boolean> isAdministrator,
+            Optional<Boolean> isDisabled) {
+    }
+
+    private final Database database;
+
+    public Accounts(Database database) {
+        this.database = database;
+    }
+
+    /** Returns all accounts and groups, sorted by name. */
+    public List<Account> all() {
+        return database.autocommit(connection -> Sql.rows(connection, ALL, Accounts::account));
+    }
+
+    /** Returns up to 20 groups and enabled accounts whose name or display name begins with {@code prefix}. */
+    public List<Account> suggest(String prefix) {
+        String lower = prefix.isBlank() ? "" : Account.label(prefix).toLowerCase(Locale.ROOT);
+        return database.autocommit(connection ->
+                Sql.rows(connection, BY_PREFIX, Accounts::account, lower, lower, MAX_SUGGESTIONS));
+    }
+
+    /** Returns the account or group with this name, in any case. Throws NOT_FOUND. */
+    public Account get(String name) {
+        return database.autocommit(connection -> find(connection, BY_NAME, name));
+    }
+
+    /** Creates an account without a password, or a group, and its space. Throws MALFORMED and NAME_TAKEN. */
+    public Account create(Draft draft, Audit.Actor actor) {
+        return database.inTransaction(connection -> create(connection, draft, actor));
+    }
+
+    static Account create(Connection connection, Draft draft, Audit.Actor actor) throws SQLException {
+        String name = Account.parseName(draft.name()).orElseThrow(() -> MALFORMED.because(
+                "a name has 1 to 64 letters (a-z), digits, dots, hyphens or underscores, and begins with a letter or "
+                        + "digit"));
+        if (draft.isGroup() && draft.isAdministrator()) {
+            throw MALFORMED.because("a group cannot be an administrator");
+        }
+        Optional<UUID> id = FilePath.isPublic(name) || name.equals(Subjects.EVERYBODY) ? Optional.empty()
+                : Sql.first(connection, INSERT, row -> row.getObject(1, UUID.class), name,
+                        Account.label(draft.displayName().filter(text -> !text.isBlank()).orElse(name)),
+                        draft.isGroup(), draft.isAdministrator());
+        Spaces.create(connection, name, id.orElseThrow(() -> NAME_TAKEN.because("the name '" + name + "' is in use")));
+        Audit.done(connection, actor, draft.isGroup() ? "create-group" : "create-account",
+                name + (draft.isAdministrator() ? " administrator" : ""));
+        return lock(connection, name);
+    }
+
+    /**
+     * Changes an account. Disabling it ends its sessions. An account that stops being an administrator loses the shares
+     * that it created in the spaces of others. Throws NOT_FOUND and MALFORMED.
+     */
+    public void update(String name, Update update, Audit.Actor actor) {
+        database.inTransaction(connection -> {
+            Account account = lock(connection, name);
+            boolean isAdministrator = update.isAdministrator().orElse(account.isAdministrator());
+            boolean isDisabled = update.isDisabled().orElse(account.isDisabled());
+            if (account.isGroup() && (isAdministrator || isDisabled)) {
+                throw MALFORMED.because("a group can neither be an administrator nor be disabled");
+            }
+            Sql.run(connection, UPDATE, Account.label(update.displayName().orElse(account.displayName())),
+                    isAdministrator, isDisabled, account.id());
+            if (isDisabled) {
+                Sessions.endAll(connection, account.id());
+            }
+            Shares.deleteUnauthorized(connection, account.id());
+            Audit.done(connection, actor, "change-account",
+                    account.name() + " administrator=" + isAdministrator + " disabled=" + isDisabled);
+            return null;
+        });
+    }
+
+    /** Deletes an account or group. Throws NOT_FOUND, and FOLDER_NOT_EMPTY if its space or trash contains anything. */
+    public void delete(String name, Audit.Actor actor) {
+        database.inTransaction(connection -> {
+            Account account = find(connection, BY_NAME, name);
+            Spaces.delete(connection, account.name());
+            Shares.deleteAllOf(connection, account.id());
+            Audit.done(connection, actor, "delete-account", account.name());
+            return Sql.run(connection, DELETE, account.id());
+        });
+    }
+
+    /**
+     * Adds a person to a group, or removes one. A former member loses the shares that they created in the group's
+     * space, because these could give them access again. Throws NOT_FOUND and MALFORMED.
+     */
+    public void setMember(String groupName, String memberName, boolean isMember, Audit.Actor actor) {
+        database.inTransaction(connection -> {
+            Account group = find(connection, BY_NAME, groupName);
+            Account member = lock(connection, memberName);
+            if (!group.isGroup() || member.isGroup()) {
+                throw MALFORMED.because("only a group has members, and only a person can be a member");
+            }
+            Sql.run(connection, isMember ? ADD_MEMBER : REMOVE_MEMBER, member.id(), group.id());
+            Shares.deleteUnauthorized(connection, member.id());
+            Audit.done(connection, actor, isMember ? "add-member" : "remove-member",
+                    group.name() + " " + member.name());
+            return null;
+        });
+    }
+
+    /** Returns an account, and locks its row until the transaction ends. Throws NOT_FOUND. */
+    static Account lock(Connection connection, String name) throws SQLException {
+        return find(connection, LOCK, name);
+    }
+
+    private static Account find(Connection connection, String sql, String name) throws SQLException {
+        return Sql.first(connection, sql, Accounts::account, Account.parseName(name).orElse(""))
+                .orElseThrow(() -> NOT_FOUND.because("there is no account or group '" + name + "'"));
+    }
+
+    private static Account account(ResultSet row) throws SQLException {
+        return new Account(row.getObject(1, UUID.class), row.getString(2), row.getString(3), row.getBoolean(4),
+                row.getBoolean(5), row.getBoolean(6), row.getBoolean(7),
+                List.of((String[]) row.getArray(8).getArray()), Instants.instant(row, 9));
+    }
+}

@@ -1,0 +1,50 @@
+package apidrive.directory.account;
+
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * A credential without its secret.
+ *
+ * @param identity the client that it authenticates
+ * @param usedAt   last use, to the minute; empty before the first
+ * @param endsAt   empty if it works until it is revoked
+ */
+public record Credential(UUID id, Kind kind, String name, Identity identity, Instant createdAt,
+        Optional<Instant> usedAt, Optional<Instant> endsAt) {
+    /** The kinds of random secrets. */
+    public enum Kind {
+        /** Has all rights of its account, those of an administrator included. */
+        TOKEN,
+        /** For programs that ask for a name and a password. Never allows administration. */
+        APP_PASSWORD,
+        /** For programs that ask for a key id and a secret. Never allows administration. */
+        ACCESS_KEY,
+        /** Works once: sets the password of its account, or opens the admin page if it has no account. */
+        LINK;
+
+        /** The name in the API and the database, such as {@code app-password}. */
+        public String text() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+
+        public static Optional<Kind> parse(String text) {
+            return Arrays.stream(values()).filter(kind -> kind.text().equals(text)).findFirst();
+        }
+    }
+
+    /** A new credential. Without an account it belongs to the node. Throws MALFORMED for a bad name. */
+    public record Draft(Optional<UUID> account, Kind kind, String name, boolean administers, Optional<Instant> endsAt) {
+        public Draft {
+            name = Account.label(name);
+        }
+
+        /** A token of the node, which works until it is revoked. */
+        public static Draft nodeToken(String name, boolean administers) {
+            return new Draft(Optional.empty(), Kind.TOKEN, name, administers, Optional.empty());
+        }
+    }
+}

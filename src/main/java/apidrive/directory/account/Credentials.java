@@ -1,0 +1,124 @@
+package apidrive.directory.account;
+
+import static apidrive.problem.Problem.FORBIDDEN;
+import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.problem.Problem.NOT_FOUND;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.access.Audit;
+import apidrive.access.TokenText;
+import apidrive.sql.Database;
+import apidrive.sql.Instants;
+import apidrive.sql.Sql;
+
+/** Tokens, app passwords, access keys, and links that work once. Only their hashes are stored. Thread-safe. */
+public final class Credentials {
+    private static final int MAX_PER_ACCOUNT = 200;
+    private static final String INSERT = """
+            INSERT INTO apidrive.credential (id, account, kind, name, hash, administers, ends_at)
+            VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT (id) DO NOTHING""";
+    private static final String SELECT = """
+            SELECT id, kind, credential.name, COALESCE(account.name, credential.name), account,
+                   administers AND is_administrator IS NOT FALSE, credential.created_at, used_at, ends_at, hash
+              FROM apidrive.credential LEFT JOIN apidrive.account USING (account)
+             WHERE kind <> 'password' AND is_disabled IS NOT TRUE AND (ends_at IS NULL OR ends_at > now())
+            """;
+    private static final String BY_ID = SELECT + "AND id = ?";
+    private static final String OF_ACCOUNT = SELECT + "AND account = ? AND kind <> 'link' ORDER BY 7, id";
+    private static final String OF_NODE = SELECT + "AND account IS NULL ORDER BY 7, id";
+    private static final String USE = """
+            UPDATE apidrive.credential SET used_at = now()
+             WHERE id = ? AND (used_at IS NULL OR used_at < now() - interval '1 minute')""";
+    private static final String DELETE = """
+            DELETE FROM apidrive.credential WHERE id = ? AND account IS NOT DISTINCT FROM ?::uuid AND kind <> 'password'
+            RETURNING name""";
+    private static final String DELETE_ENDED = "DELETE FROM apidrive.credential WHERE ends_at <= now()";
+
+    private final Database database;
+
+    public Credentials(Database database) {
+        this.database = database;
+    }
+
+    /** Creates a credential with a random secret, in the caller's transaction. */
+    public static TokenText create(Connection connection, Credential.Draft draft) throws SQLException {
+        return insert(connection, TokenText.random(), draft);
+    }
+
+    /** Stores a credential with this secret, in the caller's transaction. Throws MALFORMED if its id is in use. */
+    public static TokenText insert(Connection connection, TokenText text, Credential.Draft draft) throws SQLException {
+        if (Sql.run(connection, INSERT, text.id(), draft.account().orElse(null), draft.kind().text(), draft.name(),
+                text.hash(), draft.administers(), draft.endsAt().orElse(null)) == 0) {
+            throw MALFORMED.because("this token is known here already");
+        }
+        return text;
+    }
+
+    /** Creates a credential for the account of a session. Throws UNAUTHENTICATED if the session has just ended. */
+    public TokenText create(UUID session, Credential.Draft draft, Audit.Actor actor) {
+        if (list(draft.account()).size() >= MAX_PER_ACCOUNT) {
+            throw FORBIDDEN.because("you have " + MAX_PER_ACCOUNT + " tokens, app passwords and keys; delete some");
+        }
+        return database.inTransaction(connection -> {
+            Sessions.lock(connection, session);
+            Audit.done(connection, actor, "make-" + draft.kind().text(), draft.name());
+            return create(connection, draft);
+        });
+    }
+
+    /** Returns the credential with this text; empty if it is unknown or has ended, or its account is disabled. */
+    public Optional<Credential> find(String text) {
+        return TokenText.parse(text).flatMap(token -> database.autocommit(connection -> Sql.first(connection, BY_ID,
+                row -> token.matches(row.getString(10)) ? Optional.of(credential(row)) : Optional.<Credential>empty(),
+                token.id()))).flatMap(found -> found);
+    }
+
+    /** Authenticates a request, and records the use. A link does not authenticate requests. */
+    public Optional<Identity> authenticate(String text) {
+        Optional<Credential> found = find(text).filter(credential -> credential.kind() != Credential.Kind.LINK);
+        found.ifPresent(credential -> database.autocommit(connection -> Sql.run(connection, USE, credential.id())));
+        return found.map(Credential::identity);
+    }
+
+    /** Returns the valid credentials of an account, oldest first; those of the node if {@code account} is empty. */
+    public List<Credential> list(Optional<UUID> account) {
+        return database.autocommit(connection -> Sql.rows(connection, account.isPresent() ? OF_ACCOUNT : OF_NODE,
+                Credentials::credential, account.stream().toArray()));
+    }
+
+    /** Deletes a credential of this account, or of the node, and ends its sessions. Throws NOT_FOUND. */
+    public void revoke(Optional<UUID> account, UUID id, Audit.Actor actor) {
+        database.inTransaction(connection -> {
+            Audit.done(connection, actor, "revoke-token",
+                    delete(connection, account, id).orElseThrow(() -> NOT_FOUND.because("there is no token " + id)));
+            return null;
+        });
+    }
+
+    /** Deletes a link; returns false if another request has used it meanwhile. */
+    static boolean useUp(Connection connection, Credential link) throws SQLException {
+        return delete(connection, link.identity().account(), link.id()).isPresent();
+    }
+
+    void deleteEnded() {
+        database.autocommit(connection -> Sql.run(connection, DELETE_ENDED));
+    }
+
+    private static Optional<String> delete(Connection connection, Optional<UUID> account, UUID id) throws SQLException {
+        return Sql.first(connection, DELETE, row -> row.getString(1), id, account.orElse(null));
+    }
+
+    private static Credential credential(ResultSet row) throws SQLException {
+        UUID id = row.getObject(1, UUID.class);
+        Identity identity = new Identity(row.getString(4), Optional.ofNullable(row.getObject(5, UUID.class)),
+                row.getBoolean(6), Optional.empty(), Optional.of(id));
+        return new Credential(id, Credential.Kind.parse(row.getString(2)).orElseThrow(), row.getString(3), identity,
+                Instants.instant(row, 7), Instants.nullable(row, 8), Instants.nullable(row, 9));
+    }
+}

@@ -1,0 +1,26 @@
+package apidrive.directory.account;
+
+import static apidrive.problem.Problem.FORBIDDEN;
+
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * An authenticated client.
+ *
+ * @param name    name of the account; without one, name of the node's token or link
+ * @param session id of the session, if the client sent a cookie or a JWT
+ * @param token   id of the credential, if the client sent a token, an app password or an access key
+ */
+public record Identity(String name, Optional<UUID> account, boolean isAdministrator, Optional<UUID> session,
+        Optional<UUID> token) {
+    /** An identity that another node has authenticated. */
+    public Identity(String name, Optional<UUID> account, boolean isAdministrator) {
+        this(name, account, isAdministrator, Optional.empty(), Optional.empty());
+    }
+
+    /** Returns the account. Throws FORBIDDEN if there is none. */
+    public UUID requireAccount() {
+        return account.orElseThrow(() -> FORBIDDEN.because("this token or session has no account; sign in with one"));
+    }
+}

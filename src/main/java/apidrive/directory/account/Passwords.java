@@ -1,0 +1,187 @@
+package apidrive.directory.account;
+
+import static apidrive.problem.Problem.FORBIDDEN;
+import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.problem.Problem.UNAUTHENTICATED;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.text.Normalizer;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.access.Argon2Hash;
+import apidrive.access.Audit;
+import apidrive.access.SignInLock;
+import apidrive.access.TokenText;
+import apidrive.directory.Subjects;
+import apidrive.sql.Database;
+import apidrive.sql.Sql;
+
+/**
+ * Signs people in, and sets their passwords. Methods throw LOCKED_OUT after too many wrong passwords, and MALFORMED if
+ * a new password does not have 10 to 256 characters. Thread-safe.
+ */
+public final class Passwords {
+    private static final int MIN_LENGTH = 10;
+    private static final int MAX_LENGTH = 256;
+    private static final Duration INVITATION_LIFETIME = Duration.ofDays(7);
+    private static final Duration RESET_LIFETIME = Duration.ofDays(1);
+
+    private static final String SELECT = """
+            SELECT id, account, hash FROM apidrive.credential JOIN apidrive.account USING (account)
+             WHERE account.name = ? AND kind = 'password' AND NOT is_disabled""";
+    private static final String INSERT = """
+            INSERT INTO apidrive.credential (id, account, kind, name, hash, administers)
+            VALUES (gen_random_uuid(), ?, 'password', 'password', ?, true) RETURNING id""";
+    private static final String MOVE_SESSION = "UPDATE apidrive.session SET credential = ? WHERE id = ?";
+    private static final String DELETE_OLD = """
+            DELETE FROM apidrive.credential WHERE account = ? AND kind IN ('password', 'link') AND id <> ?""";
+    private static final String DELETE_LINKS = "DELETE FROM apidrive.credential WHERE account = ? AND kind = 'link'";
+    private static final String DELETE_ALL = "DELETE FROM apidrive.credential WHERE account = ?";
+
+    /** An invitation, or a link that resets a password. */
+    public record Link(TokenText token, Instant endsAt) {
+    }
+
+    private record Stored(UUID id, UUID account, String hash) {
+    }
+
+    private final Database database;
+    private final SignInLock lock;
+    private final InstantSource clock;
+
+    public Passwords(Database database, InstantSource clock) {
+        this.database = database;
+        this.lock = new SignInLock(database, clock);
+        this.clock = clock;
+    }
+
+    /** Opens a session. Throws UNAUTHENTICATED, in the same way whether the name or the password is wrong. */
+    public Sessions.Opened signIn(String typedName, String password, Sessions.Device device) {
+        String name = Account.parseName(typedName).orElse("");
+        return check(name, password, device.client()).flatMap(stored -> database.inTransaction(connection -> {
+            Audit.done(connection, new Audit.Actor(name, device.client()), "sign-in", "by password");
+            return Sessions.open(connection, name, stored.account(), stored.id(), device);
+        })).orElseThrow(() -> UNAUTHENTICATED.because("the name or the password is wrong"));
+    }
+
+    /** Creates an account, and opens a session. An address can do this five times in 15 minutes. Throws NAME_TAKEN. */
+    public Sessions.Opened register(String name, Optional<String> displayName, String password,
+            Sessions.Device device) {
+        requireLength(password);
+        lock.count("registration", device.client());
+        String hash = hash(password);
+        return database.inTransaction(connection -> open(connection, Accounts.create(connection,
+                new Accounts.Draft(name, displayName, false, false),
+                new Audit.Actor(Subjects.EVERYBODY, device.client())), hash, device));
+    }
+
+    /** Changes the password, and ends all other sessions. Throws FORBIDDEN if the old password is wrong. */
+    public void change(Identity identity, String oldPassword, String password, String client) {
+        requireLength(password);
+        if (check(identity.name(), oldPassword, client).isEmpty()) {
+            throw FORBIDDEN.because("the current password is wrong");
+        }
+        String hash = hash(password);
+        database.inTransaction(connection -> {
+            Account account = Accounts.lock(connection, identity.name());
+            Sessions.lock(connection, identity.session().orElseThrow());
+            UUID id = insert(connection, account, hash);
+            Sql.run(connection, MOVE_SESSION, id, identity.session().orElseThrow());
+            Audit.done(connection, new Audit.Actor(account.name(), client), "change-password", account.name());
+            return Sql.run(connection, DELETE_OLD, account.id(), id);
+        });
+    }
+
+    /** Creates a link that sets the password of an account, and ends its earlier link. Throws NOT_FOUND. */
+    public Link createLink(String name, Audit.Actor actor) {
+        return database.inTransaction(connection -> {
+            Account account = Accounts.lock(connection, name);
+            if (account.isGroup()) {
+                throw MALFORMED.because("a group has no password");
+            }
+            Instant end = clock.instant().plus(account.hasPassword() ? RESET_LIFETIME : INVITATION_LIFETIME);
+            Sql.run(connection, DELETE_LINKS, account.id());
+            Audit.done(connection, actor, "make-password-link", account.name());
+            return new Link(Credentials.create(connection, new Credential.Draft(Optional.of(account.id()),
+                    Credential.Kind.LINK, account.name(), false, Optional.of(end))), end);
+        });
+    }
+
+    /** Returns an invitation or reset link without using it up. Throws UNAUTHENTICATED if it has ended. */
+    public Credential findLink(String token) {
+        return new Credentials(database).find(token)
+                .filter(found -> found.kind() == Credential.Kind.LINK && found.identity().account().isPresent())
+                .orElseThrow(Passwords::linkEnded);
+    }
+
+    /**
+     * Sets the password by a link, and opens a session. All other sessions and credentials of the account end, because
+     * an intruder may have created them. Throws UNAUTHENTICATED if the link has ended.
+     */
+    public Sessions.Opened useLink(String token, String password, Sessions.Device device) {
+        Credential link = findLink(token);
+        requireLength(password);
+        String hash = hash(password);
+        return database.inTransaction(connection -> {
+            Account account = Accounts.lock(connection, link.identity().name());
+            if (account.isDisabled() || !Credentials.useUp(connection, link)) {
+                throw linkEnded();
+            }
+            // First the password and its sessions, so that no session adds a token after the second statement.
+            Sql.run(connection, DELETE_OLD, account.id(), link.id());
+            Sql.run(connection, DELETE_ALL, account.id());
+            Audit.done(connection, new Audit.Actor(account.name(), device.client()), "set-password", account.name());
+            return open(connection, account, hash, device);
+        });
+    }
+
+    private Optional<Stored> check(String name, String password, String client) {
+        return lock.attempt("account " + name, client, () -> {
+            Optional<Stored> stored = database.autocommit(connection -> Sql.first(connection, SELECT, row ->
+                    new Stored(row.getObject(1, UUID.class), row.getObject(2, UUID.class), row.getString(3)), name));
+            if (stored.isEmpty()) {
+                hash(password);  // so that the time of the answer does not show whether the account exists
+            }
+            Optional<Stored> right = stored.filter(one -> Argon2Hash.matches(one.hash(), normalize(password)));
+            if (right.isEmpty()) {
+                new Audit(database).add(new Audit.Actor(stored.isPresent() ? name : "unknown", client), "sign-in",
+                        "by password", "refused");
+            }
+            return right;
+        });
+    }
+
+    private static Sessions.Opened open(Connection connection, Account account, String hash, Sessions.Device device)
+            throws SQLException {
+        return Sessions.open(connection, account.name(), account.id(), insert(connection, account, hash), device)
+                .orElseThrow();
+    }
+
+    private static UUID insert(Connection connection, Account account, String hash) throws SQLException {
+        return Sql.first(connection, INSERT, row -> row.getObject(1, UUID.class), account.id(), hash).orElseThrow();
+    }
+
+    private static void requireLength(String password) {
+        if (password.length() < MIN_LENGTH || password.length() > MAX_LENGTH) {
+            throw MALFORMED.because("a password has " + MIN_LENGTH + " to " + MAX_LENGTH + " characters");
+        }
+    }
+
+    private static String hash(String password) {
+        return Argon2Hash.of(normalize(password));
+    }
+
+    /** Keyboards encode letters with accents in different ways (NIST SP 800-63B §5.1.1.2). */
+    private static String normalize(String password) {
+        return Normalizer.normalize(password, Normalizer.Form.NFKC);
+    }
+
+    private static RuntimeException linkEnded() {
+        return UNAUTHENTICATED.because("this link has been used or has ended; ask an administrator for a new one");
+    }
+}

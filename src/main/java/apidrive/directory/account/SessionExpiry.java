@@ -1,0 +1,39 @@
+package apidrive.directory.account;
+
+import java.time.Duration;
+import java.time.Instant;
+
+import apidrive.access.SignInLock;
+import apidrive.job.Job;
+import apidrive.sql.Database;
+
+/** Deletes the rows of credentials, sessions and lock-outs that have ended. */
+public final class SessionExpiry implements Job {
+    private static final Duration INTERVAL = Duration.ofMinutes(10);
+
+    private final Database database;
+    private final SignInLock lock;
+
+    public SessionExpiry(Database database, SignInLock lock) {
+        this.database = database;
+        this.lock = lock;
+    }
+
+    @Override
+    public String name() {
+        return "sessions";
+    }
+
+    @Override
+    public String duty() {
+        return "Deletes tokens, sessions and lock-outs that have ended";
+    }
+
+    @Override
+    public Duration step(Instant now) {
+        new Credentials(database).deleteEnded();
+        new Sessions(database).deleteEnded();
+        lock.deleteOld(now);
+        return INTERVAL;
+    }
+}

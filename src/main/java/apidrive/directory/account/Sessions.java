@@ -1,0 +1,167 @@
+package apidrive.directory.account;
+
+import static apidrive.problem.Problem.UNAUTHENTICATED;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.access.Audit;
+import apidrive.access.Secret;
+import apidrive.access.TokenText;
+import apidrive.sql.Database;
+import apidrive.sql.Instants;
+import apidrive.sql.Sql;
+
+/** The sessions of browsers, which send a cookie, and of programs, which have a refresh token. Thread-safe. */
+public final class Sessions {
+    /** How long the session of a browser lasts at most. */
+    public static final Duration BROWSER_LIFETIME = Duration.ofHours(12);
+    private static final Duration BROWSER_IDLE = Duration.ofHours(2);
+    private static final Duration PROGRAM_LIFETIME = Duration.ofDays(90);
+    private static final Duration PROGRAM_IDLE = Duration.ofDays(30);
+
+    /** Inserts nothing if the credential has been deleted since it was checked. */
+    private static final String INSERT = """
+            INSERT INTO apidrive.session (id, hash, is_browser, account, credential, name, client, user_agent,
+                                          max_idle, ends_at)
+            SELECT ?, ?, ?, ?::uuid, used, ?, ?::cidr, left(?, 300), ?::interval, now() + ?::interval
+              FROM (SELECT ?::uuid) AS given (used)
+             WHERE used IS NULL OR EXISTS (SELECT FROM apidrive.credential WHERE id = used)""";
+    private static final String SELECT = """
+            SELECT id, session.name, account, is_administrator IS NOT FALSE, hash, is_browser, host(client), user_agent,
+                   session.created_at, used_at
+              FROM apidrive.session LEFT JOIN apidrive.account USING (account)
+             WHERE is_disabled IS NOT TRUE AND LEAST(ends_at, used_at + max_idle) > now()
+            """;
+    private static final String BY_ID = SELECT + "AND id = ?";
+    private static final String OF_ACCOUNT = SELECT + "AND account = ? ORDER BY used_at DESC LIMIT 1000";
+    private static final String LOCK = "SELECT id FROM apidrive.session WHERE id = ? FOR KEY SHARE";
+    private static final String USE = """
+            UPDATE apidrive.session SET used_at = now() WHERE id = ? AND used_at < now() - interval '1 minute'""";
+    private static final String ROTATE = """
+            UPDATE apidrive.session SET hash = ?, used_at = now() WHERE id = ? AND hash = ?""";
+    private static final String DELETE = """
+            DELETE FROM apidrive.session WHERE id = ? AND account IS NOT DISTINCT FROM ?::uuid""";
+    private static final String DELETE_ALL = "DELETE FROM apidrive.session WHERE account = ?";
+    private static final String DELETE_ENDED = """
+            DELETE FROM apidrive.session WHERE LEAST(ends_at, used_at + max_idle) <= now()""";
+
+    /** The browser or program that signs in, and its address. */
+    public record Device(boolean isBrowser, String client, String userAgent) {
+    }
+
+    /** A session. {@code hash} is that of its secret. */
+    public record Session(UUID id, Identity identity, String hash, Device device, Instant createdAt, Instant usedAt) {
+    }
+
+    /** A session with its new secret: the cookie or the refresh token. */
+    public record Opened(Identity identity, TokenText secret) {
+    }
+
+    private final Database database;
+
+    public Sessions(Database database) {
+        this.database = database;
+    }
+
+    /** Opens a session with an administrator's token or link of this node. Returns empty for any other text. */
+    public Optional<Opened> openWithToken(String text, Device device) {
+        return new Credentials(database).find(text)
+                .filter(found -> found.identity().account().isEmpty() && found.identity().isAdministrator())
+                .flatMap(found -> database.inTransaction(connection -> {
+                    boolean isLink = found.kind() == Credential.Kind.LINK;
+                    if (isLink && !Credentials.useUp(connection, found)) {
+                        return Optional.empty();
+                    }
+                    Audit.done(connection, new Audit.Actor(found.name(), device.client()), "sign-in",
+                            "by " + found.kind().text());
+                    return open(connection, found.name(), null, isLink ? null : found.id(), device);
+                }));
+    }
+
+    /** Opens a session; empty if the credential no longer works. {@code account} and {@code credential} may be null. */
+    static Optional<Opened> open(Connection connection, String name, UUID account, UUID credential, Device device)
+            throws SQLException {
+        TokenText secret = TokenText.random();
+        Sql.run(connection, INSERT, secret.id(), secret.hash(), device.isBrowser(), account, name, device.client(),
+                device.userAgent(), (device.isBrowser() ? BROWSER_IDLE : PROGRAM_IDLE).toString(),
+                (device.isBrowser() ? BROWSER_LIFETIME : PROGRAM_LIFETIME).toString(), credential);
+        return Sql.first(connection, BY_ID, row -> new Opened(session(row).identity(), secret), secret.id());
+    }
+
+    /** Authenticates a browser by its cookie, and records the use. */
+    public Optional<Identity> authenticate(String cookie) {
+        Optional<Session> found = TokenText.parse(cookie).flatMap(secret ->
+                find(secret.id()).filter(session -> session.device().isBrowser() && secret.matches(session.hash())));
+        found.ifPresent(session -> database.autocommit(connection -> Sql.run(connection, USE, session.id())));
+        return found.map(Session::identity);
+    }
+
+    /** Returns a session; empty if it has ended, or its account is disabled. */
+    public Optional<Session> find(UUID id) {
+        return database.autocommit(connection -> Sql.first(connection, BY_ID, Sessions::session, id));
+    }
+
+    /**
+     * Replaces a refresh token with a new one; empty if it is not valid. A token that was used before ends its session,
+     * because one of its two users has stolen it (RFC 9700 §4.14.2).
+     */
+    public Optional<Opened> refresh(String text) {
+        Optional<TokenText> old = TokenText.parse(text);
+        return old.flatMap(token -> find(token.id())).filter(session -> !session.device().isBrowser())
+                .flatMap(session -> database.inTransaction(connection -> {
+                    TokenText next = new TokenText(session.id(), Secret.random());
+                    if (Sql.run(connection, ROTATE, next.hash(), session.id(), old.get().hash()) == 1) {
+                        return Optional.of(new Opened(session.identity(), next));
+                    }
+                    Sql.run(connection, DELETE, session.id(), session.identity().requireAccount());
+                    return Optional.empty();
+                }));
+    }
+
+    /** Returns up to 1,000 sessions of an account, the most recently used first. */
+    public List<Session> list(UUID account) {
+        return database.autocommit(connection -> Sql.rows(connection, OF_ACCOUNT, Sessions::session, account));
+    }
+
+    /** Ends a session of this account, or one without an account. Returns false if there is no such session. */
+    public boolean end(Optional<UUID> account, UUID id, Audit.Actor actor) {
+        return database.inTransaction(connection -> {
+            boolean isEnded = Sql.run(connection, DELETE, id, account.orElse(null)) == 1;
+            if (isEnded) {
+                Audit.done(connection, actor, "sign-out", actor.name());
+            }
+            return isEnded;
+        });
+    }
+
+    /** Keeps a session from being ended before this transaction commits. Throws UNAUTHENTICATED if it has ended. */
+    static void lock(Connection connection, UUID id) throws SQLException {
+        if (Sql.first(connection, LOCK, row -> true, id).isEmpty()) {
+            throw UNAUTHENTICATED.because("your session has ended; sign in again");
+        }
+    }
+
+    static void endAll(Connection connection, UUID account) throws SQLException {
+        Sql.run(connection, DELETE_ALL, account);
+    }
+
+    void deleteEnded() {
+        database.autocommit(connection -> Sql.run(connection, DELETE_ENDED));
+    }
+
+    private static Session session(ResultSet row) throws SQLException {
+        UUID id = row.getObject(1, UUID.class);
+        Identity identity = new Identity(row.getString(2), Optional.ofNullable(row.getObject(3, UUID.class)),
+                row.getBoolean(4), Optional.of(id), Optional.empty());
+        return new Session(id, identity, row.getString(5),
+                new Device(row.getBoolean(6), row.getString(7), row.getString(8)), Instants.instant(row, 9),
+                Instants.instant(row, 10));
+    }
+}

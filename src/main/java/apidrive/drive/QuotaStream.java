@@ -1,0 +1,27 @@
+package apidrive.drive;
+
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+
+import apidrive.directory.Spaces;
+
+/** Ends an upload of unknown length with QUOTA_EXCEEDED as soon as it is too large, before it fills the disks. */
+final class QuotaStream extends FilterInputStream {
+    private long room;
+
+    QuotaStream(InputStream in, long room) {
+        super(in);
+        this.room = room;
+    }
+
+    @Override
+    public int read(byte[] into, int offset, int length) throws IOException {
+        int read = in.read(into, offset, length);
+        room -= Math.max(0, read);
+        if (room < 0) {
+            throw Spaces.quotaExceeded();
+        }
+        return read;
+    }
+}

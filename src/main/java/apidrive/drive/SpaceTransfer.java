@@ -1,0 +1,90 @@
+package apidrive.drive;
+
+import static apidrive.problem.Problem.FILE_EXISTS;
+
+import java.io.IOException;
+import java.util.Optional;
+
+import apidrive.directory.Caller;
+import apidrive.directory.Directory;
+import apidrive.directory.Entry;
+import apidrive.directory.FilePath;
+import apidrive.directory.Listing;
+import apidrive.directory.Precondition;
+import apidrive.directory.Right;
+import apidrive.directory.Trash;
+import apidrive.manifest.Label;
+import apidrive.manifest.StoredObject;
+import apidrive.object.Condition;
+import apidrive.object.OpenObject;
+import apidrive.repair.Wish;
+
+/**
+ * One copy or move to another space. Each space has its own contents and keys, so the bytes are stored again, file by
+ * file, without older versions and shares. After a failure, the original is unchanged and the finished copies stay.
+ *
+ * @param isOverwrite whether existing files get a new version, and existing folders are filled; otherwise FILE_EXISTS
+ * @param admission   runs before each chunk is stored, and throws if the client exceeds its limits
+ */
+public record SpaceTransfer(Files files, Directory directory, Listing listing, Caller caller, boolean isOverwrite,
+        Wish wish, Runnable admission) {
+    private static final int PAGE = 1_000;
+
+    /** Copies a version of a file, or a folder, with the parameters and errors of {@link Directory#copy}. */
+    public FilePath copy(FilePath from, Optional<Integer> version, FilePath to, Precondition condition)
+            throws IOException {
+        FilePath target = from.destination(to);
+        if (from.isFolder()) {
+            copyFolder(from, target);
+        } else {
+            condition.require(Optional.of(listing.describe(from, caller)));
+            copyFile(from, version, target);
+        }
+        return target;
+    }
+
+    /** Copies, then moves the original to the trash, where older versions and concurrent changes can be restored. */
+    public FilePath move(FilePath from, FilePath to, Precondition condition, Trash trash) throws IOException {
+        listing.require(from, caller, Right.CHANGE, Right.READ, Right.DELETE);
+        FilePath target = copy(from, Optional.empty(), to, condition);
+        trash.add(from, caller, condition);
+        return target;
+    }
+
+    private void copyFolder(FilePath from, FilePath to) throws IOException {
+        listing.require(from, caller, Right.READ);
+        if (!directory.createFolder(to, caller)) {
+            requireOverwrite(to);
+        }
+        Optional<String> after = Optional.of("");
+        while (after.isPresent()) {
+            Listing.Page page = listing.page(from, caller, new Listing.Question("", after.get(), PAGE, true));
+            for (Entry entry : page.entries()) {
+                if (entry.isFolder()) {
+                    directory.createFolder(to.resolve(entry.name() + "/"), caller);
+                } else {
+                    copyFile(from.resolve(entry.name()), Optional.empty(), to.resolve(entry.name()));
+                }
+            }
+            after = page.next();
+        }
+    }
+
+    private void copyFile(FilePath from, Optional<Integer> version, FilePath to) throws IOException {
+        Files.Open source = files.open(from, caller, version);
+        StoredObject object = source.version().object();
+        Label label = new Label(object.label().mediaType(), Optional.of(to.name()));
+        try (OpenObject.Passage all = source.object().passage(0, object.size())) {
+            Precondition isFree = existing -> existing.ifPresent(file -> requireOverwrite(to));
+            directory.requirePut(to, caller, isFree);  // a refused copy must not store private bytes unencrypted
+            files.put(to, caller, isFree, new Files.Upload(all.stream(), object.size(), label,
+                    source.version().metadata(), Condition.NONE, wish, admission));
+        }
+    }
+
+    private void requireOverwrite(FilePath path) {
+        if (!isOverwrite) {
+            throw FILE_EXISTS.because("'" + path + "' exists already");
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package apidrive.object;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+
+/** A stream of bytes that come in blocks. Closing it does nothing. */
+final class BlockStream extends InputStream {
+    @FunctionalInterface
+    interface Blocks {
+        /** Returns the next block; null at the end, also when it is called again. */
+        byte[] next() throws IOException;
+    }
+
+    private final Blocks blocks;
+    private ByteBuffer block = ByteBuffer.allocate(0);
+
+    BlockStream(Blocks blocks) {
+        this.blocks = blocks;
+    }
+
+    @Override
+    public int read() throws IOException {
+        return fill() ? Byte.toUnsignedInt(block.get()) : -1;
+    }
+
+    @Override
+    public int read(byte[] into, int offset, int length) throws IOException {
+        if (length > 0 && !fill()) {
+            return -1;
+        }
+        int count = Math.min(length, block.remaining());
+        block.get(into, offset, count);
+        return count;
+    }
+
+    private boolean fill() throws IOException {
+        while (!block.hasRemaining()) {
+            byte[] next = blocks.next();
+            if (next == null) {
+                return false;
+            }
+            block = ByteBuffer.wrap(next);
+        }
+        return true;
+    }
+}

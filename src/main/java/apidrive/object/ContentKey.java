@@ -1,0 +1,90 @@
+package apidrive.object;
+
+import static apidrive.problem.Problem.MALFORMED;
+
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.function.Consumer;
+import javax.crypto.Cipher;
+import javax.crypto.spec.IvParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+
+import apidrive.wire.Chunk;
+
+/**
+ * The key of one private content: AES-256 in counter mode (NIST SP 800-38A §6.5), which keeps sizes and lets a reader
+ * begin at any byte. The counter starts at zero, so a key must encrypt one content only. No MAC is needed, because the
+ * directory has the root, which verifies all stored bytes.
+ */
+public final class ContentKey {
+    private static final String CIPHER = "AES/CTR/NoPadding";
+    private static final int BYTES = 32;
+    private static final int BLOCK = 16;
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private final byte[] bytes;
+
+    /** {@code bytes} are 32. */
+    public ContentKey(byte[] bytes) {
+        this.bytes = bytes;
+    }
+
+    public static ContentKey random() {
+        byte[] bytes = new byte[BYTES];
+        RANDOM.nextBytes(bytes);
+        return new ContentKey(bytes);
+    }
+
+    /** Reads {@link #text()}. Throws MALFORMED. */
+    public static ContentKey parse(String text) {
+        if (!text.matches("[0-9a-f]{64}")) {
+            throw MALFORMED.because("a key has 64 hexadecimal digits");
+        }
+        return new ContentKey(HexFormat.of().parseHex(text));
+    }
+
+    public byte[] bytes() {
+        return bytes;
+    }
+
+    /** The key in hexadecimal digits. */
+    public String text() {
+        return HexFormat.of().formatHex(bytes);
+    }
+
+    /** Decrypts the bytes that begin at {@code offset} in the content. */
+    byte[] decrypt(byte[] data, long offset) {
+        return cipher(offset).update(data);
+    }
+
+    /** Encrypts a stream that begins at {@code offset} in the content. {@code plain} gets the bytes as they were. */
+    InputStream encrypt(InputStream in, long offset, Consumer<byte[]> plain) {
+        Cipher cipher = cipher(offset);
+        return new BlockStream(() -> {
+            byte[] buffer = new byte[Chunk.MAX_BYTES / 4];
+            int read = in.read(buffer);
+            if (read < 0) {
+                return null;
+            }
+            byte[] data = read == buffer.length ? buffer : Arrays.copyOf(buffer, read);
+            plain.accept(data);
+            return read == 0 ? data : cipher.update(data);
+        });
+    }
+
+    private Cipher cipher(long offset) {
+        try {
+            Cipher cipher = Cipher.getInstance(CIPHER);
+            cipher.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(bytes, "AES"),
+                    new IvParameterSpec(ByteBuffer.allocate(BLOCK).putLong(Long.BYTES, offset / BLOCK).array()));
+            cipher.update(new byte[(int) (offset % BLOCK)]);
+            return cipher;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("Java lacks " + CIPHER, e);
+        }
+    }
+}

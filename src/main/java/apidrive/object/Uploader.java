@@ -1,0 +1,25 @@
+package apidrive.object;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.UUID;
+
+import apidrive.wire.ChunkId;
+import apidrive.wire.Digest;
+
+/**
+ * The client that stored an object without a path, and may delete it.
+ *
+ * @param subject names its account or secret; other clients cannot guess it
+ */
+public record Uploader(String subject) {
+    /** An uploader that no client can be, so only administrators can delete its objects. */
+    public static Uploader unknown() {
+        return new Uploader(UUID.randomUUID().toString());
+    }
+
+    /** What nodes store and send in place of the subject. It is of no use for other objects of the uploader. */
+    String proof(ChunkId root) {
+        return Digest.of((root + " " + subject).getBytes(UTF_8)).toString();
+    }
+}

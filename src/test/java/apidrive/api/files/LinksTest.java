@@ -1,0 +1,147 @@
+package apidrive.api.files;
+
+import static apidrive.api.account.Person.FILES;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URI;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import apidrive.TestNode;
+import apidrive.api.account.Person;
+import apidrive.door.object.Web;
+import apidrive.wire.Document;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Shared links, on a node that is closed to the public. */
+@Timeout(120)
+class LinksTest {
+    private static TestNode node;
+    private static Person admin;
+    private static Person stranger;
+    private static Person ada;
+
+    @BeforeAll
+    static void start() {
+        node = TestNode.start(Map.of("public-access", "none"));
+        admin = Person.administrator(node);
+        stranger = Person.stranger(node);
+        ada = admin.invite("ada");
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    @Test
+    void a_link_follows_its_file_and_pauses_while_that_is_in_the_trash() {
+        ada.write(FILES + "ada/follow/a", "old");
+        ada.write(FILES + "ada/follow/a", "new");
+        String link = ada.link("ada/follow/a");
+
+        ada.ok("POST", FILES + "ada/follow/?move=followed/");
+        assertThat(stranger.read(link + "?version=1")).isEqualTo("new");
+        ada.ok("POST", FILES + "ada/followed/?trash");
+        ada.write(FILES + "ada/followed/a", "another file");
+
+        assertThat(stranger.status("GET", link)).isEqualTo(404);
+        assertThat(ada.read("/api/drive/shares")).contains(link, "\"Path\":\"followed/a\"", "\"IsInTrash\":true");
+    }
+
+    @Test
+    void a_link_shows_nothing_outside_its_folder() {
+        ada.write(FILES + "ada/hidden/shown/a", "inside");
+        ada.write(FILES + "ada/hidden/b", "outside");
+        String link = ada.link("ada/hidden/shown/");
+
+        assertThat(stranger.read(link + "/a")).isEqualTo("inside");
+        for (String rest : List.of("", "?info", "/?recursive", "/missing", "/../b", "/%2E%2E/b", "/..%2Fb",
+                "/?prefix=../", "/?trash", "/a?versions")) {
+            assertThat(stranger.read(link + rest)).as(rest).doesNotContain("hidden", "outside", "\"b\"");
+        }
+    }
+
+    @Test
+    void a_password_opens_only_its_link_and_allows_five_guesses() {
+        ada.write(FILES + "ada/locked", "treasure");
+        String link = ada.link("ada/locked", "Password", "sésame");
+        String other = ada.link("ada/locked", "Password", "sésame");
+        Person browser = stranger.with("Cookie",
+                Web.header(stranger.json("POST", link + "/?unlock", "Password", "sésame"), "Set-Cookie").split(";")[0]);
+
+        assertThat(List.of(browser.read(link), stranger.basic("sésame").read(link))).containsOnly("treasure");
+        assertThat(List.of(stranger.status("GET", link + "?info"), browser.status("GET", other))).containsOnly(401);
+        assertThat(IntStream.range(0, 6).map(guess -> stranger.basic("guess " + guess).status("GET", link)))
+                .containsExactly(401, 401, 401, 401, 401, 429);
+    }
+
+    @Test
+    void concurrent_clients_get_exactly_the_allowed_downloads() {
+        ada.write(FILES + "ada/limited", "three times");
+        String link = ada.link("ada/limited", "MaxDownloads", 3);
+
+        assertThat(stranger.status("HEAD", link)).isEqualTo(200);
+        assertThat(stranger.with("Range", "bytes=99-").status("GET", link)).isEqualTo(416);
+        assertThat(Person.concurrently(12, number -> stranger.with("Range", "bytes=1-").status("GET", link)))
+                .containsOnly(206, 404).filteredOn(status -> status == 206).hasSize(3);
+    }
+
+    @Test
+    void an_ended_or_deleted_link_looks_unknown_and_other_links_stay() {
+        ada.write(FILES + "ada/ending/a", "x");
+        String ended = ada.link("ada/ending/", "EndsAt", Instant.now().plusSeconds(600));
+        Document deleted = ada.share("ada/ending/");
+        String kept = ada.link("ada/ending/");
+
+        node.database().execute("UPDATE apidrive.right SET ends_at = now() WHERE ends_at IS NOT NULL");
+        ada.ok("DELETE", "/api/drive/shares/" + deleted.text("Id").orElseThrow());
+
+        assertThat(Stream.of(ended, URI.create(deleted.text("Url").orElseThrow()).getPath()).map(stranger::read))
+                .containsOnly(stranger.read("/s/unknown"));
+        assertThat(stranger.read(kept + "/a")).isEqualTo("x");
+    }
+
+    @Test
+    void a_link_that_collects_files_neither_shows_nor_replaces_any() {
+        ada.write(FILES + "ada/inbox/cv.pdf", "first");
+        String link = ada.link("ada/inbox/", "Rights", List.of("add"));
+
+        assertThat(stranger.with("If-None-Match", "*").write(link + "/cv.pdf", "second")).isEqualTo(201);
+        assertThat(stranger.read(link + "/cv.pdf")).contains("'see'").isEqualTo(stranger.read(link + "/missing"));
+        assertThat(stranger.write(link, "without a name")).isEqualTo(400);
+        assertThat(ada.read(FILES + "ada/inbox/cv.pdf")).isEqualTo("first");
+        assertThat(ada.read(FILES + "ada/inbox/cv%20(2).pdf")).isEqualTo("second");
+    }
+
+    @Test
+    void a_restriction_of_the_wrong_type_is_refused() {
+        Map.of("Password", 1234, "MaxDownloads", "3", "EndsAt", "tomorrow", "Rights", "add").forEach((name, value) ->
+                assertThat(ada.json("POST", "/api/drive/shares", "Space", "ada", "Path", "", name, value).statusCode())
+                        .as(name).isEqualTo(400));
+    }
+
+    @Test
+    void a_former_member_of_a_group_keeps_no_link() {
+        Person ben = admin.invite("ben");
+        admin.ok("POST", "/api/admin/accounts", "Name", "team", "IsGroup", true);
+        admin.ok("PUT", "/api/admin/accounts/team/members/ada");
+        admin.ok("PUT", "/api/admin/accounts/team/members/ben");
+        String ofAda = ada.link("team/");
+        String ofBen = ben.link("team/");
+        ben.share("team/", "With", "ben");
+        assertThat(ben.read("/api/drive/shares")).contains(ofBen).doesNotContain(ofAda);
+        assertThat(ben.read("/api/drive/shares/received")).contains("\"Space\":\"team\"");
+
+        admin.ok("DELETE", "/api/admin/accounts/team/members/ben");
+
+        assertThat(List.of(stranger.status("GET", ofBen), ben.status("GET", FILES + "team/"))).containsOnly(404);
+        assertThat(stranger.status("GET", ofAda)).isEqualTo(200);
+    }
+}

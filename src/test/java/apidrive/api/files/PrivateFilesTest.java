@@ -1,0 +1,149 @@
+package apidrive.api.files;
+
+import static apidrive.api.account.Person.FILES;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.http.HttpResponse;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.IntStream;
+
+import apidrive.TestNode;
+import apidrive.api.account.Person;
+import apidrive.door.object.Web;
+import apidrive.wire.Digest;
+import apidrive.wire.Document;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Private spaces: encryption, copies between spaces, and quotas. */
+@Timeout(120)
+class PrivateFilesTest {
+    private static TestNode node;
+    private static Person admin;
+    private static Person stranger;
+    private static Person ada;
+
+    @BeforeAll
+    static void start() {
+        node = TestNode.start();
+        admin = Person.administrator(node);
+        stranger = Person.stranger(node);
+        ada = admin.invite("ada");
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    @Test
+    void a_private_file_is_stored_encrypted_and_read_in_any_range() {
+        for (int size : new int[] {1_000, 65_536, 200_003}) {
+            byte[] data = Web.random(size);
+            HttpResponse<byte[]> put = ada.call("PUT", FILES + "ada/diary", data);
+
+            assertThat(Web.header(put, "ETag")).contains(Digest.of(data).toString());
+            assertThat(ada.call("GET", FILES + "ada/diary", null).body()).isEqualTo(data);
+            assertThat(ada.with("Range", "bytes=777-").call("GET", FILES + "ada/diary", null).body())
+                    .isEqualTo(Arrays.copyOfRange(data, 777, size));
+            assertThat(isStoredPlain(data)).isFalse();
+            assertThat(stranger.status("GET", "/api/drive/object/" + Digest.of(data))).isEqualTo(404);
+        }
+        assertThat(ada.write(FILES + "ada/diary", "")).isEqualTo(200);
+        assertThat(ada.read(FILES + "ada/diary")).isEmpty();
+        assertThat(node.database().texts("SELECT file_name FROM apidrive.object")).doesNotContain("diary");
+    }
+
+    @Test
+    void a_private_resumable_upload_continues_at_any_byte() {
+        byte[] data = Web.random(150_001);
+        Person tus = ada.with("Tus-Resumable", "1.0.0").with("Content-Type", "application/offset+octet-stream");
+        String upload = Web.header(tus.with("Upload-Length", "150001").with("Upload-Metadata", "private")
+                .call("POST", "/api/drive/upload", Arrays.copyOf(data, 70_007)), "Location");
+        HttpResponse<byte[]> done = tus.with("Upload-Offset", "70007")
+                .call("PATCH", upload, Arrays.copyOfRange(data, 70_007, data.length));
+
+        Document file = ada.with("Apidrive-Key", Web.header(done, "Apidrive-Key"))
+                .ok("PUT", FILES + "ada/resumed?root=" + Web.header(done, "Object-Location").split("/object/")[1]);
+
+        assertThat(file.text("ETag")).contains('"' + Digest.of(data).toString() + '"');
+        assertThat(ada.call("GET", FILES + "ada/resumed", null).body()).isEqualTo(data);
+        assertThat(isStoredPlain(data)).isFalse();
+    }
+
+    @Test
+    void moving_a_folder_to_another_space_rewrites_its_bytes() {
+        byte[] data = Web.random(100_002);
+        ada.call("PUT", FILES + "ada/out/deep/a", data);
+
+        ada.ok("POST", FILES + "ada/out/?move=published/&space=public");
+
+        assertThat(isStoredPlain(data)).isTrue();
+        assertThat(stranger.call("GET", FILES + "public/published/deep/a", null).body()).isEqualTo(data);
+        assertThat(stranger.status("DELETE", FILES + "public/published/deep/a")).isEqualTo(403);
+        assertThat(ada.read(FILES + "ada/?trash")).contains("out/");
+        ada.ok("POST", FILES + "public/published/deep/a?copy=back&space=ada");
+        assertThat(ada.status("POST", FILES + "public/published/deep/a?move=back&space=ada")).isEqualTo(409);
+        assertThat(ada.call("GET", FILES + "ada/back", null).body()).isEqualTo(data);
+    }
+
+    @Test
+    void only_the_uploader_deletes_an_object() {
+        HttpResponse<byte[]> put = stranger.call("PUT", "/api/drive/object", Web.random(444));
+        String object = Web.header(put, "Location");
+        assertThat(List.of(stranger.status("DELETE", object), ada.status("DELETE", object))).containsOnly(403);
+
+        ada.call("PUT", "/api/drive/object", Web.random(444));
+        ada.ok("DELETE", object);
+
+        stranger.with("Apidrive-Secret", Web.header(put, "Apidrive-Secret")).ok("DELETE", object);
+        Awaitility.await().until(() -> stranger.status("GET", object) == 404);
+    }
+
+    @Test
+    void concurrent_uploads_fill_a_quota_exactly() {
+        Person quinn = admin.invite("quinn");
+        quinn.call("PUT", FILES + "quinn/before", new byte[1_000]);
+        admin.ok("PUT", "/api/admin/spaces/quinn", "Quota", 6_000);
+
+        assertThat(Person.concurrently(20, number ->
+                quinn.call("PUT", FILES + "quinn/" + number, new byte[1_000]).statusCode()))
+                .containsOnly(201, 507).filteredOn(status -> status == 201).hasSize(5);
+        assertThat(Web.problem(quinn.stream(FILES + "quinn/stream", new byte[1]))).isEqualTo("quota-exceeded");
+        assertThat(counted("quinn")).isEqualTo(6_000);
+        Awaitility.await().alias("the chunks of refused uploads are deleted").until(() -> node.database().number("""
+                SELECT count(*) FROM apidrive.pin WHERE pin NOT IN (
+                    SELECT content FROM apidrive.content UNION SELECT pin FROM apidrive.object_pin)""") == 0);
+    }
+
+    @Test
+    void a_quota_counts_files_versions_and_trash_separately() {
+        Person uma = admin.invite("uma");
+        admin.ok("PUT", "/api/admin/spaces/uma", "Quota", 10_000);
+        IntStream.range(0, 12).forEach(version -> uma.call("PUT", FILES + "uma/a", new byte[10]));
+        uma.ok("POST", FILES + "uma/a?copy=b");
+        uma.call("PUT", FILES + "uma/old/c", new byte[700]);
+        uma.ok("POST", FILES + "uma/old/?trash");
+
+        assertThat(uma.read("/api/drive/account")).contains("\"Used\":800,\"Files\":10,\"Versions\":90,\"Trash\":700");
+        assertThat(counted("uma")).isEqualTo(800);
+
+        uma.ok("DELETE", FILES + "uma/a");
+        node.database().execute("UPDATE apidrive.trash SET ends_at = now() WHERE path = 'old/'");
+        Awaitility.await().until(() -> counted("uma") == 10);
+    }
+
+    private static long counted(String space) {
+        return node.database().number("SELECT used FROM apidrive.space WHERE name = '" + space + "'");
+    }
+
+    private static boolean isStoredPlain(byte[] data) {
+        return node.database().number("SELECT count(*) FROM apidrive.chunk_data WHERE position('\\x"
+                + HexFormat.of().formatHex(data, 100, 132) + "' IN data) > 0") > 0;
+    }
+}
