@@ -50,6 +50,15 @@ public final class OpenApi {
         return ids;
     }
 
+    /** All routes, such as {@code GET /metrics}. {@code OpenApiTest} checks that a node has no others. */
+    public static Set<String> routes() {
+        Set<String> routes = new TreeSet<>();
+        DOCUMENT.path("paths").properties().forEach(path -> path.getValue().properties().stream()
+                .filter(method -> method.getValue().has("operationId"))
+                .forEach(method -> routes.add(method.getKey().toUpperCase(Locale.ROOT) + " " + path.getKey())));
+        return routes;
+    }
+
     /** The id of the operation that was called. */
     public static String operation(HttpResponse<?> answer) {
         return described(answer).path("operationId").asText();

@@ -1,10 +1,13 @@
 package apidrive;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.Socket;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -14,16 +17,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
+import apidrive.api.account.Person;
+import apidrive.config.JoinToken;
+import apidrive.config.NodeConfig;
+import apidrive.door.object.Web;
+import apidrive.wire.Chunk;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-
-import apidrive.config.JoinToken;
-import apidrive.config.NodeConfig;
-import apidrive.door.object.Web;
-import apidrive.wire.Chunk;
 
 /**
  * Three nodes of a closed network with the files and folders of the first: the second uses its database, and the third,
@@ -118,6 +121,48 @@ class SharedDirectoryTest {
         CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new)).get();
         threads.shutdown();
         assertThat(answers.stream().map(CompletableFuture::join)).containsOnly(201, 412).containsOnlyOnce(201);
+    }
+
+    @Test
+    void an_account_and_its_links_are_the_same_on_all() {
+        Person admin = Person.administrator(third);
+        Person ada = admin.invite("ada");
+        admin.ok("PUT", "/api/admin/accounts/ada", "IsAdministrator", true);
+        ada.write(Person.FILES + "ada/a", "private");
+        String link = ada.link("ada/a");
+
+        for (TestNode node : List.of(first, second, third)) {
+            assertThat(ada.at(node).status("GET", "/api/admin/node")).isEqualTo(200);
+            assertThat(ada.at(node).read("/api/drive/shares")).contains(link);
+            assertThat(Person.stranger(node).read(link)).isEqualTo("private");
+        }
+    }
+
+    @Test
+    void the_right_of_an_address_cannot_be_forged_and_ends_on_time() {
+        Person ben = Person.administrator(first).invite("ben");
+        Person stranger = Person.stranger(third).with("X-Forwarded-For", "192.0.2.1");
+        ben.share("ben/", "Kind", "address", "With", "192.0.2.1");
+        assertThat(stranger.status("GET", Person.FILES + "ben/")).isEqualTo(401);
+
+        ben.share("ben/", "Kind", "address", "With", "127.0.0.1", "EndsAt", Instant.now().plusSeconds(600));
+        assertThat(stranger.status("GET", Person.FILES + "ben/")).isEqualTo(200);
+        assertThat(stranger.with("Origin", "https://evil.example").status("GET", Person.FILES + "ben/")).isEqualTo(401);
+
+        first.database().execute("UPDATE apidrive.right SET ends_at = now() WHERE ends_at IS NOT NULL");
+        assertThat(stranger.status("GET", Person.FILES + "ben/")).isEqualTo(401);
+    }
+
+    @Test
+    void a_forwarded_upload_that_breaks_off_stores_no_file() throws Exception {
+        try (Socket socket = new Socket("127.0.0.1", third.uri("").getPort())) {
+            socket.getOutputStream().write(("PUT " + PATH + "half HTTP/1.1\r\nHost: localhost\r\n"
+                    + "Transfer-Encoding: chunked\r\n\r\n4\r\nhalf\r\n").getBytes(UTF_8));
+            socket.shutdownOutput();
+            Awaitility.await().until(() -> first.requests(PATH + "half") == 1);
+        }
+
+        assertThat(new Web(first).call("GET", PATH + "half", null).statusCode()).isEqualTo(404);
     }
 
     /** How many nodes have the first chunk. */

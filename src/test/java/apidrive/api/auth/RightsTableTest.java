@@ -1,0 +1,221 @@
+package apidrive.api.auth;
+
+import static apidrive.api.account.Person.FILES;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import apidrive.OpenApi;
+import apidrive.TestNode;
+import apidrive.api.account.Person;
+import apidrive.config.DoorName;
+import apidrive.config.PublicAccess;
+import apidrive.directory.Right;
+import apidrive.directory.Rights;
+import apidrive.door.object.Web;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Every right against every route and protocol. A route without a row in these tables fails the first test. */
+@Timeout(240)
+class RightsTableTest {
+    /** The rights that a request in a shared folder needs. Each request has a file or folder of its own. */
+    private static final List<Row> BY_PATH = rows("""
+            see                     | GET ?recursive, GET file?versions
+            read                    | GET file, HEAD file, GET file?info, GET file?version=1
+            add                     | PUT new, PUT new-folder/, PUT checked?check
+            read add                | POST file?copy=~copy, POST folder/?copy=~copy/
+            change add              | POST renamed?move=~other-name
+            change read delete add  | POST moved?move=~folder/
+            read change             | POST file?copy=~replaced&overwrite
+            read change delete      | POST consumed?move=~replaced&overwrite
+            delete                  | POST trashed?trash, DELETE deleted, DELETE gone/?recursive""");
+    private static final List<Row> BY_LINK = rows("""
+            see                     | GET ?recursive
+            read                    | GET file, HEAD file
+            add                     | PUT new, PUT new-folder/
+            delete                  | DELETE deleted, DELETE gone/""");
+    /** What other routes need; paths are relative to {@code /api/drive/}. All of {@code /api/admin} needs admin. */
+    private static final List<Row> ROUTES = rows("""
+            nothing | GET /health/live, GET /health/ready, GET /metrics, GET openapi.json, GET session
+            secret  | POST session, POST jwt, POST registration, POST password-link, POST password-link/check
+            secret  | POST /api/admin/session, DELETE session, GET /s/{secret}/{path}, HEAD /s/{secret}/{path}
+            secret  | PUT /s/{secret}/{path}, POST /s/{secret}/{path}, DELETE /s/{secret}/{path}
+            read    | POST retrieve, POST batch/retrieve, POST batch/renew, GET chunk/{id}, HEAD chunk/{id}
+            read    | GET object/{root}, HEAD object/{root}, GET object/{root}.apidrive
+            read    | GET slots, GET network, GET load, GET servers, GET files/{space}/{path}, HEAD files/{space}/{path}
+            read    | OPTIONS upload, OPTIONS upload/{id}, HEAD upload/{id}
+            write   | POST store, POST batch/store, PUT chunk, POST chunk, PUT chunk/{id}
+            write   | PUT object, POST object, DELETE object/{root}, POST upload, PATCH upload/{id}, DELETE upload/{id}
+            write   | PUT files/{space}/{path}, POST files/{space}/{path}, DELETE files/{space}/{path}
+            account | GET account, GET people, GET shares, POST shares, GET shares/received, DELETE shares/{id}
+            session | PUT account/password, GET account/sessions, DELETE account/sessions/{id}
+            session | GET account/credentials, POST account/credentials, DELETE account/credentials/{id}""");
+    private static final Map<DoorName, List<Row>> PROTOCOLS = Map.of(
+            DoorName.SOS_UPLOAD, rows("write | POST /upload, POST /sos/upload"),
+            DoorName.SOS_DOWNLOAD, rows("read | GET /fetch/a, HEAD /fetch/a"),
+            DoorName.SOS_BLOB, rows("read | GET /blob/a, HEAD /blob/a, GET /blobs, GET /alive\nwrite | POST /blob/a"),
+            DoorName.DTFC, rows("""
+                    read  | GET /{sha512}, HEAD /{sha512}, GET /dtfc/a.txt/sha512, GET /{sha512}/ffmetadata
+                    write | PUT /a.txt, DELETE /{sha512}, PUT /refreshpeers.html"""));
+
+    private record Row(List<String> needs, String method, String path) {
+        String route() {
+            return path.startsWith("/") ? path : "/api/drive/" + path;
+        }
+    }
+
+    private static TestNode node;
+    private static Person owner;
+    private static Person guest;
+
+    @BeforeAll
+    static void start() {
+        node = TestNode.start();
+        owner = Person.administrator(node).invite("owner");
+        guest = Person.administrator(node).invite("guest");
+        Stream.of("file", "folder/a", "renamed", "moved", "replaced", "consumed", "trashed", "deleted", "gone/a")
+                .forEach(name -> owner.write(FILES + "owner/template/" + name, "original"));
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    @Test
+    void every_route_and_protocol_has_a_row() {
+        assertThat(routes().map(row -> row.method() + " " + row.route()))
+                .containsExactlyInAnyOrderElementsOf(OpenApi.routes());
+        assertThat(PROTOCOLS).containsOnlyKeys(DoorName.values());
+    }
+
+    /** Routes whose request contains its own secret are attacked in AccountsTest, LinksTest and SignInTest. */
+    @ParameterizedTest
+    @EnumSource(PublicAccess.class)
+    void each_route_admits_exactly_the_clients_of_its_row(PublicAccess access) {
+        Person stranger = Person.stranger(node);
+        Map<String, Person> clients = Map.of(
+                "nothing" + List.of("", " read", " read write").get(access.ordinal()), stranger,
+                "nothing read write (token)", stranger.bearer(Person.administrator(node)
+                        .ok("POST", "/api/admin/tokens", "Name", "a", "Kind", "writer").text("Token").orElseThrow()),
+                "nothing read write account", stranger.basic(guest.ok("POST", "/api/drive/account/credentials",
+                        "Kind", "app-password", "Name", "a").text("Secret").orElseThrow()),
+                "nothing read write account session", guest);
+        List<Row> rows = Stream.concat(routes(), PROTOCOLS.values().stream().flatMap(List::stream))
+                .filter(row -> !row.needs().contains("secret")).toList();
+        try (TestNode other = TestNode.start(node.database(), Map.of("public-access", access.text()))) {
+            clients.forEach((has, client) -> {
+                Person there = client.at(other);
+                for (Row row : rows) {
+                    int status = there.status(row.method(), row.route().replace("{space}", "public")
+                            .replace("{sha512}", "0".repeat(128)).replaceAll("\\{\\w+}", UUID.randomUUID().toString()));
+
+                    assertThat(status).as("%s", row).isLessThan(500);
+                    assertThat(status != 401 && status != 403).as("%s for '%s': %d", row, has, status)
+                            .isEqualTo(has.contains(row.needs().get(0)));
+                }
+            });
+        }
+    }
+
+    @Test
+    void each_request_in_a_shared_folder_needs_exactly_the_rights_of_its_row() {
+        IntStream.range(1, 32).mapToObj(bits -> new Rights(Stream.of(Right.values())
+                .filter(right -> (bits >> right.ordinal() & 1) == 1).collect(Collectors.toSet())).texts())
+                .distinct().forEach(rights -> {
+                    String direct = copyOfTemplate();
+                    owner.share("owner/" + direct, "With", "guest", "Rights", rights);
+                    check(BY_PATH, rights, guest, FILES + "owner/" + direct, direct);
+                    String linked = copyOfTemplate();
+                    check(BY_LINK, rights, guest.signedOut(), owner.link("owner/" + linked, "Rights", rights) + "/",
+                            linked);
+                });
+    }
+
+    @Test
+    void without_a_right_answers_do_not_show_what_exists() {
+        List<Row> rows = Stream.concat(BY_PATH.stream(), rows("""
+                any | PUT file, PUT folder/, GET ?trash, POST ?restore=1, DELETE ?trash=1""").stream()).toList();
+        Supplier<List<String>> answers = () -> Stream.of(guest, guest.signedOut(), guest.with("If-Match", "\"x\""))
+                .flatMap(client -> rows.stream().map(row -> client.call(row.method(),
+                        FILES + "later/a/" + row.path().replace("~", "a/"), null)))
+                .map(answer -> answer + Web.text(answer)).toList();
+        List<String> withoutSpace = answers.get();
+
+        Person admin = Person.administrator(node);
+        admin.invite("later");
+        admin.ok("POST", FILES + "owner/template/?copy=a/&space=later");
+
+        assertThat(answers.get()).isEqualTo(withoutSpace);
+    }
+
+    @Test
+    void a_closed_node_refuses_disguised_paths_strangers_and_other_nodes() {
+        String root = new Web(node).stored("treasure".getBytes(UTF_8));
+        try (TestNode closed = TestNode.start(node.database(), Map.of("public-access", "none"))) {
+            Person stranger = Person.stranger(closed);
+            String object = "/api/drive/object/" + root;
+
+            assertThat(guest.at(closed).read(object)).isEqualTo("treasure");
+            assertThat(Stream.of(object, object.toUpperCase(Locale.ROOT), "/health/.." + object, "/s/x/../.." + object,
+                    "/api/drive/session/../object/" + root, "/api/drive/files/%2E%2E/object/" + root,
+                    "/api/drive/files;/../object/" + root, "/admin/..;" + object).map(stranger::read))
+                    .noneMatch(text -> text.contains("treasure"));
+            assertThat(stranger.with("Apidrive-Forwarded", "true").status("GET", object)).isEqualTo(403);
+            assertThat(stranger.json("POST", "/api/drive/registration", "Name", "a", "Password", Person.PASSWORD)
+                    .statusCode()).isEqualTo(403);
+            assertThat(guest.at(closed).read("/api/drive/network")).contains("Closed\":true");
+        }
+    }
+
+    private static void check(List<Row> rows, List<String> rights, Person client, String url, String folder) {
+        for (Row row : rows) {
+            HttpResponse<byte[]> answer = client.call(row.method(), url + row.path().replace("~", folder), null);
+            List<String> missing = row.needs().stream().filter(right -> !rights.contains(right)).toList();
+            String what = row + " with " + rights + ": " + Web.text(answer);
+            if (missing.isEmpty()) {
+                assertThat(answer.statusCode()).as(what).isBetween(200, 204);
+            } else if (!rights.contains("see") || row.method().equals("HEAD")) {
+                assertThat(answer.statusCode()).as(what).isIn(403, 404);
+            } else {
+                assertThat(answer.statusCode()).as(what).isEqualTo(403);
+                assertThat(missing).as(what).anyMatch(right -> Web.text(answer).contains("'" + right + "'"));
+            }
+        }
+        client.write(url + "file", "changed");
+        assertThat(owner.read(FILES + "owner/" + folder + "file"))
+                .isEqualTo(rights.contains("change") ? "changed" : "original");
+    }
+
+    private static String copyOfTemplate() {
+        String folder = UUID.randomUUID() + "/";
+        owner.ok("POST", FILES + "owner/template/?copy=" + folder);
+        return folder;
+    }
+
+    private static Stream<Row> routes() {
+        return Stream.concat(ROUTES.stream(), OpenApi.routes().stream()
+                .filter(route -> route.contains(" /api/admin/") && !route.equals("POST /api/admin/session"))
+                .flatMap(route -> rows("admin | " + route).stream()));
+    }
+
+    private static List<Row> rows(String table) {
+        return table.lines().map(line -> line.split(" +\\| ")).flatMap(cells -> Stream.of(cells[1].split(", "))
+                .map(request -> request.split(" "))
+                .map(request -> new Row(List.of(cells[0].split(" ")), request[0], request[1]))).toList();
+    }
+}

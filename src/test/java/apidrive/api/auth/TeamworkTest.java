@@ -1,0 +1,292 @@
+package apidrive.api.auth;
+
+import static apidrive.api.account.Person.FILES;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import apidrive.Rounds;
+import apidrive.TestNetwork;
+import apidrive.access.Secret;
+import apidrive.api.account.Person;
+import apidrive.door.object.Web;
+import apidrive.wire.Chunk;
+import apidrive.wire.Document;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Three people, their group and an outsider with links work at random through two nodes, of which one forwards. Each
+ * request succeeds exactly if {@link RightsModel} allows it, and all files have the bytes that the model has.
+ *
+ * <p>{@code -Dapidrive-test.minutes=60} runs for an hour at a gentle pace; {@code -Dapidrive-test.seed} repeats a run.
+ */
+class TeamworkTest {
+    private static final List<String> PEOPLE = List.of("ada", "ben", "cy");
+    private static final int MINUTES = Integer.getInteger("apidrive-test.minutes", 0);
+    private static final Duration PAUSE = Duration.ofMillis(250);
+    private static final int MAX_ENTRIES = 30;
+    private static final int AUDIT_EVERY = 100;
+
+    private final long seed = Long.getLong("apidrive-test.seed", System.nanoTime());
+    private final Random random = new Random(seed);
+    private final RightsModel model = new RightsModel();
+    private final Map<String, List<Person>> clients = new HashMap<>();
+    private final List<String> links = new ArrayList<>();
+    private final Map<Boolean, Integer> outcomes = new TreeMap<>();
+    private int step;
+
+    @Test
+    void no_sequence_of_shares_moves_and_group_changes_gives_more_access(@TempDir Path folder) throws IOException {
+        Path key = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share");
+        try (TestNetwork network = TestNetwork.startWithDirectory(2, key)) {
+            Person admin = Person.administrator(network.node(1));
+            clients.put("admin", List.of(admin));
+            clients.put("outsider", List.of(Person.stranger(network.node(0)), Person.stranger(network.node(1))));
+            admin.ok("POST", "/api/admin/accounts", "Name", "team", "IsGroup", true);
+            for (String name : PEOPLE) {
+                Person person = admin.invite(name);
+                clients.put(name, List.of(person, person.at(network.node(0))));
+            }
+            List<Runnable> actions = List.of(this::add, this::add, this::add, this::change, this::read, this::move,
+                    this::move, this::delete, this::share, this::share, this::unshare, this::joinOrLeave,
+                    this::useOtherProtocols);
+            Instant end = Instant.now().plus(Duration.ofMinutes(MINUTES));
+            for (step = 1; step <= Rounds.of(300, 600) || Instant.now().isBefore(end); step++) {
+                pick(actions).run();
+                if (step % AUDIT_EVERY == 0) {
+                    audit();
+                }
+                LockSupport.parkNanos(MINUTES == 0 ? 0 : PAUSE.toNanos());
+            }
+            audit();
+            LoggerFactory.getLogger(getClass()).warn("seed={} steps={} allowed={}", seed, step - 1, outcomes);
+            assertThat(outcomes).containsKeys(true, false);
+        }
+    }
+
+    private void add() {
+        String folder = folder();
+        String actor = actor(folder);
+        boolean isFolder = random.nextInt(3) == 0;
+        String path = folder + "n" + step + (isFolder ? "/" : "");
+        String content = isFolder ? "" : content();
+        if (model.entries.size() < MAX_ENTRIES && send(actor, "PUT", path, content, model.allows(actor, path, "add"))) {
+            model.entries.put(path, content);
+        }
+    }
+
+    private void change() {
+        file().ifPresent(path -> {
+            String actor = actor(path);
+            String content = content();
+            HttpResponse<byte[]> answer = client(actor).with("If-Match", "*")
+                    .call("PUT", url(actor, path), content.getBytes(UTF_8));
+            if (check(answer, actor, model.allows(actor, path, "change"))) {
+                model.entries.put(path, content);
+            }
+        });
+    }
+
+    private void read() {
+        String path = pick(model.entries.keySet());
+        read(actor(path), path);
+    }
+
+    private void read(String actor, String path) {
+        HttpResponse<byte[]> answer = client(actor).call("GET", url(actor, path), null);
+        boolean isFolder = path.endsWith("/");
+        if (check(answer, actor, model.allows(actor, path, isFolder ? "see" : "read")) && !isFolder) {
+            assertThat(Web.text(answer)).as("seed %d, %s", seed, path).isEqualTo(model.entries.get(path));
+        }
+    }
+
+    private void move() {
+        String from = pick(model.entries.keySet());
+        String folder = folder();
+        if (isTop(from) || RightsModel.contains(from, folder)) {
+            return;
+        }
+        String actor = pick(PEOPLE);
+        String to = folder + "n" + step + (from.endsWith("/") ? "/" : "");
+        String[] target = to.split("/", 2);
+        boolean isSameSpace = from.startsWith(target[0] + "/");
+        boolean isRename = from.matches(Pattern.quote(folder) + "[^/]+/?");
+        boolean isAllowed = model.allows(actor, from, "change") && model.allows(actor, to, "add")
+                && (isRename || model.allows(actor, from, "read", "delete"))
+                && (!isSameSpace || model.allows(actor, to, "see"));
+        if (send(actor, "POST", from + "?space=" + target[0] + "&move=" + target[1], "", isAllowed)) {
+            model.shares.removeIf(share -> !isSameSpace && RightsModel.contains(from, share.path()));
+            model.move(from, to);
+        }
+    }
+
+    private void delete() {
+        String path = pick(model.entries.keySet());
+        String actor = actor(path);
+        if (!isTop(path) && send(actor, "DELETE", path + "?recursive", "", model.allows(actor, path, "delete"))) {
+            model.delete(path);
+        }
+    }
+
+    private void share() {
+        String actor = pick(PEOPLE);
+        String path = pick(model.entries.keySet());
+        String with = pick(List.of("ada", "ben", "cy", "team", "everybody", "link", "link"));
+        List<String> rights = RightsModel.ALL.stream()
+                .filter(right -> random.nextBoolean() && (path.endsWith("/") || !right.equals("add"))).toList();
+        if (rights.isEmpty() || path.startsWith(with + "/")) {
+            return;
+        }
+        String[] parts = path.split("/", 2);
+        HttpResponse<byte[]> answer = client(actor).json("POST", "/api/drive/shares", "Space", parts[0], "Path",
+                parts[1], "Rights", rights, Set.of("everybody", "link").contains(with) ? "Kind" : "With", with);
+        if (check(answer, actor, model.owns(actor, path))) {
+            Document share = Web.document(answer);
+            Optional<String> link = share.text("Url").map(url -> URI.create(url).getPath());
+            link.ifPresent(links::add);
+            model.shares.removeIf(old -> old.path().equals(path) && old.subject().equals(with));
+            model.shares.add(new RightsModel.Share(share.text("Id").orElseThrow(), path, link.orElse(with),
+                    Set.copyOf(rights), actor));
+        }
+    }
+
+    private void unshare() {
+        if (!model.shares.isEmpty()) {
+            RightsModel.Share share = pick(model.shares);
+            String actor = pick(PEOPLE);
+            if (check(client(actor).json("DELETE", "/api/drive/shares/" + share.id()), actor,
+                    model.owns(actor, share.path()))) {
+                model.shares.remove(share);
+            }
+        }
+    }
+
+    private void joinOrLeave() {
+        String person = pick(PEOPLE);
+        boolean joins = random.nextInt(3) > 0;
+        client("admin").ok(joins ? "PUT" : "DELETE", "/api/admin/accounts/team/members/" + person);
+        if (joins) {
+            model.members.add(person);
+        } else {
+            model.leave(person);
+        }
+    }
+
+    /** Protocols without folders must neither find nor delete a private file, even if they store the same bytes. */
+    private void useOtherProtocols() {
+        file().ifPresent(path -> {
+            Person client = client(pick(List.of("ada", "ben", "cy", "outsider")));
+            byte[] bytes = model.entries.get(path).getBytes(UTF_8);
+            String dtfc = "/" + hash("SHA-512", bytes);
+            String object = "/api/drive/object/" + hash("SHA-256", bytes);
+            List<String> urls = List.of(dtfc, object, "/fetch/" + hash("SHA-1", bytes),
+                    "/api/drive/chunk/" + Chunk.of(bytes).id());
+            urls.forEach(url -> check(client.call("GET", url, null), "by hash", false));
+
+            Person uploader = client.with("Apidrive-Secret", Secret.random());
+            Stream.of("PUT /copy.txt", "POST /upload", "PUT /api/drive/object").map(text -> text.split(" "))
+                    .forEach(request -> check(uploader.call(request[0], request[1], bytes), "uploader", true));
+            urls.forEach(url -> assertThat(client.call("GET", url, null).body()).as(url).isEqualTo(bytes));
+            check(client("outsider").call("DELETE", object, null), "outsider", false);
+            Stream.of(dtfc, object).forEach(url -> check(uploader.call("DELETE", url, null), "uploader", true));
+
+            assertThat(client("admin").call("GET", FILES + path, null).body()).isEqualTo(bytes);
+            model.entries.put(path, content());  // the old bytes are public now
+            send("admin", "PUT", path, model.entries.get(path), true);
+        });
+    }
+
+    /** Compares all files, all access and all links with the model. */
+    private void audit() {
+        model.entries.forEach((path, content) -> {
+            Stream.of("ada", "ben", "cy", "outsider").forEach(actor -> read(actor, path));
+            assertThat(client("admin").read(FILES + path)).as("seed %d, %s", seed, path)
+                    .startsWith(path.endsWith("/") ? "{\"Entries\"" : content);
+        });
+        assertThat(Stream.of("ada/", "team/").mapToInt(space -> 1 + client("admin")
+                .ok("GET", FILES + space + "?recursive").get("Entries", List.class).orElseThrow().size()).sum())
+                .as("entries, seed %d", seed).isEqualTo(model.entries.size());
+        links.removeIf(link -> !check(client(link).call("GET", link + "?info", null), link, share(link).isPresent()));
+    }
+
+    private boolean send(String actor, String method, String path, String body, boolean isAllowed) {
+        return check(client(actor).call(method, url(actor, path), body.getBytes(UTF_8)), actor, isAllowed);
+    }
+
+    private boolean check(HttpResponse<byte[]> answer, String actor, boolean isAllowed) {
+        assertThat(answer.statusCode()).as("seed %d, step %d, %s: %s %s", seed, step, actor, answer, Web.text(answer))
+                .isIn(isAllowed ? List.of(200, 201, 204) : List.of(401, 403, 404, 412));
+        outcomes.merge(isAllowed, 1, Integer::sum);
+        return isAllowed;
+    }
+
+    /** A person, or a link to the path or to a folder above it. */
+    private String actor(String path) {
+        return pick(Stream.concat(PEOPLE.stream(), links.stream().filter(link ->
+                share(link).filter(share -> RightsModel.contains(share.path(), path)).isPresent())).toList());
+    }
+
+    private Optional<RightsModel.Share> share(String link) {
+        return model.shares.stream().filter(share -> link.startsWith("/s/") && share.subject().equals(link)).findAny();
+    }
+
+    private String url(String actor, String path) {
+        return share(actor).map(link -> actor + "/" + path.substring(link.path().length())).orElse(FILES + path);
+    }
+
+    private Person client(String actor) {
+        return pick(clients.getOrDefault(actor, clients.get("outsider")));
+    }
+
+    private String folder() {
+        return pick(model.entries.keySet().stream().filter(path -> path.endsWith("/")).toList());
+    }
+
+    private Optional<String> file() {
+        return Optional.of(pick(model.entries.keySet())).filter(path -> !path.endsWith("/"));
+    }
+
+    private String content() {
+        return "written at step " + step + ".";
+    }
+
+    private <T> T pick(Collection<T> choices) {
+        return List.copyOf(choices).get(random.nextInt(choices.size()));
+    }
+
+    private static boolean isTop(String path) {
+        return path.indexOf('/') == path.length() - 1;
+    }
+
+    private static String hash(String algorithm, byte[] bytes) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance(algorithm).digest(bytes));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}
