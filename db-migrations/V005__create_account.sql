@@ -51,7 +51,7 @@ CREATE TABLE apidrive.credential (
 -- Lists the credentials of an account.
 CREATE INDEX credential_by_account ON apidrive.credential (account);
 
-COMMENT ON TABLE apidrive.credential IS 'One row per password, token, app password, access key or link that works once';
+COMMENT ON TABLE apidrive.credential IS 'One row per password, token, app password, access key or single-use link';
 COMMENT ON COLUMN apidrive.credential.id IS 'Random id; the first part of a token''s text';
 COMMENT ON COLUMN apidrive.credential.account IS
     'Account that the credential authenticates; null: a token or link of this node';
@@ -110,8 +110,8 @@ COMMENT ON TABLE apidrive.sign_in_failure IS
     'Counters of wrong passwords and tokens; too many cause a lock-out. Delete the rows to end it';
 COMMENT ON COLUMN apidrive.sign_in_failure.counter IS
     'SHA-256 of what is counted: an address, an account or link, or both';
-COMMENT ON COLUMN apidrive.sign_in_failure.failures IS 'Failed attempts with less than 15 minutes between them';
-COMMENT ON COLUMN apidrive.sign_in_failure.failed_at IS 'When the last attempt failed';
+COMMENT ON COLUMN apidrive.sign_in_failure.failures IS 'Failed attempts within 15 minutes';
+COMMENT ON COLUMN apidrive.sign_in_failure.failed_at IS 'When the first of them failed, or the lock-out began';
 
 CREATE TABLE apidrive.audit (
     number  bigint      NOT NULL GENERATED ALWAYS AS IDENTITY PRIMARY KEY,

@@ -13,10 +13,11 @@
     <!-- nginx stands in front; without one name the address to serve on. What stands in front must close an idle
          connection before Tomcat does at 20 s, as ops/nginx does at 15 s. A body that is refused is read on for 2 MiB at
          most, so that its sender sees the answer. bindOnInit="false": connections are accepted when the WAR is ready, so that nginx
-         sends requests to another WAR until then. encodedSolidusHandling="passthrough": paths of files may have %2F for a slash. -->
+         sends requests to another WAR until then. encodedSolidusHandling="passthrough": paths of files may have %2F for a slash.
+         continueResponseTiming="onRead": a client that asks first gets a refusal before it sends its file. -->
     <Connector port="8080" address="127.0.0.1" protocol="org.apache.coyote.http11.Http11NioProtocol"
                maxThreads="200" minSpareThreads="8" bindOnInit="false" acceptCount="200" maxConnections="8192"
-               connectionTimeout="20000" keepAliveTimeout="20000" maxKeepAliveRequests="-1"
+               connectionTimeout="20000" keepAliveTimeout="20000" maxKeepAliveRequests="-1" continueResponseTiming="onRead"
                maxSwallowSize="2097152" URIEncoding="UTF-8" rejectIllegalHeader="true" encodedSolidusHandling="passthrough"/>
     <Engine name="Catalina" defaultHost="localhost">
       <!-- The WAR is deployed at the start and left alone. -->

@@ -62,7 +62,7 @@ final class Access implements AutoCloseable {
         IdentitySource ofNode = IdentitySource.of(own, jwts).withoutAccounts();
         this.proxy = config.directory().node().map(url -> new DirectoryProxy(new DirectoryUrl(url, network, own),
                 request -> new Forwarded(Senders.client(addresses, request), Senders.isSecure(addresses, request),
-                        publicAccess, ofNode.find(request)).sign(forwarding.orElseThrow())));
+                        publicAccess, ofNode.find(request)), forwarding.orElseThrow()));
         IdentitySource ofDirectory = proxy.isPresent() ? proxy.get() : IdentitySource.of(directory, jwts);
         boolean isDirectoryHere = proxy.isEmpty() && config.directory().jdbc().isEmpty();
         this.authenticator = new Authenticator(isDirectoryHere ? ofDirectory : ofNode.or(ofDirectory), publicAccess,

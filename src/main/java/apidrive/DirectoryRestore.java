@@ -116,11 +116,11 @@ public final class DirectoryRestore {
 
     /** Authenticates like a node that forwards a request, because the other node may be closed to the public. */
     private static void download(Found dump, Path file, byte[] key) throws IOException {
-        URLConnection connection = URI.create(dump.node() + "/api/drive/object/" + dump.stored().root()).toURL()
-                .openConnection();
+        String path = "/api/drive/object/" + dump.stored().root();
+        URLConnection connection = URI.create(dump.node() + path).toURL().openConnection();
         Identity self = new Identity("directory restore", Optional.empty(), false);
         connection.setRequestProperty(Forwarded.HEADER, new Forwarded("127.0.0.1/32", false, PublicAccess.NONE,
-                Optional.of(self)).sign(Forwarded.signer(key, InstantSource.system())));
+                Optional.of(self)).sign(Forwarded.signer(key, InstantSource.system()), "GET", path));
         try (InputStream in = connection.getInputStream()) {
             Files.copy(in, file, StandardCopyOption.REPLACE_EXISTING);
         }

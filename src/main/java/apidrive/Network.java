@@ -30,12 +30,16 @@ import apidrive.peer.Profile;
 import apidrive.peer.Refusal;
 import apidrive.peer.Vitals;
 import apidrive.sql.Database;
+import apidrive.sql.Sql;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 
 /** The part of a node that knows others: who it is to them, how it calls them, and what they may ask of it. */
 final class Network implements AutoCloseable {
+    private static final String ANY_PEER = """
+            SELECT id FROM apidrive.peer WHERE declared <> 'left' AND id <> (SELECT id FROM apidrive.node) LIMIT 1""";
+
     private final PeerAddress addresses;
     private final Envelope envelope;
     private final PeerClient client;
@@ -50,6 +54,10 @@ final class Network implements AutoCloseable {
         this.addresses = new PeerAddress(network.allowPrivatePeers(), InetAddress::getAllByName);
         Optional<byte[]> key = network.key().map(NodeConfig.Key::bytes);
         if (key.isEmpty() && config.access().publicAccess() == PublicAccess.NONE) {
+            if (database.autocommit(connection -> Sql.first(connection, ANY_PEER, row -> true)).isPresent()) {
+                throw new IllegalStateException("APIDRIVE_PUBLIC_ACCESS=none would cut this node off from its open "
+                        + "network, which has some of its chunks. Give all nodes APIDRIVE_NETWORK_KEY_FILE first.");
+            }
             key = Optional.of(Secret.random().getBytes(UTF_8));  // otherwise any node could join and read all chunks
         }
         this.envelope = new Envelope(network.name(), network.partitionBits(), key, own.key(), clock);

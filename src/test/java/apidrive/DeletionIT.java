@@ -61,7 +61,7 @@ class DeletionIT {
         awaitChunks(6);
         assertThat(sum("SELECT count(*) FROM apidrive.pin")).isEqualTo(6 * NODES);
 
-        assertThat(web(1).call("DELETE", OBJECT + "/" + root, null).statusCode()).isEqualTo(204);
+        assertThat(web(1).call("DELETE", OBJECT + "/" + root, null, SECRET).statusCode()).isEqualTo(204);
         awaitChunks(0);
         assertThat(sum("SELECT sum(used) - (SELECT count(*) FROM apidrive.chunk) FROM apidrive.slot_shard")).isZero();
         Awaitility.await().atMost(SOON).untilAsserted(() -> assertThat(
@@ -100,7 +100,7 @@ class DeletionIT {
         for (int node = 0; node < NODES; node++) {
             assertThat(web(node).call("GET", OBJECT + "/" + root, null).body()).isEqualTo(bytes);
         }
-        web(1).call("DELETE", OBJECT + "/" + root, null);
+        web(1).call("DELETE", OBJECT + "/" + root, null, SECRET);
         awaitChunks(0);
     }
 
@@ -117,7 +117,7 @@ class DeletionIT {
         });
 
         assertThat(web(2).call("GET", OBJECT + "/" + root, null).body()).isEqualTo(kept);
-        web(2).call("DELETE", OBJECT + "/" + root, null);
+        web(2).call("DELETE", OBJECT + "/" + root, null, SECRET);
         awaitChunks(0);
     }
 
@@ -129,7 +129,7 @@ class DeletionIT {
         awaitChunks(3 + 4);
         network.stop(2);
         for (String root : new String[] {deleted, stored}) {
-            assertThat(web(0).call("DELETE", OBJECT + "/" + root, null).statusCode()).isEqualTo(204);
+            assertThat(web(0).call("DELETE", OBJECT + "/" + root, null, SECRET).statusCode()).isEqualTo(204);
         }
         Awaitility.await().atMost(SOON).untilAsserted(() -> assertThat(chunks(0)).isEqualTo(before));
         assertThat(store(1, again)).isEqualTo(stored);
@@ -142,7 +142,7 @@ class DeletionIT {
             assertThat(network.node(2).database().number("SELECT count(DISTINCT pin) FROM apidrive.pin")).isOne();
         });
         assertThat(web(2).call("GET", OBJECT + "/" + stored, null).body()).isEqualTo(again);
-        web(0).call("DELETE", OBJECT + "/" + stored, null);
+        web(0).call("DELETE", OBJECT + "/" + stored, null, SECRET);
         awaitChunks(0);
     }
 
@@ -171,7 +171,7 @@ class DeletionIT {
     }
 
     private static String store(int node, byte[] bytes) {
-        HttpResponse<byte[]> put = web(node).call("PUT", OBJECT, bytes);
+        HttpResponse<byte[]> put = web(node).call("PUT", OBJECT, bytes, SECRET);
         assertThat(put.statusCode()).as(Web.text(put)).isEqualTo(201);
         return Web.document(put).text("Root").orElseThrow();
     }

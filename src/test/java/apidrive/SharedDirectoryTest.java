@@ -13,13 +13,17 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 import apidrive.api.account.Person;
+import apidrive.api.auth.Forwarded;
 import apidrive.config.JoinToken;
 import apidrive.config.NodeConfig;
+import apidrive.config.PublicAccess;
+import apidrive.directory.account.Identity;
 import apidrive.door.object.Web;
 import apidrive.wire.Chunk;
 import org.awaitility.Awaitility;
@@ -163,6 +167,16 @@ class SharedDirectoryTest {
         }
 
         assertThat(new Web(first).call("GET", PATH + "half", null).statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void the_header_of_a_forwarded_request_is_refused_for_another_request() throws Exception {
+        Person eavesdropper = Person.stranger(first).with(Forwarded.HEADER, new Forwarded("127.0.0.1/32", false,
+                PublicAccess.WRITE, Optional.of(new Identity("admin", Optional.empty(), true))).sign(
+                Forwarded.signer(Files.readAllBytes(folder.resolve("key")), Instant::now), "GET", "/api/admin/files"));
+
+        assertThat(eavesdropper.status("GET", "/api/admin/files")).isEqualTo(200);
+        assertThat(eavesdropper.status("GET", "/api/admin/tokens")).isEqualTo(403);
     }
 
     /** How many nodes have the first chunk. */

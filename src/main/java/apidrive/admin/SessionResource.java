@@ -65,7 +65,7 @@ public final class SessionResource {
         return describe(Gate.actor(request).name(), AuthHeaders.cookie(request, AuthHeaders.SESSION));
     }
 
-    /** Ends a session of this node. That of an account is in the directory, so its client is redirected. */
+    /** Ends a session of this node. Redirects clients with an account, whose sessions are in the directory. */
     @DELETE
     @Administration
     public Response close(@Context HttpServletRequest request) {

@@ -58,7 +58,7 @@ public record Caller(String name, String client, boolean isAdministrator, Option
      * Returns the subject that gets all rights to a new entry, or null. In a private space an uploader gets none, so
      * all access ends with the share.
      */
-    String owner(FilePath path) {
+    String uploader(FilePath path) {
         return path.isPublic() ? uploaders().stream().findFirst().orElse(null) : null;
     }
 }

@@ -18,7 +18,7 @@ import apidrive.directory.PathLookup.Found;
  * transaction moves or deletes a folder there before this one ends.
  */
 final class Change {
-    private static final int MAX_NUMBERED = 20;  // names that are tried in order; after these, random numbers
+    private static final int MAX_NUMBERED = 20;  // tries "(2)" to "(20)", then a random number
 
     /**
      * A file or folder that no other transaction changes before this one ends.
@@ -86,14 +86,14 @@ final class Change {
         List<Long> entries = new ArrayList<>(found.entries());
         for (String key : path.keys().subList(entries.size() - 1, path.keys().size())) {
             Optional<Long> created = EntryRows.insertFolder(connection, found.space(), entries.get(entries.size() - 1),
-                    key, caller.owner(path), now);
+                    key, caller.uploader(path), now);
             if (created.isEmpty()) {
                 return folder(path);  // another transaction created it meanwhile
             }
             entries.add(created.get());
         }
         return new Found(found.space(), path, entries, found.inherited(),
-                caller.owner(path) == null ? found.inherited() : Rights.ALL);
+                caller.uploader(path) == null ? found.inherited() : Rights.ALL);
     }
 
     /**
@@ -132,7 +132,7 @@ final class Change {
         condition.require(Optional.empty());
         FileVersion version = draft.version(1, now);
         Optional<Long> created = EntryRows.insertFile(connection, folder.space(), folder.last(),
-                existing.isPresent() ? freeName(folder, key) : key, caller.owner(folder.path()),
+                existing.isPresent() ? freeName(folder, key) : key, caller.uploader(folder.path()),
                 new FileRows.Stored(version, draft.content()));
         return created.isPresent() ? new Written(version, true)
                 : write(folder, key, draft, condition);  // another transaction created it meanwhile

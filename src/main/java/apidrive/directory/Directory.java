@@ -159,7 +159,9 @@ public final class Directory {
             Optional<EntryRows.Locked> existing = EntryRows.lock(change.connection(), folder.space(), folder.last(),
                     wanted.key());
             if (existing.isEmpty()) {
-                folder.require(Right.ADD);
+                if (source.folder() != folder.last()) {
+                    folder.require(Right.ADD);
+                }
                 FolderRows.requireDepth(change.connection(), source.space(), source.entry(), from, wanted);
                 EntryRows.move(change.connection(), folder.space(), source.entry(), folder.last(), wanted.key());
             } else if (existing.get().entry() != source.entry()) {

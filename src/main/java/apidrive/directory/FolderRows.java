@@ -96,7 +96,7 @@ final class FolderRows {
         }
         requireDepth(change.connection(), source.space(), source.last(), source.path(), to);
         Sql.run(change.connection(), COPY, source.space(), source.last(), source.space(), folder.space(),
-                folder.last(), to.key(), change.now(), caller.owner(to));
+                folder.last(), to.key(), change.now(), caller.uploader(to));
     }
 
     private static long number(Connection connection, String sql, Object... values) throws SQLException {

@@ -28,7 +28,7 @@ public final class Links {
             return Caller.ofSubject("link " + share.id(), client, share.subject());
         }
 
-        /** What a browser gets for the right password, and sends in its place; empty if there is no password. */
+        /** The cookie that proves that a browser sent the right password; empty if there is no password. */
         public Optional<String> cookie() {
             return link.passwordHash().map(hash -> Secret.derived(secret, hash));
         }

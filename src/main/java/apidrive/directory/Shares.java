@@ -19,14 +19,14 @@ import apidrive.sql.Database;
 import apidrive.sql.Sql;
 
 /**
- * Creates, lists and deletes shares. Only the owner of a space, the members of its group and administrators can share,
- * so a share never leads to another one. Thread-safe.
+ * Creates, lists and deletes shares. Only the owner of a space, the members of its group and administrators can share;
+ * recipients cannot share further. Thread-safe.
  */
 public final class Shares {
     /** Shares in a page of a list. */
     public static final int PAGE = 1_000;
 
-    /** Waits for a change of the account or its groups, which deletes the shares that it may no longer have. */
+    /** Locks the account, so that removing it from a group cannot miss the new share. */
     private static final String LOCK_CREATOR = """
             SELECT is_administrator AND NOT is_disabled FROM apidrive.account WHERE account = ? FOR SHARE""";
     private static final String OWNER = "SELECT account FROM apidrive.space WHERE name = ? AND account IS NOT NULL";
@@ -41,7 +41,10 @@ public final class Shares {
             SELECT space, entry, subject, ?, ?::uuid, now(), ?, ?, ?::integer FROM granted""";
     private static final String BY_ID = Share.SELECT + "WHERE id = ?";
     private static final String GIVEN = Share.SELECT + """
-            WHERE id > ? AND ('account ' || space.account = ANY (?) OR creator = ?::uuid OR creator IS NULL AND ?)
+            WHERE id > ? AND (creator = ?::uuid OR creator IS NULL AND ? OR share.space = ANY (ARRAY(
+                      SELECT space FROM apidrive.membership JOIN apidrive.space ON account = group_id
+                       WHERE member = ?::uuid
+                       UNION ALL SELECT space FROM apidrive.space WHERE account = ?::uuid)))
             ORDER BY id LIMIT ?""";
     private static final String RECEIVED = Share.SELECT + """
             WHERE id > ? AND subject = ANY (?) AND top = '/' AND (ends_at IS NULL OR ends_at > now())
@@ -52,6 +55,7 @@ public final class Shares {
             """;
     private static final String DELETE_ONE = DELETE + "AND id = ? RETURNING share.space";
     private static final String DELETE_ALL_OF = DELETE + "AND (creator = ? OR share.subject = ?)";
+    private static final String DELETE_ANONYMOUS = DELETE + "AND creator = ? AND share.subject !~ '^(account|link) '";
     private static final String DELETE_UNAUTHORIZED = DELETE + """
             AND creator = ? AND NOT (SELECT is_administrator FROM apidrive.account WHERE account = creator)
             AND (SELECT account FROM apidrive.space WHERE space.space = share.space)
@@ -72,7 +76,7 @@ public final class Shares {
     }
 
     /**
-     * Shares with one of {@link Subjects}, in place of its earlier share of the same file or folder. Throws
+     * Gives rights to one of {@link Subjects}. Replaces its existing share of this file or folder. Throws
      * FILE_NOT_FOUND, FORBIDDEN and MALFORMED.
      */
     public Share create(Grant grant, String subject, Caller caller) {
@@ -97,8 +101,9 @@ public final class Shares {
 
     /** Returns a page of the shares in the caller's spaces and of those that it created, sorted by id. */
     public List<Share> given(Caller caller, UUID after) {
-        return database.inTransactionByIndex(connection -> Sql.rows(connection, GIVEN, Share::of, after,
-                caller.subjects(connection), caller.account().orElse(null), caller.isAdministrator(), PAGE));
+        UUID account = caller.account().orElse(null);
+        return database.inTransactionByIndex(connection -> Sql.rows(connection, GIVEN, Share::of, after, account,
+                caller.isAdministrator(), account, account, PAGE));
     }
 
     /** Returns a page of the valid shares with the caller's account and groups, sorted by id. */
@@ -126,6 +131,11 @@ public final class Shares {
         Sql.run(connection, DELETE_UNAUTHORIZED, creator);
     }
 
+    /** Deletes an account's shares with addresses and with everybody, which its owner can use without signing in. */
+    public static void deleteAnonymous(Connection connection, UUID creator) throws SQLException {
+        Sql.run(connection, DELETE_ANONYMOUS, creator);
+    }
+
     /** Deletes the shares that an account or group has created or received. */
     public static void deleteAllOf(Connection connection, UUID account) throws SQLException {
         Sql.run(connection, DELETE_ALL_OF, account, Subjects.account(account));
@@ -133,8 +143,11 @@ public final class Shares {
 
     private Share create(Grant grant, String subject, Optional<Share.Link> link, Caller caller) {
         Rights rights = grant.rights();
-        if (rights.granted().isEmpty() || rights.has(Right.ADD) && !grant.path().isFolder()) {
-            throw MALFORMED.because("a share needs at least one right, and only a folder can have the right 'add'");
+        if (rights.granted().isEmpty()) {
+            throw MALFORMED.because("a share needs at least one right");
+        }
+        if (rights.has(Right.ADD) && !grant.path().isFolder()) {
+            throw MALFORMED.because("only a folder can have the right 'add'");
         }
         return directory.change(grant.path(), false, caller, change -> {
             Connection connection = change.connection();

@@ -55,7 +55,7 @@ public final class Spaces {
             SELECT name FROM apidrive.space
              WHERE account = ANY (?::uuid || ARRAY(SELECT group_id FROM apidrive.membership WHERE member = ?))
              ORDER BY account <> ?, name""";
-    /** A content with several uses counts as the first of: current version (1), older version (2), trash (3). */
+    /** Counts each content once: as current (1) if it is, else as an older version (2), else as trash (3). */
     private static final String USAGE = """
             WITH RECURSIVE chosen AS (
                 SELECT space, quota, is_group FROM apidrive.space LEFT JOIN apidrive.account USING (account)
@@ -85,8 +85,8 @@ public final class Spaces {
         this.database = database;
     }
 
-    /** Counts the bytes of a space; this reads all its rows. Throws NOT_FOUND. */
-    public Usage usage(String name) {
+    /** Counts the bytes of a space. Calls run one at a time, because each reads all its rows. Throws NOT_FOUND. */
+    public synchronized Usage usage(String name) {
         return database.autocommit(connection -> Sql.first(connection, USAGE, row -> new Usage(name, row.getBoolean(1),
                 Optional.ofNullable(row.getObject(2, Long.class)), row.getLong(3), row.getLong(4), row.getLong(5)),
                 name)).orElseThrow(() -> unknown(name));
@@ -145,8 +145,8 @@ public final class Spaces {
     }
 
     /**
-     * Counts added bytes, or freed ones if negative. The transaction has locked the space, and calls this last, because
-     * other writers then wait for its commit. Throws QUOTA_EXCEEDED.
+     * Counts added bytes, or freed ones if negative. The transaction holds the lock of the space. Call this last: it
+     * locks the space's row until the commit. Throws QUOTA_EXCEEDED.
      */
     static void addUsed(Connection connection, String name, long bytes) throws SQLException {
         if (bytes == 0) {

@@ -90,9 +90,10 @@ public final class Trash {
     public FilePath restore(String space, long number, Caller caller) {
         Item item = item(space, number, caller);
         return directory.change(item.path(), true, caller, change -> {
+            // Another folder, with other rights, may have the old path by now.
+            PathLookup.find(change.connection(), FilePath.parse(space, ""), caller).require(Right.READ);
             Found folder = change.folder(item.path().parent());
             folder.require(Right.ADD);
-            folder.require(Right.SEE);
             if (Sql.run(change.connection(), REMOVE, folder.space(), number, change.now()) == 0) {
                 throw missing(number);
             }

@@ -100,16 +100,16 @@ public final class Files {
     }
 
     /**
-     * Writes a file with the bytes of {@code source} in place of those of {@code upload}. They are stored again only if
-     * they must be encrypted or decrypted for the space. Throws what {@link Directory#put} throws, and OBJECT_NOT_FOUND
-     * if some of the bytes are missing.
+     * Writes a file from an existing object; the stream of {@code upload} is not read. The bytes are stored again only
+     * if they must be encrypted or decrypted for the space. Throws what {@link Directory#put} and
+     * {@link ObjectWriter#plain} throw, and OBJECT_NOT_FOUND if some of the bytes are missing.
      */
-    public Written link(FilePath path, Caller caller, Precondition condition, Source source, Upload upload)
+    public Written putFromObject(FilePath path, Caller caller, Precondition condition, Source source, Upload upload)
             throws IOException {
         OpenObject stored = reader.open(source.root());
         long size = stored.object().size();
         requireRoom(path, caller, condition, size);
-        OpenObject plain = source.key().map(stored::decrypted).orElse(stored);
+        OpenObject plain = writer.plain(stored, source.key(), upload.condition(), upload.admission());
         if (path.isPublic() == source.key().isEmpty()) {
             return claim.claim(plain, upload.label(),
                     keeper(object -> path, caller, condition, source.key(), upload.metadata()));

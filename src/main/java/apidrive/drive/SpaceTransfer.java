@@ -23,7 +23,7 @@ import apidrive.repair.Wish;
  * One copy or move to another space. Each space has its own contents and keys, so the bytes are stored again, file by
  * file, without older versions and shares. After a failure, the original is unchanged and the finished copies stay.
  *
- * @param isOverwrite whether existing files get a new version, and existing folders are filled; otherwise FILE_EXISTS
+ * @param isOverwrite whether existing files get a new version, and existing folders are merged; otherwise FILE_EXISTS
  * @param admission   runs before each chunk is stored, and throws if the client exceeds its limits
  */
 public record SpaceTransfer(Files files, Directory directory, Listing listing, Caller caller, boolean isOverwrite,
@@ -76,7 +76,7 @@ public record SpaceTransfer(Files files, Directory directory, Listing listing, C
         Label label = new Label(object.label().mediaType(), Optional.of(to.name()));
         try (OpenObject.Passage all = source.object().passage(0, object.size())) {
             Precondition isFree = existing -> existing.ifPresent(file -> requireOverwrite(to));
-            directory.requirePut(to, caller, isFree);  // a refused copy must not store private bytes unencrypted
+            directory.requirePut(to, caller, isFree);  // put stores small public files before it checks rights
             files.put(to, caller, isFree, new Files.Upload(all.stream(), object.size(), label,
                     source.version().metadata(), Condition.NONE, wish, admission));
         }

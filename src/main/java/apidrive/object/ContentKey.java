@@ -8,12 +8,16 @@ import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javax.crypto.Cipher;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
+import apidrive.manifest.Label;
+import apidrive.manifest.StoredObject;
 import apidrive.wire.Chunk;
+import apidrive.wire.Digest;
 
 /**
  * The key of one private content: AES-256 in counter mode (NIST SP 800-38A §6.5), which keeps sizes and lets a reader
@@ -22,13 +26,14 @@ import apidrive.wire.Chunk;
  */
 public final class ContentKey {
     private static final String CIPHER = "AES/CTR/NoPadding";
+    private static final String ENCRYPTED = "application/x-apidrive-encrypted";
     private static final int BYTES = 32;
     private static final int BLOCK = 16;
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private final byte[] bytes;
 
-    /** {@code bytes} are 32. */
+    /** The key has 32 bytes. */
     public ContentKey(byte[] bytes) {
         this.bytes = bytes;
     }
@@ -54,6 +59,20 @@ public final class ContentKey {
     /** The key in hexadecimal digits. */
     public String text() {
         return HexFormat.of().formatHex(bytes);
+    }
+
+    /** The label of a private upload's object. It has a hash of the key, because a wrong key would go unnoticed. */
+    Label label() {
+        return Label.of(ENCRYPTED + "; key-hash=" + Digest.of(bytes), null);
+    }
+
+    /** Throws MALFORMED unless the object was encrypted with this key, or is not encrypted and there is no key. */
+    static void requireMatch(Optional<ContentKey> key, StoredObject object) {
+        boolean matches = key.map(one -> one.label().equals(object.label()))
+                .orElse(!object.label().plainType().equals(ENCRYPTED));
+        if (!matches && object.size() >= BLOCK) {  // a few bytes can equal another object, and have its label
+            throw MALFORMED.because("the header Apidrive-Key is missing, or is not that of this upload");
+        }
     }
 
     /** Decrypts the bytes that begin at {@code offset} in the content. */

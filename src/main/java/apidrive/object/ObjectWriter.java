@@ -7,6 +7,7 @@ import static apidrive.problem.Problem.TOO_LARGE;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 
@@ -65,6 +66,20 @@ public final class ObjectWriter {
             StoredObject stored = intake.finish(Label.NONE, encrypted -> require(digests, condition));
             return new StoredObject(stored.root(), stored.size(), digests, label);
         });
+    }
+
+    /**
+     * Returns the plain bytes of an object that a client wants to make a file of. The object of a private upload is
+     * read once, within the limits of uploads. Throws MALFORMED for a wrong or missing key, and DIGEST_MISMATCH.
+     */
+    public OpenObject plain(OpenObject stored, Optional<ContentKey> key, Condition condition, Runnable admission) {
+        ContentKey.requireMatch(key, stored.object());
+        Places.Place place = places.take();
+        try (place) {
+            OpenObject plain = key.map(one -> stored.decryptAndHash(one, admission)).orElse(stored);
+            require(plain.object().digests(), condition);
+            return plain;
+        }
     }
 
     private <T> T write(InputStream in, Wish wish, Runnable admission, Keeper<T> keeper,

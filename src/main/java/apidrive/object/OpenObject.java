@@ -109,11 +109,12 @@ public final class OpenObject {
         return new OpenObject(chunks, plain, root, nodes, readAhead, executor, witnesses, Optional.of(key));
     }
 
-    /** Returns the plain bytes of this encrypted object. Reads all of them once, to compute their hashes. */
-    public OpenObject decrypted(ContentKey key) {
+    /** Reads this encrypted object once, to compute the hashes of its plain bytes. */
+    OpenObject decryptAndHash(ContentKey key, Runnable admission) {
         ObjectHash hash = new ObjectHash();
         try (Passage all = decrypted(key, object).passage(0, object.size())) {
             for (byte[] data = all.next(); data != null; data = all.next()) {
+                admission.run();
                 hash.update(data);
             }
         }

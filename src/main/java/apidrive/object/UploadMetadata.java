@@ -20,6 +20,8 @@ public final class UploadMetadata {
     private static final List<String> TYPES = List.of("filetype", "type", "contentType", "content-type");
     private static final List<String> NAMES = List.of("filename", "name");
     private static final String LIFETIME = "lifetime";
+    /** The object of a private upload is needed only until the client has made a file of it. */
+    private static final Duration PRIVATE_LIFETIME = Duration.ofDays(1);
 
     private UploadMetadata() {
     }
@@ -35,7 +37,8 @@ public final class UploadMetadata {
      * MALFORMED.
      */
     static Optional<Duration> lifetime(String field) {
-        return Optional.ofNullable(values(field).get(LIFETIME)).map(Lifetime::parse);
+        return Optional.ofNullable(values(field).get(LIFETIME)).map(Lifetime::parse)
+                .or(() -> isPrivate(field) ? Optional.of(PRIVATE_LIFETIME) : Optional.empty());
     }
 
     /** Whether the field has the name {@code private}, which asks the node to encrypt the bytes. */

@@ -13,12 +13,12 @@ import apidrive.wire.Digest;
  * @param subject names its account or secret; other clients cannot guess it
  */
 public record Uploader(String subject) {
-    /** An uploader that no client can be, so only administrators can delete its objects. */
+    /** An uploader that matches no client, so only administrators can delete its objects. */
     public static Uploader unknown() {
         return new Uploader(UUID.randomUUID().toString());
     }
 
-    /** What nodes store and send in place of the subject. It is of no use for other objects of the uploader. */
+    /** A hash of root and subject, which nodes store and send. It allows deleting only this object. */
     String proof(ChunkId root) {
         return Digest.of((root + " " + subject).getBytes(UTF_8)).toString();
     }

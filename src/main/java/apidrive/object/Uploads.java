@@ -89,7 +89,8 @@ public final class Uploads {
         String secret = HexFormat.of().formatHex(random);
         Instant now = clock.instant();
         Upload upload = new Upload(0, length, metadata, expiry(now), Optional.empty());
-        table.create(key(secret), new UploadTable.Row(upload, UploadMetadata.isPrivate(metadata) ? Label.NONE : label,
+        Label stored = contentKey(secret, upload).map(ContentKey::label).orElse(label);
+        table.create(key(secret), new UploadTable.Row(upload, stored,
                 wish, Intake.State.EMPTY, now, Optional.of(PinId.create(self)), uploader));
         return secret;
     }

@@ -8,6 +8,7 @@ import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 import apidrive.wire.Document;
 
@@ -25,6 +26,16 @@ public record Fields(Document document) {
         } catch (IllegalArgumentException e) {
             throw NOT_FOUND.because("'" + text + "' is not an id");
         }
+    }
+
+    /** Returns these fields. Throws MALFORMED if there are others, such as a misspelled {@code Password}. */
+    Fields only(String... names) {
+        for (String member : document.members().keySet()) {
+            if (Stream.of(names).noneMatch(member::equalsIgnoreCase)) {
+                throw MALFORMED.because(member + " is unknown; the body can have " + String.join(", ", names));
+            }
+        }
+        return this;
     }
 
     public String required(String name) {

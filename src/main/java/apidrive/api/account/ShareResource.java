@@ -60,7 +60,8 @@ public final class ShareResource {
     @Consumes(Format.JSON_TYPE)
     public Document create(Document body, @Context HttpServletRequest request) {
         Caller caller = sharer(request);
-        Fields fields = new Fields(body);
+        Fields fields = new Fields(body)
+                .only("Space", "Path", "Kind", "With", "Rights", "EndsAt", "Password", "MaxDownloads");
         Rights rights = new Rights(fields.texts("Rights").orElse(List.of(Right.READ.text())).stream().map(Right::parse)
                 .collect(Collectors.toSet()));
         Shares.Grant grant = new Shares.Grant(FilePath.parse(fields.required("Space"), fields.required("Path")), rights,
@@ -70,6 +71,9 @@ public final class ShareResource {
         String kind = fields.text("Kind").orElse(fields.text("With").isPresent() ? "account" : LINK);
         if (password.filter(String::isEmpty).isPresent()) {
             throw MALFORMED.because("Password is empty; leave it out for a link without a password");
+        }
+        if (fields.text("With").isPresent() && (kind.equals(LINK) || kind.equals(Subjects.EVERYBODY))) {
+            throw MALFORMED.because("With needs the Kind account or address");
         }
         if (kind.equals(LINK)) {
             return describe(shares.createLink(grant, password, limit, caller), caller);

@@ -3,6 +3,7 @@ package apidrive.api.account;
 import static apidrive.problem.Problem.FORBIDDEN;
 import static apidrive.problem.Problem.UNAUTHENTICATED;
 
+import java.net.URI;
 import java.util.Optional;
 
 import apidrive.access.Audit;
@@ -70,9 +71,12 @@ public final class SignInResource {
     @Path("session")
     public Response signOut(@Context HttpServletRequest request) {
         Identity identity = authenticator.require(request);
+        if (identity.account().isEmpty()) {  // the session is on the node that the client called, not in the directory
+            return Response.temporaryRedirect(URI.create("../admin/session")).build();
+        }
         Audit.Actor actor = authenticator.actor(identity, request);
         identity.session().ifPresent(id -> sessions.end(identity.account(), id, actor));
-        identity.token().ifPresent(id -> credentials.revoke(Optional.of(identity.requireAccount()), id, actor));
+        identity.token().ifPresent(id -> credentials.revoke(identity.account(), id, actor));
         return Response.noContent().header(HttpHeaders.SET_COOKIE, cookie(request, "")).build();
     }
 

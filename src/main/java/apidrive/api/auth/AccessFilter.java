@@ -16,7 +16,7 @@ import jakarta.servlet.http.HttpServletResponse;
 
 /**
  * Applies the node's public access to all routes, except those listed here, which check their callers themselves or
- * have no data. So a new route is closed with the node, even if its author forgets that.
+ * have no data. So new routes are protected by default.
  */
 public final class AccessFilter extends HttpFilter {
     /** The routes of accounts and shares. */
@@ -26,7 +26,7 @@ public final class AccessFilter extends HttpFilter {
     public static final Set<String> FILES = Set.of("/api/drive/files", "/s");
 
     private static final long serialVersionUID = 1L;
-    private static final Set<String> OTHERS = Set.of("/api/admin", "/api/peer", "/health", "/metrics",
+    private static final Set<String> EXEMPT = Set.of("/api/admin", "/api/peer", "/health", "/metrics",
             "/api/drive/openapi.json");
     private static final Set<String> READ_BY_POST = Set.of("/api/drive/retrieve", "/api/drive/batch/retrieve",
             "/api/drive/batch/renew");
@@ -54,13 +54,13 @@ public final class AccessFilter extends HttpFilter {
     private void check(HttpServletRequest request, HttpServletResponse response) {
         String path = RequestPath.of(request);
         // JAX-RS matches the path as it was sent, so a path that the container decoded or shortened is not trusted.
-        String plain = request.getRequestURI().equals(request.getContextPath() + path) ? path : "";
-        if (RequestPath.isIn(plain, ACCOUNTS)) {
+        String literal = request.getRequestURI().equals(request.getContextPath() + path) ? path : "";
+        if (RequestPath.isIn(literal, ACCOUNTS)) {
             response.setHeader("Cache-Control", "no-store");
-        } else if (RequestPath.isIn(plain.toLowerCase(Locale.ROOT), READ_BY_POST)) {
-            authenticator.requirePublic(request, PublicAccess.READ);
-        } else if (!RequestPath.isIn(path, FILES) && !RequestPath.isIn(plain, OTHERS)) {
-            authenticator.requirePublic(request);
+        } else if (RequestPath.isIn(literal.toLowerCase(Locale.ROOT), READ_BY_POST)) {
+            authenticator.requireSignInUnlessPublic(request, PublicAccess.READ);
+        } else if (!RequestPath.isIn(path, FILES) && !RequestPath.isIn(literal, EXEMPT)) {
+            authenticator.requireSignInUnlessPublic(request);
         }
     }
 }

@@ -76,7 +76,7 @@ public final class AuthHeaders {
 
     /**
      * Returns a Bearer token (RFC 6750 §2.1), or a Basic password that looks like one of our tokens; other passwords
-     * are meant for a proxy. Throws FORBIDDEN if another site makes a browser write with a remembered password.
+     * may belong to a proxy. Throws FORBIDDEN if another site makes a browser write with a remembered password.
      */
     static Optional<String> token(HttpServletRequest request) {
         Optional<String> password = basicPassword(request).filter(text -> TokenText.parse(text).isPresent());

@@ -72,11 +72,11 @@ public final class Authenticator {
      * Checks that the client may read or write public data, as the method of the request says. Throws like
      * {@link #require}. A revoked credential passes this check for up to five seconds.
      */
-    public void requirePublic(HttpServletRequest request) {
-        requirePublic(request, needed(request));
+    public void requireSignInUnlessPublic(HttpServletRequest request) {
+        requireSignInUnlessPublic(request, needed(request));
     }
 
-    void requirePublic(HttpServletRequest request, PublicAccess needed) {
+    void requireSignInUnlessPublic(HttpServletRequest request, PublicAccess needed) {
         if (!publicAccess(request).includes(needed)) {
             credential(request).ifPresentOrElse(text -> recent.get(Secret.hash(text), hash -> require(request)),
                     () -> require(request));
@@ -145,7 +145,7 @@ public final class Authenticator {
 
     private static ProblemException signInFirst(HttpServletRequest request) {
         if (AuthHeaders.cookie(request, AuthHeaders.SESSION).isPresent() && AuthHeaders.session(request).isEmpty()) {
-            return FORBIDDEN.because("the header " + AuthHeaders.CSRF + " does not belong to this session");
+            return FORBIDDEN.because("the header " + AuthHeaders.CSRF + " is missing or wrong; reload the page");
         }
         return AuthHeaders.unauthenticated(request,
                 "sign in, or send a token as Authorization: Bearer, or an app password as the password of Basic");

@@ -3,10 +3,12 @@ package apidrive.api.auth;
 import static apidrive.problem.Problem.WRONG_NETWORK_KEY;
 
 import java.time.InstantSource;
+import java.util.Objects;
 import java.util.Optional;
 
 import apidrive.access.JwtSigner;
 import apidrive.access.MasterKey;
+import apidrive.access.Secret;
 import apidrive.config.PublicAccess;
 import apidrive.directory.account.Identity;
 import apidrive.door.api.ProblemAnswers;
@@ -17,7 +19,7 @@ import jakarta.servlet.http.HttpServletResponse;
 
 /**
  * What a node says about the client whose request it forwards. It travels as a JWT that is signed with the network's
- * key, so clients cannot forge it.
+ * key, so clients cannot forge it. It is valid for one method, path and query.
  *
  * @param client       address of the client
  * @param isSecure     whether the client uses TLS
@@ -42,11 +44,13 @@ public record Forwarded(String client, boolean isSecure, PublicAccess publicAcce
             HttpServletRequest request = (HttpServletRequest) received;
             String header = request.getHeader(HEADER);
             if (header != null) {
-                Optional<Document> claims = signer.flatMap(key -> key.verify(header));
+                Optional<Document> claims = signer.flatMap(key -> key.verify(header)).filter(signed ->
+                        signed.text("request").orElseThrow().equals(hash(request.getMethod(), target(request))));
                 if (claims.isEmpty()) {
                     ProblemAnswers.refusal(WRONG_NETWORK_KEY.because("the node that forwarded this request has another "
-                            + "network key, or its clock is more than " + JwtSigner.LIFETIME.toMinutes()
-                            + " minutes behind"), request).write((HttpServletResponse) response);
+                            + "network key, its clock is more than " + JwtSigner.LIFETIME.toMinutes()
+                            + " minutes behind, or a proxy changed the path"), request)
+                            .write((HttpServletResponse) response);
                     return;
                 }
                 request.setAttribute(HEADER, read(claims.get()));
@@ -55,11 +59,23 @@ public record Forwarded(String client, boolean isSecure, PublicAccess publicAcce
         };
     }
 
-    /** Returns the value of {@link #HEADER}. */
-    public String sign(JwtSigner signer) {
+    /** Returns the path below the context and the query, as the client sent them. */
+    public static String target(HttpServletRequest request) {
+        String query = Objects.requireNonNullElse(request.getQueryString(), "");
+        return request.getRequestURI().substring(request.getContextPath().length())
+                + (query.isEmpty() ? "" : "?" + query);
+    }
+
+    /** Returns the value of {@link #HEADER} for a request with this method and {@link #target}. */
+    public String sign(JwtSigner signer, String method, String target) {
         return signer.sign(new Document().with("client", client).with("tls", isSecure)
+                .with("request", hash(method, target))
                 .with("access", publicAccess.name()).with("sub", identity.map(Identity::name).orElse(null))
                 .with("admin", identity.filter(Identity::isAdministrator).isPresent())).text();
+    }
+
+    private static String hash(String method, String target) {
+        return Secret.hash(method + " " + target);
     }
 
     private static Forwarded read(Document claims) {

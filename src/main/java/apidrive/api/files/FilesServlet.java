@@ -56,7 +56,7 @@ public final class FilesServlet extends FileRoutes {
         FileRequest request = new FileRequest(http, FileUrl.path(http, FileUrl.PATH));
         boolean isPublic = request.path().isPublic();
         if (isPublic || request.has("root")) {
-            parts.authenticator().requirePublic(http);
+            parts.authenticator().requireSignInUnlessPublic(http);
         }
         String secret = AuthHeaders.secret(http).orElseGet(Secret::random);
         Caller caller = parts.authenticator().caller(http, Optional.of(secret));
@@ -116,7 +116,7 @@ public final class FilesServlet extends FileRoutes {
             }
             return Answer.of(204);
         }
-        Written written = request.has("root") ? link(request, caller)
+        Written written = request.has("root") ? putFromObject(request, caller)
                 : parts.files().put(path, caller, request.condition(), upload(request));
         return request.answer(written.isNew() ? 201 : 200, FileDocuments.file(path.name(), written.version())
                 .with("Path", path.toString()).with("Secret", written.isNew() ? secret : null))
@@ -124,12 +124,12 @@ public final class FilesServlet extends FileRoutes {
     }
 
     /** Writes a file whose bytes are an object in the network already, for example from a resumable upload. */
-    private Written link(FileRequest request, Caller caller) throws IOException {
+    private Written putFromObject(FileRequest request, Caller caller) throws IOException {
         Files.Source source = new Files.Source(
                 ChunkId.parse(request.text("root")).orElseThrow(() -> MALFORMED.because("root is not a GUID")),
                 Optional.ofNullable(request.http().getHeader(UploadResource.KEY)).map(ContentKey::parse));
         admit(request.http());
-        return parts.files().link(request.path(), caller, request.condition(), source, upload(request));
+        return parts.files().putFromObject(request.path(), caller, request.condition(), source, upload(request));
     }
 
     /** Moves or copies a file or folder, moves it to the trash, or restores it. */

@@ -55,7 +55,7 @@ public final class LinkServlet extends FileRoutes {
 
     @Override
     protected Answer answer(HttpServletRequest http) throws IOException {
-        FilePath inLink = FileUrl.path(http, PATH);  // the secret has the place of the space
+        FilePath inLink = FileUrl.path(http, PATH);  // the first segment is the secret, so space() returns it
         Links.Open link = links.open(inLink.space());
         if (http.getMethod().equals("POST")) {
             return unlock(link, http);
@@ -64,6 +64,9 @@ public final class LinkServlet extends FileRoutes {
         FilePath shared = link.share().path();
         if (!shared.isFolder() && !inLink.isTop()) {
             throw notFound(inLink);
+        }
+        if (shared.isFolder() && inLink.isTop() && http.getMethod().equals("DELETE")) {
+            throw FORBIDDEN.because("a link cannot delete the shared folder itself");
         }
         FileRequest request = new FileRequest(http, shared.resolve(inLink.toString()));
         Caller caller = link.caller(parts.authenticator().client(http));
@@ -84,8 +87,11 @@ public final class LinkServlet extends FileRoutes {
 
     /** Gives a browser a cookie for the password, because pictures and downloads cannot send a header. */
     private Answer unlock(Links.Open link, HttpServletRequest http) throws IOException {
-        if (!FileUrl.query(http).containsKey("unlock") || link.cookie().isEmpty()) {
-            throw MALFORMED.because("POST needs the parameter unlock and a link with a password; add files with PUT");
+        if (!FileUrl.query(http).containsKey("unlock")) {
+            throw MALFORMED.because("POST needs the parameter unlock; add files with PUT");
+        }
+        if (link.cookie().isEmpty()) {
+            throw MALFORMED.because("this link has no password");
         }
         Document body = Format.JSON.readDocument(http.getInputStream().readNBytes(MAX_UNLOCK_BYTES));
         requirePassword(link, body.text("Password"), http);
@@ -148,6 +154,7 @@ public final class LinkServlet extends FileRoutes {
             if (request.http().getInputStream().read() >= 0) {
                 throw MALFORMED.because("this is a folder; add a slash and the name of the file to the link");
             }
+            admit(request.http());
             return request.answer(parts.directory().createFolder(path, caller) ? 201 : 200,
                     new Document().with("Name", path.name()).with("Kind", "folder"));
         }

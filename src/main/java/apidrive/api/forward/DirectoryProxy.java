@@ -4,6 +4,7 @@ import static apidrive.problem.Problem.DIRECTORY_AWAY;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -18,12 +19,14 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import apidrive.access.JwtSigner;
 import apidrive.api.auth.AuthHeaders;
 import apidrive.api.auth.Forwarded;
 import apidrive.api.auth.IdentitySource;
 import apidrive.directory.account.Identity;
 import apidrive.door.api.Answer;
 import apidrive.door.object.CutOff;
+import apidrive.object.Places;
 import apidrive.problem.Problem;
 import apidrive.problem.ProblemException;
 import apidrive.wire.Chunk;
@@ -48,20 +51,23 @@ import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
 
-/** Sends requests to the node that has the directory. Methods throw DIRECTORY_AWAY. Thread-safe. */
+/** Sends requests to the node that has the directory. Methods throw DIRECTORY_AWAY and BUSY. Thread-safe. */
 public final class DirectoryProxy implements IdentitySource, AutoCloseable {
     private static final Timeout CONNECT_LIMIT = Timeout.ofSeconds(5);
-    private static final Timeout READ_LIMIT = Timeout.ofSeconds(60);
-    private static final Timeout WRITE_LIMIT = Timeout.ofHours(1);  // a large copy answers only at its end
+    private static final Timeout ANSWER_TIMEOUT = Timeout.ofMinutes(2);
+    private static final Timeout COPY_TIMEOUT = Timeout.ofHours(1);  // a large copy answers only at its end
+    private static final Pattern SLOW = Pattern.compile("[?&](copy|move|root)=|/dtfc/");
     private static final Duration RETRY = Duration.ofSeconds(5);
-    private static final int MAX_CONNECTIONS = 1_000;  // more than a container has threads
+    private static final int MAX_CONNECTIONS = 100;  // half of a container's threads, in case the directory hangs
     private static final int MAX_SESSION_BYTES = 4_096;
     /** Header fields that belong to one connection, or that the HTTP client or the container writes. */
     private static final Set<String> NOT_FORWARDED = Set.of("connection", "date", "expect", "host", "keep-alive",
             "server", "te", "transfer-encoding", "upgrade", "http2-settings");
 
     private final Supplier<URI> url;
-    private final Function<HttpServletRequest, String> forwarded;
+    private final Function<HttpServletRequest, Forwarded> forwarded;
+    private final JwtSigner signer;
+    private final Places places = new Places("forwarded requests", MAX_CONNECTIONS);
     private final CloseableHttpClient http = HttpClients.custom().disableAutomaticRetries().disableRedirectHandling()
             .disableContentCompression().disableCookieManagement().disableDefaultUserAgent()
             .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create().useSystemProperties()
@@ -73,11 +79,12 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
 
     /**
      * @param url       returns the URL of the node, without a slash at its end
-     * @param forwarded returns the signed {@link Forwarded} header for a request
+     * @param forwarded returns what this node knows about the client of a request
      */
-    public DirectoryProxy(Supplier<URI> url, Function<HttpServletRequest, String> forwarded) {
+    public DirectoryProxy(Supplier<URI> url, Function<HttpServletRequest, Forwarded> forwarded, JwtSigner signer) {
         this.url = url;
         this.forwarded = forwarded;
+        this.signer = signer;
     }
 
     /** Asks the directory whose token or cookie the request has. */
@@ -85,8 +92,9 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
     public Optional<Identity> find(HttpServletRequest request) {
         HttpUriRequestBase sent = prepare(request, "GET", "/api/drive/session");
         copyFields(request, sent, List.of("Authorization", "Cookie"));
-        try (ClassicHttpResponse answer = http.executeOpen(null, sent, null)) {
-            if (answer.getCode() == Problem.UNAUTHENTICATED.status() || answer.getCode() == Problem.LOCKED_OUT.status()) {
+        Places.Place place = places.take();
+        try (place; ClassicHttpResponse answer = http.executeOpen(null, sent, null)) {
+            if (List.of(Problem.UNAUTHENTICATED.status(), Problem.LOCKED_OUT.status()).contains(answer.getCode())) {
                 return Optional.empty();
             }
             if (answer.getCode() != HttpServletResponse.SC_OK) {
@@ -102,19 +110,21 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
 
     /** Forwards a request, with {@code prefix} before its path. The caller must write the answer. */
     Answer forward(HttpServletRequest request, String prefix) {
-        String query = request.getQueryString() == null ? "" : "?" + request.getQueryString();
-        String path = prefix + request.getRequestURI().substring(request.getContextPath().length()) + query;
-        HttpUriRequestBase sent = prepare(request, request.getMethod(),
-                new String(path.getBytes(UTF_8), StandardCharsets.ISO_8859_1));
+        HttpUriRequestBase sent = prepare(request, request.getMethod(), prefix + Forwarded.target(request));
         copyFields(request, sent, Collections.list(request.getHeaderNames()));
         sent.removeHeaders("Content-Length");
         if (!AuthHeaders.isCrossOrigin(request)) {
             sent.removeHeaders("Origin");  // the other node would compare it with its own host
         }
         addBody(request, sent);
+        Places.Place place = places.take();
         try {
-            return answer(request, http.executeOpen(null, sent, null)).afterwards(sent::cancel);
-        } catch (IOException e) {
+            return answer(request, http.executeOpen(null, sent, null)).afterwards(() -> {
+                place.close();
+                sent.cancel();  // closes the connection if the client did not read the whole answer
+            });
+        } catch (IOException | RuntimeException e) {
+            place.close();
             throw away(e);
         }
     }
@@ -131,10 +141,10 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
         }
         URI node = url.get();
         HttpUriRequestBase sent = new HttpUriRequestBase(method, node);
-        sent.setPath(node.getRawPath() + path);
+        sent.setPath(node.getRawPath() + new String(path.getBytes(UTF_8), StandardCharsets.ISO_8859_1));
         sent.setConfig(RequestConfig.custom().setAuthenticationEnabled(false).setProtocolUpgradeEnabled(false)
-                .setResponseTimeout(Set.of("PUT", "POST").contains(method) ? WRITE_LIMIT : READ_LIMIT).build());
-        sent.setHeader(Forwarded.HEADER, forwarded.apply(request));
+                .setResponseTimeout(SLOW.matcher(path).find() ? COPY_TIMEOUT : ANSWER_TIMEOUT).build());
+        sent.setHeader(Forwarded.HEADER, forwarded.apply(request).sign(signer, method, path));
         return sent;
     }
 
@@ -179,19 +189,27 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
         }
         HttpEntity body = received.getEntity();
         return body == null ? answer : answer.body(out -> CutOff.guard(request, "answer of another server", () -> {
-            try {
-                body.getContent().transferTo(out);
-            } catch (IOException e) {
-                throw away(e);  // an IOException would let an incomplete answer end as if it were complete
+            InputStream in = body.getContent();
+            byte[] buffer = new byte[Chunk.MAX_BYTES];
+            for (int read = read(in, buffer); read >= 0; read = read(in, buffer)) {
+                out.write(buffer, 0, read);
             }
         }));
+    }
+
+    private static int read(InputStream in, byte[] buffer) {
+        try {
+            return in.read(buffer);
+        } catch (IOException e) {
+            throw away(e);  // after an IOException, CutOff would let an incomplete answer end as if it were complete
+        }
     }
 
     private static boolean isForwarded(String name) {
         return !NOT_FORWARDED.contains(name.toLowerCase(Locale.ROOT));
     }
 
-    private static ProblemException away(IOException cause) {
+    private static ProblemException away(Exception cause) {
         return DIRECTORY_AWAY.because("the node that has the directory does not answer", RETRY, cause);
     }
 }

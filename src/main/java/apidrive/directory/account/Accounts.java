@@ -75,7 +75,7 @@ public final class Accounts {
                 Sql.rows(connection, BY_PREFIX, Accounts::account, lower, lower, MAX_SUGGESTIONS));
     }
 
-    /** Returns the account or group with this name, in any case. Throws NOT_FOUND. */
+    /** Returns the account or group with this name, ignoring case. Throws NOT_FOUND. */
     public Account get(String name) {
         return database.autocommit(connection -> find(connection, BY_NAME, name));
     }
@@ -103,8 +103,8 @@ public final class Accounts {
     }
 
     /**
-     * Changes an account. Disabling it ends its sessions. An account that stops being an administrator loses the shares
-     * that it created in the spaces of others. Throws NOT_FOUND and MALFORMED.
+     * Changes an account. Disabling it ends its sessions, and its shares with addresses and with everybody. A former
+     * administrator loses the shares that they created in the spaces of others. Throws NOT_FOUND and MALFORMED.
      */
     public void update(String name, Update update, Audit.Actor actor) {
         database.inTransaction(connection -> {
@@ -118,6 +118,7 @@ public final class Accounts {
                     isAdministrator, isDisabled, account.id());
             if (isDisabled) {
                 Sessions.endAll(connection, account.id());
+                Shares.deleteAnonymous(connection, account.id());
             }
             Shares.deleteUnauthorized(connection, account.id());
             Audit.done(connection, actor, "change-account",

@@ -55,7 +55,7 @@ public final class Credentials {
     public static TokenText insert(Connection connection, TokenText text, Credential.Draft draft) throws SQLException {
         if (Sql.run(connection, INSERT, text.id(), draft.account().orElse(null), draft.kind().text(), draft.name(),
                 text.hash(), draft.administers(), draft.endsAt().orElse(null)) == 0) {
-            throw MALFORMED.because("this token is known here already");
+            throw MALFORMED.because("this token exists already");
         }
         return text;
     }

@@ -132,7 +132,8 @@ public final class Passwords {
             if (account.isDisabled() || !Credentials.useUp(connection, link)) {
                 throw linkEnded();
             }
-            // First the password and its sessions, so that no session adds a token after the second statement.
+            // Deleting the password ends its sessions, and waits for tokens that they are creating.
+            // The next statement deletes those too.
             Sql.run(connection, DELETE_OLD, account.id(), link.id());
             Sql.run(connection, DELETE_ALL, account.id());
             Audit.done(connection, new Audit.Actor(account.name(), device.client()), "set-password", account.name());
@@ -147,12 +148,12 @@ public final class Passwords {
             if (stored.isEmpty()) {
                 hash(password);  // so that the time of the answer does not show whether the account exists
             }
-            Optional<Stored> right = stored.filter(one -> Argon2Hash.matches(one.hash(), normalize(password)));
-            if (right.isEmpty()) {
+            Optional<Stored> matching = stored.filter(one -> Argon2Hash.matches(one.hash(), normalize(password)));
+            if (matching.isEmpty()) {
                 new Audit(database).add(new Audit.Actor(stored.isPresent() ? name : "unknown", client), "sign-in",
                         "by password", "refused");
             }
-            return right;
+            return matching;
         });
     }
 

@@ -109,8 +109,8 @@ public final class Sessions {
     }
 
     /**
-     * Replaces a refresh token with a new one; empty if it is not valid. A token that was used before ends its session,
-     * because one of its two users has stolen it (RFC 9700 §4.14.2).
+     * Replaces a refresh token with a new one; empty if it is not valid. Reusing a token ends its session, because
+     * the token may be stolen (RFC 9700 §4.14.2).
      */
     public Optional<Opened> refresh(String text) {
         Optional<TokenText> old = TokenText.parse(text);

@@ -26,7 +26,7 @@ public final class Tus implements ContainerRequestFilter, ContainerResponseFilte
         }
         String verb = request.getHeaderString(OVERRIDE);
         if (verb != null && request.getMethod().equals("POST")) {
-            request.setMethod(verb.strip());  // only of a POST, which has passed the check for writes
+            request.setMethod(verb.strip());  // only a POST may do this: a GET has not passed the check for writes
         }
         if (!request.getMethod().equals(OPTIONS) && !VERSION.equals(request.getHeaderString(RESUMABLE))) {
             throw PRECONDITION_FAILED.because("an upload speaks tus " + VERSION + "; say so in the field Tus-Resumable")

@@ -93,7 +93,7 @@ public final class DoorFilter extends HttpFilter {
 
     private Answer answered(Way way, HttpServletRequest request) {
         try {
-            authenticator.requirePublic(request);
+            authenticator.requireSignInUnlessPublic(request);
         } catch (RuntimeException e) {
             return way.door().refusal(e, request);
         }

@@ -179,8 +179,8 @@ class AccountsTest {
         pat.ok("PUT", path, "OldPassword", PASSWORD, "Password", "a new password");
 
         assertThat(List.of(account(pat), signIn(stranger, "pat", "a new password").statusCode())).containsOnly(200);
-        assertThat(List.of(account(elsewhere), useLink(reset, PASSWORD), signIn(stranger, "pat", PASSWORD).statusCode()))
-                .containsOnly(401);
+        assertThat(List.of(account(elsewhere), useLink(reset, PASSWORD),
+                signIn(stranger, "pat", PASSWORD).statusCode())).containsOnly(401);
     }
 
     @Test
@@ -205,11 +205,13 @@ class AccountsTest {
         Person program = stranger.bearer(credential(dan, "token"));
         dan.write(FILES + "dan/a", "kept");
         String link = dan.link("dan/a");
+        dan.share("dan/", "Kind", "address", "With", "127.0.0.1");
 
         admin.ok("PUT", "/api/admin/accounts/dan", "IsDisabled", true);
         assertThat(List.of(account(dan), account(program), signIn(stranger, "dan", PASSWORD).statusCode()))
                 .containsOnly(401);
         assertThat(stranger.status("GET", link)).isEqualTo(404);
+        assertThat(stranger.status("GET", FILES + "dan/a")).isEqualTo(401);
         assertThat(admin.status("DELETE", "/api/admin/accounts/dan")).isEqualTo(409);
 
         admin.ok("PUT", "/api/admin/accounts/dan", "IsDisabled", false);

@@ -38,7 +38,7 @@ class RightsTableTest {
             read                    | GET file, HEAD file, GET file?info, GET file?version=1
             add                     | PUT new, PUT new-folder/, PUT checked?check
             read add                | POST file?copy=~copy, POST folder/?copy=~copy/
-            change add              | POST renamed?move=~other-name
+            change                  | POST renamed?move=~other-name
             change read delete add  | POST moved?move=~folder/
             read change             | POST file?copy=~replaced&overwrite
             read change delete      | POST consumed?move=~replaced&overwrite

@@ -135,8 +135,8 @@ class TeamworkTest {
         String[] target = to.split("/", 2);
         boolean isSameSpace = from.startsWith(target[0] + "/");
         boolean isRename = from.matches(Pattern.quote(folder) + "[^/]+/?");
-        boolean isAllowed = model.allows(actor, from, "change") && model.allows(actor, to, "add")
-                && (isRename || model.allows(actor, from, "read", "delete"))
+        boolean isAllowed = model.allows(actor, from, "change")
+                && (isRename || model.allows(actor, from, "read", "delete") && model.allows(actor, to, "add"))
                 && (!isSameSpace || model.allows(actor, to, "see"));
         if (send(actor, "POST", from + "?space=" + target[0] + "&move=" + target[1], "", isAllowed)) {
             model.shares.removeIf(share -> !isSameSpace && RightsModel.contains(from, share.path()));
@@ -147,7 +147,9 @@ class TeamworkTest {
     private void delete() {
         String path = pick(model.entries.keySet());
         String actor = actor(path);
-        if (!isTop(path) && send(actor, "DELETE", path + "?recursive", "", model.allows(actor, path, "delete"))) {
+        boolean isFolderOfLink = path.endsWith("/") && url(actor, path).equals(actor + "/");
+        boolean isAllowed = model.allows(actor, path, "delete") && !isFolderOfLink;
+        if (!isTop(path) && send(actor, "DELETE", path + "?recursive", "", isAllowed)) {
             model.delete(path);
         }
     }

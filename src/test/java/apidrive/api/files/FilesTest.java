@@ -263,10 +263,10 @@ class FilesTest {
     @Test
     void a_file_gets_the_bytes_of_an_object_that_was_stored_before() {
         byte[] data = Web.random(100_000);
-        String root = web.stored(data);
+        String root = web.stored(data, Web.UPLOADER);
         HttpResponse<byte[]> put = call("PUT", "linked?root=" + root);
         assertThat(put.statusCode()).as(text(put)).isEqualTo(201);
-        web.call("DELETE", "/api/drive/object/" + root, null);
+        assertThat(web.call("DELETE", "/api/drive/object/" + root, null, Web.UPLOADER).statusCode()).isEqualTo(204);
         assertThat(web.call("GET", path("linked"), null).body()).isEqualTo(data);
         assertThat(call("PUT", "missing?root=00000000-0000-8000-8000-000000000001").statusCode()).isEqualTo(404);
     }

@@ -121,8 +121,9 @@ class LinksTest {
     }
 
     @Test
-    void a_restriction_of_the_wrong_type_is_refused() {
-        Map.of("Password", 1234, "MaxDownloads", "3", "EndsAt", "tomorrow", "Rights", "add").forEach((name, value) ->
+    void a_misspelled_or_mistyped_restriction_is_refused() {
+        Map<String, Object> faults = Map.of("Password", 1234, "Pasword", "x", "MaxDownloads", "3", "EndsAt", "soon");
+        faults.forEach((name, value) ->
                 assertThat(ada.json("POST", "/api/drive/shares", "Space", "ada", "Path", "", name, value).statusCode())
                         .as(name).isEqualTo(400));
     }

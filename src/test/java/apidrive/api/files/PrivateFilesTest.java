@@ -68,8 +68,11 @@ class PrivateFilesTest {
         HttpResponse<byte[]> done = tus.with("Upload-Offset", "70007")
                 .call("PATCH", upload, Arrays.copyOfRange(data, 70_007, data.length));
 
-        Document file = ada.with("Apidrive-Key", Web.header(done, "Apidrive-Key"))
-                .ok("PUT", FILES + "ada/resumed?root=" + Web.header(done, "Object-Location").split("/object/")[1]);
+        String path = FILES + "ada/resumed?root=" + Web.header(done, "Object-Location").split("/object/")[1];
+
+        assertThat(List.of(ada.status("PUT", path), ada.with("Apidrive-Key", "0".repeat(64)).status("PUT", path)))
+                .as("without the right key").containsOnly(400);
+        Document file = ada.with("Apidrive-Key", Web.header(done, "Apidrive-Key")).ok("PUT", path);
 
         assertThat(file.text("ETag")).contains('"' + Digest.of(data).toString() + '"');
         assertThat(ada.call("GET", FILES + "ada/resumed", null).body()).isEqualTo(data);

@@ -84,6 +84,7 @@ class KilledFreeingIT {
     /** Where the object is. */
     private String stored(URI url, long size) throws Exception {
         HttpResponse<String> answer = http.send(HttpRequest.newBuilder(url.resolve("/api/drive/object?copies=1"))
+                .headers(Web.UPLOADER)
                 .PUT(BodyPublishers.ofInputStream(() -> new Endless(size))).build(), HttpResponse.BodyHandlers.ofString());
         assertThat(answer.statusCode()).isEqualTo(201);
         return answer.headers().firstValue("Location").orElseThrow();
@@ -91,8 +92,8 @@ class KilledFreeingIT {
 
     /** The status of the answer. */
     private int send(URI url, String path, String method, BodyPublisher body) throws Exception {
-        return http.send(HttpRequest.newBuilder(url.resolve(path)).method(method, body).build(), HttpResponse.BodyHandlers.discarding())
-                .statusCode();
+        return http.send(HttpRequest.newBuilder(url.resolve(path)).headers(Web.UPLOADER).method(method, body).build(),
+                HttpResponse.BodyHandlers.discarding()).statusCode();
     }
 
     private static ConditionFactory soon() {

@@ -35,7 +35,7 @@ class ObjectAnswersTest {
     @Test
     void real_answers_are_those_described() {
         byte[] data = Web.random(1_000);
-        String path = OBJECT + "/" + web.stored(data);
+        String path = OBJECT + "/" + web.stored(data, Web.UPLOADER);
         String tag = Web.header(web.call("HEAD", path, null), "ETag");
         String unknown = OBJECT + "/00000000-0000-8000-8000-000000000001";
         String upload = Web.header(created(10), "Location");
@@ -56,6 +56,7 @@ class ObjectAnswersTest {
                 web.call("PATCH", upload, data, "Tus-Resumable", "1.0.0", "Upload-Offset", "0", "Content-Type", "text/plain"),
                 patch(upload, 0), web.call("HEAD", upload, null, TUS), web.call("DELETE", upload, null, TUS),
                 web.call("DELETE", upload, null, TUS), web.call("DELETE", path, null),
+                web.call("DELETE", path, null, Web.UPLOADER),
                 web.call("DELETE", unknown, null)).forEach(answer -> {
                     OpenApi.check(answer);
                     answered.add(OpenApi.operation(answer));

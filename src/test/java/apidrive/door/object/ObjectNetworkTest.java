@@ -55,7 +55,8 @@ class ObjectNetworkTest {
     void a_deletion_through_another_node_deletes_the_object_on_all() {
         byte[] data = random(150_000);
         String path = PATH + "/" + stored(data).text("Root").orElseThrow();
-        assertThat(web(2).call("DELETE", path, null).statusCode()).isEqualTo(204);
+        assertThat(web(2).call("DELETE", path, null).statusCode()).isEqualTo(403);
+        assertThat(web(2).call("DELETE", path, null, Web.UPLOADER).statusCode()).isEqualTo(204);
         for (int node = 0; node < network.size(); node++) {
             Web web = web(node);
             Awaitility.await("node " + node).until(() -> web.call("HEAD", path, null).statusCode() == 404);
@@ -65,7 +66,8 @@ class ObjectNetworkTest {
     /** Stores an object through the first node; returns when three nodes have it. */
     private static Document stored(byte[] data) {
         HttpResponse<byte[]> answer =
-                web(0).call("PUT", PATH + "?ack=3&name=a%20b.txt", data, "Content-Type", "text/plain");
+                web(0).call("PUT", PATH + "?ack=3&name=a%20b.txt", data, "Content-Type", "text/plain",
+                        Web.UPLOADER[0], Web.UPLOADER[1]);
         assertThat(answer.statusCode()).as(Web.text(answer)).isEqualTo(201);
         return Web.document(answer);
     }

@@ -17,6 +17,9 @@ import apidrive.wire.Format;
 
 /** Speaks HTTP to a node, for the tests of objects and of the doors they come by. */
 public final class Web {
+    /** The header with which a client stores an object that it deletes later. */
+    public static final String[] UPLOADER = {"Apidrive-Secret", "a-secret-that-is-long-enough-for-this-test-0"};
+
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final TestNode node;
 

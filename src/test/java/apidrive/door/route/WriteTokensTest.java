@@ -70,7 +70,7 @@ class WriteTokensTest {
         "POST,/api/drive/upload,-", "PATCH,/api/drive/upload/x,-", "DELETE,/api/drive/upload/x,-",
         "PUT,/API/Drive/Chunk/,-", "PROPFIND,/api/drive/slots,-",
         "POST,/upload,{\"error\":\"upload failed\"}", "POST,/sos/upload,{\"error\":\"upload failed\"}",
-        "POST,/blob/abc,whoever writes", "POST,/sos/blob/abc,whoever writes", "PUT,/a.txt,401 Unauthorized.",
+        "POST,/blob/abc,sign in", "POST,/sos/blob/abc,sign in", "PUT,/a.txt,401 Unauthorized.",
         "PUT,/dtfc/a.txt,401 Unauthorized.", "DELETE,/dtfc/a.txt,401 Unauthorized.", "PUT,/refreshpeers.html,401 Unauthorized."})
     void whoever_writes_without_a_token_is_refused_in_the_form_of_the_door(String verb, String path, String words) {
         HttpResponse<byte[]> refused = web.call(verb, path, DATA);
@@ -135,7 +135,7 @@ class WriteTokensTest {
         String token = admin.token("token");
         assertThat(web.call("PUT", "/api/drive/chunk", DATA, "Authorization", proof("Bearer", token)).statusCode()).isEqualTo(200);
         assertThat(web.call("GET", "/api/admin/tokens", null, "Authorization", proof("Bearer", token)).statusCode()).isEqualTo(200);
-        assertThat(web.call("GET", "/api/admin/tokens", null, "Authorization", proof("Bearer", writer)).statusCode()).isEqualTo(401);
+        assertThat(web.call("GET", "/api/admin/tokens", null, "Authorization", proof("Bearer", writer)).statusCode()).isEqualTo(403);
         byte[] signIn = ("{\"Token\":\"" + writer + "\"}").getBytes(UTF_8);
         assertThat(web.call("POST", "/api/admin/session", signIn, "Content-Type", "application/json").statusCode()).isEqualTo(401);
         admin.signedIn();
