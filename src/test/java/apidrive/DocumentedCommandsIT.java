@@ -33,7 +33,8 @@ class DocumentedCommandsIT {
     private static final Map<String, Integer> TESTED = Map.ofEntries(
             entry("README.md", 4), entry("administration.md", 1), entry("api.md", 1), entry("command-line.md", 1),
             entry("dtfc.md", 2), entry("files.md", 1), entry("install.md", 2), entry("network.md", 3),
-            entry("objects.md", 2), entry("sos.md", 1), entry("write-access.md", 1));
+            entry("objects.md", 2), entry("sos.md", 1), entry("write-access.md", 1), entry("accounts.md", 1),
+            entry("sharing.md", 1));
 
     @TempDir
     private Path folder;
@@ -64,6 +65,19 @@ class DocumentedCommandsIT {
             assertThat(folder.resolve("restored/cat.jpg")).hasContent("a cat");
             assertThat(folder.resolve("cat.jpg")).hasContent("a cat");
             assertThat(node.database().texts("SELECT path FROM apidrive.trash")).containsExactly("backup/2026/");
+        }
+    }
+
+    @Test
+    void the_commands_for_accounts_and_sharing_work() throws Exception {
+        try (TestNode node = TestNode.start(Map.of("allow-private-peers", "true"))) {
+            String out = DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL, "url=" + node.uri(""),
+                    "token=" + new AdminCaller(node).signedIn().token("token"),
+                    DocumentedCommands.blocks("accounts.md").get(0), DocumentedCommands.blocks("sharing.md").get(0));
+
+            assertThat(out).contains("\"Quota\":5000000000,\"Used\":11", "\"Downloads\":1");
+            assertThat(folder.resolve("diary.txt")).hasContent("Dear diary");
+            assertThat(node.database().texts("SELECT path FROM apidrive_view.files")).contains("inbox/diary.txt");
         }
     }
 
