@@ -166,7 +166,7 @@ public final class Node implements AutoCloseable {
         doors.add(traffic);
         MembersNetwork seen = new MembersNetwork(network.membership().id(), network.membership().table(),
                 config.network().partitionBits(), network.isClosed(),
-                () -> network.membership().self().profile().declared());
+                () -> network.membership().self().profile().declared(), () -> !network.isOnlyOne());
         this.access = new Access(config, database, directory, seen, addresses, clock);
         Authenticator authenticator = access.authenticator();
         this.copies = new Copies(config, database, store, chunks, lease, leaseClock, clock, seen,

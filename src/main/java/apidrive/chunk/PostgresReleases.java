@@ -128,7 +128,7 @@ public final class PostgresReleases implements Releases {
             Set<UUID> unknown = new TreeSet<>(pins);
             unknown.removeAll(released);
             List<UUID> needed = rows(connection, NEEDED, asked, asked, asked, asked);
-            unknown.removeAll(needed);
+            needed.forEach(unknown::remove);
             Sql.run(connection, FORGET_UNKNOWN, pins(connection, needed));
             Sql.run(connection, NOTE_UNKNOWN, runningTime, pins(connection, unknown));
             schedule(connection, rows(connection, UNKNOWN_FOR_LONG, pins(connection, unknown),

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import apidrive.peer.Declared;
@@ -50,15 +51,18 @@ public final class MembersNetwork implements Network {
     private final int partitionBits;
     private final boolean isClosed;
     private final Supplier<Declared> declared;
+    private final BooleanSupplier isReplaced;
     private volatile View view = new View(-1, -1, Placement.of(0, List.of()), Set.of(), Set.of(), 1);
 
     /** {@code declared} returns this node's own state. */
-    public MembersNetwork(NodeId self, MemberTable members, int partitionBits, boolean isClosed, Supplier<Declared> declared) {
+    public MembersNetwork(NodeId self, MemberTable members, int partitionBits, boolean isClosed,
+            Supplier<Declared> declared, BooleanSupplier isReplaced) {
         this.self = self;
         this.members = members;
         this.partitionBits = partitionBits;
         this.isClosed = isClosed;
         this.declared = declared;
+        this.isReplaced = isReplaced;
     }
 
     @Override
@@ -114,6 +118,11 @@ public final class MembersNetwork implements Network {
     @Override
     public boolean isClosed() {
         return isClosed;
+    }
+
+    @Override
+    public boolean isReplaced() {
+        return isReplaced.getAsBoolean();
     }
 
     /** Returns the time until other servers replace the first dead one; empty if none is waiting for this. */

@@ -41,4 +41,7 @@ public interface Network {
 
     /** Whether the network is closed: its nodes share a key and trust each other. */
     boolean isClosed();
+
+    /** Whether another database with this node's key is in use instead, such as a restored directory. */
+    boolean isReplaced();
 }

@@ -49,7 +49,7 @@ public final class Releasing implements Job {
     private final InstantSource clock;
     private final InstantSource runningTime;
     private final Executor executor;
-    private boolean isStarted;
+    private Instant startingUntil;  // null before the first step
     private Instant forgotAt = Instant.MIN;
     private Instant slotsCheckedAt = Instant.MIN;
     private Instant sendAgainAt = Instant.MIN;
@@ -94,13 +94,16 @@ public final class Releasing implements Job {
 
     @Override
     public Duration step(Instant now) {
-        if (!isStarted) {
+        if (network.isReplaced()) {
+            return IDLE;  // the other database may still have the files that this one has deleted
+        }
+        if (startingUntil == null) {
             releases.postpone(now.plus(STARTING));
-            isStarted = true;
+            startingUntil = now.plus(STARTING);
         }
         if (!now.isBefore(slotsCheckedAt.plus(SLOTS_CHECKED))) {
             slotsCheckedAt = now;
-            if (isFull.getAsBoolean() || network.isDraining()) {
+            if (isFull.getAsBoolean() && !now.isBefore(startingUntil) || network.isDraining()) {
                 releases.hasten(now);
             }
         }

@@ -65,7 +65,8 @@ final class GossipView implements View {
         this.swim = new Swim(SETTINGS, node.key, NAME, profile(), node.sequence, table, GossipView::checked, refusals,
                 new SplittableRandom(world.timeline.random.nextLong()), own -> node.sequence = own.sequence(), () -> Vitals.NONE, nanos());
         this.exchange = new Exchange(swim, table, GossipView::checked, refusals);
-        this.network = new MembersNetwork(node.id, table, world.bits(), world.isClosed(), () -> swim.self().profile().declared());
+        this.network = new MembersNetwork(node.id, table, world.bits(), world.isClosed(),
+                () -> swim.self().profile().declared(), () -> false);
     }
 
     /** Key pairs that are the same in every run, since making one takes longer than many. */
@@ -156,6 +157,11 @@ final class GossipView implements View {
     @Override
     public boolean isClosed() {
         return network.isClosed();
+    }
+
+    @Override
+    public boolean isReplaced() {
+        return false;
     }
 
     private Profile profile() {

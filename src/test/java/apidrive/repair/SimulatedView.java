@@ -130,4 +130,9 @@ final class SimulatedView implements View {
     public boolean isClosed() {
         return world.isClosed();
     }
+
+    @Override
+    public boolean isReplaced() {
+        return false;
+    }
 }

@@ -22,6 +22,7 @@ final class SmallNetwork implements Network {
     final Map<NodeId, Double> loads = new HashMap<>();
     int size = 5;
     boolean isClosed = true;
+    boolean isReplaced;
     private final NodeId self;
     private final Placement placement = Placement.of(0, List.of(1, 2, 3, 4, 5).stream()
             .map(number -> new Placement.Server(node(number), "", 1)).toList());
@@ -97,5 +98,10 @@ final class SmallNetwork implements Network {
     @Override
     public boolean isClosed() {
         return isClosed;
+    }
+
+    @Override
+    public boolean isReplaced() {
+        return isReplaced;
     }
 }
