@@ -226,9 +226,9 @@ COMMENT ON COLUMN apidrive.directory_dump.root IS 'Root of the object that is th
 COMMENT ON COLUMN apidrive.directory_dump.url IS 'URL of the server that had the directory';
 COMMENT ON COLUMN apidrive.directory_dump.stored_at IS 'When that server made the dump';
 
--- Everybody may read these spaces. In the public space everybody may also add files, and uploaders get the rights to
--- change and delete theirs. Clients of the SOS and dtfc protocols write to the spaces of these names, by the rules of
--- the protocol.
+-- In the public space everybody may read and add files, and uploaders get the rights to change and delete theirs.
+-- Clients of the SOS and dtfc protocols use the spaces of these names, by the rules of the protocol. Other clients have
+-- no rights there: the names are hashes, and a hash is enough to read a file.
 WITH space AS (
     INSERT INTO apidrive.space (name, max_versions) VALUES ('public', 10), ('sos', 10), ('dtfc', 1) RETURNING space, name),
 top AS (
@@ -236,8 +236,8 @@ top AS (
     SELECT space, key, now() FROM space, (VALUES ('/'), ('trash/')) AS folder (key)
     RETURNING space, entry, key)
 INSERT INTO apidrive.right (space, entry, subject, is_for_all, may_see, may_read, may_add, may_change, may_delete)
-SELECT space, entry, 'everybody', true, true, true, name = 'public', false, false
-  FROM top JOIN space USING (space) WHERE key = '/'
+SELECT space, entry, 'everybody', true, true, true, true, false, false
+  FROM top JOIN space USING (space) WHERE key = '/' AND name = 'public'
  UNION ALL
 SELECT space, entry, 'protocol', true, true, true, true, true, true
   FROM top JOIN space USING (space) WHERE key = '/' AND name <> 'public';

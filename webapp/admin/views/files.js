@@ -122,8 +122,9 @@ function entryName(place, entry) {
     return named(folder(), el('a', { href: link(`${place}${entry.Name}/`) }, entry.Name));
   }
   const ending = /\.(\w{1,4})$/.exec(entry.Name)?.[1].toUpperCase();
+  const path = /^(sos|dtfc)\//.test(place) ? `object/${entry.Root}` : `files/${encoded(place + entry.Name)}`;
   return named(tile('', ending ?? icon(FILE)),
-    el('a', { href: `../api/drive/files/${encoded(place + entry.Name)}` }, entry.Name), `${bytes(entry.Size)}, ${date(entry.ModifiedAt)}`, 'folded');
+    el('a', { href: `../api/drive/${path}` }, entry.Name), `${bytes(entry.Size)}, ${date(entry.ModifiedAt)}`, 'folded');
 }
 
 /** A picture, a name, and what is said below it; `kind` is a class of that. */

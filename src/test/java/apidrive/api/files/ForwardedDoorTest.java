@@ -102,6 +102,20 @@ class ForwardedDoorTest {
     }
 
     @Test
+    void the_native_api_lists_no_hashes_of_objects_or_of_sos_and_dtfc_files() {
+        byte[] data = random(77);
+        assertThat(near.call("PUT", "/dtfc/unlisted.txt", data).statusCode()).isEqualTo(200);
+        assertThat(near.call("POST", "/upload", data).statusCode()).isEqualTo(200);
+
+        for (Web web : List.of(near, far)) {
+            for (String list : List.of("files/dtfc/", "files/sos/", "files/dtfc/?recursive", "object", "name/sha1")) {
+                assertThat(web.call("GET", "/api/drive/" + list, null).statusCode()).as(list).isBetween(401, 405);
+            }
+            assertThat(web.call("GET", "/api/drive/object/" + hash("SHA-512", data), null).body()).isEqualTo(data);
+        }
+    }
+
+    @Test
     void a_mark_of_a_dtfc_hash_holds_at_both_nodes_until_an_administrator_removes_it() {
         byte[] data = {1, 2, 3};
         String hash = hash("SHA-512", data);
