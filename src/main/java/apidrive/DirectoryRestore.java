@@ -16,6 +16,7 @@ import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
@@ -45,6 +46,8 @@ public final class DirectoryRestore {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryRestore.class);
     private static final String IS_NEW = "SELECT key IS NULL FROM apidrive.node";
     private static final String FILES = "SELECT count(*) FROM apidrive.entry WHERE version IS NOT NULL";
+    private static final Comparator<DumpList.Stored> NEWEST_FIRST =
+            Comparator.comparingLong(DumpList.Stored::epoch).thenComparing(DumpList.Stored::at).reversed();
 
     private DirectoryRestore() {
     }
@@ -96,13 +99,16 @@ public final class DirectoryRestore {
     /** The dumps of the server that is replaced, the newest first. */
     private static List<Found> dumps(PeerClient peers, NodeConfig config) {
         List<Found> all = config.network().join().stream().flatMap(url -> dumps(peers, url))
-                .sorted(Comparator.comparing((Found dump) -> dump.stored().at()).reversed()).toList();
-        List<String> urls = all.stream().map(dump -> dump.stored().url()).distinct().toList();
-        String replaced = urls.size() == 1 ? urls.get(0) : config.url().toString();
-        if (urls.size() > 1 && !urls.contains(replaced)) {
-            throw new IllegalStateException("Several servers had files: " + String.join(", ", urls) + ". Name the one to replace with --url.");
+                .sorted(Comparator.comparing(Found::stored, NEWEST_FIRST)).toList();
+        if (all.stream().map(dump -> dump.stored().node()).distinct().count() <= 1) {
+            return all;
         }
-        return all.stream().filter(dump -> dump.stored().url().equals(replaced)).toList();
+        List<String> urls = all.stream().map(dump -> dump.stored().url()).distinct().toList();
+        UUID replaced = all.stream().map(Found::stored).filter(dump -> dump.url().equals(config.url().toString()))
+                .max(Comparator.comparing(DumpList.Stored::at)).orElseThrow(() -> new IllegalStateException(
+                        "Several servers had files: " + String.join(", ", urls)
+                        + ". Name the one to replace with --url.")).node();
+        return all.stream().filter(dump -> dump.stored().node().equals(replaced)).toList();
     }
 
     private static Stream<Found> dumps(PeerClient peers, URI node) {

@@ -7,8 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -33,8 +37,7 @@ class DirectoryRestoreIT {
     @Test
     void a_new_server_takes_the_place_of_a_lost_one() throws Exception {
         Path key = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share");
-        Map<String, String> settings = new HashMap<>(TestNetwork.closed(key));
-        settings.put("restore-window", "PT1H");
+        Map<String, String> settings = withWindow(key);
         byte[] kept = Web.random(200_000);
         byte[] deleted = Web.random(100_000);
         try (TestDatabase lost = TestDatabase.opened(); TestDatabase empty = TestDatabase.migrated()) {
@@ -44,15 +47,13 @@ class DirectoryRestoreIT {
                 Web web = new Web(second);
                 Awaitility.await().until(() -> web.call("PUT", FILES + "a/kept?ack=all", kept, SECRET).statusCode() < 300);
                 assertThat(web.call("PUT", FILES + "a/deleted?ack=all", deleted, SECRET).statusCode()).isEqualTo(201);
-                new AdminCaller(first).signedIn().send("POST", "jobs/directory-dump/run", null);
-                Awaitility.await().until(() -> second.database()
-                        .number("SELECT count(*) FROM apidrive.directory_dump") == 1);
+                dump(first, second, 1);
                 web.call("DELETE", FILES + "a/deleted", null, SECRET);
                 first.close();
 
                 Map<String, String> others = new HashMap<>(settings);
                 others.put("join", second.uri("").toString());
-                assertThat(DirectoryRestore.run(config(empty, others))).startsWith("Restored 2 files from directory-");
+                assertThat(DirectoryRestore.run(config(empty, others))).startsWith("Restored 2 files as they were at ");
                 assertThatThrownBy(() -> DirectoryRestore.run(config(empty, others))).hasMessageContaining("uses this database already");
                 try (TestNode restored = TestNode.start(empty, others)) {
                     for (TestNode node : new TestNode[] {restored, second}) {
@@ -70,6 +71,76 @@ class DirectoryRestoreIT {
                 }
             }
         }
+    }
+
+    @Test
+    void every_file_of_a_dump_under_load_opens_also_after_a_second_loss() throws Exception {
+        Path key = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share");
+        try (TestNetwork network = TestNetwork.start(2, withWindow(key));
+                TestDatabase second = TestDatabase.migrated(); TestDatabase third = TestDatabase.migrated()) {
+            TestNode survivor = network.node(1);
+            Map<String, String> settings = withWindow(key);
+            settings.put("join", survivor.uri("").toString());
+            dumpUnderLoad(network.node(0), survivor);
+            network.stop(0);
+
+            DirectoryRestore.run(config(second, settings));
+            try (TestNode restored = TestNode.start(second, settings)) {
+                List<String> names = second.texts("SELECT key FROM apidrive.entry WHERE version IS NOT NULL");
+                assertThat(names).isNotEmpty().allSatisfy(name -> Awaitility.await().pollDelay(Duration.ZERO)
+                        .untilAsserted(() -> assertThat(new Web(restored).call("GET", FILES + name, null).body())
+                                .isEqualTo(Web.random(Integer.parseInt(name)))));
+                dump(restored, survivor, 2);
+            }
+
+            // The lost server's dump is the latest by the clock, as it is if that server runs again for a moment.
+            survivor.database().execute("""
+                    UPDATE apidrive.directory_dump SET stored_at = now() + interval '1 hour'
+                     WHERE stored_at = (SELECT min(stored_at) FROM apidrive.directory_dump)""");
+            DirectoryRestore.run(config(third, settings));
+            assertThat(third.number("SELECT epoch FROM apidrive.node")).isEqualTo(2);
+            assertThat(third.number("SELECT count(*) FROM apidrive.pending_release")).isPositive();
+        }
+    }
+
+    /** Each client writes a file, whose name is its size, and deletes its previous one. */
+    private static void dumpUnderLoad(TestNode node, TestNode other) throws Exception {
+        Web web = new Web(node);
+        AtomicInteger written = new AtomicInteger();
+        AtomicInteger limit = new AtomicInteger(5_000);
+        Runnable client = () -> {
+            String previous = null;
+            for (int number = written.incrementAndGet(); number < limit.get(); number = written.incrementAndGet()) {
+                int size = number + number % 2 * 70_000;
+                assertThat(web.call("PUT", FILES + size, Web.random(size), SECRET).statusCode()).isEqualTo(201);
+                if (previous != null) {
+                    assertThat(web.call("DELETE", previous, null, SECRET).statusCode()).isEqualTo(204);
+                }
+                previous = FILES + size;
+            }
+        };
+        List<CompletableFuture<Void>> clients = Stream.generate(() ->
+                CompletableFuture.runAsync(client, task -> new Thread(task).start())).limit(4).toList();
+        try {
+            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> written.get() > 20);
+            dump(node, other, 1);
+        } finally {
+            limit.set(written.get() + 20);
+            clients.forEach(CompletableFuture::join);
+        }
+    }
+
+    /** Stores a dump; returns when the other node knows at least {@code count} dumps. */
+    private static void dump(TestNode node, TestNode other, int count) throws Exception {
+        new AdminCaller(node).signedIn().send("POST", "jobs/directory-dump/run", null);
+        Awaitility.await().until(() ->
+                other.database().number("SELECT count(*) FROM apidrive.directory_dump") >= count);
+    }
+
+    private static Map<String, String> withWindow(Path key) {
+        Map<String, String> settings = new HashMap<>(TestNetwork.closed(key));
+        settings.put("restore-window", "PT1H");
+        return settings;
     }
 
     private static NodeConfig config(TestDatabase database, Map<String, String> settings) {

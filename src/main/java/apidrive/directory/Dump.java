@@ -23,7 +23,8 @@ import apidrive.sql.Sql;
  */
 public final class Dump {
     private static final List<String> TABLES = List.of("account", "membership", "credential", "space", "entry",
-            "content", "version", "right", "share", "trash", "change", "object_pin", "dtfc_mark", "dtfc_name");
+            "content", "version", "right", "share", "trash", "change", "object_pin", "dtfc_mark", "dtfc_name",
+            "pending_release");
     private static final String NODE = "node";
     private static final String VERSION = "flyway";
     private static final String COPY_NODE = "COPY (SELECT id, key, epoch, sequence FROM apidrive.node) TO STDOUT";
@@ -71,6 +72,7 @@ public final class Dump {
      * another schema version.
      */
     public static void read(Connection connection, InputStream in) throws SQLException, IOException {
+        Sql.run(connection, NO_LIMIT);
         Sql.run(connection, "TRUNCATE apidrive.session, "
                 + TABLES.stream().map("apidrive."::concat).collect(Collectors.joining(", ")));
         CopyManager copies = connection.unwrap(PGConnection.class).getCopyAPI();

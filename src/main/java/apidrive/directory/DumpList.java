@@ -21,32 +21,39 @@ import apidrive.wire.Format;
 import apidrive.wire.NodeId;
 
 /**
- * The newest dumps of the directories in a closed network. A node that stores a dump tells all others, and each remembers the last three of each
- * URL, so that a new server can find them when that node is lost. All callers have the network's key. Thread-safe.
+ * The newest dumps of the directories in a closed network. A node that stores a dump tells all others, and each
+ * remembers the last three of each directory, so that a new server can find them when that node is lost. A dump with a
+ * higher epoch is newer, whatever its time. All callers have the network's key. Thread-safe.
  */
 public final class DumpList implements PeerRoute {
     private static final String PATH = "/api/peer/directory-dumps";
     private static final Duration LIMIT = Duration.ofSeconds(5);
     private static final int MOST_BYTES = 65_536;
     private static final String ADD = """
-            INSERT INTO apidrive.directory_dump (root, url, stored_at) VALUES (?, ?, ?) ON CONFLICT DO NOTHING""";
+            INSERT INTO apidrive.directory_dump (root, node, epoch, url, stored_at) VALUES (?, ?, ?, ?, ?)
+                ON CONFLICT DO NOTHING""";
     private static final String DELETE_OLD = """
-            DELETE FROM apidrive.directory_dump
-             WHERE url = ? AND root NOT IN (SELECT root FROM apidrive.directory_dump WHERE url = ? ORDER BY stored_at DESC LIMIT 3)""";
-    private static final String ALL = "SELECT root, url, stored_at FROM apidrive.directory_dump ORDER BY stored_at DESC LIMIT 100";
+            DELETE FROM apidrive.directory_dump WHERE root IN (
+                SELECT root FROM apidrive.directory_dump WHERE node = ? ORDER BY epoch DESC, stored_at DESC OFFSET 3)""";
+    private static final String ALL = """
+            SELECT root, node, epoch, url, stored_at FROM apidrive.directory_dump ORDER BY stored_at DESC LIMIT 100""";
+    private static final String EPOCH = "SELECT epoch FROM apidrive.node";
 
     /**
      * A dump that is stored as an object.
      *
      * @param url of the node that had the directory
      */
-    public record Stored(ChunkId root, String url, Instant at) {
+    public record Stored(ChunkId root, UUID node, long epoch, String url, Instant at) {
         private Document document() {
-            return new Document().with("Root", root).with("Url", url).with("StoredAt", at.toString());
+            return new Document().with("Root", root).with("Node", node.toString()).with("Epoch", epoch)
+                    .with("Url", url).with("StoredAt", at.toString());
         }
 
         private static Stored of(Document document) {
-            return new Stored(document.id("Root").orElseThrow(() -> MALFORMED.because("Root is missing")), document.text("Url").orElse(""),
+            return new Stored(document.id("Root").orElseThrow(() -> MALFORMED.because("Root is missing")),
+                    document.id("Node").orElseThrow(() -> MALFORMED.because("Node is missing")).uuid(),
+                    document.number("Epoch").orElse(0L), document.text("Url").orElse(""),
                     document.text("StoredAt").map(Instant::parse).orElse(Instant.EPOCH));
         }
     }
@@ -68,8 +75,16 @@ public final class DumpList implements PeerRoute {
                 .map(dump -> Stored.of((Document) dump)).toList();
     }
 
+    /** Whether no other node would hear of a dump now. */
+    boolean isAlone() {
+        return network.reachable().isEmpty();
+    }
+
     /** Remembers a dump, and tells all nodes that answer. The others hear of the next one. */
-    void add(Stored dump) {
+    void add(ChunkId root, URI ownUrl, Instant at) {
+        long epoch = database.autocommit(connection -> Sql.first(connection, EPOCH, row -> row.getLong(1)))
+                .orElseThrow();
+        Stored dump = new Stored(root, network.self().uuid(), epoch, ownUrl.toString(), at);
         save(dump);
         network.reachable().forEach(node -> network.url(node).ifPresent(url -> client.send(node, url, PATH,
                 List.of(ByteBuffer.wrap(Format.BSON.write(dump.document()))), LIMIT, MOST_BYTES)));
@@ -77,8 +92,8 @@ public final class DumpList implements PeerRoute {
 
     private void save(Stored dump) {
         database.inTransaction(connection -> {
-            Sql.run(connection, ADD, dump.root().uuid(), dump.url(), dump.at());
-            return Sql.run(connection, DELETE_OLD, dump.url(), dump.url());
+            Sql.run(connection, ADD, dump.root().uuid(), dump.node(), dump.epoch(), dump.url(), dump.at());
+            return Sql.run(connection, DELETE_OLD, dump.node());
         });
     }
 
@@ -105,7 +120,8 @@ public final class DumpList implements PeerRoute {
             save(Stored.of(told));
         }
         List<Document> dumps = database.autocommit(connection -> Sql.rows(connection, ALL, row ->
-                new Stored(new ChunkId(row.getObject(1, UUID.class)), row.getString(2), Instants.instant(row, 3)).document()));
+                new Stored(new ChunkId(row.getObject(1, UUID.class)), row.getObject(2, UUID.class), row.getLong(3),
+                        row.getString(4), Instants.instant(row, 5)).document()));
         return List.of(ByteBuffer.wrap(Format.BSON.write(new Document().with("Dumps", dumps))));
     }
 }

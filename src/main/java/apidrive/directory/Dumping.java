@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,6 +32,7 @@ import apidrive.sql.Database;
 public final class Dumping implements Job {
     private static final Duration INTERVAL = Duration.ofHours(1);
     private static final Duration LONGEST = Duration.ofDays(7);  // until a dump is deleted that this node forgot when it ended
+    private static final Duration ALONE = Duration.ofSeconds(5);  // a node that has just started joins soon
     private static final int KEPT = 3;
     private static final int REST = 20;  // times as long as the last dump took: a huge directory is dumped less often
 
@@ -71,22 +73,18 @@ public final class Dumping implements Job {
         if (listing.isEmpty() && new Accounts(database).all().isEmpty()) {
             return INTERVAL;
         }
+        if (list.isAlone()) {
+            return ALONE;
+        }
         long begun = System.nanoTime();
         try {
             Path file = Files.createTempFile("apidrive-directory-", ".dump");
             try {
-                SealedFile.write(file, networkKey, out -> database.inTransaction(connection -> {
-                    try {
-                        Dump.write(connection, out);
-                        return null;
-                    } catch (IOException e) {
-                        throw new SQLException(e);
-                    }
-                }));
+                database.inTransaction(connection -> write(connection, file));
                 Label label = new Label("application/octet-stream", Optional.empty());
                 try (InputStream in = Files.newInputStream(file)) {
                     ObjectPins.Stored dump = writer.write(in, Condition.NONE, label, wish, () -> { }, pins.keeper(Optional.of(LONGEST), Uploader.unknown()));
-                    list.add(new DumpList.Stored(dump.object().id(), url.toString(), now));
+                    list.add(dump.object().id(), url, now);
                     stored.add(dump.pin());
                 }
                 if (stored.size() > KEPT) {
@@ -100,5 +98,15 @@ public final class Dumping implements Job {
         }
         Duration rest = Duration.ofNanos(System.nanoTime() - begun).multipliedBy(REST);
         return rest.compareTo(INTERVAL) > 0 ? rest : INTERVAL;
+    }
+
+    /** Writes the file from its beginning, also when the transaction is tried again. */
+    private Void write(Connection connection, Path file) throws SQLException {
+        try {
+            SealedFile.write(file, networkKey, out -> Dump.write(connection, out));
+            return null;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
-
+import java.sql.SQLException;
 import javax.crypto.Cipher;
 import javax.crypto.CipherInputStream;
 import javax.crypto.CipherOutputStream;
@@ -32,13 +32,13 @@ public final class SealedFile {
     /** Writes the content. */
     @FunctionalInterface
     interface Writer {
-        void write(OutputStream out) throws IOException;
+        void write(OutputStream out) throws IOException, SQLException;
     }
 
     private SealedFile() {
     }
 
-    static void write(Path file, byte[] networkKey, Writer content) throws IOException {
+    static void write(Path file, byte[] networkKey, Writer content) throws IOException, SQLException {
         byte[] start = new byte[START_BYTES];
         new SecureRandom().nextBytes(start);
         Mac mac = mac(key(networkKey, "authentication"));
