@@ -8,15 +8,21 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+import apidrive.door.object.Web;
 import apidrive.wire.Chunk;
 
 /** Several WARs on one database are one node. */
 class SeveralNodesTest {
+    private static final String FILE = "/api/drive/files/public/raced";
+    private static final int WRITERS = 20;
     private static final Map<String, String> THREE_SLOTS = Map.of("slots", "3");
 
     private final HttpClient http = HttpClient.newHttpClient();
@@ -34,6 +40,18 @@ class SeveralNodesTest {
             assertThat(put(one, chunk)).isEqualTo(200);
             assertThat(get(other, chunk)).isEqualTo(chunk.data());
             assertThat(get(one, chunk)).isEqualTo(chunk.data());
+        }
+    }
+
+    @Test
+    void of_concurrent_conditional_writes_one_succeeds_and_of_unconditional_ones_all() {
+        try (TestNode one = TestNode.start(database, Map.of()); TestNode other = TestNode.start(database, Map.of())) {
+            assertThat(race(one, other, "If-None-Match", "*")).containsOnly(201, 412).containsOnlyOnce(201);
+            String tag = Web.header(new Web(other).call("HEAD", FILE, null), "ETag");
+            assertThat(race(one, other, "If-Match", tag)).containsOnly(200, 412).containsOnlyOnce(200);
+            assertThat(race(one, other, "Content-Type", "text/plain")).containsOnly(200);
+            assertThat(Web.header(new Web(one).call("HEAD", FILE, null), "Apidrive-Version"))
+                    .isEqualTo(Integer.toString(2 + WRITERS));
         }
     }
 
@@ -78,6 +96,16 @@ class SeveralNodesTest {
 
         assertThatThrownBy(() -> TestNode.start(database, Map.of("jdbc-owner", "")))
                 .hasStackTraceContaining("APIDRIVE_JDBC_OWNER");
+    }
+
+    /** Writes one file through both nodes at once, with this header field; returns the statuses. */
+    private List<Integer> race(TestNode one, TestNode other, String field, String value) {
+        List<CompletableFuture<HttpResponse<Void>>> answers = IntStream.range(0, WRITERS)
+                .mapToObj(writer -> HttpRequest.newBuilder((writer % 2 == 0 ? one : other).uri(FILE))
+                        .headers(field, value, "Apidrive-Secret", "a-secret-that-is-long-enough-for-this-test-0")
+                        .PUT(HttpRequest.BodyPublishers.ofString(field + writer)).build())
+                .map(request -> http.sendAsync(request, HttpResponse.BodyHandlers.discarding())).toList();
+        return answers.stream().map(answer -> answer.join().statusCode()).toList();
     }
 
     private int put(TestNode node, Chunk chunk) throws IOException, InterruptedException {

@@ -76,8 +76,15 @@ class KilledFilesIT {
                     SELECT count(*) FROM apidrive.content LEFT JOIN apidrive.version USING (space, content)
                      WHERE version IS NULL""")).as("contents without a file").isZero();
             Awaitility.await().atMost(60, TimeUnit.SECONDS).untilAsserted(() -> assertThat(counts.number("""
-                    SELECT count(DISTINCT pin) FROM apidrive.pin LEFT JOIN apidrive.content ON content = pin
-                     WHERE content IS NULL""")).as("pins of uploads that were cut off").isLessThanOrEqualTo(2 * CLIENTS));
+                    SELECT count(*) FROM (SELECT pin FROM apidrive.pin EXCEPT SELECT content FROM apidrive.content
+                                          EXCEPT SELECT pin FROM apidrive.pending_release
+                                          EXCEPT SELECT pin FROM apidrive.unknown_pin) AS forgotten"""))
+                    .as("pins without a file that the node will never release").isZero());
+            assertThat(counts.number("SELECT count(*) FROM apidrive.unknown_pin"))
+                    .as("pins of uploads that were cut off").isLessThanOrEqualTo(2 * CLIENTS);
+            assertThat(counts.number("""
+                    SELECT count(*) FROM apidrive.pending_release JOIN apidrive.content ON content = pin"""))
+                    .as("pins of files that the node will release").isZero();
         }
     }
 

@@ -25,7 +25,7 @@ class ObjectNetworkTest {
 
     @BeforeAll
     static void start() {
-        network = TestNetwork.start(4, Map.of("gossip-period", "PT0.2S", "allow-private-peers", "true"));
+        network = TestNetwork.start(5, Map.of("gossip-period", "PT0.2S", "allow-private-peers", "true"));
     }
 
     @AfterAll
@@ -34,7 +34,7 @@ class ObjectNetworkTest {
     }
 
     @Test
-    void every_node_finds_an_object_by_each_hash_also_without_the_node_that_stored_it() {
+    void every_node_finds_an_object_by_each_hash_also_with_two_of_five_down() {
         byte[] small = random(1_000);
         byte[] large = random(200_000);
         Document first = stored(small);
@@ -42,11 +42,13 @@ class ObjectNetworkTest {
         assertFound(first, small, 1, 2, 3);
         assertFound(second, large, 1, 2, 3);
         network.stop(0);
+        network.stop(4);
         try {
             assertFound(first, small, 1, 2, 3);
             assertFound(second, large, 1, 2, 3);
         } finally {
             network.startAgain(0);
+            network.startAgain(4);
             network.awaitWhole();
         }
     }
