@@ -2,11 +2,6 @@ package apidrive.admin;
 
 import static apidrive.problem.Problem.MALFORMED;
 
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeParseException;
-
 import apidrive.wire.ChunkId;
 
 /**
@@ -36,14 +31,5 @@ final class Query {
     /** The id of a chunk. Throws MALFORMED. */
     static ChunkId chunk(String text) {
         return ChunkId.parse(text).orElseThrow(() -> MALFORMED.because("'" + text + "' is not a chunk's id"));
-    }
-
-    /** A day, which begins at midnight UTC, or an instant, as ISO 8601 has them; {@code name} is the parameter's. Throws MALFORMED. */
-    static Instant instant(String name, String text) {
-        try {
-            return text.contains("T") ? Instant.parse(text) : LocalDate.parse(text).atStartOfDay(ZoneOffset.UTC).toInstant();
-        } catch (DateTimeParseException e) {
-            throw MALFORMED.because(name + " is neither a day as 2026-11-22 nor an instant as 2026-11-22T08:00:00Z", e);
-        }
     }
 }

@@ -169,21 +169,7 @@ public final class ObjectPeers {
     }
 
     private static PeerRoute route(String path, Function<Document, Document> answer) {
-        return new PeerRoute() {
-            @Override
-            public String path() {
-                return path;
-            }
-
-            @Override
-            public int mostBytes() {
-                return MOST_BYTES;
-            }
-
-            @Override
-            public List<ByteBuffer> handle(NodeId sender, byte[] body) {
-                return List.of(ByteBuffer.wrap(Format.BSON.write(answer.apply(Format.BSON.readDocument(body)))));
-            }
-        };
+        return new PeerRoute.Of(path, MOST_BYTES, true, (sender, body) ->
+                List.of(ByteBuffer.wrap(Format.BSON.write(answer.apply(Format.BSON.readDocument(body))))));
     }
 }

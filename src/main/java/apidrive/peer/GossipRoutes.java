@@ -7,9 +7,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.function.UnaryOperator;
 
 import apidrive.problem.ProblemException;
-import apidrive.wire.NodeId;
 
 /** What peers ask about membership. Strangers may, for so one becomes a member. */
 final class GossipRoutes {
@@ -43,9 +43,9 @@ final class GossipRoutes {
     }
 
     List<PeerRoute> all() {
-        return List.of(new Route(PING, Message.MAX_BYTES, this::ping),
-                new Route(PING_REQUEST, Message.MAX_BYTES, this::pingForAnother),
-                new Route(EXCHANGE, Exchange.MAX_BYTES, request -> exchange.answer(request, System.nanoTime())));
+        return List.of(route(PING, Message.MAX_BYTES, this::ping),
+                route(PING_REQUEST, Message.MAX_BYTES, this::pingForAnother),
+                route(EXCHANGE, Exchange.MAX_BYTES, request -> exchange.answer(request, System.nanoTime())));
     }
 
     private byte[] ping(byte[] request) {
@@ -77,22 +77,8 @@ final class GossipRoutes {
         }
     }
 
-    /** Called by {@code answer}; who sends it stands in the body as well. */
-    private record Route(String path, int mostBytes, Answer answer) implements PeerRoute {
-        @Override
-        public boolean isForMembers() {
-            return false;
-        }
-
-        @Override
-        public List<ByteBuffer> handle(NodeId sender, byte[] body) {
-            return List.of(ByteBuffer.wrap(answer.to(body)));
-        }
-    }
-
-    /** What is answered to a request. */
-    @FunctionalInterface
-    private interface Answer {
-        byte[] to(byte[] request);
+    /** A route that nodes may call before they are members. The body names the sender. */
+    private static PeerRoute route(String path, int mostBytes, UnaryOperator<byte[]> answer) {
+        return new PeerRoute.Of(path, mostBytes, false, (sender, body) -> List.of(ByteBuffer.wrap(answer.apply(body))));
     }
 }

@@ -2,6 +2,7 @@ package apidrive.peer;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.BiFunction;
 
 import apidrive.wire.NodeId;
 
@@ -28,4 +29,13 @@ public interface PeerRoute {
 
     /** Answers the call, one part after another; what it throws is answered as its problem. */
     List<ByteBuffer> handle(NodeId sender, byte[] body);
+
+    /** A route that a function answers. */
+    record Of(String path, int mostBytes, boolean isForMembers, BiFunction<NodeId, byte[], List<ByteBuffer>> answer)
+            implements PeerRoute {
+        @Override
+        public List<ByteBuffer> handle(NodeId sender, byte[] body) {
+            return answer.apply(sender, body);
+        }
+    }
 }

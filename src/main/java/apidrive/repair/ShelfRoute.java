@@ -99,22 +99,7 @@ public enum ShelfRoute {
 
     /** Returns the route by which peers call {@code shelf}. */
     public PeerRoute to(Shelf shelf) {
-        return new PeerRoute() {
-            @Override
-            public String path() {
-                return ShelfRoute.this.path();
-            }
-
-            @Override
-            public int mostBytes() {
-                return mostBytes;
-            }
-
-            @Override
-            public List<ByteBuffer> handle(NodeId sender, byte[] body) {
-                return answer(shelf, sender, body);
-            }
-        };
+        return new PeerRoute.Of(path(), mostBytes, true, (sender, body) -> answer(shelf, sender, body));
     }
 
     /** Returns the answer of {@code shelf} to the body. Throws MALFORMED, and what the shelf throws. */

@@ -1,6 +1,5 @@
 package apidrive.wire;
 
-import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -29,17 +28,6 @@ public record NodeId(UUID uuid) implements Comparable<NodeId> {
     /** Reads 36 characters with hyphens, or 32 digits, in any case; empty for any other text. */
     public static Optional<NodeId> parse(String text) {
         return ChunkId.parse(text).map(guid -> new NodeId(guid.uuid()));
-    }
-
-    /** From 16 bytes in RFC order. */
-    public static NodeId ofBytes(byte[] bytes) {
-        ByteBuffer buffer = ByteBuffer.wrap(bytes);
-        return new NodeId(new UUID(buffer.getLong(), buffer.getLong()));
-    }
-
-    /** 16 bytes in RFC order. */
-    public byte[] toBytes() {
-        return ByteBuffer.allocate(BYTES).putLong(high()).putLong(low()).array();
     }
 
     /** The leading 8 bytes. */

@@ -3,7 +3,7 @@ package apidrive.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import apidrive.wire.NodeId;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyFactory;
 import java.security.MessageDigest;
@@ -12,7 +12,10 @@ import java.security.Signature;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
 import java.util.HexFormat;
+
 import org.junit.jupiter.api.Test;
+
+import apidrive.wire.NodeId;
 
 class NodeKeyTest {
     private static final HexFormat HEX = HexFormat.of();
@@ -56,11 +59,10 @@ class NodeKeyTest {
         hash[6] = (byte) (hash[6] & 0x0F | 0x80);
         hash[8] = (byte) (hash[8] & 0x3F | 0x80);
 
-        assertThat(key.id().toBytes()).isEqualTo(hash);
+        assertThat(ByteBuffer.allocate(16).putLong(key.id().high()).putLong(key.id().low()).array()).isEqualTo(hash);
         assertThat(key.id().uuid().version()).isEqualTo(8);
         assertThat(key.id().uuid().variant()).isEqualTo(2);
         assertThat(NodeId.parse(key.id().toString())).contains(key.id());
-        assertThat(NodeId.ofBytes(key.id().toBytes())).isEqualTo(key.id());
     }
 
     @Test

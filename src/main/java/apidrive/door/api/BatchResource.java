@@ -1,7 +1,7 @@
 package apidrive.door.api;
 
-import static apidrive.problem.Problem.CHUNK_NOT_FOUND;
 import static apidrive.problem.Problem.BUSY;
+import static apidrive.problem.Problem.CHUNK_NOT_FOUND;
 import static apidrive.problem.Problem.INTERNAL;
 import static apidrive.problem.Problem.NOT_READY;
 import static apidrive.problem.Problem.TOO_LARGE;
@@ -9,7 +9,6 @@ import static apidrive.problem.Problem.TOO_LARGE;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -18,6 +17,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.StreamingOutput;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,13 +44,6 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.Document;
 import apidrive.wire.DriveRequest;
 import apidrive.wire.Format;
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.ws.rs.Consumes;
-import jakarta.ws.rs.POST;
-import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.StreamingOutput;
 
 /**
  * Many chunks in one exchange: contracts in BSON, one after another, answered by as many results in the same order, each
@@ -155,23 +157,7 @@ public final class BatchResource {
     }
 
     private void retrieve(List<Object> wanted, OutputStream out) throws IOException {
-        List<ChunkId> ids = understood(wanted);
-        Map<ChunkId, GetResult> found = Map.of();
-        RuntimeException failed = null;
-        try {
-            found = chunks.retrieve(ids);
-        } catch (RuntimeException failure) {
-            failed = failure;
-        }
-        for (Object one : wanted) {
-            if (!(one instanceof ChunkId id)) {
-                write((Document) one, out);
-            } else if (failed != null) {
-                write(failed(id, failed), out);
-            } else {
-                write(retrieved(id, found.get(id)), out);
-            }
-        }
+        answerEach(wanted, chunks::retrieve, BatchResource::retrieved, out);
     }
 
     private static Document retrieved(ChunkId id, GetResult result) {
@@ -179,24 +165,22 @@ public final class BatchResource {
     }
 
     private void renew(List<Object> wanted, OutputStream out) throws IOException {
-        List<ChunkId> ids = understood(wanted);
-        Map<ChunkId, Instant> renewed = Map.of();
-        RuntimeException failed = null;
+        answerEach(wanted, chunks::renew, (id, until) -> until == null
+                ? Replies.failed(id, Refusals.of(CHUNK_NOT_FOUND, id)) : Replies.renewed(id, until), out);
+    }
+
+    /** Makes one call for all valid ids, and writes one document for each of {@code wanted}. */
+    private <T> void answerEach(List<Object> wanted, Function<List<ChunkId>, Map<ChunkId, T>> call,
+            BiFunction<ChunkId, T, Document> reply, OutputStream out) throws IOException {
+        Function<ChunkId, Document> answer;
         try {
-            renewed = chunks.renew(ids);
+            Map<ChunkId, T> results = call.apply(understood(wanted));
+            answer = id -> reply.apply(id, results.get(id));
         } catch (RuntimeException failure) {
-            failed = failure;
+            answer = id -> failed(id, failure);
         }
         for (Object one : wanted) {
-            if (!(one instanceof ChunkId id)) {
-                write((Document) one, out);
-            } else if (failed != null) {
-                write(failed(id, failed), out);
-            } else if (renewed.containsKey(id)) {
-                write(Replies.renewed(id, renewed.get(id)), out);
-            } else {
-                write(Replies.failed(id, Refusals.of(CHUNK_NOT_FOUND, id)), out);
-            }
+            write(one instanceof ChunkId id ? answer.apply(id) : (Document) one, out);
         }
     }
 

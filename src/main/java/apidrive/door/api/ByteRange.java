@@ -43,10 +43,6 @@ record ByteRange(int first, int last) {
         return Optional.of(new ByteRange((int) first, (int) last));
     }
 
-    int length() {
-        return last - first + 1;
-    }
-
     /** The value of Content-Range. */
     String of(int size) {
         return "bytes " + first + "-" + last + "/" + size;
