@@ -34,7 +34,8 @@ public final class DumpList implements PeerRoute {
                 ON CONFLICT DO NOTHING""";
     private static final String DELETE_OLD = """
             DELETE FROM apidrive.directory_dump WHERE root IN (
-                SELECT root FROM apidrive.directory_dump WHERE node = ? ORDER BY epoch DESC, stored_at DESC OFFSET 3)""";
+                SELECT root FROM apidrive.directory_dump WHERE node = ?
+                 ORDER BY epoch DESC, stored_at DESC OFFSET 3)""";
     private static final String ALL = """
             SELECT root, node, epoch, url, stored_at FROM apidrive.directory_dump ORDER BY stored_at DESC LIMIT 100""";
     private static final String EPOCH = "SELECT epoch FROM apidrive.node";

@@ -16,7 +16,8 @@ import jakarta.servlet.http.HttpServletResponse;
  */
 public final class ApiPathFilter extends HttpFilter {
     private static final long serialVersionUID = 1L;
-    private static final Pattern API = Pattern.compile("/api/drive(?!/files/)(/[\\w.{}-]+)+/?", Pattern.CASE_INSENSITIVE);
+    private static final Pattern API =
+            Pattern.compile("/api/drive(?!/files/)(/[\\w.{}-]+)+/?", Pattern.CASE_INSENSITIVE);
 
     @Override
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
