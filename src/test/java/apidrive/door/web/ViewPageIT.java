@@ -21,11 +21,9 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-
 import javax.imageio.ImageIO;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -176,13 +174,16 @@ class ViewPageIT extends PageScene {
     void tus_js_client_uploads_is_aborted_and_resumes() throws Exception {
         String client = Files.readString(tusJsClient());
         byte[] bytes = new byte[12_000_000];
-        new Random(5).nextBytes(bytes);
+        for (int i = 0; i < bytes.length; i++) {
+            bytes[i] = (byte) (i % 251);  // a prime, so that all chunks differ
+        }
         try (Line line = new Line(node.uri(""))) {
             line.slow(10_000_000);
             browser.openAnew(line.uri("/"));
             browser.driver.executeScript(client);
-            Object done = browser.driver.executeAsyncScript("const [text, end] = arguments;"
-                    + "const bytes = Uint8Array.from(atob(text), (letter) => letter.charCodeAt(0));"
+            Object done = browser.driver.executeAsyncScript("const [size, end] = arguments;"
+                    + "const bytes = new Uint8Array(size);"
+                    + "for (let i = 0; i < size; i++) { bytes[i] = i % 251; }"
                     + "const file = new File([bytes], 'by tus.bin', {type: 'application/x-test'});"
                     + "const options = {endpoint: '/api/drive/upload', retryDelays: [0, 200], chunkSize: 5_000_000,"
                     + "  metadata: {filename: file.name, filetype: file.type}, onError: (error) => end(String(error))};"
@@ -194,7 +195,7 @@ class ViewPageIT extends PageScene {
                     + "    onSuccess: () => end([from, new URL(second.url, location).href])});"
                     + "  const before = await second.findPreviousUploads(); second.resumeFromPreviousUpload(before[0]);"
                     + "  let from = null; second.options.onProgress = (sent) => { from ??= sent; }; second.start(); };"
-                    + "first.start();", Base64.getEncoder().encodeToString(bytes));
+                    + "first.start();", bytes.length);
             assertThat(done).isInstanceOf(List.class);
             assertThat((Long) ((List<?>) done).get(0)).as("where it went on").isGreaterThanOrEqualTo(5_000_000);
             HttpResponse<byte[]> upload = HTTP.send(HttpRequest.newBuilder(URI.create((String) ((List<?>) done).get(1)))
