@@ -8,6 +8,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import java.util.stream.Stream;
 
@@ -31,6 +32,7 @@ import apidrive.repair.Later;
 import apidrive.repair.LocalShelf;
 import apidrive.repair.MembersNetwork;
 import apidrive.repair.NetworkChunks;
+import apidrive.repair.Peers;
 import apidrive.repair.PostgresHealQueue;
 import apidrive.repair.Releasing;
 import apidrive.repair.RemotePeers;
@@ -45,6 +47,7 @@ import apidrive.repair.Surveyor;
 import apidrive.repair.Whereabouts;
 import apidrive.repair.Wish;
 import apidrive.sql.Database;
+import apidrive.wire.NodeId;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -76,8 +79,10 @@ final class Copies implements AutoCloseable {
     private final SurveyMetrics surveyed;
     private final LeaseClock clock;
 
+    /** {@code beforeRelease} runs before releases are sent to a peer, and throws if this node may not release. */
     Copies(NodeConfig config, Database database, PostgresChunkStore store, ChunkService own, Lease lease,
-            LeaseClock clock, InstantSource realTime, MembersNetwork network, PeerClient client, MeterRegistry metrics) {
+            LeaseClock clock, InstantSource realTime, MembersNetwork network, PeerClient client, Consumer<NodeId> beforeRelease,
+            MeterRegistry metrics) {
         RemotePeers peers = new RemotePeers(client, network);
         NodeConfig.Network settings = config.network();
         PostgresHealQueue queue = new PostgresHealQueue(database, network.self());
@@ -88,7 +93,11 @@ final class Copies implements AutoCloseable {
         this.repair = new Repair(network, peers, own, queue, lease, store::get, new ScrubPlace(database), settings.repairRate(),
                 latency(metrics));
         PostgresReleases releases = new PostgresReleases(database);
-        this.releasing = new Releasing(releases, network, peers, own::forget, () -> isFull(own.slots()), realTime, clock, calls);
+        Peers receivers = peer -> {
+            beforeRelease.accept(peer);
+            return peers.shelf(peer);
+        };
+        this.releasing = new Releasing(releases, network, receivers, own::forget, () -> isFull(own.slots()), realTime, clock, calls);
         this.collector = new Collector(network, peers, new PostgresPins(database), releasing,
                 repair.heal()::takeMissedRelease);
         this.shelf = new LocalShelf(own, network, queue, releasing, lease, clock);

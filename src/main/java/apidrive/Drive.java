@@ -35,7 +35,6 @@ import apidrive.drive.Files;
 import apidrive.job.Job;
 import apidrive.job.JobRunner;
 import apidrive.object.OwnObjects;
-import apidrive.peer.PeerAddress;
 import apidrive.repair.NetworkChunks;
 import apidrive.sql.Database;
 
@@ -55,14 +54,14 @@ final class Drive implements AutoCloseable {
     private final List<Job> jobs = new ArrayList<>();
 
     /**
-     * {@code database} has the directory, {@code own} the other tables of this node. {@code peers} decides which
-     * addresses this node may call; {@code isReady} tells whether the node can do its work.
+     * {@code database} has the directory, {@code own} the other tables of this node.
+     * {@code isReady} tells whether the node can do its work.
      */
     Drive(NodeConfig config, Database database, Database own, InstantSource clock, Objects objects, NetworkChunks chunks,
-            OwnObjects ownObjects, Access access, ClientAddresses addresses, Traffic traffic, Admission admission, PeerAddress peers,
+            OwnObjects ownObjects, Access access, ClientAddresses addresses, Traffic traffic, Admission admission, Network network,
             BooleanSupplier isReady, DumpList dumps) {
         Optional<DirectoryProxy> proxy = access.proxy();
-        this.directory = new Directory(database, clock, config.directory().restoreWindow());
+        this.directory = new Directory(database, clock, config.directory().restoreWindow(), network::requireOnlyOne);
         this.listing = new Listing(database);
         this.files = new Files(directory, listing, objects.writer(), objects.claim(), objects.reader());
         this.contents = new Contents(database);
@@ -72,7 +71,8 @@ final class Drive implements AutoCloseable {
                 new LinkServlet(parts, new Links(database, clock), traffic, admission));
         this.blobs = new Blobs(new Blobs.Parts(files, directory, listing, objects.writer(), objects.reader(), objects.handout(), chunks,
                 addresses), objects.downloading(), admission, config.doors().sosStrict());
-        this.dtfc = new Dtfc(config, own, new Marks(database), this, objects, chunks, ownObjects, peers, admission, addresses, isReady);
+        this.dtfc = new Dtfc(config, own, new Marks(database), this, objects, chunks, ownObjects, network.addresses(),
+                admission, addresses, isReady);
         this.doors = Stream.of(new UploadDoor(blobs), new DownloadDoor(blobs), new BlobDoor(blobs), dtfc.door())
                 .map(door -> proxy.<Door>map(to -> new ForwardedDoor(door, to)).orElse(door)).toList();
         jobs.add(new Cleaning(database, config.directory().restoreWindow()));

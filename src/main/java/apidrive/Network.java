@@ -1,5 +1,6 @@
 package apidrive;
 
+import static apidrive.problem.Problem.NOT_READY;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.InetAddress;
@@ -15,6 +16,7 @@ import javax.net.ssl.SSLContext;
 import apidrive.access.Secret;
 import apidrive.config.NodeConfig;
 import apidrive.config.PublicAccess;
+import apidrive.directory.DumpList;
 import apidrive.door.api.Admission;
 import apidrive.door.api.Traffic;
 import apidrive.door.peer.PeerServlet;
@@ -31,12 +33,16 @@ import apidrive.peer.Refusal;
 import apidrive.peer.Vitals;
 import apidrive.sql.Database;
 import apidrive.sql.Sql;
+import apidrive.wire.NodeId;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import org.slf4j.LoggerFactory;
 
 /** The part of a node that knows others: who it is to them, how it calls them, and what they may ask of it. */
 final class Network implements AutoCloseable {
+    private static final String REPLACED = "The directory of this node was restored on another server, which has taken "
+            + "its place. Stop this node";
     private static final String ANY_PEER = """
             SELECT id FROM apidrive.peer WHERE declared <> 'left' AND id <> (SELECT id FROM apidrive.node) LIMIT 1""";
 
@@ -88,6 +94,22 @@ final class Network implements AutoCloseable {
     /** Whether no other database is known to run with this node's key. */
     boolean isOnlyOne() {
         return envelope.fence().isEmpty();
+    }
+
+    /** Throws NOT_READY if another database has taken the place of this node, so that changes here would be lost. */
+    void requireOnlyOne() {
+        envelope.fence().ifPresent(reason -> {
+            throw NOT_READY.because(reason);
+        });
+    }
+
+    /** Asks a peer for a higher epoch, in case this node cannot reach its successor. Throws if there is one. */
+    void requireNoSuccessor(DumpList dumps, NodeId peer) {
+        if (isClosed() && dumps.knowsSuccessor(peer)) {
+            envelope.fence(REPLACED);
+            LoggerFactory.getLogger(Network.class).error(REPLACED);
+        }
+        requireOnlyOne();
     }
 
     /** The door of peers: the routes of membership, and {@code others}. */

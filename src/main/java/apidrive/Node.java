@@ -169,8 +169,9 @@ public final class Node implements AutoCloseable {
                 () -> network.membership().self().profile().declared(), () -> !network.isOnlyOne());
         this.access = new Access(config, database, directory, seen, addresses, clock);
         Authenticator authenticator = access.authenticator();
-        this.copies = new Copies(config, database, store, chunks, lease, leaseClock, clock, seen,
-                network.client(), metrics);
+        DumpList dumps = new DumpList(database, seen, network.client());
+        this.copies = new Copies(config, database, store, chunks, lease, leaseClock, clock, seen, network.client(),
+                peer -> network.requireNoSuccessor(dumps, peer), metrics);
         doors.add(new BatchResource(copies.chunks(), admission));
         doors.add(new NodeResource(chunks, load, traffic, metrics));
         doors.add(new ServersResource(network.membership(), chunks, load, clock));
@@ -182,10 +183,9 @@ public final class Node implements AutoCloseable {
                 authenticator, metrics);
         doors.addAll(objects.doors());
         doors.addAll(administration.repair(seen, copies, objects, inventory, jobs, leaseClock));
-        DumpList dumps = new DumpList(database, seen, network.client());
         this.drive = new Drive(config, directory, database, clock, objects, copies.chunks(),
                 new OwnObjects(objects.reader(chunks::retrieve), inventory, leaseClock), access, addresses, traffic,
-                admission, network.addresses(), readiness::isReady, dumps);
+                admission, network, readiness::isReady, dumps);
         List<PeerRoute> routes = new ArrayList<>(copies.routes());
         routes.addAll(objects.routes());
         if (network.isClosed()) {

@@ -143,6 +143,24 @@ class DirectoryRestoreIT {
         return settings;
     }
 
+    @Test
+    void a_replaced_server_deletes_nothing_although_it_cannot_reach_the_new_one() throws Exception {
+        Path key = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share");
+        try (TestNetwork network = TestNetwork.startWithDirectory(2, key)) {
+            Web old = new Web(network.node(0));
+            TestDatabase peer = network.node(1).database();
+            old.call("PUT", FILES + "needed?ack=all", Web.random(1_000), SECRET);
+            peer.execute("INSERT INTO apidrive.directory_dump (root, node, epoch, url, stored_at) VALUES "
+                    + "(gen_random_uuid(), '" + network.node(0).database().texts("SELECT id FROM apidrive.node").get(0)
+                    + "', 9, 'http://127.0.0.1:1', now())");
+
+            old.call("DELETE", FILES + "needed", null, SECRET);
+
+            Awaitility.await().until(() -> old.call("PUT", FILES + "new/", null, SECRET).statusCode() == 503);
+            assertThat(peer.number("SELECT count(*) FROM apidrive.released_pin")).isZero();
+        }
+    }
+
     private static NodeConfig config(TestDatabase database, Map<String, String> settings) {
         Map<String, String> environment = new HashMap<>(Map.of("APIDRIVE_JDBC_URL", database.jdbcUrl(),
                 "APIDRIVE_JDBC_USER", TestDatabase.RUNNER, "APIDRIVE_JDBC_OWNER", TestDatabase.OWNER));

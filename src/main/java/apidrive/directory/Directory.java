@@ -31,6 +31,7 @@ public final class Directory {
     private final Database database;
     private final InstantSource clock;
     private final Duration restoreWindow;
+    private final Runnable beforeChange;
     private volatile NodeId owner;
 
     /** What a transaction does. */
@@ -39,8 +40,12 @@ public final class Directory {
         T on(Change change) throws SQLException;
     }
 
-    /** Nodes keep the bytes of deleted files for {@code restoreWindow}, in case the database is restored from a backup. */
-    public Directory(Database database, InstantSource clock, Duration restoreWindow) {
+    /**
+     * @param restoreWindow how long nodes keep the bytes of deleted files, in case a backup is restored
+     * @param beforeChange  throws if this node may not change files
+     */
+    public Directory(Database database, InstantSource clock, Duration restoreWindow, Runnable beforeChange) {
+        this.beforeChange = beforeChange;
         this.database = database;
         this.clock = clock;
         this.restoreWindow = restoreWindow;
@@ -216,6 +221,7 @@ public final class Directory {
      * other.
      */
     <T> T change(FilePath path, boolean isExclusive, Caller caller, Work<T> work) {
+        beforeChange.run();
         return database.inTransaction(connection -> {
             Spaces.lock(connection, path.space(), isExclusive);
             Instant now = clock.instant();

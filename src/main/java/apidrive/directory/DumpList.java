@@ -76,6 +76,13 @@ public final class DumpList implements PeerRoute {
                 .map(dump -> Stored.of((Document) dump)).toList();
     }
 
+    /** Asks a peer whether it has heard of a directory that was restored in place of this node. */
+    public boolean knowsSuccessor(NodeId peer) {
+        long own = epoch();
+        return ask(client, network.url(peer).orElseThrow()).stream()
+                .anyMatch(dump -> dump.node().equals(network.self().uuid()) && dump.epoch() > own);
+    }
+
     /** Whether no other node would hear of a dump now. */
     boolean isAlone() {
         return network.reachable().isEmpty();
@@ -83,12 +90,14 @@ public final class DumpList implements PeerRoute {
 
     /** Remembers a dump, and tells all nodes that answer. The others hear of the next one. */
     void add(ChunkId root, URI ownUrl, Instant at) {
-        long epoch = database.autocommit(connection -> Sql.first(connection, EPOCH, row -> row.getLong(1)))
-                .orElseThrow();
-        Stored dump = new Stored(root, network.self().uuid(), epoch, ownUrl.toString(), at);
+        Stored dump = new Stored(root, network.self().uuid(), epoch(), ownUrl.toString(), at);
         save(dump);
         network.reachable().forEach(node -> network.url(node).ifPresent(url -> client.send(node, url, PATH,
                 List.of(ByteBuffer.wrap(Format.BSON.write(dump.document()))), LIMIT, MOST_BYTES)));
+    }
+
+    private long epoch() {
+        return database.autocommit(connection -> Sql.first(connection, EPOCH, row -> row.getLong(1))).orElseThrow();
     }
 
     private void save(Stored dump) {

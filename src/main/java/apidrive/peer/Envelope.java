@@ -102,7 +102,7 @@ public final class Envelope {
     }
 
     /** Fences this node: it neither calls peers nor answers them until it is started again. */
-    void fence(String reason) {
+    public void fence(String reason) {
         fence = reason;
     }
 

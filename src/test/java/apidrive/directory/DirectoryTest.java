@@ -39,7 +39,7 @@ class DirectoryTest {
 
     private final TestDatabase database = TestDatabase.migrated();
     private final Database runner = new Database(database.runner());
-    private final Directory directory = new Directory(runner, () -> NOON, Duration.ZERO);
+    private final Directory directory = new Directory(runner, () -> NOON, Duration.ZERO, () -> { });
     private final Listing listing = new Listing(runner);
     private final Trash trash = new Trash(directory, runner);
     private final Cleaning cleaning = new Cleaning(runner, Duration.ZERO);
