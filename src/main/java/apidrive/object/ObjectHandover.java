@@ -1,15 +1,12 @@
 package apidrive.object;
 
-import static apidrive.problem.Problem.CHUNK_BLOCKED;
 import static apidrive.problem.Problem.MALFORMED;
-import static apidrive.problem.Problem.OBJECT_NOT_FOUND;
 
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 
@@ -80,7 +77,7 @@ public final class ObjectHandover implements Job, PeerRoute {
         return Duration.ZERO;
     }
 
-    /** Whether another node keeps the object now, or nobody can: its chunks are blocked or missing. */
+    /** Whether another node keeps the object now. A blocked or damaged one stays until it is usable or deleted. */
     private boolean isTaken(ObjectPins.Owned object, Instant now) {
         Optional<NodeId> node = network.placement().ranking(network.placement().part(object.root())).stream()
                 .filter(one -> !one.equals(network.self()) && network.isReachable(one)).findFirst();
@@ -95,7 +92,7 @@ public final class ObjectHandover implements Job, PeerRoute {
             return true;
         } catch (ProblemException | PeerFailure | CompletionException e) {
             LOG.info("object not moved yet from this drained node root={} cause={}", object.root(), e.getMessage());
-            return e instanceof ProblemException refusal && Set.of(CHUNK_BLOCKED, OBJECT_NOT_FOUND).contains(refusal.problem());
+            return false;
         }
     }
 

@@ -1,6 +1,7 @@
 package apidrive.object;
 
 import static apidrive.problem.Problem.DIGEST_MISMATCH;
+import static apidrive.problem.Problem.OBJECT_NOT_FOUND;
 import static apidrive.problem.Problem.PRECONDITION_FAILED;
 import static apidrive.problem.Problem.TOO_LARGE;
 
@@ -70,9 +71,13 @@ public final class ObjectWriter {
 
     /**
      * Returns the plain bytes of an object that a client wants to make a file of. The object of a private upload is
-     * read once, within the limits of uploads. Throws MALFORMED for a wrong or missing key, and DIGEST_MISMATCH.
+     * read once, within the limits of uploads. Throws MALFORMED for a wrong or missing key, DIGEST_MISMATCH, and
+     * OBJECT_NOT_FOUND.
      */
     public OpenObject plain(OpenObject stored, Optional<ContentKey> key, Condition condition, Runnable admission) {
+        if (known.find(stored.object().id()).isEmpty()) {  // a root that a client made can claim any hashes
+            throw OBJECT_NOT_FOUND.because("these chunks were not stored as an object or a file");
+        }
         ContentKey.requireMatch(key, stored.object());
         Places.Place place = places.take();
         try (place) {

@@ -268,6 +268,8 @@ class FilesTest {
         assertThat(put.statusCode()).as(text(put)).isEqualTo(201);
         assertThat(web.call("DELETE", "/api/drive/object/" + root, null, Web.UPLOADER).statusCode()).isEqualTo(204);
         assertThat(web.call("GET", path("linked"), null).body()).isEqualTo(data);
+        String unhashed = Web.document(web.call("PUT", "/api/drive/chunk", Web.random(77))).text("Id").orElseThrow();
+        assertThat(call("PUT", "forged?root=" + unhashed).statusCode()).isEqualTo(404);
         assertThat(call("PUT", "missing?root=00000000-0000-8000-8000-000000000001").statusCode()).isEqualTo(404);
     }
 
