@@ -54,12 +54,14 @@ class DocumentedCommandsIT {
 
     @Test
     void the_commands_for_files_and_folders_work() throws Exception {
-        try (TestNode node = TestNode.start()) {
+        try (TestNode node = TestNode.start(Map.of("registration", "true"))) {
+            byte[] account = "{\"Name\": \"ada\", \"Password\": \"correct horse\"}".getBytes(UTF_8);
+            new Web(node).call("POST", "/api/drive/registration", account, "Content-Type", "application/json");
             Files.writeString(Files.createDirectory(folder.resolve("photos")).resolve("cat.jpg"), "a cat");
             String lines = DocumentedCommands.blocks("command-line.md").get(0)
-                    .replace("http://localhost:8080", node.uri("").toString())
+                    .replace("http://localhost:8080", node.uri("") + " --user ada --password-file - <<<'correct horse'")
                     .replace("apidrive.war", System.getProperty("apidrive-test.war"));
-            String out = DocumentedCommands.run(folder, lines);
+            String out = DocumentedCommands.run(folder, "export XDG_CONFIG_HOME=$PWD", lines);
 
             assertThat(out).endsWith("Z  cat.jpg\n");
             assertThat(folder.resolve("restored/cat.jpg")).hasContent("a cat");

@@ -13,12 +13,17 @@ final class AdminToken {
     private AdminToken() {
     }
 
+    /** Whether the text can be sent in a header. */
+    static boolean isValid(String text) {
+        return text.matches("[\\x21-\\x7E]+");
+    }
+
     /** Reads it; throws a {@link CommandFailure} where there is none. */
     static String read(String file) {
         try {
             byte[] bytes = file.equals(STANDARD_INPUT) ? System.in.readNBytes(MOST_BYTES) : Files.readAllBytes(Path.of(file));
             String text = new String(bytes, StandardCharsets.UTF_8).strip();
-            if (text.matches("[\\x21-\\x7E]+")) {
+            if (isValid(text)) {
                 return text;
             }
         } catch (IOException e) {

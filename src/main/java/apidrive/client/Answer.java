@@ -20,6 +20,7 @@ import apidrive.wire.Format;
 record Answer(int status, HttpHeaders headers, byte[] body, Document result) {
     private static final int MOST_WORDS = 200;
     private static final int OK = 200;
+    private static final int UNAUTHORIZED = 401;
     private static final String HOLDERS = "Chunk-Holders";
     private static final int MOST_HOLDERS = 16;
     private static final byte[] NO_BODY = new byte[0];
@@ -39,6 +40,16 @@ record Answer(int status, HttpHeaders headers, byte[] body, Document result) {
 
     boolean isSuccess() {
         return status >= 200 && status < 300;
+    }
+
+    boolean isUnauthorized() {
+        return status == UNAUTHORIZED;
+    }
+
+    /** The documents in the array with this name. */
+    static List<Document> documents(Document parent, String name) {
+        List<?> values = parent.get(name, List.class).orElse(List.of());
+        return values.stream().filter(Document.class::isInstance).map(Document.class::cast).toList();
     }
 
     /** Who keeps the chunk that this acknowledges, as far as the server says and it can be read. */

@@ -15,9 +15,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @Command(name = "apidrive", description = "A distributed hard drive: stores files as chunks on several servers.",
         mixinStandardHelpOptions = true, versionProvider = Version.class, exitCodeListHeading = "%nExit codes:%n",
         synopsisSubcommandLabel = "COMMAND",
-        subcommands = {CpCommand.class, LsCommand.class, MvCommand.class, RmCommand.class, RestoreCommand.class, MkdirCommand.class,
-            CatCommand.class, PutCommand.class, GetCommand.class, VerifyCommand.class, RenewCommand.class,
-            ReplicateCommand.class,
+        subcommands = {LoginCommand.class, LogoutCommand.class, CpCommand.class, LsCommand.class, MvCommand.class,
+            RmCommand.class, RestoreCommand.class, MkdirCommand.class, CatCommand.class, SpacesCommand.class,
+            ShareCommand.class, SharesCommand.class, UnshareCommand.class,
+            PutCommand.class, GetCommand.class, VerifyCommand.class, RenewCommand.class, ReplicateCommand.class,
             SlotsCommand.class, ServersCommand.class, JoinCommand.class, StateCommand.class, DrainCommand.class,
             SyncCommand.class, FsckCommand.class, VersionCommand.class, CommandsCommand.class, FlagsCommand.class,
             GenerateCompletion.class, HelpCommand.class})

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 /** {@code cat}: writes files of the drive to standard output. */
 @Command(name = "cat", mixinStandardHelpOptions = true, footerHeading = "%nExample:%n",
     description = "Writes files of the drive to standard output, one after another.",
-    footer = "  apidrive cat drive:/logs/today.txt --server https://drive.example.org | grep error")
+    footer = "  apidrive cat drive:/logs/today.txt | grep error")
 final class CatCommand implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofMinutes(10);  // with a server that stops answering
 

@@ -18,15 +18,16 @@ import picocli.CommandLine.Spec;
 /** {@code cp}: copies files and folders to the drive, from it, and within it. */
 @Command(name = "cp", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
     "Copies files to the drive, from it, or within it.",
-    "Paths on the drive begin with drive:/, all others are local. As with the cp of your system, the copies go into "
+    "Paths on the drive begin with drive:/, or with drive:@NAME/ for another space; all others are local.",
+    "As with the cp of your system, the copies go into "
     + "the target if it is a folder or ends in a slash; otherwise the copy gets the name of the target.",
     "After an interruption, run the same command again: it skips what is there already and continues unfinished "
     + "files."},
     footer = {
-    "  apidrive cp cat.jpg drive:/photos/ --server https://drive.example.org",
-    "  apidrive cp -r photos drive:/backup/ --server https://drive.example.org",
-    "  apidrive cp -r drive:/backup/photos . --server https://drive.example.org",
-    "  apidrive cp drive:/a.txt drive:/b.txt --server https://drive.example.org"})
+    "  apidrive cp cat.jpg drive:/photos/",
+    "  apidrive cp -r photos drive:/backup/",
+    "  apidrive cp -r drive:/backup/photos .",
+    "  apidrive cp drive:/a.txt drive:@team/b.txt"})
 final class CpCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
@@ -60,7 +61,7 @@ final class CpCommand implements Callable<Integer> {
         }
         Path unfinished = UserFolders.unfinished("cp", drive.server().toString(),
                 Path.of("").toAbsolutePath().toString(), String.join("\n", paths));
-        try (Http http = transfer.http(drive.token())) {
+        try (Http http = transfer.http(drive.tokens())) {
             if (DrivePath.isOnDrive(target)) {
                 addToDrive(drive.path(target), drive.writableFiles(http), unfinished);
             } else {

@@ -9,7 +9,7 @@ import java.util.Set;
 
 import apidrive.problem.Problem;
 
-/** Copies files and folders within a space. The server does it without moving any bytes. */
+/** Copies files and folders within the drive. No bytes pass through the client. */
 final class DriveCopy {
     private static final Set<Problem> IN_PARTS = Set.of(Problem.FILE_EXISTS, Problem.TOO_LARGE);
 
@@ -34,7 +34,7 @@ final class DriveCopy {
      * one.
      */
     void copyFolder(DrivePath source, DrivePath target) throws InterruptedException {
-        if (target.path().startsWith(source.path())) {
+        if (files.space(source).equals(files.space(target)) && target.path().startsWith(source.path())) {
             throw new CommandFailure(ExitCode.FAILED, "a folder cannot be copied into itself");
         }
         Answer answer = files.copy(source, target);

@@ -1,20 +1,17 @@
 package apidrive.client;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 import apidrive.problem.ProblemException;
+import apidrive.wire.Document;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The options that say which drive a command works on, and with which rights. */
-final class DriveOptions {
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
-
+final class DriveOptions extends ServerOptions {
     /** What a command does with one of its paths. */
     interface Action<T> {
         void run(T path) throws IOException, InterruptedException;
@@ -22,28 +19,6 @@ final class DriveOptions {
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
-
-    @Option(names = "--server", paramLabel = "URL", required = true, description = "A server of the network, such as "
-            + "https://drive.example.org.")
-    private ServerUrl server;
-
-    @Option(names = "--space", paramLabel = "NAME", defaultValue = "public", description = "The space that drive:/ "
-            + "means. Default: ${DEFAULT-VALUE}.")
-    private String space;
-
-    @Option(names = "--token-file", paramLabel = "FILE", description = "File with a token, for a server that asks for "
-            + "one to write; an administrator's token also gives access to the files of others. - reads it from "
-            + "standard input.")
-    private String tokenFile;
-
-    ServerUrl server() {
-        return server;
-    }
-
-    /** Reads the token, which standard input contains only once. */
-    Optional<String> token() {
-        return Optional.ofNullable(tokenFile).map(AdminToken::read);
-    }
 
     /** Reads a path on the drive. Throws {@link ParameterException} for a local one. */
     DrivePath path(String text) {
@@ -75,18 +50,28 @@ final class DriveOptions {
         return code;
     }
 
-    /** For commands that change or read single files. */
-    Http http() {
-        return new Http(TIMEOUT, token());
-    }
-
     /** The drive for a command that creates nothing: it needs the user's secret only if there is one. */
-    DriveFiles files(Http http) {
-        return new DriveFiles(http, server, space, SecretFile.ofUser().read());
+    DriveFiles files(Http http) throws InterruptedException {
+        return new DriveFiles(http, server(), defaultSpace(), SecretFile.ofUser().read());
     }
 
     /** The drive for a command that may create files, which the user's secret then proves to be his. */
-    DriveFiles writableFiles(Http http) {
-        return new DriveFiles(http, server, space, Optional.of(SecretFile.ofUser().readOrCreate()));
+    DriveFiles writableFiles(Http http) throws InterruptedException {
+        return new DriveFiles(http, server(), defaultSpace(), Optional.of(SecretFile.ofUser().readOrCreate()));
+    }
+
+    /**
+     * The space that {@code drive:/} means: that of the account, or without an account the public one. Empty if the
+     * login is for another server, because another spelling of a URL must not publish private files.
+     */
+    private Optional<String> defaultSpace() throws InterruptedException {
+        if (givenToken().isEmpty()) {
+            return Login.read().isEmpty() ? Optional.of(DriveFiles.PUBLIC) : Login.at(server()).map(Login::account);
+        }
+        Document session = query().get(server().api("session"));
+        if (session.text("Name").isEmpty()) {
+            throw new CommandFailure(ExitCode.FAILED, server() + " does not accept the token of --token-file");
+        }
+        return Optional.of(session.text("Account").orElse(DriveFiles.PUBLIC));
     }
 }

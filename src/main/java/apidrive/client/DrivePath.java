@@ -2,15 +2,18 @@ package apidrive.client;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * A path on the drive as a user types it, such as {@code drive:/photos/cat.jpg}.
+ * A path on the drive as a user types it, such as {@code drive:/photos/cat.jpg} or {@code drive:@team/plan.txt}.
  *
+ * @param space empty for the user's default space
  * @param path the names from the top folder down with slashes between them; a folder ends in a slash, the top folder
  *             is empty
  */
-record DrivePath(String path) {
+record DrivePath(Optional<String> space, String path) {
+    static final DrivePath TOP = new DrivePath(Optional.empty(), "");
     private static final String SCHEME = "drive:";
 
     /** Whether the text names a path on the drive, and not a local file. */
@@ -30,7 +33,16 @@ record DrivePath(String path) {
             throw new IllegalArgumentException("'" + text + "' contains '.' or '..'; write the whole path "
                     + "without them");
         }
-        return new DrivePath(String.join("/", names) + (text.endsWith("/") && !names.isEmpty() ? "/" : ""));
+        Optional<String> space = Optional.empty();
+        if (text.startsWith(SCHEME + "@")) {
+            space = Optional.of(names.get(0).substring(1));
+            names = names.subList(1, names.size());
+            if (!space.get().matches("[a-z0-9][a-z0-9._-]*")) {
+                throw new IllegalArgumentException("'" + text + "' has no valid name of a space after the @; "
+                        + "an example is drive:@public/");
+            }
+        }
+        return new DrivePath(space, String.join("/", names) + (text.endsWith("/") && !names.isEmpty() ? "/" : ""));
     }
 
     boolean isFolder() {
@@ -43,17 +55,22 @@ record DrivePath(String path) {
         return file.substring(file.lastIndexOf('/') + 1);
     }
 
+    /** The top folder of the same space. */
+    DrivePath top() {
+        return new DrivePath(space, "");
+    }
+
     DrivePath asFolder() {
-        return isFolder() ? this : new DrivePath(path + "/");
+        return isFolder() ? this : new DrivePath(space, path + "/");
     }
 
     DrivePath asFile() {
-        return path.endsWith("/") ? new DrivePath(path.substring(0, path.length() - 1)) : this;
+        return path.endsWith("/") ? new DrivePath(space, path.substring(0, path.length() - 1)) : this;
     }
 
     /** What has this path below this folder; the folder itself for an empty path. */
     DrivePath child(String below) {
-        return new DrivePath(asFolder().path + below);
+        return new DrivePath(space, asFolder().path + below);
     }
 
     /** The path as part of a URL. */
@@ -63,6 +80,6 @@ record DrivePath(String path) {
 
     @Override
     public String toString() {
-        return SCHEME + "/" + path;
+        return SCHEME + space.map(name -> "@" + name).orElse("") + "/" + path;
     }
 }

@@ -26,6 +26,7 @@ final class Elsewhere {
     private final Http http;
     private final Manifest manifest;
     private final List<ServerUrl> others;
+    private final Optional<ServerUrl> loginServer = Login.read().map(Login::server);
     private final Function<ServerUrl, Server> newServer;
     private final Map<ServerUrl, Server> servers = new ConcurrentHashMap<>();
     private CompletableFuture<Optional<Network>> network;
@@ -102,6 +103,7 @@ final class Elsewhere {
         Set<ServerUrl> all = new LinkedHashSet<>();
         found.stream().limit(MOST_ASKED).forEach(all::add);
         all.addAll(others);
+        loginServer.ifPresent(all::add);  // may be the only server of the network that lets the user read
         return all;
     }
 

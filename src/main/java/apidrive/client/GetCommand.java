@@ -25,20 +25,14 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.Document;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code get}: brings the files of a manifest back. */
 @Command(name = "get", description = "Brings back the files that a manifest names, or an object.", mixinStandardHelpOptions = true)
 final class GetCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
     @Parameters(paramLabel = "FILE.apidrive|ROOT", description = "The manifest; or an object's root, to be asked for "
-            + "at --server.")
+            + "at --server or the server of your login.")
     private Path manifestPath;
 
     @Option(names = "--out", paramLabel = "PATH", description = "Where to write: a file, or a folder. Default: the names in "
@@ -49,7 +43,7 @@ final class GetCommand implements Callable<Integer> {
     private boolean force;
 
     @Mixin
-    private OtherServers others;
+    private ReadOptions others;
 
     @Mixin
     private Transfer transfer;
@@ -59,11 +53,9 @@ final class GetCommand implements Callable<Integer> {
         Report report = new Report(transfer);
         Map<Path, Manifest> wanted = new LinkedHashMap<>();
         Optional<ChunkId> root = root();
-        if (root.isPresent() && others.servers().isEmpty()) {
-            throw new ParameterException(spec.commandLine(), "name a server of the object with --server");
-        }
-        try (Http http = transfer.http()) {
-            report.attempt(manifestPath.toString(), () -> wanted.putAll(targets(manifests(root, http))));
+        List<ServerUrl> servers = root.isPresent() ? others.serversOrDefault() : List.of();
+        try (Http http = transfer.http(others.tokens())) {
+            report.attempt(manifestPath.toString(), () -> wanted.putAll(targets(manifests(root, servers, http))));
             for (Map.Entry<Path, Manifest> one : wanted.entrySet()) {
                 report.attempt(one.getKey().toString(), () -> get(one.getValue(), one.getKey(), http, report));
             }
@@ -76,11 +68,12 @@ final class GetCommand implements Callable<Integer> {
         return Files.exists(manifestPath) ? Optional.empty() : ChunkId.parse(manifestPath.toString());
     }
 
-    private List<Manifest> manifests(Optional<ChunkId> root, Http http) throws IOException, InterruptedException {
+    private List<Manifest> manifests(Optional<ChunkId> root, List<ServerUrl> servers, Http http)
+            throws IOException, InterruptedException {
         if (root.isEmpty()) {
             return ManifestReader.read(Files.newInputStream(manifestPath));
         }
-        return List.of(new ObjectTree(http, others.servers(), transfer.patience()).manifest(root.get()));
+        return List.of(new ObjectTree(http, servers, transfer.patience()).manifest(root.get()));
     }
 
     private Map<Path, Manifest> targets(List<Manifest> files) throws IOException {

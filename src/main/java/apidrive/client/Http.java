@@ -11,7 +11,6 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -27,6 +26,7 @@ final class Http implements Closeable {
     /** The most bytes read of an answer with one chunk: as JSON numbers it may take that many. */
     static final int MOST_CHUNK_ANSWER = 512 * 1_024;
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration SLOW_TIMEOUT = Duration.ofHours(6);  // a terabyte at 50 MB/s
     private static final String KEEP_ALIVE = "jdk.httpclient.keepalive.timeout";
     private static final String KEEP_ALIVE_SECONDS = "10";  // servers close idle connections after 20 s (Tomcat) or more
     private static final int LEAST_THREADS = 2;
@@ -44,15 +44,12 @@ final class Http implements Closeable {
     private final ExecutorService executor;
     private final ScheduledThreadPoolExecutor timer;
     private final Duration timeout;
-    private final Optional<String> token;
+    private final Tokens tokens;
 
-    /**
-     * Each exchange may take {@code timeout} from its first to its last byte, and carries {@code token} where there is one: every server
-     * that is spoken to learns it.
-     */
-    Http(Duration timeout, Optional<String> token) {
+    /** Each exchange may take {@code timeout} from its first to its last byte. */
+    Http(Duration timeout, Tokens tokens) {
         this.timeout = timeout;
-        this.token = token;
+        this.tokens = tokens;
         this.executor = Executors.newFixedThreadPool(Math.max(LEAST_THREADS, Runtime.getRuntime().availableProcessors()),
                 task -> daemon(task, "apidrive-http"));
         this.timer = new ScheduledThreadPoolExecutor(1, task -> daemon(task, "apidrive-timer"));
@@ -96,6 +93,13 @@ final class Http implements Closeable {
         return send(request, whole(most));
     }
 
+    /** An exchange without a body, which the server may answer only after it has read or rewritten whole files. */
+    CompletableFuture<Answer> slowExchange(String method, URI url, Map<String, String> fields, int most) {
+        HttpRequest.Builder request = request(url, method, BodyPublishers.noBody());
+        fields.forEach(request::header);
+        return send(request, whole(most), SLOW_TIMEOUT);
+    }
+
     /** A GET with these fields, whose body goes to {@code handler}. */
     CompletableFuture<Answer> read(URI url, Map<String, String> fields, BodyHandler<byte[]> handler) {
         HttpRequest.Builder request = request(url, "GET", BodyPublishers.noBody());
@@ -127,9 +131,13 @@ final class Http implements Closeable {
         return head -> new BoundedBody(most, head.headers().firstValueAsLong("Content-Length").orElse(BoundedBody.UNKNOWN));
     }
 
-    /** The future may be cancelled, which closes the connection. */
     private CompletableFuture<Answer> send(HttpRequest.Builder request, BodyHandler<byte[]> handler) {
-        token.ifPresent(text -> request.header("Authorization", "Bearer " + text));
+        return send(request, handler, timeout);
+    }
+
+    /** The future may be cancelled, which closes the connection. */
+    private CompletableFuture<Answer> send(HttpRequest.Builder request, BodyHandler<byte[]> handler, Duration limit) {
+        tokens.of(request.build()).ifPresent(text -> request.header("Authorization", "Bearer " + text));
         CompletableFuture<HttpResponse<byte[]>> exchange;
         try {
             exchange = client.sendAsync(request.build(), handler);
@@ -138,8 +146,8 @@ final class Http implements Closeable {
         }
         CompletableFuture<Answer> answer = new CompletableFuture<>();
         Future<?> alarm = timer.schedule(() -> {
-            answer.completeExceptionally(new TimeoutException("no whole answer within " + timeout.toSeconds() + " s"));
-        }, timeout.toNanos(), TimeUnit.NANOSECONDS);
+            answer.completeExceptionally(new TimeoutException("no whole answer within " + limit.toSeconds() + " s"));
+        }, limit.toNanos(), TimeUnit.NANOSECONDS);
         exchange.whenComplete((response, failure) -> {
             if (failure != null) {
                 answer.completeExceptionally(failure);

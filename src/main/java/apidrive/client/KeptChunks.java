@@ -1,7 +1,6 @@
 package apidrive.client;
 
 import java.net.URI;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -14,17 +13,14 @@ import apidrive.wire.Document;
 
 /** The chunks that a server keeps, as its administration lists them: a page at a time, so that any number fits into the memory. */
 final class KeptChunks {
-    private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final Document NOTHING = new Document();
-
     private final ServerUrl server;
-    private final String token;
+    private final NodeQuery query;
     private String after = "";
     private boolean isAtEnd;
 
-    KeptChunks(ServerUrl server, String token) {
-        this.server = server;
-        this.token = token;
+    KeptChunks(NodeQuery query) {
+        this.server = query.server();
+        this.query = query;
     }
 
     /** The next page as if it were a file's manifest, without chunks whose lease has ended; empty after the last. */
@@ -32,7 +28,7 @@ final class KeptChunks {
         if (isAtEnd) {
             return Optional.empty();
         }
-        Document page = NodeQuery.administer(server, "GET", server.chunks(after), NOTHING, token, LIMIT);
+        Document page = query.get(server.chunks(after));
         List<?> chunks = page.get("Chunks", List.class).orElseThrow(this::unreadable);
         ManifestBuilder builder = new ManifestBuilder(server.toString());
         int order = 0;

@@ -1,12 +1,9 @@
 package apidrive.client;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.PrintWriter;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.Callable;
 
-import apidrive.wire.Format;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -17,7 +14,7 @@ import picocli.CommandLine.Spec;
 /** {@code ls}: lists a folder of the drive. */
 @Command(name = "ls", mixinStandardHelpOptions = true, description = {"Lists files and folders of the drive.",
     "Prints the size in bytes, the time of the last change and the name. Folders end in a slash."},
-    footerHeading = "%nExample:%n", footer = "  apidrive ls drive:/photos --server https://drive.example.org")
+    footerHeading = "%nExample:%n", footer = "  apidrive ls drive:/photos")
 final class LsCommand implements Callable<Integer> {
     private static final String ROW = "%14s  %-20s  %s%n";
 
@@ -56,7 +53,7 @@ final class LsCommand implements Callable<Integer> {
 
     private void print(DriveFile file, PrintWriter out) {
         if (isJson) {
-            out.println(new String(Format.JSON.write(file.document()), UTF_8));
+            out.println(Table.json(file.document()));
         } else {
             out.printf(ROW, file.isFolder() ? "" : file.size(),
                     file.modifiedAt().map(time -> time.truncatedTo(ChronoUnit.SECONDS).toString()).orElse(""),

@@ -15,8 +15,8 @@ import picocli.CommandLine.Spec;
     "Renames files and folders of the drive, or moves them.",
     "They go into the target if it is a folder or ends in a slash; otherwise the source gets the name of the target. "
     + "A file that is there already becomes an earlier version."}, footer = {
-    "  apidrive mv drive:/cat.jpg drive:/dog.jpg --server https://drive.example.org",
-    "  apidrive mv drive:/cat.jpg drive:/dog.jpg drive:/photos/ --server https://drive.example.org"})
+    "  apidrive mv drive:/cat.jpg drive:/dog.jpg",
+    "  apidrive mv drive:/cat.jpg drive:/dog.jpg drive:/photos/"})
 final class MvCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;

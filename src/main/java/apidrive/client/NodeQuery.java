@@ -3,6 +3,7 @@ package apidrive.client;
 import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -13,47 +14,64 @@ import apidrive.problem.ProblemException;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 
-/** One exchange with one server, answered or failed. */
-final class NodeQuery {
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+/** Single requests to one server. Methods throw a {@link CommandFailure} if the server refuses or does not answer. */
+record NodeQuery(ServerUrl server, Tokens tokens, Duration timeout) {
+    private static final Duration USUAL_TIMEOUT = Duration.ofSeconds(60);
     private static final int MOST_ANSWER = 16 << 20;  // a list of a hundred thousand servers
 
-    /** Reads an answer; may throw {@link ProblemException}. */
-    interface Reader<T> {
-        T read(Answer answer);
+    NodeQuery(ServerUrl server, Tokens tokens) {
+        this(server, tokens, USUAL_TIMEOUT);
     }
 
-    private NodeQuery() {
+    NodeQuery(ServerUrl server, String token) {
+        this(server, Tokens.forServers(List.of(server), Optional.of(token)));
     }
 
-    /** Throws a {@link CommandFailure} when there is no such answer. */
-    static <T> T get(ServerUrl server, URI url, Reader<T> reader) throws InterruptedException {
-        return exchange(server, TIMEOUT, Optional.empty(), http -> http.get(url, MOST_ANSWER), reader);
+    Document get(URI url) throws InterruptedException {
+        return get(url, Answer::document);
     }
 
-    /** Throws a {@link CommandFailure} where nothing was deleted. */
-    static void delete(ServerUrl server, URI url, Optional<String> token) throws InterruptedException {
-        exchange(server, TIMEOUT, token, http -> http.exchange("DELETE", url, BodyPublishers.noBody(), Map.of("Accept", Format.JSON_TYPE),
-                MOST_ANSWER), answer -> answer.status());
+    /** {@code reader} may throw {@link ProblemException}. */
+    <T> T get(URI url, Function<Answer, T> reader) throws InterruptedException {
+        return read(answer(http -> http.get(url, MOST_ANSWER)), reader);
     }
 
-    /** As {@link #get}, of what the server's administration answers to a document; it may take {@code limit}. */
-    static Document administer(ServerUrl server, String method, URI url, Document body, String token, Duration limit)
-            throws InterruptedException {
-        return exchange(server, limit, Optional.of(token), http -> http.administer(method, url, Format.JSON.write(body), MOST_ANSWER),
+    /** Sends a JSON document and returns the answer, which may be empty. */
+    Document send(String method, URI url, Document body) throws InterruptedException {
+        return read(answer(http -> http.administer(method, url, Format.JSON.write(body), MOST_ANSWER)),
                 answer -> answer.body().length == 0 ? new Document() : answer.document());
     }
 
-    private static <T> T exchange(ServerUrl server, Duration limit, Optional<String> token,
-            Function<Http, CompletableFuture<Answer>> call, Reader<T> reader) throws InterruptedException {
-        try (Http http = new Http(limit, token)) {
-            Answer answer = call.apply(http).get();
-            if (!answer.isSuccess()) {
-                throw new CommandFailure(ExitCode.FAILED, server + ": " + answer.words());
-            }
-            return reader.read(answer);
+    void delete(URI url, Map<String, String> fields) throws InterruptedException {
+        read(deletion(url, fields), Answer::status);
+    }
+
+    /** Revokes the token that the request carries. Also succeeds if the token is no longer valid. */
+    void revokeToken() throws InterruptedException {
+        Answer answer = deletion(server.api("session"), Map.of());
+        if (!answer.isUnauthorized()) {
+            read(answer, Answer::status);
+        }
+    }
+
+    private Answer deletion(URI url, Map<String, String> fields) throws InterruptedException {
+        return answer(http -> http.exchange("DELETE", url, BodyPublishers.noBody(), fields, MOST_ANSWER));
+    }
+
+    private Answer answer(Function<Http, CompletableFuture<Answer>> call) throws InterruptedException {
+        try (Http http = new Http(timeout, tokens)) {
+            return call.apply(http).get();
         } catch (ExecutionException e) {
             throw new CommandFailure(ExitCode.FAILED, server + ": " + Outcome.of(e.getCause()).why());
+        }
+    }
+
+    private <T> T read(Answer answer, Function<Answer, T> reader) {
+        if (!answer.isSuccess()) {
+            throw new CommandFailure(ExitCode.FAILED, server + ": " + answer.words());
+        }
+        try {
+            return reader.apply(answer);
         } catch (ProblemException e) {
             throw new CommandFailure(ExitCode.FAILED, server + ": its answer cannot be read: " + e.detail());
         }

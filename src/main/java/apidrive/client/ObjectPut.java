@@ -26,8 +26,21 @@ import apidrive.wire.ChunkId;
  * earlier one.
  */
 final class ObjectPut {
-    /** The object that a file has become. */
-    record Done(ChunkId root, URI url, long bytes, String sha256) {
+    /** The header with the key of a private upload. */
+    static final String KEY = "Apidrive-Key";
+
+    /**
+     * How an object is stored.
+     *
+     * @param query     the write concern: empty, or from the question mark on
+     * @param lifetime  how long the object is kept
+     * @param isPrivate whether the server encrypts the bytes before it stores them
+     */
+    record Options(String query, Optional<String> lifetime, boolean isPrivate) {
+    }
+
+    /** The object that a file has become. Only a private one has a {@code key}; {@code sha256} is of the file. */
+    record Done(ChunkId root, URI url, long bytes, String sha256, Optional<String> key) {
     }
 
     private static final long PART_BYTES = 32 << 20;
@@ -39,16 +52,13 @@ final class ObjectPut {
 
     private final Http http;
     private final ServerUrl server;
-    private final String query;
-    private final Optional<String> lifetime;
+    private final Options options;
     private final Duration patience;
 
-    /** {@code query} holds the wishes for copies: empty, or from the question mark on; {@code lifetime} says how long it is kept. */
-    ObjectPut(Http http, ServerUrl server, String query, Optional<String> lifetime, Duration patience) {
+    ObjectPut(Http http, ServerUrl server, Options options, Duration patience) {
         this.http = http;
         this.server = server;
-        this.query = query;
-        this.lifetime = lifetime;
+        this.options = options;
         this.patience = patience;
     }
 
@@ -69,6 +79,10 @@ final class ObjectPut {
             standing = standing(upload, perseverance);
         }
         long offset = offset(standing);
+        if (options.isPrivate() && standing.headers().firstValue(KEY).isEmpty()) {
+            Files.delete(journal);
+            throw new CommandFailure(ExitCode.FAILED, server + " would not encrypt the upload, so it was not sent");
+        }
         progress.advance(offset);
         while (offset < length) {
             Answer answer = part(file, upload, offset, Math.min(PART_BYTES, length - offset), perseverance);
@@ -99,10 +113,13 @@ final class ObjectPut {
     private URI created(Path file, long length, Perseverance perseverance) throws IOException, InterruptedException {
         String type = Files.probeContentType(file);
         String metadata = "filename " + base64(file.getFileName().toString()) + (type == null ? "" : ",filetype " + base64(type))
-                + lifetime.map(text -> ",lifetime " + base64(text)).orElse("");
-        URI url = server.upload(query);
-        Answer answer = perseverance.answer(server, () -> http.exchange("POST", url, BodyPublishers.noBody(), Map.of("Tus-Resumable", "1.0.0",
-                "Upload-Length", Long.toString(length), "Upload-Metadata", metadata), MOST_ANSWER));
+                + options.lifetime().map(text -> ",lifetime " + base64(text)).orElse("")
+                + (options.isPrivate() ? ",private" : "");
+        URI url = server.upload(options.query());
+        Map<String, String> fields = Map.of("Tus-Resumable", "1.0.0", "Upload-Length", Long.toString(length),
+                "Upload-Metadata", metadata, SecretFile.HEADER, SecretFile.ofUser().readOrCreate());
+        Answer answer = perseverance.answer(server,
+                () -> http.exchange("POST", url, BodyPublishers.noBody(), fields, MOST_ANSWER));
         if (!answer.isSuccess()) {
             throw new CommandFailure(ExitCode.FAILED, server + ": " + answer.words());
         }
@@ -144,13 +161,16 @@ final class ObjectPut {
         String path = url.getPath();
         ChunkId root = ChunkId.parse(path.substring(path.lastIndexOf('/') + 1))
                 .orElseThrow(() -> new CommandFailure(ExitCode.FAILED, server + ": it names no object"));
-        Answer object = new Perseverance(patience).answer(server, () -> http.head(url));
         String sha256 = FileDigest.of(file);
+        if (options.isPrivate()) {  // the object has the digest of the encrypted bytes, so the caller has to compare
+            return new Done(root, url, length, sha256, answer.headers().firstValue(KEY));
+        }
+        Answer object = new Perseverance(patience).answer(server, () -> http.head(url));
         if (!object.headers().firstValue("ETag").orElse("").equals('"' + sha256 + '"')) {
             Files.delete(journal);
             throw new CommandFailure(ExitCode.FAILED, "the object is not the file: it was changed meanwhile, or the server took other bytes");
         }
-        return new Done(root, url, length, sha256);
+        return new Done(root, url, length, sha256, Optional.empty());
     }
 
     private long offset(Answer answer) {

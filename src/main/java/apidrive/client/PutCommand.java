@@ -50,8 +50,8 @@ final class PutCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", arity = "1..*", description = "The files to store.")
     private List<Path> files;
 
-    @Option(names = "--server", paramLabel = "URL", required = true, split = ",", description = "A server to store on; "
-            + "give it several times, or several with commas.")
+    @Option(names = "--server", paramLabel = "URL", split = ",", description = "A server to store on; "
+            + "give it several times, or several with commas. Default: the server of your login.")
     private List<ServerUrl> servers;
 
     @Option(names = "--copies", paramLabel = "N", description = "On how many of the servers each chunk is kept. Default: what "
@@ -104,10 +104,11 @@ final class PutCommand implements Callable<Integer> {
                     + "the copies, without --direct");
         }
         requireLawfulLifetime();
+        servers = servers == null ? List.of(Login.defaultServer()) : servers;
         List<ServerUrl> distinct = servers.stream().distinct().toList();
         transfer.requireLawful();
         Report report = new Report(transfer);
-        try (Http http = transfer.http(Optional.ofNullable(tokenFile).map(AdminToken::read))) {
+        try (Http http = transfer.http(Tokens.forAll(Optional.ofNullable(tokenFile).map(AdminToken::read)))) {
             for (Path file : files) {
                 report.attempt(file.toString(), asObject ? () -> putObject(file, http, report) : () -> {
                     Path manifestPath = manifestPath(file);
@@ -136,11 +137,11 @@ final class PutCommand implements Callable<Integer> {
         Path journal = file.resolveSibling(file.getFileName() + OBJECT_JOURNAL);
         String wishes = Stream.of(copies == null ? "" : "copies=" + copies, ack == null ? "" : "ack=" + ack)
                 .filter(wish -> !wish.isEmpty()).collect(Collectors.joining("&"));
+        ObjectPut.Options options = new ObjectPut.Options(wishes.isEmpty() ? "" : "?" + wishes,
+                Optional.ofNullable(lifetime), false);
         ObjectPut.Done done;
         try (Progress progress = transfer.progress("put " + file.getFileName(), Files.size(file), 0)) {
-            done = new ObjectPut(http, servers.get(0), wishes.isEmpty() ? "" : "?" + wishes,
-                    Optional.ofNullable(lifetime), transfer.patience())
-                    .put(file, journal, progress);
+            done = new ObjectPut(http, servers.get(0), options, transfer.patience()).put(file, journal, progress);
         }
         Files.delete(journal);
         Duration took = Duration.ofNanos(System.nanoTime() - began);
@@ -176,7 +177,9 @@ final class PutCommand implements Callable<Integer> {
             transfer.note("warning: " + wanted + " copies are wanted but the network " + network.name() + " has "
                     + network.size() + " servers that take chunks");
         }
-        return new NetworkServers(network, named, copies, acknowledged);
+        Destination all = new NetworkServers(network, named, copies, acknowledged);
+        boolean usesLogin = tokenFile == null && named.size() == 1 && Login.at(named.get(0)).isPresent();
+        return usesLogin ? new GatewayServer(named.get(0), all) : all;
     }
 
     private int wanted(Network network) {

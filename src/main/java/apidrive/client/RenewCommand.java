@@ -23,7 +23,7 @@ final class RenewCommand implements Callable<Integer> {
     private Path manifestPath;
 
     @Mixin
-    private OtherServers others;
+    private ReadOptions others;
 
     @Mixin
     private Transfer transfer;
@@ -33,7 +33,7 @@ final class RenewCommand implements Callable<Integer> {
         Report report = new Report(transfer);
         report.attempt(manifestPath.toString(), () -> {
             List<Manifest> files = ManifestReader.read(Files.newInputStream(manifestPath));
-            try (Http http = transfer.http()) {
+            try (Http http = transfer.http(others.tokens())) {
                 for (Manifest file : files) {
                     report.attempt(file.name(), () -> renew(file, http, report));
                 }

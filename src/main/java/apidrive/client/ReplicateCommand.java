@@ -31,7 +31,7 @@ final class ReplicateCommand implements Callable<Integer> {
     private static final int MOST_COPIES = 8;
     private static final int MOST_SECONDS = 31_536_000;  // a year
 
-    /** Whom a manifest names may be anybody's server: a token goes to those alone that get copies. */
+    /** Whom a manifest names may be anybody's server: a token goes only to --server and with copies. */
     private record Ways(Http reading, Http writing) {
     }
 
@@ -76,23 +76,24 @@ final class ReplicateCommand implements Callable<Integer> {
         requireLawful();
         Optional<String> token = Optional.ofNullable(tokenFile).map(AdminToken::read);
         Optional<String> writer = isAll ? Optional.ofNullable(writerTokenFile).map(AdminToken::read) : token;
-        try (Http reading = transfer.http(); Http writing = transfer.http(writer)) {
+        Tokens named = Tokens.forServers(isAll ? others.serversOrDefault() : others.servers(), token);
+        try (Http reading = transfer.http(named); Http writing = transfer.http(Tokens.forAll(writer))) {
             Ways ways = new Ways(reading, writing);
-            int code = round(token, ways);
+            int code = round(named, ways);
             while (pause != null) {
                 TimeUnit.SECONDS.sleep(pause);
-                code = round(token, ways);
+                code = round(named, ways);
             }
             return code;
         }
     }
 
     /** Once through all; the exit code if it is the last. */
-    private int round(Optional<String> token, Ways ways) throws InterruptedException {
+    private int round(Tokens tokens, Ways ways) throws InterruptedException {
         Report report = new Report(transfer);
         if (isAll) {
-            for (ServerUrl server : others.servers()) {
-                report.attempt(server.toString(), () -> replicate(server, token.orElseThrow(), ways, report));
+            for (ServerUrl server : others.serversOrDefault()) {
+                report.attempt(server.toString(), () -> replicate(new NodeQuery(server, tokens), ways, report));
             }
         }
         for (Path path : manifestPaths) {
@@ -108,8 +109,8 @@ final class ReplicateCommand implements Callable<Integer> {
         if (isAll == !manifestPaths.isEmpty()) {
             throw new ParameterException(spec.commandLine(), "name manifests, or --all and servers");
         }
-        if (isAll && (tokenFile == null || others.servers().isEmpty())) {
-            throw new ParameterException(spec.commandLine(), "--all goes with --server and --token-file");
+        if (isAll && (tokenFile == null || others.servers().isEmpty()) && Login.read().isEmpty()) {
+            throw new ParameterException(spec.commandLine(), "--all goes with --server and --token-file, or a login");
         }
         if (writerTokenFile != null && !isAll) {
             throw new ParameterException(spec.commandLine(), "--writer-token-file goes with --all");
@@ -120,10 +121,11 @@ final class ReplicateCommand implements Callable<Integer> {
     }
 
     /** What it cannot list to the end it fails with, so that nobody takes a part for the whole. */
-    private void replicate(ServerUrl server, String token, Ways ways, Report report) throws InterruptedException {
+    private void replicate(NodeQuery query, Ways ways, Report report) throws InterruptedException {
+        ServerUrl server = query.server();
         ReplicationTally tally = new ReplicationTally(server.toString(), copies);
-        long kept = NodeQuery.get(server, server.slots(), Answer::document).number("Used").orElse(0);
-        KeptChunks pages = new KeptChunks(server, token);
+        long kept = query.get(server.slots()).number("Used").orElse(0);
+        KeptChunks pages = new KeptChunks(query);
         try (Progress progress = transfer.counting("replicate " + server, kept)) {
             for (Optional<Manifest> page = pages.next(); page.isPresent(); page = pages.next()) {
                 if (page.get().count() > 0) {

@@ -16,17 +16,18 @@ import picocli.CommandLine.Spec;
 /** {@code restore}: lists the trash of the drive, and takes files and folders out of it. */
 @Command(name = "restore", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
     "Restores files and folders from the trash of the drive.",
-    "Without a path, it lists what you can restore, with the time of removal and the old path."}, footer = {
-    "  apidrive restore --server https://drive.example.org",
-    "  apidrive restore drive:/photos/cat.jpg --server https://drive.example.org"})
+    "Without a path, it lists what you can restore, with the time of removal and the old path. The path "
+    + "drive:@NAME/ lists the trash of another space."}, footer = {
+    "  apidrive restore",
+    "  apidrive restore drive:/photos/cat.jpg"})
 final class RestoreCommand implements Callable<Integer> {
-    private static final String ROW = "%-24s  drive:/%s%n";
+    private static final String ROW = "%-24s  %s%s%n";
 
     @Spec
     private CommandSpec spec;
 
     @Parameters(paramLabel = "PATH", arity = "0..*", description = "Old paths of the files and folders.")
-    private List<DrivePath> paths = List.of();
+    private List<DrivePath> paths = List.of(DrivePath.TOP);
 
     @Mixin
     private DriveOptions drive;
@@ -35,17 +36,21 @@ final class RestoreCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         try (Http http = drive.http()) {
             DriveFiles files = drive.files(http);
-            List<Document> trash = new ArrayList<>();
-            files.listTrash(trash::add);
-            if (paths.isEmpty()) {
-                PrintWriter out = spec.commandLine().getOut();
-                trash.forEach(item -> out.printf(ROW, Table.value(item, "DeletedAt"), Table.value(item, "Path")));
-                out.flush();
-                return ExitCode.DONE;
-            }
-            return drive.forEach(paths, path -> files.restore(last(trash, path).orElseThrow(() ->
-                    new CommandFailure(ExitCode.FAILED, path
-                    + " is not in the trash; to list the trash, run apidrive restore without a path"))));
+            return drive.forEach(paths, path -> restoreOrList(path, files));
+        }
+    }
+
+    private void restoreOrList(DrivePath path, DriveFiles files) throws InterruptedException {
+        DrivePath top = path.top();
+        List<Document> trash = new ArrayList<>();
+        files.listTrash(top, trash::add);
+        if (path.equals(top)) {
+            PrintWriter out = spec.commandLine().getOut();
+            trash.forEach(item -> out.printf(ROW, Table.value(item, "DeletedAt"), top, Table.value(item, "Path")));
+            out.flush();
+        } else {
+            files.restore(top, last(trash, path).orElseThrow(() -> new CommandFailure(ExitCode.FAILED,
+                    path + " is not in the trash; to list the trash, run apidrive restore " + top)));
         }
     }
 

@@ -1,27 +1,22 @@
 package apidrive.client;
 
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.concurrent.Callable;
 
+import apidrive.wire.ChunkId;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
-/** {@code rm}: removes files and folders of the drive, or what SOS clients stored. */
+/** {@code rm}: removes files and folders of the drive, objects, or what SOS clients stored. */
 @Command(name = "rm", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
     "Moves files and folders of the drive to the trash, or deletes them.",
-    "You can remove what you uploaded; an administrator's token removes everything."}, footer = {
-    "  apidrive rm drive:/photos/cat.jpg --server https://drive.example.org",
-    "  apidrive rm -r --forever drive:/photos --server https://drive.example.org"})
+    "In the public space you can remove what you uploaded; an administrator can remove everything."}, footer = {
+    "  apidrive rm drive:/photos/cat.jpg",
+    "  apidrive rm -r --forever drive:/photos"})
 final class RmCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
     @Parameters(paramLabel = "PATH", arity = "1..*", description = "Files and folders, such as drive:/photos/cat.jpg.")
     private List<String> paths;
 
@@ -32,8 +27,12 @@ final class RmCommand implements Callable<Integer> {
     private boolean isForever;
 
     @Option(names = "--sos", description = "Delete what clients stored by the protocol SOS: the paths are the ids of "
-            + "blobs. Needs an administrator's token.")
+            + "blobs. Only for administrators.")
     private boolean isSos;
+
+    @Option(names = "--object", description = "Delete objects that you stored with put --object: the paths are their "
+            + "roots.")
+    private boolean isObject;
 
     @Mixin
     private DriveOptions drive;
@@ -42,6 +41,9 @@ final class RmCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         if (isSos) {
             return deleteBlobs();
+        }
+        if (isObject) {
+            return drive.forEach(paths, this::deleteObject);
         }
         List<DrivePath> parsed = paths.stream().map(drive::path).toList();
         try (Http http = drive.http()) {
@@ -64,11 +66,14 @@ final class RmCommand implements Callable<Integer> {
     }
 
     private int deleteBlobs() throws InterruptedException {
-        Optional<String> token = drive.token();
-        if (token.isEmpty()) {
-            throw new ParameterException(spec.commandLine(), "--sos needs an administrator's token: name its "
-                    + "file with --token-file");
-        }
-        return drive.forEach(paths, id -> NodeQuery.delete(drive.server(), drive.server().blob(id), token));
+        NodeQuery query = drive.authenticated();
+        return drive.forEach(paths, id -> query.delete(drive.server().blob(id), Map.of()));
+    }
+
+    private void deleteObject(String text) throws InterruptedException {
+        ChunkId root = ChunkId.parse(text)
+                .orElseThrow(() -> new CommandFailure(ExitCode.FAILED, "'" + text + "' is not the root of an object"));
+        drive.query().delete(drive.server().object(root),
+                SecretFile.ofUser().read().map(secret -> Map.of(SecretFile.HEADER, secret)).orElse(Map.of()));
     }
 }

@@ -7,8 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.Optional;
@@ -19,6 +17,7 @@ import java.util.Set;
  * files. Everybody who has it can do the same, so only he can read it, and it is never printed.
  */
 record SecretFile(Path path) {
+    static final String HEADER = "Apidrive-Secret";
     private static final int RANDOM_BYTES = 32;
 
     /** The file that the environment names, or else the one in the user's folder for settings. */
@@ -55,7 +54,7 @@ record SecretFile(Path path) {
         try {
             Files.createDirectories(path.toAbsolutePath().getParent());
             try (SeekableByteChannel file = Files.newByteChannel(path,
-                    Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), onlyForOwner())) {
+                    Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), UserFolders.onlyForOwner())) {
                 file.write(ByteBuffer.wrap((secret + "\n").getBytes(StandardCharsets.US_ASCII)));
             }
         } catch (IOException e) {
@@ -63,13 +62,5 @@ record SecretFile(Path path) {
                     + "; the environment variable APIDRIVE_SECRET_FILE names another file for it");
         }
         return secret;
-    }
-
-    private FileAttribute<?>[] onlyForOwner() {
-        if (!path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            return new FileAttribute<?>[0];
-        }
-        return new FileAttribute<?>[] {
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))};
     }
 }

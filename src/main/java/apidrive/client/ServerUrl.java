@@ -5,8 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLEncoder;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 import apidrive.wire.ChunkId;
 
@@ -19,6 +21,8 @@ record ServerUrl(URI base) {
     private static final String API = "/api/drive";
     private static final String RETRIEVE = API + "/retrieve";
     private static final String STORE = API + "/store";
+    private static final Pattern PARENT_SEGMENT = Pattern.compile("(?i)(/|%2f|%5c)(\\.|%2e){2}($|/|;|%2f|%5c)");
+    private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[::1]");
 
     /** Reads what a user types; throws {@link IllegalArgumentException} with words for the user. */
     static ServerUrl parse(String text) {
@@ -58,6 +62,26 @@ record ServerUrl(URI base) {
         }
         return Optional.of(new ServerUrl(URI.create(retrieve.getScheme() + "://" + retrieve.getRawAuthority()
                 + without(path, RETRIEVE))));
+    }
+
+    /** Whether the URL belongs to the API of this server, and not to another application on the same host. */
+    boolean isRoute(URI url) {
+        return url.toString().startsWith(base + "/api/") && !PARENT_SEGMENT.matcher(url.getRawPath()).find();
+    }
+
+    /** Whether the URL stores, retrieves or renews chunks on this server. */
+    boolean isChunkRoute(URI url) {
+        return List.of(store(), retrieve(), storeMany(), retrieveMany(), renew()).contains(url);
+    }
+
+    /** Whether requests leave this computer without encryption. */
+    boolean isInsecure() {
+        return base.getScheme().equals("http") && !LOOPBACK.matcher(base.getHost()).matches();
+    }
+
+    /** A route of the native API; {@code path} has no slash before it, and may have a query. */
+    URI api(String path) {
+        return at(API + "/" + path);
     }
 
     URI store() {

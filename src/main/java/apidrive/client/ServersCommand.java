@@ -11,6 +11,7 @@ import java.util.concurrent.Callable;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -24,8 +25,8 @@ final class ServersCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--server", paramLabel = "URL", required = true, description = "The server to ask.")
-    private ServerUrl server;
+    @Mixin
+    private ServerOptions options;
 
     @Option(names = "--zone", paramLabel = "ZONE", description = "Only servers of this zone.")
     private String zone;
@@ -45,6 +46,7 @@ final class ServersCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        ServerUrl server = options.server();
         PrintWriter out = spec.commandLine().getOut();
         if (isJson) {
             out.print('[');
@@ -54,7 +56,7 @@ final class ServersCommand implements Callable<Integer> {
         Optional<URI> next = Optional.of(ServerPage.first(server,
                 parameter("zone", zone) + parameter("state", state) + parameter("near", near)));
         for (int pages = 0; next.isPresent() && pages < MOST_PAGES; pages++) {
-            ServerPage page = NodeQuery.get(server, next.get(), ServerPage::of);
+            ServerPage page = options.query().get(next.get(), ServerPage::of);
             page.servers().forEach(one -> print(one, out));
             next = page.next(server);
         }

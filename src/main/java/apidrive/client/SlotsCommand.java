@@ -6,6 +6,7 @@ import java.util.concurrent.Callable;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -16,15 +17,15 @@ final class SlotsCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--server", paramLabel = "URL", required = true, description = "The server.")
-    private ServerUrl server;
+    @Mixin
+    private ServerOptions options;
 
     @Option(names = "--json", description = "Print the answer as JSON.")
     private boolean isJson;
 
     @Override
     public Integer call() throws InterruptedException {
-        Document slots = NodeQuery.get(server, server.slots(), Answer::document);
+        Document slots = options.query().get(options.server().slots());
         spec.commandLine().getOut().println(isJson ? new String(Format.JSON.write(slots), StandardCharsets.UTF_8)
                 : "total " + value(slots, "Total") + "\nused " + value(slots, "Used") + "\nfree " + value(slots, "Free")
                 + "\nchunk size " + value(slots, "ChunkSize") + "\nlifetime " + value(slots, "Lifetime"));

@@ -2,7 +2,6 @@ package apidrive.client;
 
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.Optional;
 
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -56,16 +55,11 @@ final class Transfer {
         return Duration.ofSeconds(Math.max(0, Math.min(patienceSeconds, Duration.ofDays(30).toSeconds())));
     }
 
-    Http http() {
-        return http(Optional.empty());
-    }
-
-    /** Whose exchanges carry the token, where there is one. */
-    Http http(Optional<String> token) {
+    Http http(Tokens tokens) {
         if (timeoutSeconds < 1) {
             throw new ParameterException(spec.commandLine(), "--timeout is at least 1");
         }
-        return new Http(Duration.ofSeconds(Math.min(timeoutSeconds, Duration.ofDays(1).toSeconds())), token);
+        return new Http(Duration.ofSeconds(Math.min(timeoutSeconds, Duration.ofDays(1).toSeconds())), tokens);
     }
 
     boolean isJson() {

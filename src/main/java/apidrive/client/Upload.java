@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 
+import apidrive.problem.Problem;
+
 /**
  * Copies a local file to the drive. A small file is one request. A large one, and one whose request failed, is a
  * resumable upload, which continues where it was interrupted and becomes a file at its end.
@@ -42,22 +44,34 @@ final class Upload {
             progress.advance(size);
             return true;
         }
-        Path journal = UserFolders.unfinished("upload", files.server().toString(), source.toRealPath().toString());
-        Files.createDirectories(journal.getParent());
-        ObjectPut.Done object = new ObjectPut(files.http(), files.server(), "", Optional.of(LIFETIME), patience)
-                .put(source, journal, progress);
-        Map<String, String> fields = fields(source);
         DriveFiles.required(target, new Perseverance(patience).answer(files.server(), () ->
-                files.put(target, "?root=" + object.root(), BodyPublishers.noBody(), fields)));
-        Files.delete(journal);
+                files.put(target, "?check&size=" + size, BodyPublishers.noBody(), Map.of())));
+        putResumably(source, target, progress);
         return true;
+    }
+
+    private void putResumably(Path source, DrivePath target, Progress progress)
+            throws IOException, InterruptedException {
+        boolean isPrivate = files.isPrivate(target);
+        Path journal = UserFolders.unfinished(isPrivate ? "private upload" : "upload", files.server().toString(),
+                source.toRealPath().toString());
+        Files.createDirectories(journal.getParent());
+        ObjectPut.Options options = new ObjectPut.Options("", Optional.of(LIFETIME), isPrivate);
+        ObjectPut.Done object = new ObjectPut(files.http(), files.server(), options, patience)
+                .put(source, journal, progress);
+        Map<String, String> fields = fields(source, object.sha256());
+        object.key().ifPresent(key -> fields.put(ObjectPut.KEY, key));
+        Answer answer = new Perseverance(patience).answer(files.server(), () ->
+                files.link(target, object.root(), fields));
+        if (answer.isSuccess() || answer.problem().filter(Problem.DIGEST_MISMATCH::equals).isPresent()) {
+            Files.delete(journal);
+        }
+        DriveFiles.required(target, answer);
     }
 
     /** Sends the file in one request; returns false if that may succeed in another way. */
     private boolean isPut(Path source, DrivePath target) throws IOException, InterruptedException {
-        Map<String, String> fields = fields(source);
-        byte[] sha256 = HexFormat.of().parseHex(FileDigest.of(source));
-        fields.put("Repr-Digest", "sha-256=:" + Base64.getEncoder().encodeToString(sha256) + ":");
+        Map<String, String> fields = fields(source, FileDigest.of(source));
         BodyPublisher body = BodyPublishers.ofFile(source);
         try {
             Answer answer = files.put(target, "", body, fields).get();
@@ -71,8 +85,10 @@ final class Upload {
         }
     }
 
-    private static Map<String, String> fields(Path source) throws IOException {
+    private static Map<String, String> fields(Path source, String sha256) throws IOException {
         Map<String, String> fields = new HashMap<>();
+        byte[] digest = HexFormat.of().parseHex(sha256);
+        fields.put("Repr-Digest", "sha-256=:" + Base64.getEncoder().encodeToString(digest) + ":");
         Optional.ofNullable(Files.probeContentType(source)).ifPresent(type -> fields.put("Content-Type", type));
         return fields;
     }

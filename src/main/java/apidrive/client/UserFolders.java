@@ -1,7 +1,10 @@
 package apidrive.client;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystems;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 
 import apidrive.wire.Digest;
@@ -29,9 +32,18 @@ final class UserFolders {
         return folder("XDG_STATE_HOME", ".local/state").resolve("unfinished").resolve(name.toString());
     }
 
-    /** An environment variable; empty if it is not set or has no text. */
+    /** An environment variable, which a system property overrides; empty if it is not set or has no text. */
     static Optional<String> variable(String name) {
-        return Optional.ofNullable(System.getenv(name)).filter(text -> !text.isEmpty());
+        return Optional.ofNullable(System.getProperty(name, System.getenv(name))).filter(text -> !text.isEmpty());
+    }
+
+    /** The attributes of a new file that other users cannot read. */
+    static FileAttribute<?>[] onlyForOwner() {
+        if (!FileSystems.getDefault().supportedFileAttributeViews().contains("posix")) {
+            return new FileAttribute<?>[0];
+        }
+        return new FileAttribute<?>[] {
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))};
     }
 
     private static Path folder(String variable, String belowHome) {

@@ -44,7 +44,7 @@ final class VerifyCommand implements Callable<Integer> {
     private int copies;
 
     @Mixin
-    private OtherServers others;
+    private ReadOptions others;
 
     @Mixin
     private Transfer transfer;
@@ -57,7 +57,7 @@ final class VerifyCommand implements Callable<Integer> {
         Report report = new Report(transfer);
         report.attempt(manifestPath.toString(), () -> {
             List<Manifest> files = ManifestReader.read(Files.newInputStream(manifestPath));
-            try (Http http = transfer.http()) {
+            try (Http http = transfer.http(others.tokens())) {
                 for (Manifest file : files) {
                     report.attempt(file.name(), () -> verify(file, http, report));
                 }

@@ -18,6 +18,9 @@
  * ({@code CopyToDrive}, {@code CopyFromDrive}), so that it can show one progress for all; then {@code CopyTasks}
  * copies several files at a time.
  *
+ * <p>{@code Login} is the saved server, account and token. {@code Tokens} decides for each request whether it carries a
+ * token. Sending the saved token to all servers of a network was rejected: strangers can join an open network.
+ *
  * <p>{@code FsckCommand} asks a server for one page of checks at a time, so no call takes long.
  *
  * <p>Nothing that a server answers is trusted: bodies are bounded, ids and digests checked.

@@ -20,9 +20,9 @@ import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.api.Timeout;
 
 import apidrive.wire.Chunk;
 import apidrive.wire.Document;
@@ -43,7 +43,7 @@ class BundleTest {
         }
     };
     private final FakeServer server = FakeServer.start();
-    private final Http http = new Http(Duration.ofSeconds(20), Optional.empty());
+    private final Http http = new Http(Duration.ofSeconds(20), Tokens.NONE);
     private final AtomicInteger quick = new AtomicInteger();
     private final CountDownLatch first = new CountDownLatch(1);
     private final CountDownLatch goOn = new CountDownLatch(1);

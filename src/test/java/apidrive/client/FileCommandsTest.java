@@ -240,7 +240,7 @@ class FileCommandsTest {
     @Test
     void only_the_uploader_and_an_administrator_remove_a_file() throws Exception {
         new Web(node).call("PUT", "/api/drive/files/public/theirs", new byte[] {1});
-        assertThat(run("rm", "drive:/theirs").err()).contains("only an administrator or the uploader");
+        assertThat(run("rm", "drive:/theirs").err()).contains("only administrators and the uploader");
         assertThat(run("cp", write(folder.resolve("theirs"), "mine"), "drive:/").code()).isOne();
         Path token = Files.writeString(folder.resolve("token"), new AdminCaller(node).signedIn().token("token"));
         assertThat(run("rm", "drive:/theirs", "--token-file", token).code()).isZero();
@@ -287,7 +287,8 @@ class FileCommandsTest {
         assertThat(run("ls", "/photos").err()).contains("begins with drive:/");
         assertThat(run("ls", "drive:/../x").code()).isEqualTo(2);
         assertThat(run("cat", "drive:/partly").err()).contains("is a folder");
-        assertThat(run("ls", "--space", "nowhere").err()).contains("no space 'nowhere'");
+        assertThat(run("ls", "drive:@nowhere").err()).contains("drive:@nowhere/", "apidrive login");
+        assertThat(run("ls", "drive:@../x").code()).isEqualTo(2);
         assertThat(Cli.run("ls", "--server", "http://127.0.0.1:1")).satisfies(run -> {
             assertThat(run.code()).isOne();
             assertThat(run.err()).contains("connection refused");
