@@ -72,6 +72,8 @@ class PrivateFilesTest {
 
         assertThat(List.of(ada.status("PUT", path), ada.with("Apidrive-Key", "0".repeat(64)).status("PUT", path)))
                 .as("without the right key").containsOnly(400);
+        assertThat(ada.with("Apidrive-Key", Web.header(done, "Apidrive-Key"))
+                .with("Repr-Digest", "sha-256=:" + "A".repeat(43) + "=:").status("PUT", path)).isEqualTo(422);
         Document file = ada.with("Apidrive-Key", Web.header(done, "Apidrive-Key")).ok("PUT", path);
 
         assertThat(file.text("ETag")).contains('"' + Digest.of(data).toString() + '"');
