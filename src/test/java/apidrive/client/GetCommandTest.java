@@ -305,10 +305,10 @@ class GetCommandTest {
     void after_a_kill_only_what_had_not_come_is_fetched() throws Exception {
         CountDownLatch go = new CountDownLatch(1);
         AtomicInteger answered = new AtomicInteger();
-        for (FakeServer server : servers) {
-            server.with((route, exchange) -> route.equals("POST retrieve") && answered.incrementAndGet() > CHUNKS / 2
-                    && !go.await(30, TimeUnit.SECONDS));
-        }
+        // Only one server answers: a hedged request to a second one would count the same chunk twice.
+        servers.forEach(server -> server.with((route, exchange) -> refuse(exchange, 404)));
+        servers.get(0).with((route, exchange) -> route.equals("POST retrieve")
+                && answered.incrementAndGet() > CHUNKS / 2 && !go.await(30, TimeUnit.SECONDS));
         Process process = Cli.process(folder.resolve("log"), "get", manifest, "--out", target, "--connections", 4);
         Path journal = folder.resolve("back.bin.part.journal");
         await().atMost(30, TimeUnit.SECONDS)
