@@ -74,7 +74,8 @@ public final class LinkServlet extends FileRoutes {
             return asPrivate(switch (http.getMethod()) {
                 case "PUT" -> put(request, caller);
                 case "DELETE" -> delete(request, caller);
-                default -> request.has("info") ? request.answer(info(link, caller)) : get(request, link, caller);
+                default -> request.has("info") ? request.answer(info(link, request.path(), caller))
+                        : get(request, link, caller);
             }).with("Referrer-Policy", "no-referrer").with("X-Robots-Tag", "noindex");
         } catch (ProblemException e) {
             if (e.problem() != FILE_NOT_FOUND) {
@@ -115,9 +116,10 @@ public final class LinkServlet extends FileRoutes {
         }
     }
 
-    private Document info(Links.Open link, Caller caller) {
+    /** Describes the link, and the requested file or else the shared folder. */
+    private Document info(Links.Open link, FilePath requested, Caller caller) {
         Share share = link.share();
-        FilePath path = share.path();
+        FilePath path = requested.isFolder() ? share.path() : requested;
         Document info = path.isFolder()
                 ? new Document().with("Name", path.isTop() ? path.space() : path.name()).with("Kind", "folder")
                 : FileDocuments.file(path.name(), parts.listing().describe(path, caller));
