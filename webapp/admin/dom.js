@@ -1,14 +1,8 @@
-// Elements, made of text and attributes; nothing that comes from outside is ever read as markup.
+// Tables, cards and other parts of the admin page.
 
-/** An element; attributes that are functions listen, true ones stand alone, null and false ones are left out. */
-export function el(tag, attributes = {}, ...children) {
-  return fill(document.createElement(tag), attributes, children);
-}
+import { el, svg } from '../page/dom.js';
 
-/** As el, of SVG. */
-export function svg(tag, attributes = {}, ...children) {
-  return fill(document.createElementNS('http://www.w3.org/2000/svg', tag), attributes, children);
-}
+export { el, svg };
 
 /**
  * A table in a box that scrolls sideways; columns are {title, cell(row), kind, spoken}: kind a class, spoken not seen. Where rows
@@ -44,18 +38,4 @@ export function card(title, ...children) {
 /** A number that matters most, with its name above and what to know of it below. */
 export function figure(title, value, hint) {
   return el('section', { class: 'card' }, el('h2', {}, title), el('p', { class: 'figure' }, value), el('p', { class: 'hint' }, hint));
-}
-
-function fill(element, attributes, children) {
-  for (const [name, value] of Object.entries(attributes)) {
-    if (typeof value === 'function') {
-      element.addEventListener(name, value);
-    } else if (value === true) {
-      element.setAttribute(name, '');
-    } else if (value !== null && value !== false && value !== undefined) {
-      element.setAttribute(name, value);
-    }
-  }
-  element.append(...children.flat().filter((child) => child !== null && child !== undefined && child !== false));
-  return element;
 }

@@ -1,5 +1,7 @@
 // Signs in, and shows one view at a time. The address names it after the #, and after a slash what it is to show: #files/public/
 
+import { reworded } from '../page/http.js';
+import { signIn } from '../page/session.js';
 import * as api from './api.js';
 import { el } from './dom.js';
 import { overview } from './views/overview.js';
@@ -8,6 +10,8 @@ import { activity } from './views/activity.js';
 import { jobs } from './views/jobs.js';
 import { clients } from './views/clients.js';
 import { files } from './views/files.js';
+import { people } from './views/people.js';
+import { createOwnAccount } from './views/people/dialogs.js';
 import { objects } from './views/objects.js';
 import { chunks } from './views/chunks.js';
 import { database } from './views/database.js';
@@ -15,9 +19,10 @@ import { settings } from './views/settings.js';
 import { audit } from './views/audit.js';
 import { access } from './views/access.js';
 
-const VIEWS = { overview, files, network, activity, objects, chunks, clients, jobs, database, settings, access, audit };
+const VIEWS = { overview, files, people, network, activity, objects, chunks, clients, jobs, database, settings, access, audit };
 const TOKEN = /^#(apidrive_[0-9a-f]{32}_[A-Za-z0-9_-]{43})$/;
 const byId = (id) => document.getElementById(id);
+let lacksAccount = false;
 let leave = () => {};
 let turns = 0; // views shown so far
 
@@ -29,6 +34,12 @@ byId('sign-in-form').addEventListener('submit', async (event) => {
   await begin(() => api.signIn(byId('token').value.trim()));
   byId('token').value = '';
 });
+byId('password-form').addEventListener('submit', async (event) => {
+  event.preventDefault();
+  await begin(() => signIn(byId('account').value, byId('password').value));
+  byId('password').value = '';
+});
+byId('create-account').addEventListener('click', createOwnAccount);
 byId('sign-out').addEventListener('click', async () => {
   leave();
   await api.signOut().catch(() => {});
@@ -44,13 +55,18 @@ async function start() {
   if (link) {
     history.replaceState(null, '', location.pathname); // so that it is neither seen nor kept
   }
-  await begin(link ? () => api.signIn(link[1]) : api.resume, !link);
+  await begin(() => link && api.signIn(link[1]), !link);
 }
 
-async function begin(how, quietly = false) {
+async function begin(authenticate, quietly = false) {
   byId('sign-in-error').textContent = '';
   try {
-    const session = await how();
+    await authenticate();
+    const session = await api.resume().catch(reworded({ 403: 'You are signed in, but this page is only for administrators.' }));
+    api.ownAccount().then((account) => {
+      lacksAccount = account === null;
+      suggestAccount();
+    }, () => {}); // while the directory is away, no account can be created
     byId('name').textContent = session.Name;
     byId('sign-in').hidden = true;
     byId('who').hidden = false;
@@ -63,6 +79,10 @@ async function begin(how, quietly = false) {
   }
 }
 
+function suggestAccount() {
+  byId('no-account').hidden = !lacksAccount || !['', '#overview', '#people'].includes(location.hash);
+}
+
 function ask(why) {
   turns++;
   leave();
@@ -71,11 +91,14 @@ function ask(why) {
   byId('who').hidden = true;
   byId('sign-in').hidden = false;
   byId('sign-in-error').textContent = why;
-  byId('token').focus();
+  byId(byId('account').value ? 'password' : 'account').focus();
   document.documentElement.dataset.ready = 'sign-in';
 }
 
 async function show() {
+  if (byId('app').hidden) {
+    return;
+  }
   const turn = ++turns;
   const [wanted] = location.hash.slice(1).split('/', 1);
   const name = VIEWS[wanted] ? wanted : 'overview';
@@ -93,6 +116,7 @@ async function show() {
   }
   document.title = `${VIEWS[name].title} · API Drive`;
   tell('');
+  suggestAccount();
   const view = el('div', { 'aria-busy': 'true' });
   byId('view').replaceChildren(view);
   await attempt(async () => {

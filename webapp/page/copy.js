@@ -6,7 +6,7 @@ const SHOWN = 2_000; // ms for which a button says "Copied"
 export async function copyBy(button, text) {
   button.style.minWidth = `${button.offsetWidth}px`;
   button.dataset.label ??= button.textContent;
-  if (await copy(text)) {
+  if (await copy(text, button)) {
     button.textContent = 'Copied';
     document.getElementById('spoken').textContent = 'Copied';
     setTimeout(() => {
@@ -18,7 +18,7 @@ export async function copyBy(button, text) {
 }
 
 /** Whether it worked. A page over plain http from another machine can copy only what is selected. */
-async function copy(text) {
+async function copy(text, button) {
   try {
     await navigator.clipboard.writeText(text);
     return true;
@@ -27,7 +27,7 @@ async function copy(text) {
     const field = document.createElement('textarea');
     field.className = 'spoken';
     field.value = text;
-    document.body.append(field);
+    button.after(field); // outside of an open dialog nothing can be selected
     field.focus({ preventScroll: true });
     field.select();
     const isCopied = document.execCommand('copy');

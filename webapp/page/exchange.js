@@ -2,7 +2,9 @@
 // network is away, sends again only what was not answered.
 
 import { readDocuments } from './contracts.js';
+import { csrfHeader } from './http.js';
 
+const UNAUTHORIZED = 401;
 const TOO_LARGE = 413;
 const TOO_MANY_REQUESTS = 429;
 const UNAVAILABLE = 503;
@@ -13,6 +15,13 @@ const LONGEST_REST = 30_000;
 
 /** Something that waiting does not cure, in words for the user. */
 export class Failure extends Error {
+}
+
+/** The server answers this request only for a browser that is signed in. */
+export class SignedOut extends Failure {
+  constructor() {
+    super('Sign in first: this server needs an account for that.');
+  }
 }
 
 /** How many contracts an exchange takes: more while the node is quick, fewer on a slow line, where they would time out. */
@@ -93,7 +102,7 @@ export class Route {
     let response;
     let body;
     try {
-      response = await fetch(this.url, { method: 'POST', headers: { 'Content-Type': 'application/bson' },
+      response = await fetch(this.url, { method: 'POST', headers: { 'Content-Type': 'application/bson', ...csrfHeader() },
         body: joined(contracts.flat()), signal: AbortSignal.any([this.gate.signal, AbortSignal.timeout(PATIENCE)]) });
       body = new Uint8Array(await response.arrayBuffer());
     } catch (cause) {
@@ -106,6 +115,9 @@ export class Route {
     if (response.status === TOO_MANY_REQUESTS || response.status === UNAVAILABLE || GATEWAY_FAILURES.includes(response.status)) {
       const asked = Number.parseInt(response.headers.get('Retry-After') ?? '', 10);
       return { wait: Number.isNaN(asked) ? undefined : asked, why: detailOf(response, body) };
+    }
+    if (response.status === UNAUTHORIZED) {
+      throw new SignedOut();
     }
     if (!response.ok) {
       throw new Failure(`The server answered ${response.status}: ${detailOf(response, body)}`);

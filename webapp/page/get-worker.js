@@ -5,6 +5,7 @@ import { idContract } from './contracts.js';
 import { digestOf } from './digest.js';
 import { Failure, Pace, Route } from './exchange.js';
 import { Gate } from './gate.js';
+import { useCsrf } from './http.js';
 import { readManifest } from './manifest-reader.js';
 import { Reporter } from './reporter.js';
 import { openSink } from './sinks.js';
@@ -128,6 +129,7 @@ self.addEventListener('message', ({ data: message }) => {
   if (message.type === 'open') {
     open(message.file);
   } else if (message.type === 'get') {
+    useCsrf(message.csrf);
     get(message.index, message.handle);
   } else {
     gates.get(message.index)?.[message.type](); // pause, resume, cancel

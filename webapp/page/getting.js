@@ -1,6 +1,7 @@
 // Files that are being brought back: a worker for each .apidrive file, a row for each file that it names.
 
 import { MOST_BYTES } from './chunk-id.js';
+import { csrfToken } from './http.js';
 import { Row } from './row.js';
 import { bytes, count } from './words.js';
 
@@ -70,7 +71,7 @@ export class Getting {
       get.isCancelled = true;
       tell('cancel');
     } });
-    get.worker.postMessage({ type: 'get', index: get.index, handle });
+    get.worker.postMessage({ type: 'get', index: get.index, handle, csrf: csrfToken() });
   }
 
   #told(get, message) {

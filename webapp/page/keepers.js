@@ -1,6 +1,8 @@
 // Which servers keep each chunk of a file, as the manifest names them: in a network those that the answers told, as the command
 // line has it, else this node. Files have many chunks and few sets of keepers: of a chunk only the number of its set is kept.
 
+import { csrfHeader } from './http.js';
+
 const AWAY = ['dead', 'left'];
 const MOST_SERVERS = 1_000; // of the list: in a larger network this node may not be among them, and is then named as well
 
@@ -21,7 +23,8 @@ export class Keepers {
   /** Finds out whether this node is one of several. One that cannot tell is none. */
   async discover(signal) {
     try {
-      const response = await fetch(`${this.base}/api/drive/servers?limit=${MOST_SERVERS}`, { headers: { Accept: 'application/json' }, signal });
+      const response = await fetch(`${this.base}/api/drive/servers?limit=${MOST_SERVERS}`,
+        { headers: { Accept: 'application/json', ...csrfHeader() }, signal });
       const servers = response.ok ? await response.json() : [];
       this.#isNetwork = servers.filter((server) => !AWAY.includes(server.State)).length > 1;
       this.#isListed = servers.some((server) => bare(server.Url) === this.base);

@@ -1,6 +1,8 @@
 // What an object is, as this node tells, and the link by which it is shared.
 
-import { Failure } from './exchange.js';
+import { Failure, SignedOut } from './exchange.js';
+import { csrfHeader } from './http.js';
+import { secretHeader } from './secret.js';
 import { Passing } from './tus.js';
 import { toHex } from './chunk-id.js';
 
@@ -28,7 +30,7 @@ export function isId(text) {
 }
 
 /**
- * What the object is: {id, name, type, size, sha256, sha512}; its name is null where nobody knows it, its size
+ * What the object is: {id, url, name, type, size, sha256, sha512}; its name is null where nobody knows it, its size
  * where a proxy keeps it back. Throws Unknown, and Passing where asking again may help.
  */
 export async function describe(id) {
@@ -38,7 +40,7 @@ export async function describe(id) {
     const base64 = new RegExp(`${algorithm}=:([^:]*):`).exec(field('Repr-Digest'))?.[1] ?? '';
     return toHex(Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0)));
   };
-  return { id, name: fileName(field('Content-Disposition')), type: field('Content-Type'),
+  return { id, url: address(id), name: fileName(field('Content-Disposition')), type: field('Content-Type'),
     size: answer.headers.has('Content-Length') ? Number(field('Content-Length')) : null,
     sha256: digest('sha-256'), sha512: digest('sha-512') };
 }
@@ -48,19 +50,19 @@ export function exists(id) {
   return asked(address(id), 'HEAD').then(() => true, (failure) => !(failure instanceof Unknown));
 }
 
-/** Deletes the object for everyone. Does nothing if it does not exist. Throws Passing and Failure. */
+/** Deletes the object that this browser or account uploaded. Does nothing if it does not exist. Throws Passing and Failure. */
 export async function remove(id) {
-  await asked(address(id), 'DELETE').catch((failure) => {
+  await asked(address(id), 'DELETE', secretHeader()).catch((failure) => {
     if (!(failure instanceof Unknown)) {
       throw failure;
     }
   });
 }
 
-async function asked(url, method) {
+async function asked(url, method, headers = {}) {
   let answer;
   try {
-    answer = await fetch(url, { method, headers: { Accept: '*/*' }, cache: 'no-store' });
+    answer = await fetch(url, { method, headers: { Accept: '*/*', ...csrfHeader(), ...headers }, cache: 'no-store' });
   } catch {
     throw new Passing(navigator.onLine ? 'the server does not answer' : 'this device is offline');
   }
@@ -69,6 +71,12 @@ async function asked(url, method) {
   }
   if ([400, 404, 410].includes(answer.status)) {
     throw new Unknown();
+  }
+  if (answer.status === 401) {
+    throw new SignedOut();
+  }
+  if (answer.status === 403 && method === 'DELETE') {
+    throw new Failure('only its uploader can delete it. If you uploaded it with an account, sign in.');
   }
   if (!answer.ok) {
     throw new Failure(`the server refused it (${answer.status})`);

@@ -1,7 +1,10 @@
 // The first page: uploads the files that are chosen or dropped. Under "Advanced" it stores files as loose chunks and gets them back.
 
+import { onDrop } from './drop.js';
 import { Getting } from './getting.js';
+import { drive, send } from './http.js';
 import { Putting } from './putting.js';
+import { showSession } from './session.js';
 import { tidy as tidySinks } from './sinks.js';
 import { tidy as tidyUploads } from './unfinished.js';
 import { isUploading, showEarlier, upload } from './uploads.js';
@@ -11,9 +14,23 @@ const advanced = document.getElementById('advanced');
 const rows = document.getElementById('chunk-rows');
 const putting = new Putting(rows);
 const getting = new Getting(rows);
+const mayRead = showAccess();
+
+/** Offers to upload, or to sign in if the server demands it. Returns whether this browser may read from the server. */
+async function showAccess() {
+  const { Name: name, PublicAccess: access } = await showSession();
+  const mayUpload = name !== null || access === 'write';
+  const show = (selector, isShown) => document.querySelectorAll(selector).forEach((part) => part.toggleAttribute('hidden', !isShown));
+  show('#offer, #share-choose', mayUpload);
+  show('[data-signed-out]', !mayUpload);
+  show('#no-account', name === null);
+  show('#closed', access === 'none');
+  return name !== null || access !== 'none';
+}
 
 /** `way`: share, put or get. */
-function take(files, way) {
+async function take(files, way) {
+  await mayRead; // requests need the CSRF token of the session
   if (way === 'share') {
     upload(files);
     return;
@@ -29,24 +46,13 @@ for (const way of ['share', 'put', 'get']) {
   const input = document.getElementById(`${way}-input`);
   document.getElementById(`${way}-choose`).addEventListener('click', () => input.click());
   input.addEventListener('change', () => {
-    take(input.files, way);
+    take([...input.files], way);
     input.value = ''; // so that the same file can be chosen again
   });
 }
 
-let over = 0;
-function dragged(by) {
-  over += by;
-  document.body.classList.toggle('is-dragged-over', over > 0);
-}
-addEventListener('dragenter', () => dragged(1));
-addEventListener('dragleave', () => dragged(-1));
-addEventListener('dragover', (event) => event.preventDefault());
-addEventListener('drop', (event) => {
-  event.preventDefault();
-  dragged(-over);
-  const files = [...event.dataTransfer.files];
-  if (event.target instanceof Element && event.target.closest('[data-drop=put]')) {
+onDrop((files, target) => {
+  if (target instanceof Element && target.closest('[data-drop=put]')) {
     take(files, 'put');
     return;
   }
@@ -67,10 +73,13 @@ const server = new URL('..', import.meta.url).href.replace(/\/$/, '');
 document.querySelectorAll('[data-server]').forEach((place) => {
   place.textContent = server;
 });
-fetch(`${server}/api/drive/slots`).then((answer) => answer.json()).then((slots) => {
-  document.getElementById('lifetime').textContent = lifetime(slots.Lifetime);
-}).catch(() => {}); // the sentence is true without the number
+addEventListener('focus', showAccess); // another tab may have signed in or out
 
+if (await mayRead) {
+  send('GET', drive('slots')).then((slots) => {
+    document.getElementById('lifetime').textContent = lifetime(slots.Lifetime);
+  }).catch(() => {}); // the sentence is true without the number
+}
 showEarlier();
 tidyUploads();
 tidySinks().catch(() => {}); // what cannot be removed now is removed another time

@@ -5,6 +5,7 @@ import { MOST_BYTES, idOf } from './chunk-id.js';
 import { idContract, storeContract } from './contracts.js';
 import { Failure, Pace, Route } from './exchange.js';
 import { Gate } from './gate.js';
+import { useCsrf } from './http.js';
 import { DIGEST_BYTES, digestOf } from './digest.js';
 import { Keepers } from './keepers.js';
 import { manifestOf } from './manifest-writer.js';
@@ -105,6 +106,7 @@ self.addEventListener('message', async ({ data: message }) => {
     gate[message.type](); // pause, resume, cancel
     return;
   }
+  useCsrf(message.csrf);
   const put = new Put(message.file, gate);
   try {
     const manifest = await put.run();

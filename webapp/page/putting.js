@@ -1,5 +1,6 @@
 // Files that are being stored, one after another, each by a worker of its own.
 
+import { csrfToken } from './http.js';
 import { Row } from './row.js';
 import { bytes } from './words.js';
 
@@ -47,7 +48,7 @@ export class Putting {
     put.worker.addEventListener('error', () => this.#told(put, { type: 'failed', why: 'The page’s worker could not be started. Reload the page.' }));
     const tell = (type) => () => put.worker.postMessage({ type });
     put.row.run({ pause: tell('pause'), resume: tell('resume'), cancel: () => this.#end(put) });
-    put.worker.postMessage({ type: 'put', file: put.file });
+    put.worker.postMessage({ type: 'put', file: put.file, csrf: csrfToken() });
   }
 
   #end(put) {

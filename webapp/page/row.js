@@ -1,5 +1,7 @@
 // A file in a list: its name, how far it is, and the buttons that make sense now.
 
+import { el } from './dom.js';
+import { fileTile, icon as iconOf } from './icons.js';
 import { Rate } from './rate.js';
 import { bytes, portion, time } from './words.js';
 
@@ -16,10 +18,10 @@ export class Row {
   constructor(name, length) {
     this.name = name;
     this.#length = length;
-    this.root = document.getElementById('row').content.cloneNode(true).firstElementChild;
-    this.#find('.tile').textContent = /\.(\w{1,4})$/.exec(name)?.[1] ?? 'file';
-    this.#find('.named').textContent = name;
-    this.#find('progress').setAttribute('aria-label', name);
+    this.root = el('li', {}, fileTile(name),
+      el('div', {}, el('a', { class: 'named' }, name), el('progress', { max: 1, value: 0, 'aria-label': name }),
+        el('small', {}, el('span'), el('span', { class: 'wide', 'aria-hidden': 'true' }))),
+      el('div', { class: 'actions' }));
   }
 
   /** state: queued, ready, busy, paused, waiting, done, failed or gone. `more` shows only where there is room. */
@@ -141,7 +143,7 @@ export class Row {
     const element = document.createElement(href ? 'a' : 'button');
     element.className = `button ${icon ? 'only' : kind}`.trim();
     element.setAttribute('aria-label', `${label}: ${this.name}`);
-    element.append(icon ? document.getElementById(`icon-${icon}`).content.cloneNode(true) : label);
+    element.append(icon ? iconOf(icon) : label);
     if (icon) {
       element.title = label;
     }

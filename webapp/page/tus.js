@@ -1,6 +1,8 @@
 // The exchanges of an upload that can be resumed (tus 1.0), and what became of each.
 
-import { Failure } from './exchange.js';
+import { Failure, SignedOut } from './exchange.js';
+import { csrfHeader } from './http.js';
+import { secretHeader } from './secret.js';
 
 const SILENCE = 60_000; // ms without a byte on its way or an answer, after which an exchange is given up
 const UPLOADS = new URL('../api/drive/upload', import.meta.url);
@@ -60,7 +62,7 @@ function exchange(method, url, fields, body, { signal, progress }) {
       settle();
     };
     request.open(method, url);
-    Object.entries({ ...FIELDS, ...fields }).forEach(([name, value]) => request.setRequestHeader(name, value));
+    Object.entries({ ...FIELDS, ...csrfHeader(), ...secretHeader(), ...fields }).forEach(([name, value]) => request.setRequestHeader(name, value));
     request.upload.onprogress = ({ loaded }) => {
       alive();
       progress?.(loaded);
@@ -90,6 +92,9 @@ function understood(request, url, isPart) {
   }
   const isOurs = (field('Content-Type') ?? '').includes('problem+json');
   const why = isOurs && request.responseText ? JSON.parse(request.responseText).detail : request.statusText || 'it does not say why';
+  if (status === 401) {
+    throw new SignedOut();
+  }
   if (status === 404 || status === 410) {
     throw new Gone(why);
   }

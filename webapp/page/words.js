@@ -45,6 +45,21 @@ export function date(at) {
   return (then.getFullYear() === today.getFullYear() ? day : dayAndYear).format(then);
 }
 
+/** An end time as "until 12 Jan" or "ended yesterday"; null if there is none. */
+export function until(at) {
+  return at ? `${new Date(at) > Date.now() ? 'until' : 'ended'} ${date(at)}` : null;
+}
+
+/** 3 and "file" as "3 files". */
+export function some(value, noun) {
+  return `${count(value)} ${noun}${value === 1 ? '' : 's'}`;
+}
+
+/** A message of the server with a capital letter and a full stop. */
+export function sentence(text) {
+  return text.charAt(0).toUpperCase() + text.slice(1) + (/[.?!]$/.test(text) ? '' : '.');
+}
+
 /** "P30D" as "30 days"; other durations as they are. */
 export function lifetime(iso) {
   const days = /^P(\d+)D$/.exec(iso);

@@ -1,14 +1,17 @@
 // Previews that can do no harm: media in elements of the browser, text as text. An uploaded document never runs as a page of
 // this site; the header fields of the answer prevent that, too.
 
-import { address } from '../page/object.js';
+import { csrfHeader } from '../page/http.js';
 
 const MOST_TEXT = 65_536; // bytes
 const TEXTS = ['text/plain', 'text/csv', 'text/markdown', 'application/json'];
 const PDF = 'application/pdf';
 const NONE = { element: null, note: null, canOpen: false };
 
-/** {element, note, canOpen}: the element that shows the file, or null; a remark, or null; whether a browser opens it at its address. */
+/**
+ * Previews a file, given as {url, name, type, size}. Returns {element, note, canOpen}: the element that shows the file, or null;
+ * a remark, or null; whether a browser opens it at its address.
+ */
 export async function preview(object) {
   const type = object.type.split(';')[0].trim().toLowerCase();
   const [kind] = type.split('/');
@@ -35,7 +38,7 @@ function media(kind, object) {
   element.preload = 'metadata';
   element.playsInline = true;
   element.setAttribute('aria-label', object.name ?? kind);
-  element.src = address(object.id);
+  element.src = object.url;
   return element;
 }
 
@@ -43,12 +46,12 @@ function media(kind, object) {
 function picture(object) {
   const element = document.createElement('img');
   element.alt = object.name ?? 'Picture';
-  element.src = address(object.id);
+  element.src = object.url;
   return element;
 }
 
 async function text(object) {
-  const answer = await fetch(address(object.id), { headers: { Range: `bytes=0-${MOST_TEXT - 1}` } });
+  const answer = await fetch(object.url, { headers: { Range: `bytes=0-${MOST_TEXT - 1}`, ...csrfHeader() } });
   if (!answer.ok) {
     return { ...NONE, note: 'The text cannot be loaded now.' };
   }

@@ -1,7 +1,9 @@
 // Shows the file that the part of the address after the # names.
 
 import { copyBy } from '../page/copy.js';
+import { SignedOut } from '../page/exchange.js';
 import { Unknown, address, describe, isId, link } from '../page/object.js';
+import { showSession } from '../page/session.js';
 import { Passing } from '../page/tus.js';
 import { bytes } from '../page/words.js';
 import { details } from './details.js';
@@ -14,9 +16,10 @@ async function show() {
   const turn = ++turns;
   const id = location.hash.slice(1);
   delete document.documentElement.dataset.ready;
-  for (const part of ['actions', 'open', 'ways-on', 'again', 'stage', 'note', 'more']) {
+  for (const part of ['actions', 'open', 'ways-on', 'sign-in', 'again', 'stage', 'note', 'more']) {
     byId(part).hidden = true;
   }
+  byId('home').hidden = false;
   byId('stage').replaceChildren();
   if (id === '') {
     refuse('No file in this link', 'The part that names the file is missing. Copy the whole link and open it again.');
@@ -61,6 +64,11 @@ async function present(object) {
 function explain(failure) {
   if (failure instanceof Unknown) {
     refuse('This file is gone', 'It was deleted or has expired. Ask the sender to upload it again.');
+  } else if (failure instanceof SignedOut) {
+    refuse('Sign in to open this file', 'On this server, only people with an account can open it.');
+    byId('sign-in').href = `../account/#back/view/${location.hash.slice(1)}`;
+    byId('sign-in').hidden = false;
+    byId('home').hidden = true;
   } else {
     refuse('This file cannot be loaded now', failure instanceof Passing ? `Try again in a moment: ${failure.message}.` : failure.message);
     byId('again').hidden = false;
@@ -90,4 +98,5 @@ document.querySelector('[data-skip]').addEventListener('click', (event) => {
   byId('main').focus();
 });
 addEventListener('hashchange', show);
+showSession();
 show();

@@ -31,7 +31,7 @@ export const access = {
       card('Make one', el('div', { class: 'grid' }, form('A token for a program', 'Make token', 'tokens', (answer) => answer.Token,
         'Send it as Authorization: Bearer …, or sign in with it. It stays until it is revoked.'),
       form('A token for a writer', 'Make writer', 'tokens', (answer) => answer.Token,
-        'It lets store, name and delete where APIDRIVE_WRITE_TOKENS demands a token for that, and opens nothing else.', 'writer'),
+        'It lets a program store and read where APIDRIVE_PUBLIC_ACCESS forbids that to the public. It does not open this page.', 'writer'),
       form('A link for a person', 'Make link', 'links', (answer) => answer.Url, 'It opens this page once, within 24 hours.'))), list);
 
     function form(title, button, route, secret, hint, kind) {

@@ -1,26 +1,22 @@
 // The spaces of the drive, and their folders page by page. The address names the folder: #files/public/photos/
 
+import { encoded } from '../../page/http.js';
+import { fileTile, folderTile } from '../../page/icons.js';
 import * as api from '../api.js';
 import { confirmed } from '../confirm.js';
-import { card, el, head, svg, table } from '../dom.js';
+import { card, el, table } from '../dom.js';
 import { bytes, count, date, some } from '../words.js';
 
 const ROWS = 50;
-const FOLDER = 'M3.5 7.5A1.5 1.5 0 0 1 5 6h4l2 2.3h8a1.5 1.5 0 0 1 1.5 1.5v7.7A1.5 1.5 0 0 1 19 19H5a1.5 1.5 0 0 1-1.5-1.5z';
-const FILE = 'M6.5 3.5h7l4 4v13h-11zM13.5 3.5v4h4';
 const PURPOSES = { public: 'Everybody can add files', sos: 'Files of SOS clients', dtfc: 'Files of dtfc clients' };
 
 export const files = {
   title: 'Files',
   async show(view, { attempt, tell, place }) {
-    const { DirectoryNode: elsewhere, Spaces: spaces } = await api.get('files');
-    if (elsewhere) {
-      view.replaceChildren(head('Files'), card('The files are on another server',
-        el('p', {}, el('a', { href: `${elsewhere}/admin/#files` }, `Open them on ${new URL(elsewhere).host}`))));
-    } else if (place) {
+    if (place) {
       await showFolder(view, decodeURIComponent(place), attempt, tell);
     } else {
-      showSpaces(view, spaces, attempt, tell);
+      showSpaces(view, (await api.get('files')).Spaces, attempt, tell);
     }
   },
 };
@@ -30,7 +26,7 @@ function showSpaces(view, spaces, attempt, tell) {
   const sum = el('p', { role: 'status' });
   const box = card('');
   const draw = (usage) => box.replaceChildren(table('Spaces', [
-    { title: 'Space', cell: (name) => named(folder(), el('a', { href: link(`${name}/`) }, name), PURPOSES[name]) },
+    { title: 'Space', cell: (name) => named(folderTile(), el('a', { href: link(`${name}/`) }, name), PURPOSES[name]) },
     { title: 'Files', kind: 'number', cell: (name) => (usage ? count(usage.get(name).Files) : '…') },
     { title: 'Size', kind: 'number', cell: (name) => (usage ? bytes(usage.get(name).Bytes) : '…') },
     { title: 'In the trash', kind: 'number spread', cell: (name) => (usage ? count(usage.get(name).InTrash) : '…') },
@@ -83,7 +79,7 @@ async function showFolder(view, place, attempt, tell) {
       { title: 'Size', kind: 'number spread', cell: (entry) => (entry.Kind === 'file' ? bytes(entry.Size) : '') },
       { title: 'Changed', kind: 'nowrap spread', cell: (entry) => date(entry.ModifiedAt) },
       { title: 'Actions', spoken: true, kind: 'actions', cell: (entry) => [
-        entry.Kind === 'file' ? el('a', { class: 'spread', href: `#objects/${entry.Root}`, 'aria-label': `Copies of ${entry.Name}` }, 'Copies') : null,
+        entry.Root ? el('a', { class: 'spread', href: `#objects/${entry.Root}`, 'aria-label': `Copies of ${entry.Name}` }, 'Copies') : null,
         el('button', { class: 'small quiet danger', type: 'button', 'aria-label': `Delete ${entry.Name}`, click: () => drop(entry) }, 'Delete')]
         .filter((part) => part) },
     ], found.Entries, 'This folder is empty.'),
@@ -119,11 +115,10 @@ function crumbs(place) {
 
 function entryName(place, entry) {
   if (entry.Kind === 'folder') {
-    return named(folder(), el('a', { href: link(`${place}${entry.Name}/`) }, entry.Name));
+    return named(folderTile(), el('a', { href: link(`${place}${entry.Name}/`) }, entry.Name));
   }
-  const ending = /\.(\w{1,4})$/.exec(entry.Name)?.[1].toUpperCase();
   const path = /^(sos|dtfc)\//.test(place) ? `object/${entry.Root}` : `files/${encoded(place + entry.Name)}`;
-  return named(tile('', ending ?? icon(FILE)),
+  return named(fileTile(entry.Name),
     el('a', { href: `../api/drive/${path}` }, entry.Name), `${bytes(entry.Size)}, ${date(entry.ModifiedAt)}`, 'folded');
 }
 
@@ -131,13 +126,5 @@ function entryName(place, entry) {
 function named(picture, name, below, kind = '') {
   return el('div', { class: 'named' }, picture, el('div', {}, name, below ? el('p', { class: `under ${kind}` }, below) : null));
 }
-
-const tile = (kind, content) => el('span', { class: `tile ${kind}`, 'aria-hidden': 'true' }, content);
-
-const icon = (path) => svg('svg', { class: 'icon', viewBox: '0 0 24 24' }, svg('path', { d: path }));
-
-const folder = () => tile('folder', icon(FOLDER));
-
-const encoded = (path) => path.split('/').map(encodeURIComponent).join('/');
 
 const link = (place) => `#files/${encoded(place)}`;

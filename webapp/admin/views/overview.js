@@ -55,13 +55,11 @@ export const overview = {
   },
 };
 
-/** Replaces the element by the number of files when that is counted, unless another server has the files. */
+/** Replaces the element by the number of files when that is counted. */
 async function countFiles(element) {
-  if ((await api.get('files')).DirectoryNode === null) {
-    const spaces = await api.get('spaces');
-    const total = (member) => spaces.reduce((all, space) => all + space[member], 0);
-    element.replaceWith(figure('Files', count(total('Files')), [bytes(total('Bytes')), ' (', el('a', { href: '#files' }, 'show'), ')']));
-  }
+  const spaces = await api.get('spaces');
+  const total = (member) => spaces.reduce((all, space) => all + space[member], 0);
+  element.replaceWith(figure('Files', count(total('Files')), [bytes(total('Bytes')), ' (', el('a', { href: '#files' }, 'show'), ')']));
 }
 
 function network({ all, total, away }) {

@@ -34,7 +34,7 @@ public final class AdminCaller {
     }
 
     /** The token of a fresh link. */
-    String linkToken() {
+    public String linkToken() {
         String url = AdminLink.make(new Database(node.database().runner()), node.uri(""), "test", Instant::now);
         return url.substring(url.indexOf('#') + 1);
     }

@@ -28,7 +28,7 @@ import apidrive.wire.Document;
 /** The admin page in a real browser, on a real node. */
 class AdminPageIT {
     private static final List<String> VIEWS = List.of("overview", "files", "network", "activity", "objects", "chunks",
-            "clients", "jobs", "database", "settings", "access", "audit");
+            "clients", "jobs", "database", "settings", "access", "audit", "people");
     private static final int CHUNKS = 70;
 
     @TempDir
@@ -164,7 +164,7 @@ class AdminPageIT {
             assertThat(kept(Chunk.of(object))).isEqualTo("until deleted");
             assertThat(kept(Chunk.of(bytes(1)))).matches("until .*\\d.*");
         } finally {
-            web.call("DELETE", "/api/drive/object/" + root, null);
+            new AdminCaller(node).signedIn().delete("objects/" + root);
             browser.await("that its chunks are deleted", () -> node.database().number("SELECT count(*) FROM apidrive.chunk") == CHUNKS);
         }
     }

@@ -111,10 +111,10 @@ class FilesPageIT {
     }
 
     @Test
-    void another_node_links_to_the_one_with_the_files() {
+    void another_node_shows_the_same_files() {
         browser.signIn(other);
-        browser.show("files");
-        assertThat(browser.find("#view a").getDomProperty("href")).isEqualTo(node.uri("/admin/#files").toString());
+        browser.show("files/public/Photos/");
+        assertThat(browser.text()).contains("Invoice December.pdf");
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
+import apidrive.admin.AdminCaller;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,7 +98,8 @@ class UploadListIT extends PageScene {
     void a_file_that_was_deleted_elsewhere_has_no_link() throws Exception {
         browser.choose("#share-input", file("gone.bin", 1_000, 5));
         awaitUploads(1);
-        assertThat(status("DELETE", browser.link("gone.bin"))).isEqualTo(204);
+        assertThat(status("DELETE", browser.link("gone.bin"))).as("without the browser's secret").isEqualTo(403);
+        new AdminCaller(node).signedIn().delete("objects/" + URI.create(browser.link("gone.bin")).getFragment());
         awaitDeletion(browser.link("gone.bin"));
 
         browser.open(node.uri("/"));

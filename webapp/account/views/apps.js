@@ -1,0 +1,46 @@
+// App passwords, tokens and access keys: what programs use in place of the account's password.
+
+import { el } from '../../page/dom.js';
+import { askFirst, button, copyField, endField, endsAt, field, form, iconButton, openDialog, submit } from '../../page/forms.js';
+import { drive, send } from '../../page/http.js';
+import { iconTile } from '../../page/icons.js';
+import { head, row } from '../../page/parts.js';
+import { date, until } from '../../page/words.js';
+
+const CREDENTIALS = drive('account/credentials');
+const KINDS = [
+  { id: 'app-password', title: 'App passwords', noun: 'app password', use: 'For apps that ask for a name and a password.', user: 'Name', secret: 'Password' },
+  { id: 'token', title: 'Tokens', noun: 'token', use: 'For scripts and the command line.', secret: 'Token' },
+  { id: 'access-key', title: 'Access keys', noun: 'access key', use: 'For programs that ask for a key ID and a secret.', user: 'Key ID', secret: 'Secret' },
+];
+
+export const apps = {
+  title: 'Apps and keys',
+  icon: 'key',
+  async build({ again }) {
+    const all = await send('GET', CREDENTIALS);
+    return [head('Apps and keys', 'Give programs one of these instead of your password. Each can use all your files.'),
+      ...KINDS.map((kind) => el('section', { class: 'part' },
+        el('div', { class: 'head' }, el('div', {}, el('h2', {}, kind.title), el('p', {}, kind.use)), button(`New ${kind.noun}`, () => create(kind, again))),
+        el('ul', { class: 'rows' }, all.filter((one) => one.Kind === kind.id).map((one) => credentialRow(one, again)))))];
+  },
+};
+
+function credentialRow({ Id, Name, CreatedAt, UsedAt, EndsAt }, again) {
+  const about = [`Made ${date(CreatedAt)}`, UsedAt ? `last used ${date(UsedAt)}` : 'never used', until(EndsAt)].filter(Boolean).join(' · ');
+  const remove = () => askFirst(`Delete “${Name}”?`, 'Programs that use it can no longer open your files. You cannot undo this.', 'Delete',
+    () => send('DELETE', `${CREDENTIALS}/${Id}`).then(again));
+  return row({ tile: iconTile('key'), name: Name, about }, iconButton('delete', 'Delete', Name, remove));
+}
+
+function create(kind, again) {
+  const dialog = openDialog(`New ${kind.noun}`);
+  dialog.show(form([el('div', { class: 'columns' },
+    field('What is it for?', { name: 'name', required: true, maxlength: 64, autocomplete: 'off', placeholder: 'My laptop' }), endField()),
+  ], [button('Cancel', dialog.close), submit(`Make ${kind.noun}`)], async ({ name, days }) => {
+    const made = await send('POST', CREDENTIALS, { Kind: kind.id, Name: name.trim(), EndsAt: endsAt(days) });
+    dialog.show(el('p', {}, `Copy the ${kind.secret.toLowerCase()} now: it is not shown again.`), kind.user && copyField(kind.user, made.User),
+      copyField(kind.secret, made.Secret, 'primary'), el('div', { class: 'buttons' }, button('Done', dialog.close)));
+    await again();
+  }));
+}

@@ -1,0 +1,64 @@
+// The page behind /s/SECRET. In a shared folder, the part of the address after the # is the path of what it shows.
+
+import { el } from '../page/dom.js';
+import { field, form, submit } from '../page/forms.js';
+import { reworded, send } from '../page/http.js';
+import { lone, router } from '../page/parts.js';
+import { LOCKED_OUT } from '../page/session.js';
+import { some, until } from '../page/words.js';
+import { browse } from './browse.js';
+
+const LINK = location.origin + location.pathname;
+const limits = el('span', {});
+let info;
+
+const show = router(async () => {
+  try {
+    info = await send('GET', `${LINK}?info`);
+  } catch (failure) {
+    return refused(failure);
+  }
+  showLimits();
+  return browse({
+    url: info.Kind === 'folder' ? `${LINK}/` : LINK, name: info.Name, rights: info.Rights, from: info.SharedBy,
+    about: limits.textContent && limits, hash: '#', isCounted: info.DownloadsLeft !== null,
+  }, location.hash.slice(1));
+});
+
+function refused(failure) {
+  if (failure.status === 401) {
+    return lone('Enter the password', 'The sender of this link knows it.',
+      form([field('Password', { name: 'password', type: 'password', required: true, autocomplete: 'off' })], [submit('Open')], unlock));
+  }
+  if (failure.status === 404) {
+    return lone('This link has ended', 'Ask the sender for a new one. If you copied the link, check that it is complete.',
+      el('a', { class: 'button', href: '../' }, 'Go to the start page'));
+  }
+  throw failure;
+}
+
+async function unlock({ password }) {
+  await send('POST', `${LINK}?unlock`, { Password: password })
+    .catch(reworded({ 401: 'That is not the password. Try again.', 404: 'This link has ended. Ask for a new one.', 429: LOCKED_OUT }));
+  await show();
+}
+
+function showLimits() {
+  limits.textContent = [until(info.EndsAt), info.DownloadsLeft !== null && `${some(info.DownloadsLeft, 'download')} left`]
+    .filter(Boolean).join(' · ');
+}
+
+// The browser does not report downloads to the page, so the page counts clicks.
+addEventListener('click', (event) => {
+  if (!event.target.closest('a[download]') || info.DownloadsLeft === null) {
+    return;
+  }
+  if (info.DownloadsLeft === 0) {
+    event.preventDefault();
+    show();
+  } else {
+    info.DownloadsLeft--;
+    showLimits();
+  }
+});
+show();

@@ -1,0 +1,107 @@
+// Fields, buttons, forms and dialogs. Their styles are in forms.css.
+
+import { copyBy } from './copy.js';
+import { el } from './dom.js';
+import { icon } from './icons.js';
+import { sentence } from './words.js';
+
+const DAY = 86_400_000; // ms
+const ENDS = [['', 'Never'], [1, 'In a day'], [7, 'In a week'], [30, 'In 30 days'], [365, 'In a year']];
+
+/** Attributes of a field whose text the browser must not correct or complete. */
+export const VERBATIM = { autocomplete: 'off', autocapitalize: 'none', spellcheck: 'false' };
+
+export function field(label, attributes, hint) {
+  return el('label', { class: 'labelled' }, label, el('input', attributes), hint && el('small', {}, hint));
+}
+
+/** The field `name` for the name of a new account or group. */
+export function nameField(label, attributes = {}) {
+  return field(label, { name: 'name', required: true, maxlength: 64, pattern: '[a-z0-9][a-z0-9._\\-]*', ...VERBATIM, ...attributes },
+    'Lower-case letters, digits, dots and hyphens. It cannot be changed later.');
+}
+
+/** The field `password` for a new password of an account. */
+export function newPasswordField(label) {
+  return field(label, { name: 'password', type: 'password', required: true, minlength: 10, maxlength: 256, autocomplete: 'new-password' },
+    'At least 10 characters.');
+}
+
+/** `options` are pairs of a value and its text. */
+export function select(label, name, options) {
+  return el('label', { class: 'labelled' }, label, el('select', { name }, options.map(([value, text]) => el('option', { value }, text))));
+}
+
+/** The field `days`; endsAt turns its value into a time. */
+export const endField = () => select('Ends', 'days', ENDS);
+
+export const endsAt = (days) => (days ? new Date(Date.now() + days * DAY).toISOString() : undefined);
+
+/** A checkbox or a radio button. */
+export function option(label, attributes, hint) {
+  return el('label', { class: 'option' }, el('input', attributes), el('span', {}, label, hint && el('small', {}, hint)));
+}
+
+/** `subject` tells screen readers which row the button belongs to. */
+export function button(label, click, kind = '', subject = null) {
+  return el('button', { type: 'button', class: `button ${kind}`, 'aria-label': subject && `${label}: ${subject}`, click }, label);
+}
+
+export function iconButton(name, label, subject, click) {
+  return el('button', { type: 'button', class: 'button only', title: label, 'aria-label': `${label}: ${subject}`, click }, icon(name));
+}
+
+export const submit = (label, kind = 'primary') => el('button', { type: 'submit', class: `button ${kind}` }, label);
+
+/** A text in a field that cannot be changed, and a button that copies it. */
+export function copyField(label, value, kind = '') {
+  return el('div', { class: 'line' }, field(label, { readonly: true, value, focus: ({ target }) => target.select() }),
+    button('Copy', ({ currentTarget }) => copyBy(currentTarget, value), kind, label));
+}
+
+/** A form that calls `act` with the values of its fields by name, one call at a time. An error appears above the buttons. */
+export function form(fields, buttons, act) {
+  const error = el('p', { class: 'error', role: 'alert' });
+  const element = el('form', { class: 'stack', submit: async (event) => {
+    event.preventDefault();
+    if (element.hasAttribute('aria-busy')) {
+      return;
+    }
+    element.setAttribute('aria-busy', 'true');
+    error.textContent = '';
+    try {
+      await act(Object.fromEntries(new FormData(element)));
+    } catch (failure) {
+      error.textContent = sentence(failure.message);
+    }
+    element.removeAttribute('aria-busy');
+  } }, fields, error, el('div', { class: 'buttons' }, buttons));
+  return element;
+}
+
+/** Opens a modal dialog. Returns {show, close, closed}: show replaces its content, closed is a promise. */
+export function openDialog(title) {
+  const body = el('div', { class: 'stack' });
+  const close = () => dialog.close();
+  const dialog = el('dialog', { class: 'sheet', 'aria-label': title },
+    el('div', { class: 'heading' }, el('h2', {}, title), iconButton('remove', 'Close', title, close)), body);
+  const closed = new Promise((resolve) => {
+    dialog.addEventListener('close', resolve);
+  }).then(() => dialog.remove());
+  const show = (...children) => {
+    body.replaceChildren(...children.filter((child) => child));
+    body.querySelector('input:not([readonly]), button')?.focus();
+  };
+  document.body.append(dialog);
+  dialog.showModal();
+  return { show, close, closed };
+}
+
+/** Asks before an action that cannot be undone. The dialog stays open with the error if `act` fails. */
+export function askFirst(title, text, label, act) {
+  const dialog = openDialog(title);
+  dialog.show(form([el('p', {}, text)], [button('Cancel', dialog.close), submit(label, 'danger')], async () => {
+    await act();
+    dialog.close();
+  }));
+}

@@ -1,0 +1,65 @@
+// Requests to the API. The session's cookie says who calls, and its CSRF token proves that the request comes from this page.
+
+const SIGNED_OUT = 'none'; // a request with any token gets no Basic challenge, so the browser opens no dialog of its own
+let csrf = SIGNED_OUT;
+
+/** An error answer, with a message for people. Status 0 means that there was no answer. */
+export class Refusal extends Error {
+  constructor(status, detail) {
+    super(detail);
+    this.status = status;
+  }
+}
+
+/** Sets the token of all later requests; null if there is no session. A worker gets it from its page. */
+export function useCsrf(token) {
+  csrf = token ?? SIGNED_OUT;
+}
+
+export const csrfToken = () => csrf;
+
+export const csrfHeader = () => ({ 'X-CSRF-Token': csrf });
+
+/** The address of a route below /api/drive/. */
+export const drive = (route) => new URL(`../api/drive/${route}`, import.meta.url).href;
+
+/** Percent-encodes each name of a path. */
+export const encoded = (path) => path.split('/').map(encodeURIComponent).join('/');
+
+/** Sends `body` as JSON and returns the JSON of the answer, or null. Throws Refusal. */
+export async function send(method, url, body) {
+  const text = await (await exchange(method, url, body)).text();
+  return text ? JSON.parse(text) : null;
+}
+
+/** Sends `body` as JSON and returns the successful answer, which never comes from a cache. Throws Refusal. */
+export async function exchange(method, url, body) {
+  const headers = { Accept: 'application/json', ...csrfHeader(), ...(body && { 'Content-Type': 'application/json' }) };
+  let answer;
+  try {
+    answer = await fetch(url, { method, headers, cache: 'no-store', body: JSON.stringify(body) });
+  } catch {
+    throw unreachable();
+  }
+  if (!answer.ok) {
+    throw refusal(answer.status, await answer.text());
+  }
+  return answer;
+}
+
+export const unreachable = () => new Refusal(0, 'The server cannot be reached.');
+
+/** The Refusal for an answer with this status and body. */
+export function refusal(status, body) {
+  const plain = `The server answered ${status}.`;
+  try {
+    return new Refusal(status, JSON.parse(body).detail ?? plain);
+  } catch {
+    return new Refusal(status, plain); // a proxy answered
+  }
+}
+
+/** A handler for `catch` that replaces the message of a Refusal if `messages` has one for its status. */
+export const reworded = (messages) => (failure) => {
+  throw messages[failure.status] ? new Refusal(failure.status, messages[failure.status]) : failure;
+};

@@ -1,0 +1,79 @@
+// Parts of the account page and of the page behind a link. Their styles are in parts.css.
+
+import { el } from './dom.js';
+import { button } from './forms.js';
+import { send } from './http.js';
+import { icon } from './icons.js';
+import { sentence } from './words.js';
+
+/** The top of a view. `title` is a text, or an element with the h1. */
+export function head(title, about, ...actions) {
+  return el('div', { class: 'head' },
+    el('div', {}, title instanceof Node ? title : el('h1', {}, title), el('p', {}, about)), el('div', { class: 'actions' }, actions));
+}
+
+/** A row of a list with the class rows. The name is a link if there is an `href`. */
+export function row({ tile, name, href, about }, ...actions) {
+  return el('li', {}, tile,
+    el('div', {}, el(href ? 'a' : 'span', { class: 'named', href }, name), about && el('small', {}, about)),
+    el('div', { class: 'actions' }, actions));
+}
+
+/** Stands in place of a list without rows. */
+export function empty(picture, title, text) {
+  return el('div', { class: 'card empty' }, icon(picture), el('h2', {}, title), el('p', {}, text));
+}
+
+/** A narrow card that is all that the page shows. */
+export function lone(title, text, ...children) {
+  return el('div', { class: 'card lone stack' }, el('div', {}, el('h1', {}, title), el('p', {}, text)), children);
+}
+
+export function trouble(failure, again, title = 'This cannot be loaded now') {
+  return lone(title, sentence(failure.message), button('Try again', again, 'primary'));
+}
+
+/** Calls `append` with the first entries of a list and whether more follow. Returns a button that loads the next page. */
+export async function paged(url, append) {
+  let after = null;
+  const load = async () => {
+    const page = await send('GET', after === null ? url : `${url}?after=${encodeURIComponent(after)}`);
+    after = page.Next;
+    more.hidden = after === null;
+    append(page.Entries, after !== null);
+  };
+  const more = button('Show more', async () => {
+    more.disabled = true;
+    more.textContent = await load().then(() => 'Show more', () => 'Not loaded. Try again');
+    more.disabled = false;
+  }, 'more');
+  await load();
+  return more;
+}
+
+/**
+ * Returns a function that fills #main with the elements that `build` returns, and calls it whenever the part of the address after
+ * the # changes. If calls overlap, the last one wins.
+ */
+export function router(build) {
+  const main = document.getElementById('main');
+  let turns = 0;
+  const show = async () => {
+    const turn = ++turns;
+    delete document.documentElement.dataset.ready;
+    const view = await build().catch((failure) => trouble(failure, show));
+    if (turn === turns) {
+      const hadFocus = main.contains(document.activeElement);
+      main.replaceChildren(el('div', {}, view));
+      document.title = `${main.querySelector('h1').textContent} · API Drive`;
+      (main.querySelector('.lone input:not([readonly])') ?? (hadFocus ? main : null))?.focus({ preventScroll: true });
+      document.documentElement.dataset.ready = '';
+    }
+  };
+  addEventListener('hashchange', () => show().then(() => scrollTo({ top: 0, behavior: 'instant' })));
+  document.querySelector('.skip').addEventListener('click', (event) => {
+    event.preventDefault(); // the part after the # names the view
+    main.focus();
+  });
+  return show;
+}

@@ -1,0 +1,39 @@
+// The session of this browser: {Name, Account, DisplayName, IsAdministrator, PublicAccess, Registration}. Name is null if signed out.
+
+import { drive, reworded, send, useCsrf } from './http.js';
+
+const UNKNOWN = { Name: null, Account: null, PublicAccess: 'write' };
+const TIMEOUT = 10_000; // ms after which a page works without knowing the session
+
+export const LOCKED_OUT = 'Too many attempts. Wait a few minutes, then try again.';
+
+export async function loadSession() {
+  return use(await send('GET', drive('session')));
+}
+
+/** Posts to a route that answers with a new session, and returns that session. */
+export async function startSession(route, body) {
+  return use(await send('POST', drive(route), body));
+}
+
+export function signIn(name, password) {
+  return startSession('session', { Name: name.trim().toLowerCase(), Password: password })
+    .catch(reworded({ 401: 'The name or the password is wrong. Try again.', 429: LOCKED_OUT }));
+}
+
+/** Loads the session and shows it in the link #account. Never fails: objects work also while the directory is away. */
+export async function showSession() {
+  const late = new Promise((resolve) => {
+    setTimeout(resolve, TIMEOUT, UNKNOWN);
+  });
+  const session = await Promise.race([loadSession().catch(() => UNKNOWN), late]);
+  const link = document.getElementById('account');
+  link.textContent = session.Account ? 'Account' : 'Sign in';
+  link.hidden = false;
+  return session;
+}
+
+function use(session) {
+  useCsrf(session.Csrf);
+  return session;
+}
