@@ -45,8 +45,9 @@ class FilesPageIT {
     static void start() throws Exception {
         browser = new AdminBrowser(folder);
         Path key = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share, and long enough");
-        node = TestNode.start(TestNetwork.closed(key));
         Map<String, String> settings = new HashMap<>(TestNetwork.closed(key));
+        settings.put("restore-window", "P2D");
+        node = TestNode.start(settings);
         settings.putAll(Map.of("join", node.uri("").toString(), "directory-node", node.uri("").toString()));
         other = TestNode.start(settings);
         browser.await("both nodes", () -> AdminCaller.document(new AdminCaller(node).signedIn().get("network"))
