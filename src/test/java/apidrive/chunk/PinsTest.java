@@ -286,7 +286,8 @@ class PinsTest {
 
     @Test
     void a_pin_that_the_node_does_not_know_is_released_after_30_days() {
-        tenant.execute("INSERT INTO apidrive.object_pin (pin, root, stored_at) VALUES ('%s', '%s', now())".formatted(OTHER, A.id()));
+        tenant.execute("INSERT INTO apidrive.object_pin (pin, root, uploader, stored_at) VALUES ('%s', '%s', '', now())"
+                .formatted(OTHER, A.id()));
         Set<UUID> both = Set.of(ONE, OTHER);
         assertThat(releases.released(both, NOON, NOON)).isEmpty();
         assertThat(releases.released(both, NOON, NOON.plus(Duration.ofDays(30)).minusSeconds(1))).isEmpty();

@@ -107,7 +107,8 @@ class OperatorsIT {
         Path data = folder.resolve("data");
         byte[] file = new byte[5_000_000];
         new Random(5).nextBytes(file);
-        try (WarProcess node = WarProcess.begin(folder.resolve("log"), "--port", "0", "--data", data.toString())) {
+        try (WarProcess node = WarProcess.begin(folder.resolve("log"), "--port", "0", "--data", data.toString(),
+                "--restore-window", "PT0S")) {
             URI url = node.awaitUrl();
             long before = size(data);
             long used = slots(url);

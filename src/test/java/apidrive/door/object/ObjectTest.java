@@ -309,7 +309,7 @@ class ObjectTest {
     }
 
     @Test
-    void a_file_with_a_forged_root_is_not_found_by_the_hashes_that_the_root_claims() {
+    void a_forged_root_makes_no_file_and_is_not_found_by_the_hashes_that_it_claims() {
         byte[] wanted = random(4_322);
         String sha1 = sha("SHA-1", wanted);
         String sha512 = sha("SHA-512", wanted);
@@ -317,8 +317,7 @@ class ObjectTest {
         System.arraycopy(HexFormat.of().parseHex(sha1 + sha("SHA-256", wanted) + sha512), 0, forged, 32, 20 + 32 + 64);
         String liar = document(web.call("PUT", "/api/drive/chunk", forged)).text("Id").orElseThrow();
         HttpResponse<byte[]> file = web.call("PUT", "/api/drive/files/public/forged?root=" + liar, null);
-        assertThat(file.statusCode()).as(Web.text(file)).isEqualTo(201);
-        assertThat(header(file, "ETag")).as("the claim").contains(sha("SHA-256", wanted));
+        assertThat(file.statusCode()).as(Web.text(file)).isEqualTo(404);
 
         List<String> paths = List.of(PATH + "/" + sha1, PATH + "/" + sha("SHA-256", wanted), PATH + "/" + sha512,
                 "/fetch/" + sha1, "/blob/" + sha1, "/" + sha512);
