@@ -63,7 +63,12 @@ final class CpCommand implements Callable<Integer> {
                 Path.of("").toAbsolutePath().toString(), String.join("\n", paths));
         try (Http http = transfer.http(drive.tokens())) {
             if (DrivePath.isOnDrive(target)) {
-                addToDrive(drive.path(target), drive.writableFiles(http), unfinished);
+                DriveFiles files = drive.writableFiles(http);
+                if (!target.startsWith("drive:@") && !files.isPrivate(drive.path(target))) {
+                    spec.commandLine().getErr().println("apidrive: without an account, drive:/ is the public space, "
+                            + "which others can read; write drive:@public/ to hide this note");
+                }
+                addToDrive(drive.path(target), files, unfinished);
             } else {
                 addFromDrive(target, drive.files(http), unfinished);
             }

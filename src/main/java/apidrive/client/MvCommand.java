@@ -33,7 +33,7 @@ final class MvCommand implements Callable<Integer> {
         List<DrivePath> sources = paths.subList(0, paths.size() - 1);
         DrivePath target = paths.get(paths.size() - 1);
         try (Http http = drive.http()) {
-            DriveFiles files = drive.files(http);
+            DriveFiles files = drive.writableFiles(http);
             boolean isInto = target.isFolder() || files.find(target.asFolder()).isPresent();
             if (!isInto && sources.size() > 1) {
                 throw new ParameterException(spec.commandLine(), "several sources need a folder as target: end it "

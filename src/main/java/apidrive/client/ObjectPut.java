@@ -40,7 +40,7 @@ final class ObjectPut {
     }
 
     /** The object that a file has become. Only a private one has a {@code key}; {@code sha256} is of the file. */
-    record Done(ChunkId root, URI url, long bytes, String sha256, Optional<String> key) {
+    record Done(ChunkId root, URI url, long bytes, String sha256, Optional<String> key, URI upload) {
     }
 
     private static final long PART_BYTES = 32 << 20;
@@ -75,6 +75,8 @@ final class ObjectPut {
         Answer standing = upload == null ? null : standing(upload, perseverance);
         if (standing == null || !standing.isSuccess()) {
             upload = created(file, length, perseverance);
+            Files.deleteIfExists(journal);
+            Files.createFile(journal, UserFolders.onlyForOwner());  // the URL gives access to the bytes
             Files.writeString(journal, upload + "\n" + state + "\n");
             standing = standing(upload, perseverance);
         }
@@ -94,7 +96,13 @@ final class ObjectPut {
             offset = now;
             standing = answer;
         }
-        return done(standing, length, file, journal);
+        return done(upload, standing, length, file, journal);
+    }
+
+    /** Deletes a finished upload; its object stays. A failure does no harm, because the upload expires anyway. */
+    void deleteUpload(Done done) {
+        http.exchange("DELETE", done.upload(), BodyPublishers.noBody(), PROTOCOL, MOST_ANSWER)
+                .exceptionally(failure -> null).join();
     }
 
     /** The upload that was noted for the file as it is; null for none. */
@@ -156,21 +164,22 @@ final class ObjectPut {
         return standing;
     }
 
-    private Done done(Answer answer, long length, Path file, Path journal) throws IOException, InterruptedException {
+    private Done done(URI upload, Answer answer, long length, Path file, Path journal)
+            throws IOException, InterruptedException {
         URI url = located(server.upload(""), answer, "Object-Location");
         String path = url.getPath();
         ChunkId root = ChunkId.parse(path.substring(path.lastIndexOf('/') + 1))
                 .orElseThrow(() -> new CommandFailure(ExitCode.FAILED, server + ": it names no object"));
         String sha256 = FileDigest.of(file);
         if (options.isPrivate()) {  // the object has the digest of the encrypted bytes, so the caller has to compare
-            return new Done(root, url, length, sha256, answer.headers().firstValue(KEY));
+            return new Done(root, url, length, sha256, answer.headers().firstValue(KEY), upload);
         }
         Answer object = new Perseverance(patience).answer(server, () -> http.head(url));
         if (!object.headers().firstValue("ETag").orElse("").equals('"' + sha256 + '"')) {
             Files.delete(journal);
             throw new CommandFailure(ExitCode.FAILED, "the object is not the file: it was changed meanwhile, or the server took other bytes");
         }
-        return new Done(root, url, length, sha256, Optional.empty());
+        return new Done(root, url, length, sha256, Optional.empty(), upload);
     }
 
     private long offset(Answer answer) {

@@ -54,17 +54,20 @@ final class Upload {
             throws IOException, InterruptedException {
         boolean isPrivate = files.isPrivate(target);
         Path journal = UserFolders.unfinished(isPrivate ? "private upload" : "upload", files.server().toString(),
-                source.toRealPath().toString());
+                source.toRealPath().toString(), target.toString());
         Files.createDirectories(journal.getParent());
         ObjectPut.Options options = new ObjectPut.Options("", Optional.of(LIFETIME), isPrivate);
-        ObjectPut.Done object = new ObjectPut(files.http(), files.server(), options, patience)
-                .put(source, journal, progress);
+        ObjectPut upload = new ObjectPut(files.http(), files.server(), options, patience);
+        ObjectPut.Done object = upload.put(source, journal, progress);
         Map<String, String> fields = fields(source, object.sha256());
         object.key().ifPresent(key -> fields.put(ObjectPut.KEY, key));
         Answer answer = new Perseverance(patience).answer(files.server(), () ->
                 files.link(target, object.root(), fields));
         if (answer.isSuccess() || answer.problem().filter(Problem.DIGEST_MISMATCH::equals).isPresent()) {
             Files.delete(journal);
+            if (isPrivate) {
+                upload.deleteUpload(object);
+            }
         }
         DriveFiles.required(target, answer);
     }

@@ -152,7 +152,7 @@ public final class Directory {
             Found folder = change.destinationFolder(wanted);
             condition.require(source.current().map(FileRows.Stored::version));
             source.require(Right.CHANGE);
-            if (isOverwrite || source.folder() != folder.last()) {
+            if (source.folder() != folder.last()) {
                 source.require(Right.READ, Right.DELETE);
             }
             if (from.isFolder() && !source.inherited().has(Right.CHANGE)) {
@@ -171,6 +171,7 @@ public final class Directory {
                 EntryRows.move(change.connection(), folder.space(), source.entry(), folder.last(), wanted.key());
             } else if (existing.get().entry() != source.entry()) {
                 requireOverwrite(wanted, isOverwrite);
+                source.require(Right.READ, Right.DELETE);
                 change.write(folder, wanted.key(), Draft.of(source.current().orElseThrow()), Precondition.NONE);
                 change.delete(source.space(), source.entry());
             }

@@ -198,13 +198,14 @@ class LoginTest {
         assertThat(failure("ada", "cp", file("short"), "drive:@small/")).contains("507");
         assertThat(failure("ada at peer", "cp", film, "drive:@small/")).contains("507");
         String uploads = "SELECT count(*) FROM apidrive.upload WHERE length = " + LARGE;
-        assertThat(peer.database().number(uploads)).isZero();
+        assertThat(peer.requests("/api/drive/upload")).isZero();
 
         ok("ada at peer", "cp", film, "drive:/");
         ok("ada", "cp", "drive:/film", folder.resolve("back"));
 
         assertThat(Files.mismatch(film, folder.resolve("back"))).isEqualTo(-1);
-        assertThat(peer.database().number(uploads)).isOne();
+        assertThat(peer.requests("/api/drive/upload")).isOne();
+        assertThat(peer.database().number(uploads)).as("the finished upload is deleted").isZero();
         ChunkId plain = Chunk.of(Arrays.copyOf(data, Chunk.MAX_BYTES)).id();
         assertThat(node.database().number("SELECT count(*) FROM apidrive.chunk WHERE id = '" + plain + "'")).isZero();
     }
