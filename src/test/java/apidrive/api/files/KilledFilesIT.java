@@ -1,13 +1,16 @@
 package apidrive.api.files;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,16 +19,16 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
+import apidrive.door.object.Counts;
+import apidrive.door.object.Web;
+import apidrive.launch.WarProcess;
+import apidrive.sql.Sql;
+import apidrive.wire.Document;
+import apidrive.wire.Format;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-
-import apidrive.door.object.Counts;
-import apidrive.door.object.Web;
-import apidrive.launch.WarProcess;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
 
 /** A node that is killed with kill -9 while clients write and delete files, and started again on the same folder. */
 @Timeout(300)
@@ -33,6 +36,7 @@ class KilledFilesIT {
     private static final int CLIENTS = 8;
     private static final int ENOUGH = 150;
     private static final String FILES = "/api/drive/files/public/";
+    private static final String PINS = "SELECT count(DISTINCT pin) FROM apidrive.pin";
     private static final String SECRET = "a-secret-that-is-long-enough-for-this-test-0";
 
     private final HttpClient http = HttpClient.newHttpClient();
@@ -43,27 +47,8 @@ class KilledFilesIT {
     @Test
     void every_answered_change_survives_and_every_file_can_be_read() throws Exception {
         Map<String, Boolean> answered = new ConcurrentHashMap<>();  // false for a file that was deleted
-        for (int round = 0; round < 2; round++) {
-            int before = answered.size();
-            ExecutorService clients = Executors.newFixedThreadPool(CLIENTS);
-            try (WarProcess node = begin("killed-" + round)) {
-                URI url = node.awaitUrl();
-                for (int client = 0; client < CLIENTS; client++) {
-                    String name = round + "/" + client + "/";
-                    clients.submit(() -> {
-                        for (int number = 0; change(url, name + number, answered); number++) {
-                            Thread.onSpinWait();
-                        }
-                        return null;
-                    });
-                }
-                Awaitility.await().atMost(120, TimeUnit.SECONDS).until(() -> answered.size() >= before + ENOUGH);
-                node.kill();
-            } finally {
-                clients.shutdown();
-                assertThat(clients.awaitTermination(60, TimeUnit.SECONDS)).isTrue();
-            }
-        }
+        killUnderLoad(answered);
+        killAtEachStep(answered);
         try (WarProcess node = begin("after")) {
             URI url = node.awaitUrl();
             List<String> files = files(url);
@@ -81,10 +66,61 @@ class KilledFilesIT {
                                           EXCEPT SELECT pin FROM apidrive.unknown_pin) AS forgotten"""))
                     .as("pins without a file that the node will never release").isZero());
             assertThat(counts.number("SELECT count(*) FROM apidrive.unknown_pin"))
-                    .as("pins of uploads that were cut off").isLessThanOrEqualTo(2 * CLIENTS);
+                    .as("pins of uploads that were cut off").isLessThanOrEqualTo(CLIENTS + 2);
             assertThat(counts.number("""
                     SELECT count(*) FROM apidrive.pending_release JOIN apidrive.content ON content = pin"""))
                     .as("pins of files that the node will release").isZero();
+        }
+    }
+
+    private void killUnderLoad(Map<String, Boolean> answered) throws Exception {
+        ExecutorService clients = Executors.newFixedThreadPool(CLIENTS);
+        try (WarProcess node = begin("under-load")) {
+            URI url = node.awaitUrl();
+            for (int client = 0; client < CLIENTS; client++) {
+                String name = client + "/";
+                clients.submit(() -> {
+                    for (int number = 0; change(url, name + number, answered); number++) {
+                        Thread.onSpinWait();
+                    }
+                    return null;
+                });
+            }
+            Awaitility.await().atMost(120, TimeUnit.SECONDS).until(() -> answered.size() >= ENOUGH);
+            node.kill();
+        } finally {
+            clients.shutdown();
+            assertThat(clients.awaitTermination(60, TimeUnit.SECONDS)).isTrue();
+        }
+    }
+
+    /**
+     * Holds one request at each step, and kills the node: an upload that is half sent, an upload and a deletion before
+     * their commits, and one of each after it. {@code KilledFreeingIT} has the last step, the deletion of the chunks.
+     */
+    private void killAtEachStep(Map<String, Boolean> answered) throws Exception {
+        ExecutorService clients = Executors.newCachedThreadPool();
+        try (WarProcess node = begin("each-step")) {
+            URI url = node.awaitUrl();
+            for (String name : List.of("written", "deleted-0", "deleting")) {
+                assertThat(change(url, name, answered)).isTrue();
+            }
+            Counts counts = new Counts(folder.resolve("data"));
+            long pins = counts.number(PINS);
+            try (Socket half = new Socket("127.0.0.1", url.getPort()); Connection blocker = counts.connect()) {
+                half.getOutputStream().write(("PUT " + FILES + "half HTTP/1.1\r\nHost: localhost\r\n"
+                        + "Content-Length: 400000\r\n\r\n" + "x".repeat(200_000)).getBytes(UTF_8));
+                blocker.setAutoCommit(false);
+                Sql.run(blocker, "LOCK TABLE apidrive.change");  // each transaction writes to it before its commit
+                clients.submit(() -> send(url, "PUT", "writing", content("writing")));
+                clients.submit(() -> send(url, "DELETE", "deleting", null));
+                Awaitility.await().atMost(50, TimeUnit.SECONDS).until(() -> counts.number(PINS) == pins + 2
+                        && counts.number("SELECT count(*) FROM pg_locks WHERE NOT granted") >= 2);
+                node.kill();
+            }
+            answered.putAll(Map.of("half", false, "writing", false));
+        } finally {
+            clients.shutdown();
         }
     }
 

@@ -30,10 +30,14 @@ public final class Counts {
         this.data = data;
     }
 
+    public Connection connect() throws SQLException {
+        EmbeddedDatabase.Running running = EmbeddedDatabase.ofRunningNode(data).orElseThrow();
+        return DriverManager.getConnection(running.jdbcUrl(), EmbeddedDatabase.RUNNER, running.password());
+    }
+
     /** The first column of the first row. */
     public long number(String sql) throws SQLException {
-        EmbeddedDatabase.Running running = EmbeddedDatabase.ofRunningNode(data).orElseThrow();
-        try (Connection connection = DriverManager.getConnection(running.jdbcUrl(), EmbeddedDatabase.RUNNER, running.password());
+        try (Connection connection = connect();
              Statement statement = connection.createStatement(); ResultSet row = statement.executeQuery(sql)) {
             row.next();
             return row.getLong(1);
