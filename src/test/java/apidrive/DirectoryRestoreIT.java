@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,16 +15,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-
 import apidrive.admin.AdminCaller;
 import apidrive.config.JoinToken;
 import apidrive.config.NodeConfig;
 import apidrive.config.Settings;
 import apidrive.door.object.Web;
+import apidrive.launch.WarProcess;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The server that has all folders and files is lost, and a new one continues from its last dump. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -53,7 +54,7 @@ class DirectoryRestoreIT {
 
                 Map<String, String> others = new HashMap<>(settings);
                 others.put("join", second.uri("").toString());
-                assertThat(DirectoryRestore.run(config(empty, others))).startsWith("Restored 2 files as they were at ");
+                assertThat(restoreByCommand(empty, others)).contains("Restored 2 files as they were at ");
                 assertThatThrownBy(() -> DirectoryRestore.run(config(empty, others))).hasMessageContaining("uses this database already");
                 try (TestNode restored = TestNode.start(empty, others)) {
                     for (TestNode node : new TestNode[] {restored, second}) {
@@ -158,6 +159,17 @@ class DirectoryRestoreIT {
 
             Awaitility.await().until(() -> old.call("PUT", FILES + "new/", null, SECRET).statusCode() == 503);
             assertThat(peer.number("SELECT count(*) FROM apidrive.released_pin")).isZero();
+        }
+    }
+
+    /** Returns what the command of the packaged WAR prints. */
+    private String restoreByCommand(TestDatabase database, Map<String, String> settings) throws Exception {
+        List<String> arguments = new ArrayList<>(List.of("directory", "restore", "--jdbc-url", database.jdbcUrl(),
+                "--jdbc-user", TestDatabase.RUNNER, "--jdbc-owner", TestDatabase.OWNER));
+        settings.forEach((name, value) -> arguments.add("--" + name + "=" + value));
+        try (WarProcess command = WarProcess.command(folder.resolve("log"), arguments.toArray(String[]::new))) {
+            command.awaitExit();
+            return command.output();
         }
     }
 
