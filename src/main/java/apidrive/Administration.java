@@ -91,8 +91,8 @@ final class Administration implements AutoCloseable {
     }
 
     /** The resources and providers of {@code /api/admin}. */
-    List<Object> doors(ChunkService chunks, Copies copies, StoreQuota quota, ClientLimits limits, Authenticator authenticator,
-            JobRunner jobs, Network network, Database directory) {
+    List<Object> doors(ChunkService chunks, Copies copies, StoreQuota quota, ClientLimits limits,
+            Authenticator authenticator, JobRunner jobs, Network network, Database directory) {
         ChunkTable table = new ChunkTable(database);
         boolean isDirectoryHere = config.directory().node().isEmpty() && config.directory().jdbc().isEmpty();
         BooleanSupplier hasFiles = () -> isDirectoryHere && !new Listing(directory).isEmpty();
@@ -104,14 +104,15 @@ final class Administration implements AutoCloseable {
                 new JobResource(jobs, audit), new ClientResource(database, quota, limits, audit, clock),
                 new ChunkAdminResource(table, copies.chunks(), audit), new BlockResource(table, copies.blocking(), audit),
                 new DatabaseResource(database), new AuditResource(audit),
-                new NetworkResource(config.network().name(), network.isClosed(), network.membership(), hasFiles, audit));
+                new NetworkResource(config.network().name(), network.isClosed(), network.membership(), hasFiles,
+                        audit));
     }
 
     /** The resources of the network's copies. */
     List<Object> repair(MembersNetwork network, Copies copies, Objects objects, Inventory inventory, JobRunner jobs,
             LeaseClock leaseClock) {
-        return List.of(new RepairResource(network, copies.repair(), objects.pins()::unsettled, copies.surveyor(), inventory, jobs, audit,
-                leaseClock, config.network().copies()),
+        return List.of(new RepairResource(network, copies.repair(), objects.pins()::unsettled, copies.surveyor(),
+                inventory, jobs, audit, leaseClock, config.network().copies()),
                 new HealResource(new HealTable(database), copies.surveyor(), leaseClock));
     }
 
@@ -126,7 +127,8 @@ final class Administration implements AutoCloseable {
 
     /** The resource of objects of the whole network. */
     Object objects(Objects objects, Copies copies) {
-        return new ObjectAdminResource(objects.reader(), objects.peers(), copies.whereabouts(), config.network().copies(), audit);
+        return new ObjectAdminResource(objects.reader(), objects.peers(), copies.whereabouts(),
+                config.network().copies(), audit);
     }
 
     /** The resource of {@code fsck}. */

@@ -81,8 +81,8 @@ final class Copies implements AutoCloseable {
 
     /** {@code beforeRelease} runs before releases are sent to a peer, and throws if this node may not release. */
     Copies(NodeConfig config, Database database, PostgresChunkStore store, ChunkService own, Lease lease,
-            LeaseClock clock, InstantSource realTime, MembersNetwork network, PeerClient client, Consumer<NodeId> beforeRelease,
-            MeterRegistry metrics) {
+            LeaseClock clock, InstantSource realTime, MembersNetwork network, PeerClient client,
+            Consumer<NodeId> beforeRelease, MeterRegistry metrics) {
         RemotePeers peers = new RemotePeers(client, network);
         NodeConfig.Network settings = config.network();
         PostgresHealQueue queue = new PostgresHealQueue(database, network.self());
@@ -97,7 +97,8 @@ final class Copies implements AutoCloseable {
             beforeRelease.accept(peer);
             return peers.shelf(peer);
         };
-        this.releasing = new Releasing(releases, network, receivers, own::forget, () -> isFull(own.slots()), realTime, clock, calls);
+        this.releasing = new Releasing(releases, network, receivers, own::forget, () -> isFull(own.slots()), realTime,
+                clock, calls);
         this.collector = new Collector(network, peers, new PostgresPins(database), releasing,
                 repair.heal()::takeMissedRelease);
         this.shelf = new LocalShelf(own, network, queue, releasing, lease, clock);

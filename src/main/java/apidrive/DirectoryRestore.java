@@ -64,21 +64,26 @@ public final class DirectoryRestore {
             throw new IllegalStateException("Give the URL of a server of the network with --join.");
         }
         config.directory().node().ifPresent(url -> {
-            throw new IllegalStateException("The join token says that " + url + " has the files. Add --url " + url + ", also when you start the "
+            throw new IllegalStateException("The join token says that " + url + " has the files. Add --url " + url
+                    + ", also when you start the "
                     + "server, so that this server takes its place.");
         });
-        try (NodeDatabase database = NodeDatabase.open(config, config.databaseWait()); PeerClient peers = client(config)) {
+        try (NodeDatabase database = NodeDatabase.open(config, config.databaseWait());
+                PeerClient peers = client(config)) {
             Schema.migrate(database.owner(), database.runner());
             Database runner = new Database(database.runner());
-            if (!runner.autocommit(connection -> Sql.first(connection, IS_NEW, row -> row.getBoolean(1))).orElseThrow()) {
-                throw new IllegalStateException("A node uses this database already. Restore into a new one, for example with --data FOLDER.");
+            if (!runner.autocommit(connection -> Sql.first(connection, IS_NEW, row -> row.getBoolean(1)))
+                    .orElseThrow()) {
+                throw new IllegalStateException("A node uses this database already. Restore into a new one, for "
+                        + "example with --data FOLDER.");
             }
             for (Found dump : dumps(peers, config)) {
                 Path file = Files.createTempFile("apidrive-directory-", ".dump");
                 try {
                     download(dump, file, key);
                     restore(new Database(database.owner()), file, key);
-                    long files = runner.autocommit(connection -> Sql.first(connection, FILES, row -> row.getLong(1))).orElseThrow();
+                    long files = runner.autocommit(connection -> Sql.first(connection, FILES, row -> row.getLong(1)))
+                            .orElseThrow();
                     return "Restored " + files + " files as they were at " + dump.stored().at() + ".";
                 } catch (IOException e) {
                     LOG.warn("dump of the directory not usable at={} cause={}", dump.stored().at(), e.getMessage());
@@ -151,11 +156,11 @@ public final class DirectoryRestore {
 
     private static PeerClient client(NodeConfig config) {
         NodeConfig.Network network = config.network();
-        Envelope envelope = new Envelope(network.name(), network.partitionBits(), network.key().map(NodeConfig.Key::bytes),
-                NodeKey.generate(new SecureRandom()), InstantSource.system());
+        Envelope envelope = new Envelope(network.name(), network.partitionBits(),
+                network.key().map(NodeConfig.Key::bytes), NodeKey.generate(new SecureRandom()), InstantSource.system());
         try {
-            return new PeerClient(envelope, new PeerAddress(network.allowPrivatePeers(), InetAddress::getAllByName), SSLContext.getDefault(),
-                    new SimpleMeterRegistry());
+            return new PeerClient(envelope, new PeerAddress(network.allowPrivatePeers(), InetAddress::getAllByName),
+                    SSLContext.getDefault(), new SimpleMeterRegistry());
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("Java has no default settings for TLS", e);
         }

@@ -57,9 +57,9 @@ final class Drive implements AutoCloseable {
      * {@code database} has the directory, {@code own} the other tables of this node.
      * {@code isReady} tells whether the node can do its work.
      */
-    Drive(NodeConfig config, Database database, Database own, InstantSource clock, Objects objects, NetworkChunks chunks,
-            OwnObjects ownObjects, Access access, ClientAddresses addresses, Traffic traffic, Admission admission, Network network,
-            BooleanSupplier isReady, DumpList dumps) {
+    Drive(NodeConfig config, Database database, Database own, InstantSource clock, Objects objects,
+            NetworkChunks chunks, OwnObjects ownObjects, Access access, ClientAddresses addresses, Traffic traffic,
+            Admission admission, Network network, BooleanSupplier isReady, DumpList dumps) {
         Optional<DirectoryProxy> proxy = access.proxy();
         this.directory = new Directory(database, clock, config.directory().restoreWindow(), network::requireOnlyOne);
         this.listing = new Listing(database);
@@ -69,8 +69,8 @@ final class Drive implements AutoCloseable {
                 objects.handout(), chunks, access.authenticator());
         this.servlets = List.of(new FilesServlet(parts, traffic, admission),
                 new LinkServlet(parts, new Links(database, clock), traffic, admission));
-        this.blobs = new Blobs(new Blobs.Parts(files, directory, listing, objects.writer(), objects.reader(), objects.handout(), chunks,
-                addresses), objects.downloading(), admission, config.doors().sosStrict());
+        this.blobs = new Blobs(new Blobs.Parts(files, directory, listing, objects.writer(), objects.reader(),
+                objects.handout(), chunks, addresses), objects.downloading(), admission, config.doors().sosStrict());
         this.dtfc = new Dtfc(config, own, new Marks(database), this, objects, chunks, ownObjects, network.addresses(),
                 admission, addresses, isReady);
         this.doors = Stream.of(new UploadDoor(blobs), new DownloadDoor(blobs), new BlobDoor(blobs), dtfc.door())
@@ -78,8 +78,8 @@ final class Drive implements AutoCloseable {
         jobs.add(new Cleaning(database, config.directory().restoreWindow()));
         if (proxy.isEmpty() && config.directory().jdbc().isEmpty()) {
             config.network().key().ifPresent(key ->
-                    jobs.add(new Dumping(database, objects.writer(), objects.pins(), chunks.wish(null, null), key.bytes(), dumps,
-                            config.url())));
+                    jobs.add(new Dumping(database, objects.writer(), objects.pins(), chunks.wish(null, null),
+                            key.bytes(), dumps, config.url())));
         }
         if (proxy.isPresent() && !listing.isEmpty()) {
             throw new IllegalStateException("This node has files, but APIDRIVE_DIRECTORY_NODE or a "

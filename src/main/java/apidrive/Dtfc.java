@@ -33,13 +33,16 @@ final class Dtfc implements AutoCloseable {
      * {@code own} finds objects whose chunks are all on this node. {@code peers} decides which addresses this node may
      * call; {@code isReady} tells whether the node can do its work.
      */
-    Dtfc(NodeConfig config, Database database, Marks marks, Drive drive, Objects objects, NetworkChunks chunks, OwnObjects own,
-            PeerAddress peers, Admission admission, ClientAddresses addresses, BooleanSupplier isReady) {
+    Dtfc(NodeConfig config, Database database, Marks marks, Drive drive, Objects objects, NetworkChunks chunks,
+            OwnObjects own, PeerAddress peers, Admission admission, ClientAddresses addresses,
+            BooleanSupplier isReady) {
         NodeConfig.Dtfc settings = config.doors().dtfc();
         this.switches = new Switches(database);
         this.marks = marks;
-        this.contents = new Contents(drive.files(), drive.directory(), drive.listing(), objects.reader(), marks, settings.deletedStays());
-        Storing storing = new Storing(objects.writer(), chunks, contents, admission, new CopyRules(settings.copies()), addresses);
+        this.contents = new Contents(drive.files(), drive.directory(), drive.listing(), objects.reader(), marks,
+                settings.deletedStays());
+        Storing storing = new Storing(objects.writer(), chunks, contents, admission, new CopyRules(settings.copies()),
+                addresses);
         Giving giving = new Giving(objects.reader(), own, objects.handout());
         this.peers = new PeerReader(peers, PeerReader.Patience.USUAL, config.objects().most());
         Loading loading = new Loading(new PeerList(settings.peerFile(), config.url(), peers), this.peers, storing, contents);

@@ -179,8 +179,8 @@ public final class Node implements AutoCloseable {
                 config.network().ack(), network.isClosed()));
         doors.add(new HealthResource(readiness, metrics));
         doors.addAll(administration.doors(chunks, copies, quota, limits, authenticator, jobs, network, directory));
-        this.objects = new Objects(config, database, copies.chunks(), seen, network.client(), clock, admission, addresses,
-                authenticator, metrics);
+        this.objects = new Objects(config, database, copies.chunks(), seen, network.client(), clock, admission,
+                addresses, authenticator, metrics);
         doors.addAll(objects.doors());
         doors.addAll(administration.repair(seen, copies, objects, inventory, jobs, leaseClock));
         this.drive = new Drive(config, directory, database, clock, objects, copies.chunks(),

@@ -59,8 +59,8 @@ final class Objects implements AutoCloseable {
     private final ObjectCleaning cleaning;
     private final ObjectHandover handover;
 
-    Objects(NodeConfig config, Database database, NetworkChunks chunks, MembersNetwork network, PeerClient client, InstantSource clock,
-            Admission admission, ClientAddresses addresses, Authenticator authenticator,
+    Objects(NodeConfig config, Database database, NetworkChunks chunks, MembersNetwork network, PeerClient client,
+            InstantSource clock, Admission admission, ClientAddresses addresses, Authenticator authenticator,
             MeterRegistry metrics) {
         NodeConfig.Objects bounds = config.objects();
         this.fetching = fetching(GROUPS * (bounds.downloads() + bounds.uploads()));
@@ -74,12 +74,15 @@ final class Objects implements AutoCloseable {
         this.reader = readers.apply(chunks::retrieve);
         this.writer = new ObjectWriter(chunks, lookup, uploading, bounds.most());
         this.claim = new ObjectClaim(chunks, bounds.most());
-        Uploads uploads = new Uploads(database, chunks, network.self(), new Appending.Reading(chunks, bounds.readAhead(), fetching), clock,
+        Uploads uploads = new Uploads(database, chunks, network.self(),
+                new Appending.Reading(chunks, bounds.readAhead(), fetching), clock,
                 uploading, bounds.most(), bounds.uploadLifetime());
         this.cleaning = new ObjectCleaning(uploads, pins);
         this.handover = new ObjectHandover(pins, reader, claim, network, client);
         this.handout = new Handout(downloading);
-        this.doors = List.of(new ObjectResource(writer, reader, pins, peers, chunks, new Serving(downloading), downloading, admission, addresses, authenticator), new UploadResource(uploads, chunks, admission, authenticator), new Tus());
+        this.doors = List.of(new ObjectResource(writer, reader, pins, peers, chunks, new Serving(downloading),
+                downloading, admission, addresses, authenticator),
+                new UploadResource(uploads, chunks, admission, authenticator), new Tus());
         measure(uploading, "apidrive.object.uploads", "Uploads of objects that run now", metrics);
         measure(downloading, "apidrive.object.downloads", "Downloads of objects that run now", metrics);
     }

@@ -164,7 +164,8 @@ class DeletionIT {
     private static Socket beginUpload(byte[] bytes) throws IOException {
         Socket socket = new Socket("127.0.0.1", network.node(0).uri("").getPort());
         OutputStream out = socket.getOutputStream();
-        out.write("PUT /api/drive/object HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9000000\r\n\r\n".getBytes(UTF_8));
+        out.write("PUT /api/drive/object HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9000000\r\n\r\n"
+                .getBytes(UTF_8));
         out.write(bytes);
         out.flush();
         return socket;

@@ -43,10 +43,13 @@ class DirectoryRestoreIT {
         byte[] deleted = Web.random(100_000);
         try (TestDatabase lost = TestDatabase.opened(); TestDatabase empty = TestDatabase.migrated()) {
             TestNode first = TestNode.start(lost, settings);
-            String token = new JoinToken(first.uri(""), first.uri(""), new NodeConfig.Key(Files.readAllBytes(key))).text();
-            try (TestNode second = TestNode.start(Map.of("join", token, "gossip-period", "PT0.5S", "allow-private-peers", "true"))) {
+            String token = new JoinToken(first.uri(""), first.uri(""),
+                    new NodeConfig.Key(Files.readAllBytes(key))).text();
+            try (TestNode second =
+                    TestNode.start(Map.of("join", token, "gossip-period", "PT0.5S", "allow-private-peers", "true"))) {
                 Web web = new Web(second);
-                Awaitility.await().until(() -> web.call("PUT", FILES + "a/kept?ack=all", kept, SECRET).statusCode() < 300);
+                Awaitility.await()
+                        .until(() -> web.call("PUT", FILES + "a/kept?ack=all", kept, SECRET).statusCode() < 300);
                 assertThat(web.call("PUT", FILES + "a/deleted?ack=all", deleted, SECRET).statusCode()).isEqualTo(201);
                 dump(first, second, 1);
                 web.call("DELETE", FILES + "a/deleted", null, SECRET);
@@ -55,7 +58,8 @@ class DirectoryRestoreIT {
                 Map<String, String> others = new HashMap<>(settings);
                 others.put("join", second.uri("").toString());
                 assertThat(restoreByCommand(empty, others)).contains("Restored 2 files as they were at ");
-                assertThatThrownBy(() -> DirectoryRestore.run(config(empty, others))).hasMessageContaining("uses this database already");
+                assertThatThrownBy(() -> DirectoryRestore.run(config(empty, others)))
+                        .hasMessageContaining("uses this database already");
                 try (TestNode restored = TestNode.start(empty, others)) {
                     for (TestNode node : new TestNode[] {restored, second}) {
                         Awaitility.await().untilAsserted(() ->
@@ -66,8 +70,10 @@ class DirectoryRestoreIT {
 
                     try (TestNode old = TestNode.start(lost, others)) {
                         Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() ->
-                                assertThat(Web.text(new Web(old).call("GET", "/health/ready", null))).contains("\"Identity\":\"down\""));
-                        assertThat(Web.text(new Web(restored).call("GET", "/health/ready", null))).doesNotContain("down");
+                                assertThat(Web.text(new Web(old).call("GET", "/health/ready", null)))
+                                .contains("\"Identity\":\"down\""));
+                        assertThat(Web.text(new Web(restored).call("GET", "/health/ready", null)))
+                                .doesNotContain("down");
                     }
                 }
             }

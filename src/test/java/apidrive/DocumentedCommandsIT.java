@@ -116,7 +116,8 @@ class DocumentedCommandsIT {
             Web web = new Web(node);
             AdminCaller admin = new AdminCaller(node).signedIn();
             assertThat(web.call("POST", "/blob/note", "a note".getBytes(UTF_8)).statusCode()).isEqualTo(200);
-            assertThat(web.call("PUT", "/api/drive/files/public/photos/one", "a photo".getBytes(UTF_8)).statusCode()).isEqualTo(201);
+            assertThat(web.call("PUT", "/api/drive/files/public/photos/one", "a photo".getBytes(UTF_8)).statusCode())
+                    .isEqualTo(201);
             String root = web.stored("an object".getBytes(UTF_8));
             String id = keptElsewhere(node);
             network.stop(3);
@@ -129,7 +130,8 @@ class DocumentedCommandsIT {
 
             assertThat(out).contains("\"Name\":\"epoch\"", "data:", "192.0.2.7", "\"Part\":\"files\"", "/admin/#");
             assertThat(web.call("GET", "/blob/note", null).statusCode()).isEqualTo(404);
-            Awaitility.await().atMost(Duration.ofSeconds(60)).untilAsserted(() ->  // its chunks are deleted soon afterwards
+            // its chunks are deleted soon afterwards
+            Awaitility.await().atMost(Duration.ofSeconds(60)).untilAsserted(() ->
                     assertThat(web.call("GET", "/api/drive/object/" + root, null).statusCode()).isEqualTo(404));
             assertThat(node.database().number("SELECT count(*) FROM apidrive_view.blocks WHERE chunk = '" + id + "'")).isOne();
             assertThat(node.database().texts("SELECT action FROM apidrive.audit ORDER BY number")).contains(

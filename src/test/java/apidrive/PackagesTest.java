@@ -48,16 +48,18 @@ class PackagesTest {
             .whereLayer("drive").mayOnlyBeAccessedByLayers("node", "api", "door")
             .whereLayer("directory").mayOnlyBeAccessedByLayers("node", "admin", "api", "door", "drive")
             .whereLayer("object").mayOnlyBeAccessedByLayers("node", "admin", "api", "door", "drive", "directory")
-            .whereLayer("repair").mayOnlyBeAccessedByLayers("node", "admin", "api", "door", "drive", "directory", "object")
+            .whereLayer("repair")
+            .mayOnlyBeAccessedByLayers("node", "admin", "api", "door", "drive", "directory", "object")
             .whereLayer("peer").mayOnlyBeAccessedByLayers("node", "admin", "door", "directory", "object", "repair")
             .whereLayer("chunk").mayOnlyBeAccessedByLayers("node", "admin", "door", "directory", "object", "repair")
             .whereLayer("access").mayOnlyBeAccessedByLayers("node", "admin", "api", "door", "directory", "chunk")
             .whereLayer("client").mayOnlyBeAccessedByLayers("launch")
             .whereLayer("manifest").mayOnlyBeAccessedByLayers("admin", "api", "client", "door", "drive", "directory", "object",
                     "repair", "chunk")
-            .whereLayer("placement").mayOnlyBeAccessedByLayers("node", "admin", "door", "object", "repair", "peer", "client")
-            .whereLayer("wire").mayOnlyBeAccessedByLayers("node", "admin", "api", "door", "drive", "directory", "object", "repair", "peer", "chunk",
-                    "access", "client", "manifest", "placement");
+            .whereLayer("placement")
+            .mayOnlyBeAccessedByLayers("node", "admin", "door", "object", "repair", "peer", "client")
+            .whereLayer("wire").mayOnlyBeAccessedByLayers("node", "admin", "api", "door", "drive", "directory",
+                    "object", "repair", "peer", "chunk", "access", "client", "manifest", "placement");
 
     @ArchTest
     static final ArchRule THE_LOWEST_IMPORT_NONE_OF_OURS = noClasses()
@@ -77,6 +79,7 @@ class PackagesTest {
             .that().resideInAPackage("apidrive.launch..")
             .should().dependOnClassesThat(resideInAnyPackage("apidrive", "apidrive.admin..", "apidrive.door..",
                     "apidrive.repair..", "apidrive.peer..", "apidrive.chunk..", "apidrive.access..", "apidrive.sql..")
-                    .and(not(type(AdminAccess.class))).and(not(type(EmbeddedDatabase.class))).and(not(type(Tenant.class)))
+                    .and(not(type(AdminAccess.class))).and(not(type(EmbeddedDatabase.class)))
+                    .and(not(type(Tenant.class)))
                     .and(not(type(DirectoryRestore.class))));
 }

@@ -118,7 +118,8 @@ final class Databases implements AutoCloseable {
     String adminToken(String name) {
         try (HikariDataSource source = pool(name, 1)) {
             Database database = new Database(source);
-            return database.inTransaction(connection -> Credentials.create(connection, Credential.Draft.nodeToken("bench", true)).text());
+            return database.inTransaction(connection ->
+                    Credentials.create(connection, Credential.Draft.nodeToken("bench", true)).text());
         }
     }
 

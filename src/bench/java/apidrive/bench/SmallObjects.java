@@ -143,7 +143,8 @@ final class SmallObjects implements Section {
         String after = "";
         try (HttpConnection connection = new HttpConnection(node.port())) {
             while (after != null) {
-                connection.exchange(HttpConnection.get(FOLDER + "?limit=1000&prefix=0" + (after.isEmpty() ? "" : "&after=" + after)));
+                connection.exchange(HttpConnection.get(FOLDER + "?limit=1000&prefix=0"
+                        + (after.isEmpty() ? "" : "&after=" + after)));
                 String page = new String(connection.body(), StandardCharsets.UTF_8);
                 listed += (int) LISTED.matcher(page).results().count();
                 Matcher next = NEXT.matcher(page);

@@ -81,7 +81,8 @@ public final class DtfcResource {
     @Consumes(Format.JSON_TYPE)
     public Document mark(@PathParam("sha512") String text, Document wanted, @Context HttpServletRequest request) {
         String sha512 = sha512(text);
-        Mark mark = wanted.number("Status").stream().boxed().findFirst().flatMap(Mark::of).filter(one -> one != Mark.DELETED)
+        Mark mark = wanted.number("Status").stream().boxed().findFirst().flatMap(Mark::of)
+                .filter(one -> one != Mark.DELETED)
                 .orElseThrow(() -> MALFORMED.because("Status is 403 or 404"));
         return deeds.audited(Gate.actor(request), "mark-dtfc", sha512 + " " + mark.status(), () -> {
             marks.set(sha512, mark);

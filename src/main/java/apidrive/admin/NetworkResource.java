@@ -43,10 +43,11 @@ public final class NetworkResource {
     private final Deeds deeds;
 
     /**
-     * {@code name} is the network's; {@code isClosed}: whether its nodes share a key; {@code hasFiles}: whether this node has the directory,
-     * and files are in it.
+     * {@code name} is the network's; {@code isClosed}: whether its nodes share a key; {@code hasFiles}: whether this
+     * node has the directory, and files are in it.
      */
-    public NetworkResource(String name, boolean isClosed, Membership membership, BooleanSupplier hasFiles, Audit audit) {
+    public NetworkResource(String name, boolean isClosed, Membership membership, BooleanSupplier hasFiles,
+            Audit audit) {
         this.name = name;
         this.isClosed = isClosed;
         this.membership = membership;
@@ -86,8 +87,8 @@ public final class NetworkResource {
     }
 
     /**
-     * Tells the network what this node is willing to do: {@code State} active, read-only, draining or left. A node that has the directory
-     * cannot leave while files are in it.
+     * Tells the network what this node is willing to do: {@code State} active, read-only, draining or left. A node that
+     * has the directory cannot leave while files are in it.
      */
     @PUT
     @Path("state")
@@ -97,7 +98,8 @@ public final class NetworkResource {
                 () -> MALFORMED.because("State must be active, read-only, draining or left"));
         String state = ServerState.of(declared).text();
         if ((declared == Declared.DRAINING || declared == Declared.LEFT) && hasFiles.getAsBoolean()) {
-            throw FORBIDDEN.because("this server has the directory of all files, which other servers cannot take over while it runs."
+            throw FORBIDDEN.because("this server has the directory of all files, which other servers cannot take over "
+                    + "while it runs."
                     + " To replace it, stop it and run 'apidrive directory restore' on the new server");
         }
         deeds.audited(Gate.actor(request), "set-state", state, () -> {

@@ -48,7 +48,8 @@ public final class ObjectAdminResource {
     private final Deeds deeds;
 
     /** Of a chunk there are usually to be {@code copies}. */
-    public ObjectAdminResource(ObjectReader reader, ObjectPeers peers, Whereabouts whereabouts, int copies, Audit audit) {
+    public ObjectAdminResource(ObjectReader reader, ObjectPeers peers, Whereabouts whereabouts, int copies,
+            Audit audit) {
         this.reader = reader;
         this.peers = peers;
         this.whereabouts = whereabouts;

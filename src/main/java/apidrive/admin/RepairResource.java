@@ -53,10 +53,11 @@ public final class RepairResource {
     private final int copies;
 
     /**
-     * {@code unsettled} counts objects and releases of this node that other nodes do not know yet. A chunk usually has {@code copies} copies.
+     * {@code unsettled} counts objects and releases of this node that other nodes do not know yet. A chunk usually has
+     * {@code copies} copies.
      */
-    public RepairResource(MembersNetwork network, Repair repair, LongSupplier unsettled, Surveyor surveyor, Inventory inventory, JobRunner jobs,
-            Audit audit, LeaseClock clock, int copies) {
+    public RepairResource(MembersNetwork network, Repair repair, LongSupplier unsettled, Surveyor surveyor,
+            Inventory inventory, JobRunner jobs, Audit audit, LeaseClock clock, int copies) {
         this.network = network;
         this.repair = repair;
         this.unsettled = unsettled;

@@ -29,7 +29,8 @@ public final class SosResource {
     @DELETE
     @Path("{id}")
     public void delete(@PathParam("id") String id, @Context HttpServletRequest request) {
-        boolean isDeleted = deeds.audited(Gate.actor(request), "delete-blob", id, () -> blobs.delete(id, Gate.caller(request)));
+        boolean isDeleted = deeds.audited(Gate.actor(request), "delete-blob", id,
+                () -> blobs.delete(id, Gate.caller(request)));
         if (!isDeleted) {
             throw FILE_NOT_FOUND.because("there is no blob " + id);
         }

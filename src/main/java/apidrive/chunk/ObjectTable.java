@@ -21,8 +21,8 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.Digest;
 
 /**
- * The rows of {@code object}: the objects whose root chunk is on this node. Only the node that hashed the bytes makes such a
- * row; it sends the row with the chunk to the other nodes. Thread-safe.
+ * The rows of {@code object}: the objects whose root chunk is on this node. Only the node that hashed the bytes makes
+ * such a row; it sends the row with the chunk to the other nodes. Thread-safe.
  */
 public final class ObjectTable {
     /** If clients store the same bytes again, the last media type and file name count. */
@@ -75,7 +75,8 @@ public final class ObjectTable {
             case 128 -> "sha512";
             default -> throw new IllegalArgumentException("not a hash: " + hash.length() + " digits");
         };
-        return database.inTransactionByIndex(connection -> Sql.first(connection, FIND.formatted(column + " = ? LIMIT 1"),
+        return database.inTransactionByIndex(connection ->
+                Sql.first(connection, FIND.formatted(column + " = ? LIMIT 1"),
                 ObjectTable::object, HexFormat.of().parseHex(hash)));
     }
 

@@ -26,7 +26,8 @@ public final class PostgresPins implements PinOwners {
                  WHERE page.pin IS NOT NULL AND place < ?)
             SELECT pin FROM page WHERE pin IS NOT NULL ORDER BY pin""";
 
-    private static final String SILENT = "INSERT INTO apidrive.silent_owner (owner, since) VALUES (?, ?) ON CONFLICT DO NOTHING";
+    private static final String SILENT =
+            "INSERT INTO apidrive.silent_owner (owner, since) VALUES (?, ?) ON CONFLICT DO NOTHING";
     private static final String SILENT_SINCE = "SELECT since FROM apidrive.silent_owner WHERE owner = ?";
     private static final String ANSWERED = "DELETE FROM apidrive.silent_owner WHERE owner = ANY (?)";
 

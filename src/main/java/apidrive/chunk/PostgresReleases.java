@@ -18,8 +18,8 @@ import apidrive.sql.Sql;
 import apidrive.wire.ChunkId;
 
 /**
- * The rows of {@code released_pin}, {@code pending_release} and {@code unknown_pin}, and those of {@code pin} and {@code chunk} that
- * are deleted with them.
+ * The rows of {@code released_pin}, {@code pending_release} and {@code unknown_pin}, and those of {@code pin} and
+ * {@code chunk} that are deleted with them.
  */
 public final class PostgresReleases implements Releases {
     /** Time between the release and the second search for rows: more than most transactions take. */
@@ -57,7 +57,8 @@ public final class PostgresReleases implements Releases {
             "DELETE FROM apidrive.unknown_pin WHERE pin = ANY (?) AND since <= ? RETURNING pin";
     private static final String DUE = """
             SELECT pin FROM apidrive.released_pin WHERE NOT is_settled AND search_at <= ? ORDER BY search_at LIMIT ?""";
-    private static final String UNSENT = "SELECT pin FROM apidrive.released_pin WHERE NOT is_sent ORDER BY released_at LIMIT ?";
+    private static final String UNSENT =
+            "SELECT pin FROM apidrive.released_pin WHERE NOT is_sent ORDER BY released_at LIMIT ?";
     private static final String SENT = "UPDATE apidrive.released_pin SET is_sent = true WHERE pin = ANY (?)";
     private static final String SEARCHED = """
             UPDATE apidrive.released_pin SET search_at = released_at + make_interval(secs => CASE WHEN released_at > ? THEN ? ELSE ? END),
@@ -116,7 +117,8 @@ public final class PostgresReleases implements Releases {
     @Override
     public void add(Collection<UUID> pins, Instant now) {
         if (!pins.isEmpty()) {
-            database.inTransaction(connection -> Sql.run(connection, ADD, now, now, pins(connection, new TreeSet<>(pins))));
+            database.inTransaction(connection ->
+                    Sql.run(connection, ADD, now, now, pins(connection, new TreeSet<>(pins))));
         }
     }
 

@@ -27,8 +27,8 @@ import apidrive.wire.NodeId;
  * @param pins        pins of the objects that contain it
  * @param object      the object whose root it is; empty for other chunks
  */
-public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil, Collection<NodeId> owed, Set<UUID> pins,
-        Optional<StoredObject> object) {
+public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil, Collection<NodeId> owed,
+        Set<UUID> pins, Optional<StoredObject> object) {
     /** More copies than this add no useful safety. */
     public static final int MAX_COPIES = 8;
     /** Copies if the client does not ask for a number: two may be lost. */
@@ -50,7 +50,8 @@ public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil,
     }
 
     /** A chunk that a client stores as part of an object. */
-    public static Put pinned(Chunk chunk, int copies, Collection<NodeId> owed, UUID pin, Optional<StoredObject> object) {
+    public static Put pinned(Chunk chunk, int copies, Collection<NodeId> owed, UUID pin,
+            Optional<StoredObject> object) {
         return new Put(chunk, copies, true, Instant.EPOCH, owed, Set.of(pin), object);
     }
 
@@ -71,7 +72,8 @@ public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil,
         }
         Set<UUID> left = new HashSet<>(pins);
         left.removeAll(released);
-        return Optional.of(new Put(chunk, copies, isFresh, leasedUntil, owed, left, object)).filter(put -> put.isAlive(now));
+        return Optional.of(new Put(chunk, copies, isFresh, leasedUntil, owed, left, object))
+                .filter(put -> put.isAlive(now));
     }
 
     /**

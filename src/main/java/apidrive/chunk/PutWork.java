@@ -179,7 +179,8 @@ final class PutWork {
     }
 
     private static List<StoredObject> objects(List<Arrival> arrivals) {
-        return arrivals.stream().sorted(Comparator.comparing(Arrival::id)).flatMap(one -> one.put().object().stream()).toList();
+        return arrivals.stream().sorted(Comparator.comparing(Arrival::id))
+                .flatMap(one -> one.put().object().stream()).toList();
     }
 
     private Map<ChunkId, Known> known(Collection<ChunkId> ids) throws SQLException {

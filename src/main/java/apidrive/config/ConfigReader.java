@@ -63,8 +63,8 @@ final class ConfigReader {
         }
         long slots = number(SLOTS, 0, MOST_SLOTS);
         URI url = url(port);
-        NodeConfig config = new NodeConfig(data, settings.text(HOST), port, optionalPath(ACCESS_LOG), url, label(ZONE), jdbc(), directory(url),
-                duration(DATABASE_WAIT, Duration.ZERO, Duration.ofHours(1)), pool,
+        NodeConfig config = new NodeConfig(data, settings.text(HOST), port, optionalPath(ACCESS_LOG), url, label(ZONE),
+                jdbc(), directory(url), duration(DATABASE_WAIT, Duration.ZERO, Duration.ofHours(1)), pool,
                 slots, duration(LIFETIME, Duration.ofMinutes(1), Duration.ofDays(3_650)), size(CACHE_BYTES, 1L << 40),
                 store, read(pool - store.writers() - 1), objects(), doors(port),
                 access(), number(RATE_CHUNKS, 0, Long.MAX_VALUE),

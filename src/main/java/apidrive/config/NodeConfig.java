@@ -40,8 +40,8 @@ public record NodeConfig(
         Duration databaseWait,
         int pool,
         long slots, Duration lifetime, long cacheBytes, Store store, Read read, Objects objects,
-        Doors doors, Access access, long rateChunks, Duration ratePeriod, List<AddressRange> trustedProxies, Network network,
-        Settings settings) {
+        Doors doors, Access access, long rateChunks, Duration ratePeriod, List<AddressRange> trustedProxies,
+        Network network, Settings settings) {
 
     /** An external database and the roles to reach it by; {@code owner} equals {@code runner} where only one is named. */
     public record Jdbc(String url, Role runner, Role owner) {

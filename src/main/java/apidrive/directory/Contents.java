@@ -35,7 +35,8 @@ public final class Contents implements KeptObjects {
 
     @Override
     public List<Kept> after(UUID pin, int limit) {
-        return database.inTransactionByIndex(connection -> Sql.rows(connection, AFTER, row -> new Kept(row.getObject(1, UUID.class),
+        return database.inTransactionByIndex(connection ->
+                Sql.rows(connection, AFTER, row -> new Kept(row.getObject(1, UUID.class),
                 ChunkId.of(Digest.ofBytes(row.getBytes(2))), Instants.instant(row, 3)), pin, limit));
     }
 

@@ -18,8 +18,8 @@ import org.postgresql.copy.CopyManager;
 import apidrive.sql.Sql;
 
 /**
- * Writes the directory of a node, and the identity of the node, to a ZIP file, and reads them back. Each entry is a table in the text format
- * of COPY. The identity is needed to release the pins of the files.
+ * Writes the directory of a node, and the identity of the node, to a ZIP file, and reads them back. Each entry is a
+ * table in the text format of COPY. The identity is needed to release the pins of the files.
  */
 public final class Dump {
     private static final List<String> TABLES = List.of("account", "membership", "credential", "space", "entry",
@@ -60,7 +60,8 @@ public final class Dump {
         zip.finish();
     }
 
-    private static void write(CopyManager copies, String copy, String name, ZipOutputStream zip) throws SQLException, IOException {
+    private static void write(CopyManager copies, String copy, String name, ZipOutputStream zip) throws SQLException,
+            IOException {
         zip.putNextEntry(new ZipEntry(name));
         copies.copyOut(copy, zip);
         zip.closeEntry();
@@ -92,7 +93,8 @@ public final class Dump {
 
     private static String table(String name) {
         if (!TABLES.contains(name)) {
-            throw new IllegalStateException("The dump has a table that this build does not know. Use the build that wrote it.");
+            throw new IllegalStateException("The dump has a table that this build does not know. Use the build that "
+                    + "wrote it.");
         }
         return name;
     }

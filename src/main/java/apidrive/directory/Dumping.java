@@ -26,12 +26,13 @@ import apidrive.repair.Wish;
 import apidrive.sql.Database;
 
 /**
- * Stores a dump of the directory in the network once an hour, encrypted with the network's key. If this node is lost, another one can continue
- * from the newest dump.
+ * Stores a dump of the directory in the network once an hour, encrypted with the network's key. If this node is lost,
+ * another one can continue from the newest dump.
  */
 public final class Dumping implements Job {
     private static final Duration INTERVAL = Duration.ofHours(1);
-    private static final Duration LONGEST = Duration.ofDays(7);  // until a dump is deleted that this node forgot when it ended
+    // until a dump is deleted that this node forgot when it ended
+    private static final Duration LONGEST = Duration.ofDays(7);
     private static final Duration ALONE = Duration.ofSeconds(5);  // a node that has just started joins soon
     private static final int KEPT = 3;
     private static final int REST = 20;  // times as long as the last dump took: a huge directory is dumped less often
@@ -47,7 +48,8 @@ public final class Dumping implements Job {
     private final Deque<UUID> stored = new ArrayDeque<>();
 
     /** {@code url} is that of this node. */
-    public Dumping(Database database, ObjectWriter writer, ObjectPins pins, Wish wish, byte[] networkKey, DumpList list, URI url) {
+    public Dumping(Database database, ObjectWriter writer, ObjectPins pins, Wish wish, byte[] networkKey, DumpList list,
+            URI url) {
         this.database = database;
         this.listing = new Listing(database);
         this.writer = writer;
@@ -83,7 +85,8 @@ public final class Dumping implements Job {
                 database.inTransaction(connection -> write(connection, file));
                 Label label = new Label("application/octet-stream", Optional.empty());
                 try (InputStream in = Files.newInputStream(file)) {
-                    ObjectPins.Stored dump = writer.write(in, Condition.NONE, label, wish, () -> { }, pins.keeper(Optional.of(LONGEST), Uploader.unknown()));
+                    ObjectPins.Stored dump = writer.write(in, Condition.NONE, label, wish, () -> { },
+                            pins.keeper(Optional.of(LONGEST), Uploader.unknown()));
                     list.add(dump.object().id(), url, now);
                     stored.add(dump.pin());
                 }

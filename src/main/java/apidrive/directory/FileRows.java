@@ -85,8 +85,8 @@ final class FileRows {
                 ObjectDigests.of(row.getBytes(first + 3), row.getBytes(first + 4), row.getBytes(first + 5)),
                 new Label(row.getString(first + 6), Optional.of(name)));
         Optional<ContentKey> key = Optional.ofNullable(row.getBytes(first + 10)).map(ContentKey::new);
-        return new Stored(new FileVersion(row.getInt(first), object, key, metadata(row.getString(first + 7)), Instants.instant(row, first + 8)),
-                row.getObject(first + 9, UUID.class));
+        return new Stored(new FileVersion(row.getInt(first), object, key, metadata(row.getString(first + 7)),
+                Instants.instant(row, first + 8)), row.getObject(first + 9, UUID.class));
     }
 
     static Optional<Stored> find(Connection connection, int space, long entry, int version,
@@ -101,7 +101,8 @@ final class FileRows {
         HexFormat hex = HexFormat.of();
         int rows = Sql.run(connection, INSERT_CONTENT, space, pin, object.root().bytes(), object.size(),
                 hex.parseHex(object.digests().sha1()),
-                hex.parseHex(object.digests().sha256()), hex.parseHex(object.digests().sha512()), now, draft.key().map(ContentKey::bytes).orElse(null), pin);
+                hex.parseHex(object.digests().sha256()), hex.parseHex(object.digests().sha512()), now,
+                draft.key().map(ContentKey::bytes).orElse(null), pin);
         if (rows == 0) {
             throw BUSY.because("the node chose an id that is in use; try again", RETRY);
         }
@@ -134,7 +135,8 @@ final class FileRows {
      * Deletes the oldest versions of a file, so that as many remain as the space allows. {@code newest} is the number
      * of the current version. Returns the bytes that this frees.
      */
-    static long deleteOld(Connection connection, int space, long entry, int newest, Instant releaseAt) throws SQLException {
+    static long deleteOld(Connection connection, int space, long entry, int newest, Instant releaseAt)
+            throws SQLException {
         return release(connection, space,
                 Sql.rows(connection, DELETE_OLD, FileRows::content, space, entry, newest, space),
                 releaseAt);

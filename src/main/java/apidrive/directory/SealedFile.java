@@ -19,8 +19,8 @@ import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * A file that only nodes of a closed network can read: 16 random bytes, the content encrypted with AES-256-CTR (NIST SP 800-38A), and the
- * HMAC-SHA256 of both (RFC 2104). Both keys are derived from the network's key.
+ * A file that only nodes of a closed network can read: 16 random bytes, the content encrypted with AES-256-CTR (NIST SP
+ * 800-38A), and the HMAC-SHA256 of both (RFC 2104). Both keys are derived from the network's key.
  */
 public final class SealedFile {
     private static final String HMAC = "HmacSHA256";
@@ -61,7 +61,8 @@ public final class SealedFile {
                 }
             };
             proven.write(start);
-            try (OutputStream encrypted = new CipherOutputStream(proven, cipher(Cipher.ENCRYPT_MODE, networkKey, start))) {
+            try (OutputStream encrypted = new CipherOutputStream(proven,
+                    cipher(Cipher.ENCRYPT_MODE, networkKey, start))) {
                 content.write(encrypted);
             }
             out.write(mac.doFinal());

@@ -16,17 +16,19 @@ final class DirectoryCommand {
     static final String NAME = "directory";
     private static final int FAILED = 1;
     /** Print only what went wrong. Held, so that the level stays. */
-    private static final List<Logger> TALKERS = List.of(Logger.getLogger("apidrive"), Logger.getLogger("com.zaxxer.hikari"));
+    private static final List<Logger> TALKERS = List.of(Logger.getLogger("apidrive"),
+            Logger.getLogger("com.zaxxer.hikari"));
 
     /** The command with its subcommand. Each setting of a node is an option. */
     CommandSpec spec() {
         CommandSpec restore = CommandSpec.wrapWithoutInspection((Runnable) () -> { });
         restore.name("restore").mixinStandardHelpOptions(true);
-        restore.usageMessage().description("Restores all folders and files from the newest dump in the network, after the server that had them "
-                + "is lost: apidrive directory restore --url URL --join TOKEN. URL is the one of the lost server; another server of the network "
-                + "prints TOKEN with the command join-token.",
-                "Then start the server with the same options: apidrive serve --url URL --join TOKEN. It takes the place of the lost one. "
-                + "The network makes a dump every hour; files that are newer are missing.");
+        restore.usageMessage().description(
+                "Restores all folders and files from the newest dump in the network, after the server that had them "
+                + "is lost: apidrive directory restore --url URL --join TOKEN. URL is the one of the lost server; "
+                + "another server of the network prints TOKEN with the command join-token.",
+                "Then start the server with the same options: apidrive serve --url URL --join TOKEN. It takes the "
+                + "place of the lost one. The network makes a dump every hour; files that are newer are missing.");
         SettingOptions.addTo(restore);
         CommandSpec directory = CommandSpec.wrapWithoutInspection((Runnable) () -> { });
         directory.name(NAME).mixinStandardHelpOptions(true);

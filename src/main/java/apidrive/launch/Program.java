@@ -39,7 +39,8 @@ public final class Program {
             return name.equals(SERVE) && !asksForHelp ? serve.run(last)
                     : name.equals(ADMIN_LINK) && !asksForHelp ? adminLink.run(last)
                     : name.equals(JOIN_TOKEN) && !asksForHelp ? joinToken.run(last)
-                    : last.commandSpec().parent() != null && last.commandSpec().parent().name().equals(DirectoryCommand.NAME)
+                    : last.commandSpec().parent() != null
+                    && last.commandSpec().parent().name().equals(DirectoryCommand.NAME)
                             && !asksForHelp ? directory.run(last)
                     : new CommandLine.RunLast().execute(parsed);
         }).execute(args);

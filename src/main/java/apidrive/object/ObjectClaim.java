@@ -17,7 +17,9 @@ import apidrive.manifest.TreeWalk;
 import apidrive.repair.NetworkChunks;
 import apidrive.wire.ChunkId;
 
-/** Gives a new pin to an object that is stored already, so that it stays when its other pins are released. Thread-safe. */
+/**
+ * Gives a new pin to an object that is stored already, so that it stays when its other pins are released. Thread-safe.
+ */
 public final class ObjectClaim {
     private static final int PAGE = 1_000;  // chunks pinned at once
     private static final Duration RETRY = Duration.ofSeconds(2);
@@ -32,8 +34,8 @@ public final class ObjectClaim {
     }
 
     /**
-     * Pins all chunks of the object, and has {@code keeper} record it. Throws OBJECT_NOT_FOUND if a chunk is missing, CHUNK_AWAY if that is
-     * not certain, TOO_LARGE, and what {@code keeper} throws.
+     * Pins all chunks of the object, and has {@code keeper} record it. Throws OBJECT_NOT_FOUND if a chunk is missing,
+     * CHUNK_AWAY if that is not certain, TOO_LARGE, and what {@code keeper} throws.
      */
     public <T> T claim(OpenObject object, Label label, Keeper<T> keeper) {
         if (object.object().size() > most) {
@@ -65,7 +67,8 @@ public final class ObjectClaim {
         Set<ChunkId> missing = chunks.pin(page, pin);
         if (!missing.isEmpty()) {
             ChunkId one = missing.iterator().next();
-            throw chunks.info(one).isPresent() ? CHUNK_AWAY.because("chunk " + one + " of the object could not be pinned", RETRY)
+            throw chunks.info(one).isPresent()
+                    ? CHUNK_AWAY.because("chunk " + one + " of the object could not be pinned", RETRY)
                     : OBJECT_NOT_FOUND.because("chunk " + one + " of the object is missing on all servers");
         }
     }

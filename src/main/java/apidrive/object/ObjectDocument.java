@@ -14,7 +14,8 @@ public final class ObjectDocument {
     }
 
     public static Document of(StoredObject object) {
-        return new Document().with("Root", object.id()).with("RootDigest", object.root().toString()).with("Size", object.size())
+        return new Document().with("Root", object.id()).with("RootDigest", object.root().toString())
+                .with("Size", object.size())
                 .with("Sha1", object.digests().sha1()).with("Sha256", object.digests().sha256())
                 .with("Sha512", object.digests().sha512()).with("MediaType", object.label().mediaType())
                 .with("FileName", object.label().fileName().orElse(null));

@@ -85,9 +85,11 @@ public final class ObjectHandover implements Job, PeerRoute {
             return false;
         }
         Document body = new Document().with("Root", object.root()).with("Uploader", object.proof())
-                .with("Seconds", object.endsAt().map(end -> Math.max(1, Duration.between(now, end).toSeconds())).orElse(null));
+                .with("Seconds",
+                        object.endsAt().map(end -> Math.max(1, Duration.between(now, end).toSeconds())).orElse(null));
         try {
-            client.call(node.get(), network.url(node.get()).orElseThrow(), path(), List.of(ByteBuffer.wrap(Format.BSON.write(body))), LIMIT,
+            client.call(node.get(), network.url(node.get()).orElseThrow(), path(),
+                    List.of(ByteBuffer.wrap(Format.BSON.write(body))), LIMIT,
                     MOST_BYTES);
             return true;
         } catch (ProblemException | PeerFailure | CompletionException e) {

@@ -57,7 +57,8 @@ public final class ObjectPeers {
         PeerRoute find = route(FIND, body -> {
             String text = body.text("Object").orElse("");
             Optional<ChunkId> root = ChunkId.parse(text);
-            Optional<StoredObject> found = root.isPresent() ? Optional.ofNullable(table.find(root.stream().toList()).get(root.get()))
+            Optional<StoredObject> found = root.isPresent()
+                    ? Optional.ofNullable(table.find(root.stream().toList()).get(root.get()))
                     : ObjectLookup.hash(text).flatMap(table::find);
             return found.map(ObjectDocument::of).orElseGet(Document::new);
         });
@@ -84,7 +85,8 @@ public final class ObjectPeers {
         AtomicInteger left = new AtomicInteger(asked.size());
         AtomicInteger silent = new AtomicInteger(network.away().size());
         for (NodeId node : asked) {
-            call(node, FIND, new Document().with("Object", text)).thenApply(ObjectPeers::object).whenComplete((found, failure) -> {
+            call(node, FIND, new Document().with("Object", text)).thenApply(ObjectPeers::object)
+                    .whenComplete((found, failure) -> {
                 if (failure != null) {
                     silent.incrementAndGet();
                 } else if (found.filter(object -> isAskedFor(object, text)).isPresent()) {
@@ -129,15 +131,20 @@ public final class ObjectPeers {
         AtomicInteger deleted = new AtomicInteger();
         pins.storedAt(selected).ifPresent(time -> deleted.addAndGet(pins.delete(selected, time)));
         await(CompletableFuture.allOf(network.reachable().stream().map(node -> deleteOn(node, selected)
-                .handle((isDeleted, failure) -> failure != null ? silent.incrementAndGet() : deleted.addAndGet(isDeleted ? 1 : 0)))
+                .handle((isDeleted, failure) -> failure != null ? silent.incrementAndGet()
+                        : deleted.addAndGet(isDeleted ? 1 : 0)))
                 .toArray(CompletableFuture[]::new)));
-        if (deleted.get() == 0 && silent.get() > 0 && (!table.find(List.of(root)).isEmpty() || find(root.toString()).isPresent())) {
+        if (deleted.get() == 0 && silent.get() > 0
+                && (!table.find(List.of(root)).isEmpty() || find(root.toString()).isPresent())) {
             throw CHUNK_AWAY.because("the server through which the object was stored does not answer", RETRY);
         }
         return deleted.get() > 0;
     }
 
-    /** Deletes what the node has now, so that a late call does not delete the same bytes when a client stores them again. */
+    /**
+     * Deletes what the node has now, so that a late call does not delete the same bytes when a client stores them
+     * again.
+     */
     private CompletableFuture<Boolean> deleteOn(NodeId node, ObjectPins.Selection selected) {
         Document asked = new Document().with("Root", selected.root()).with("IsAll", selected.isAll())
                 .with("Uploaders", selected.proofs());

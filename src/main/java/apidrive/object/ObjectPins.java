@@ -114,7 +114,8 @@ public final class ObjectPins implements KeptObjects {
 
     /** Returns at most {@code limit} objects after this pin, in the order of their pins. */
     List<Owned> owned(UUID after, int limit) {
-        return database.autocommit(connection -> Sql.rows(connection, OWNED, row -> new Owned(row.getObject(1, UUID.class),
+        return database.autocommit(connection ->
+                Sql.rows(connection, OWNED, row -> new Owned(row.getObject(1, UUID.class),
                 new ChunkId(row.getObject(2, UUID.class)), Instants.nullable(row, 3), row.getString(4)), after, limit));
     }
 
@@ -136,12 +137,14 @@ public final class ObjectPins implements KeptObjects {
     @Override
     public List<Kept> after(UUID pin, int limit) {
         return database.inTransactionByIndex(connection -> Sql.rows(connection, AFTER, row ->
-                new Kept(row.getObject(1, UUID.class), new ChunkId(row.getObject(2, UUID.class)), Instants.instant(row, 3)), pin, limit));
+                new Kept(row.getObject(1, UUID.class), new ChunkId(row.getObject(2, UUID.class)),
+                        Instants.instant(row, 3)), pin, limit));
     }
 
     @Override
     public String name(UUID pin) {
-        return database.autocommit(connection -> Sql.first(connection, ROOT, row -> "object " + row.getString(1), pin)).orElse("");
+        return database.autocommit(connection ->
+                Sql.first(connection, ROOT, row -> "object " + row.getString(1), pin)).orElse("");
     }
 
     private int delete(String sql, Object... values) {

@@ -35,7 +35,8 @@ public final class ObjectReader {
     private final int readAhead;
     private final Executor executor;
     private final Proofs proofs = new Proofs();
-    private final Cache<ChunkId, Label> labels = Caffeine.newBuilder().maximumSize(MOST_KNOWN).expireAfterWrite(KNOWN_FOR)
+    private final Cache<ChunkId, Label> labels = Caffeine.newBuilder().maximumSize(MOST_KNOWN)
+            .expireAfterWrite(KNOWN_FOR)
             .executor(Runnable::run).build();
 
     /** {@code executor} fetches leaves before the reader needs them, at most {@code readAhead} of an object. */

@@ -49,7 +49,8 @@ public final class ObjectWriter {
      *
      * @param admission runs before each chunk
      */
-    public <T> T write(InputStream in, Condition condition, Label label, Wish wish, Runnable admission, Keeper<T> keeper)
+    public <T> T write(InputStream in, Condition condition, Label label, Wish wish, Runnable admission,
+            Keeper<T> keeper)
             throws IOException {
         return write(in, wish, admission, keeper,
                 intake -> intake.finish(label, digests -> require(digests, condition)));
@@ -157,7 +158,8 @@ public final class ObjectWriter {
     }
 
     private void requireNew(Digest sha256) {
-        known.findForSure(sha256.toString()).map(StoredObject::id).filter(object -> chunks.info(object).isPresent()).ifPresent(kept -> {
+        known.findForSure(sha256.toString()).map(StoredObject::id).filter(object -> chunks.info(object).isPresent())
+                .ifPresent(kept -> {
             throw PRECONDITION_FAILED.because("the network has these bytes already, as object " + kept)
                     .with("ETag", '"' + sha256.toString() + '"');
         });

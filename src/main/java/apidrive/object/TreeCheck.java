@@ -31,7 +31,8 @@ public final class TreeCheck implements Check {
     private final InstantSource clock;
 
     /** {@code reader} reads trees without renewing leases. */
-    public TreeCheck(KeptObjects objects, ObjectReader reader, Whereabouts whereabouts, TreeDoubts doubts, InstantSource clock) {
+    public TreeCheck(KeptObjects objects, ObjectReader reader, Whereabouts whereabouts, TreeDoubts doubts,
+            InstantSource clock) {
         this.objects = objects;
         this.reader = reader;
         this.whereabouts = whereabouts;

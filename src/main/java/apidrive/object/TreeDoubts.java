@@ -50,7 +50,8 @@ public final class TreeDoubts {
      * {@code pieces} are the chunks of the object and their places in the tree; {@code broken} are chunks without a
      * valid place.
      */
-    Doubts of(KeptObjects.Kept object, Map<ChunkId, String> pieces, Set<ChunkId> broken, Whereabouts.Answer answer, Instant now) {
+    Doubts of(KeptObjects.Kept object, Map<ChunkId, String> pieces, Set<ChunkId> broken, Whereabouts.Answer answer,
+            Instant now) {
         boolean isSettled = object.storedAt().isBefore(now.minus(SETTLING));
         Set<ChunkId> unpinned = isSettled ? pins.lacking(object.pin(), pieces.keySet()) : Set.of();
         List<Finding> findings = new ArrayList<>();

@@ -33,7 +33,8 @@ record TreePlace(long leaf, Optional<ChunkId> root, UUID after) {
         }
         Optional<ChunkId> root = Optional.ofNullable(parts.group(2)).map(id -> ChunkId.parse(id)
                 .orElseThrow(() -> MALFORMED.because("'" + id + "' is not a chunk's id")));
-        return new TreePlace(root.isPresent() ? Long.parseLong(parts.group(1)) : 0, root, UUID.fromString(parts.group(3)));
+        return new TreePlace(root.isPresent() ? Long.parseLong(parts.group(1)) : 0, root,
+                UUID.fromString(parts.group(3)));
     }
 
     String text() {

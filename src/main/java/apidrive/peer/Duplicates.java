@@ -21,7 +21,8 @@ import apidrive.wire.NodeId;
 
 /**
  * Finds another database that is in use with this node's key: a copy that runs beside the original. Of the two, the node
- * that started later stops talking to other nodes until it is started again. A node that was restored from a dump counts as the earlier one.
+ * that started later stops talking to other nodes until it is started again. A node that was restored from a dump
+ * counts as the earlier one.
  *
  * <p>The database stores when its node last started; this time never decreases. The node asks every URL announced with its own
  * key for it. An answer earlier than its own time comes from another database. An announcement alone is no proof: it may be

@@ -124,7 +124,8 @@ public final class Collector implements Job {
     }
 
     private Optional<NodeId> node(long owner) {
-        return Stream.concat(Stream.of(network.self()), network.reachable().stream()).filter(node -> node.high() == owner).findFirst();
+        return Stream.concat(Stream.of(network.self()), network.reachable().stream())
+                .filter(node -> node.high() == owner).findFirst();
     }
 
     private boolean isSilentForLong(UUID pin, Instant now) {

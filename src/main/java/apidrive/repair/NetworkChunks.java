@@ -112,7 +112,8 @@ public final class NetworkChunks {
      * {@code object} is given with the root only, so that all nodes find the object by its hashes. Throws BUSY at once.
      */
     public CompletableFuture<Stored> submit(Chunk chunk, Wish wish, Optional<UUID> pin, Optional<StoredObject> object) {
-        return spreading.store(chunk, wish, pin, object).thenApply(stored -> new Stored(forClients(stored.info()), stored.holders()));
+        return spreading.store(chunk, wish, pin, object)
+                .thenApply(stored -> new Stored(forClients(stored.info()), stored.holders()));
     }
 
     /** Adds the pin to chunks, here and on the other nodes that have them; returns the chunks that no node has. */

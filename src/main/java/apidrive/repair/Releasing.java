@@ -33,7 +33,10 @@ public final class Releasing implements Job {
     private static final Duration SENDING = Duration.ofSeconds(2);
     private static final Duration SENDING_AGAIN = Duration.ofSeconds(10);
     private static final int TRIES = 30;  // after these, a node that fails no longer delays the next releases
-    /** Until this node knows whether another one has taken its place, with a restored directory that needs deleted files. */
+    /**
+     * Until this node knows whether another one has taken its place, with a restored directory that needs deleted
+     * files.
+     */
     private static final Duration STARTING = Duration.ofMinutes(1);
     private static final Duration FORGETTING = Duration.ofHours(1);
     private static final int FORGOTTEN = 1_000;  // rows a transaction
@@ -59,8 +62,8 @@ public final class Releasing implements Job {
      * {@code deleted} gets the ids of deleted chunks. If {@code isFull} is true, few slots are free, and pins are
      * released before their restore window ends. {@code executor} runs calls to peers.
      */
-    public Releasing(Releases releases, Network network, Peers peers, Consumer<Collection<ChunkId>> deleted, BooleanSupplier isFull,
-            InstantSource clock, InstantSource runningTime, Executor executor) {
+    public Releasing(Releases releases, Network network, Peers peers, Consumer<Collection<ChunkId>> deleted,
+            BooleanSupplier isFull, InstantSource clock, InstantSource runningTime, Executor executor) {
         this.network = network;
         this.peers = peers;
         this.releases = releases;
@@ -144,7 +147,8 @@ public final class Releasing implements Job {
 
     private boolean isSentToAll(List<UUID> pins) {
         CompletableFuture<?>[] calls = network.reachable().stream().filter(node -> !node.equals(network.self()))
-                .map(node -> CompletableFuture.runAsync(() -> peers.shelf(node).release(pins), executor)).toArray(CompletableFuture[]::new);
+                .map(node -> CompletableFuture.runAsync(() -> peers.shelf(node).release(pins), executor))
+                .toArray(CompletableFuture[]::new);
         try {
             CompletableFuture.allOf(calls).get(SENDING.toMillis(), TimeUnit.MILLISECONDS);
             return true;

@@ -136,7 +136,8 @@ final class RemoteShelf implements Shelf {
 
     @Override
     public Set<UUID> released(List<UUID> pins) {
-        byte[] answer = call.post(ShelfRoute.RELEASED, new ShelfWriter().pins(pins).parts(), pins.size() * ENTRY + FRAME);
+        byte[] answer = call.post(ShelfRoute.RELEASED, new ShelfWriter().pins(pins).parts(),
+                pins.size() * ENTRY + FRAME);
         return new HashSet<>(new ShelfReader(answer).pins(pins.size()));
     }
 

@@ -167,7 +167,8 @@ final class ShelfReader {
         ObjectDigests digests = ObjectDigests.of(bytes(ObjectDigests.SHA1_BYTES), bytes(ObjectDigests.SHA256_BYTES),
                 bytes(ObjectDigests.SHA512_BYTES));
         String mediaType = Label.of(text(), null).mediaType();
-        return new ObjectFields(size, digests, new Label(mediaType, Optional.of(text()).filter(name -> !name.isEmpty())));
+        return new ObjectFields(size, digests,
+                new Label(mediaType, Optional.of(text()).filter(name -> !name.isEmpty())));
     }
 
     private byte[] bytes(int length) {

@@ -98,7 +98,8 @@ public final class Spreading {
         return new Sending(fresh, lease, holders, network, delivery, receipts).to(targets, standIns, later);
     }
 
-    private CompletableFuture<Stored> keepAlone(Chunk chunk, Wish wish, Optional<UUID> pin, Optional<StoredObject> object) {
+    private CompletableFuture<Stored> keepAlone(Chunk chunk, Wish wish, Optional<UUID> pin,
+            Optional<StoredObject> object) {
         Put put = pin.map(one -> Put.pinned(chunk, wish.copies(), Set.of(), one, object))
                 .orElseGet(() -> Put.leased(chunk, wish.copies(), Set.of()));
         return own.keep(put).thenApply(result -> {

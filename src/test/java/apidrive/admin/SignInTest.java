@@ -179,7 +179,8 @@ class SignInTest {
         String token = caller.linkToken();
         String secret = token.substring(token.length() - SECRET_LENGTH);
 
-        assertThat(node.database().number("SELECT count(*) FROM apidrive.credential WHERE position('" + secret + "' IN hash) > 0"))
+        assertThat(node.database()
+                .number("SELECT count(*) FROM apidrive.credential WHERE position('" + secret + "' IN hash) > 0"))
                 .isZero();
         assertThat(node.database().number("SELECT count(*) FROM apidrive.credential WHERE hash = '"
                 + Secret.hash(secret) + "'")).isOne();

@@ -199,8 +199,10 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
             @Override
             public List<UUID> after(UUID after, int limit) {
                 synchronized (MemoryChunkStore.this) {
-                    return chunks.values().stream().flatMap(row -> row.pins().stream()).map(ChunkId::new).distinct().sorted()
-                            .filter(pin -> pin.compareTo(new ChunkId(after)) > 0).limit(limit).map(ChunkId::uuid).toList();
+                    return chunks.values().stream().flatMap(row -> row.pins().stream()).map(ChunkId::new)
+                            .distinct().sorted()
+                            .filter(pin -> pin.compareTo(new ChunkId(after)) > 0).limit(limit)
+                            .map(ChunkId::uuid).toList();
                 }
             }
 

@@ -83,7 +83,8 @@ public final class MemoryReleases implements Releases {
     @Override
     public void releaseDue(Instant now, int limit) {
         synchronized (chunks) {
-            List<UUID> due = pending.entrySet().stream().filter(one -> !one.getValue().isAfter(now)).map(Map.Entry::getKey).sorted()
+            List<UUID> due = pending.entrySet().stream().filter(one -> !one.getValue().isAfter(now))
+                    .map(Map.Entry::getKey).sorted()
                     .limit(limit).toList();
             due.forEach(pin -> {
                 pending.remove(pin);
@@ -103,11 +104,13 @@ public final class MemoryReleases implements Releases {
     @Override
     public Set<UUID> released(Collection<UUID> pins, Instant now, Instant runningTime) {
         synchronized (chunks) {
-            Set<UUID> unknown = pins.stream().filter(pin -> !rows.containsKey(pin) && !objects.contains(pin) && !pending.containsKey(pin))
+            Set<UUID> unknown = pins.stream()
+                    .filter(pin -> !rows.containsKey(pin) && !objects.contains(pin) && !pending.containsKey(pin))
                     .collect(Collectors.toCollection(TreeSet::new));
             unknownSince.keySet().removeIf(pin -> pins.contains(pin) && !unknown.contains(pin));
             unknown.forEach(pin -> unknownSince.putIfAbsent(pin, runningTime));
-            List<UUID> over = unknown.stream().filter(pin -> !unknownSince.get(pin).isAfter(runningTime.minus(UNKNOWN_KEPT))).toList();
+            List<UUID> over = unknown.stream()
+                    .filter(pin -> !unknownSince.get(pin).isAfter(runningTime.minus(UNKNOWN_KEPT))).toList();
             schedule(over, now);
             over.forEach(unknownSince::remove);
             return pins.stream().filter(rows::containsKey).collect(Collectors.toSet());
@@ -143,7 +146,8 @@ public final class MemoryReleases implements Releases {
             rows.replaceAll((pin, row) -> row.isSettled() || !row.searchAt().isAfter(latest) ? row
                     : new Row(pin, now, now, row.isSent(), false));
             List<UUID> past = rows.values().stream()
-                    .filter(row -> row.isSettled() && !row.releasedAt().isAfter(now.minus(REMEMBERED))).limit(limit).map(Row::pin).toList();
+                    .filter(row -> row.isSettled() && !row.releasedAt().isAfter(now.minus(REMEMBERED))).limit(limit)
+                    .map(Row::pin).toList();
             past.forEach(rows::remove);
             return past.size();
         }

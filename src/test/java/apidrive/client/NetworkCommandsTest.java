@@ -38,7 +38,8 @@ class NetworkCommandsTest {
         two = TestNode.start(LAB);
         Database database = new Database(one.database().runner());
         token = Files.writeString(folder.resolve("token"),
-                database.inTransaction(connection -> Credentials.create(connection, Credential.Draft.nodeToken("test", true)).text()) + "\n");
+                database.inTransaction(connection ->
+                        Credentials.create(connection, Credential.Draft.nodeToken("test", true)).text()) + "\n");
     }
 
     @AfterAll

@@ -26,8 +26,8 @@ import apidrive.wire.Document;
 class ReplicateTokenTest {
     private static final int CHUNKS = 20;
     private static final String COUNT = "SELECT count(*) FROM apidrive.chunk";
-    private static final Map<String, String> SETTINGS = Map.of("public-access", "read", "allow-private-peers", "true", "gossip-period",
-            "PT0.1S");
+    private static final Map<String, String> SETTINGS = Map.of("public-access", "read", "allow-private-peers", "true",
+            "gossip-period", "PT0.1S");
 
     @TempDir
     private Path folder;

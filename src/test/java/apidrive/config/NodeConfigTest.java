@@ -179,7 +179,8 @@ class NodeConfigTest {
         assertThat(config.network().key().orElseThrow().bytes()).asString().isEqualTo("0123456789abcdef\nghi");
         assertThat(config.network().allowPrivatePeers()).isTrue();
         assertThat(config.directory().node()).contains(first);
-        assertThat(NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_JOIN", token, "APIDRIVE_URL", first.toString()))).directory().node())
+        assertThat(NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_JOIN", token, "APIDRIVE_URL", first.toString())))
+                .directory().node())
                 .isEmpty();
         assertThat(JoinToken.hidden("http://a," + token + ",http://b")).isEqualTo("http://a,apidrive-join-…,http://b");
         assertThatThrownBy(() -> NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_JOIN", "apidrive-join-AAAA"))))

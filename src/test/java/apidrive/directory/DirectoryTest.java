@@ -121,7 +121,8 @@ class DirectoryTest {
         assertThat(database.number("""
                 SELECT count(*) FROM apidrive.content FULL JOIN (SELECT DISTINCT space, content FROM apidrive.version) AS used
                        USING (space, content) WHERE root IS NULL""")).as("versions without content").isZero();
-        assertThat(database.number("SELECT count(*) FROM apidrive.pending_release JOIN apidrive.content ON content = pin"))
+        assertThat(database.number("SELECT count(*) FROM apidrive.pending_release JOIN apidrive.content ON content = "
+                + "pin"))
                 .as("released contents that are still there").isZero();
         assertThat(database.number("""
                 SELECT (SELECT count(*) FROM apidrive.pending_release) + (SELECT count(*) FROM apidrive.content)

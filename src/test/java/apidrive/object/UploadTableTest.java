@@ -46,7 +46,8 @@ class UploadTableTest {
         assertThat(uploads.deleteExpired(NOON.plusSeconds(3), 3)).isEqualTo(3);
         assertThat(uploads.deleteExpired(NOON.plusSeconds(3), 3)).isOne();
         assertThat(database.texts("SELECT pin::text FROM apidrive.pending_release ORDER BY pin"))
-                .containsExactly(new UUID(0, 0).toString(), new UUID(1, 1).toString(), new UUID(2, 2).toString(), new UUID(3, 3).toString());
+                .containsExactly(new UUID(0, 0).toString(), new UUID(1, 1).toString(), new UUID(2, 2).toString(),
+                        new UUID(3, 3).toString());
         assertThat(uploads.find(digest(4), NOON.plusSeconds(3))).isNotNull();
     }
 
@@ -114,7 +115,8 @@ class UploadTableTest {
 
     private static UploadTable.Row pinned(UUID pin, Instant expiresAt) {
         UploadTable.Row row = upload(0, expiresAt);
-        return new UploadTable.Row(row.upload(), row.label(), row.wish(), row.state(), row.createdAt(), Optional.of(pin), Uploader.unknown());
+        return new UploadTable.Row(row.upload(), row.label(), row.wish(), row.state(), row.createdAt(),
+                Optional.of(pin), Uploader.unknown());
     }
 
     private static StoredObject object(int number, Label label) {

@@ -44,8 +44,8 @@ class PeerRobustnessTest {
             Envelope thief = envelope(own);
             byte[] body = Format.BSON.write(new Document());
             for (Envelope sender : List.of(stranger, thief)) {
-                Map<String, String> fields = sender.seal("/api/peer/delete-object", Optional.of(own.id()), sender.time(),
-                        Envelope.digest(List.of(ByteBuffer.wrap(body))));
+                Map<String, String> fields = sender.seal("/api/peer/delete-object", Optional.of(own.id()),
+                        sender.time(), Envelope.digest(List.of(ByteBuffer.wrap(body))));
                 fields.put(Envelope.SENDER, thief.seal("", Optional.empty(), 0, "").get(Envelope.SENDER));
                 HttpRequest.Builder call = HttpRequest.newBuilder(node.uri("/api/peer/delete-object"))
                         .POST(BodyPublishers.ofByteArray(body));

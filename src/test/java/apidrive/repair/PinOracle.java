@@ -158,7 +158,8 @@ final class PinOracle {
      * its disk.
      */
     boolean hasMissedRelease(SimulatedNode node) {
-        return books.values().stream().anyMatch(book -> isReleased(book) && (book.owner.isGone || !book.owner.disk.knowsRelease(book.pin))
+        return books.values().stream()
+                .anyMatch(book -> isReleased(book) && (book.owner.isGone || !book.owner.disk.knowsRelease(book.pin))
                 && book.chunks.stream().anyMatch(chunk -> node.disk.pins(chunk.id()).contains(book.pin)));
     }
 

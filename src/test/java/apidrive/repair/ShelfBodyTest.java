@@ -41,7 +41,8 @@ class ShelfBodyTest {
     @Test
     void replicas_come_back_as_they_were() {
         Chunk root = chunk(300);
-        StoredObject object = new StoredObject(root.digest(), 300, ObjectDigests.of(new byte[20], new byte[32], new byte[64]),
+        StoredObject object = new StoredObject(root.digest(), 300,
+                ObjectDigests.of(new byte[20], new byte[32], new byte[64]),
                 new Label("text/plain; charset=utf-8", Optional.of("ä b.txt")));
         Replica kept = Replica.ofKept(root, 3, Duration.ofDays(30)).with(Set.of(uuid(), uuid()), Optional.of(object));
         Replica fresh = fresh(chunk(65_536), Duration.ofSeconds(1), List.of(new NodeId(uuid()), new NodeId(uuid())));
@@ -189,6 +190,7 @@ class ShelfBodyTest {
     }
 
     private Replica fresh(Chunk chunk, Duration left, List<NodeId> owed) {
-        return Replica.ofFresh(new Fresh(chunk, new Wish(8, 2), Optional.of(uuid()), Optional.empty(), Instant.EPOCH), left, owed);
+        return Replica.ofFresh(new Fresh(chunk, new Wish(8, 2), Optional.of(uuid()), Optional.empty(), Instant.EPOCH),
+                left, owed);
     }
 }

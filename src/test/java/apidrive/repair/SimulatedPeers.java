@@ -37,7 +37,8 @@ final class SimulatedPeers implements Peers {
     public Shelf shelf(NodeId node) {
         return new RemoteShelf((route, body, mostBytes) -> {
             byte[] joined = Parts.joined(body);
-            return post(world.node(node), new Request(route.name(), life -> route.answer(life.shelf(), caller.node.id, joined)), mostBytes);
+            return post(world.node(node),
+                    new Request(route.name(), life -> route.answer(life.shelf(), caller.node.id, joined)), mostBytes);
         });
     }
 

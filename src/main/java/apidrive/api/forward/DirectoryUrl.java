@@ -12,8 +12,8 @@ import apidrive.sql.Sql;
 import apidrive.wire.NodeId;
 
 /**
- * The URL of the node that has the directory. This node remembers the id of that node, so it finds the directory again after it was restored
- * at another URL. Thread-safe.
+ * The URL of the node that has the directory. This node remembers the id of that node, so it finds the directory again
+ * after it was restored at another URL. Thread-safe.
  */
 public final class DirectoryUrl implements Supplier<URI> {
     private static final String SAVED = "SELECT directory FROM apidrive.node";
@@ -47,7 +47,8 @@ public final class DirectoryUrl implements Supplier<URI> {
             database.autocommit(connection -> Sql.run(connection, SAVE, found.get().uuid()));
             return found;
         }
-        return database.autocommit(connection -> Sql.first(connection, SAVED, row -> Optional.ofNullable(row.getObject(1, UUID.class))))
+        return database.autocommit(connection ->
+                Sql.first(connection, SAVED, row -> Optional.ofNullable(row.getObject(1, UUID.class))))
                 .orElseThrow().map(NodeId::new);
     }
 }

@@ -39,7 +39,8 @@ public final class Contents {
     private final boolean deletedStays;
 
     /** If {@code deletedStays}, bytes that were deleted cannot be stored again. */
-    public Contents(Files files, Directory directory, Listing listing, ObjectReader reader, Marks marks, boolean deletedStays) {
+    public Contents(Files files, Directory directory, Listing listing, ObjectReader reader, Marks marks,
+            boolean deletedStays) {
         this.files = files;
         this.directory = directory;
         this.listing = listing;
@@ -57,7 +58,8 @@ public final class Contents {
         requireAllowed(mark);
         return mark.isPresent() ? Optional.empty()
                 : files.find(path(sha512), caller).map(Contents::content).or(() -> reader.openByHash(sha512).map(open ->
-                        new Content(FileNames.plain(open.object().label().fileName().orElse("")), open.object(), Instant.EPOCH)));
+                        new Content(FileNames.plain(open.object().label().fileName().orElse("")), open.object(),
+                                Instant.EPOCH)));
     }
 
     /** Whether the bytes were deleted or are marked, so that no client gets them. */

@@ -120,7 +120,8 @@ public final class DtfcDoor implements Door {
     /** {@code elsewhere} finds bytes that no node has. */
     private Answer read(Address address, HttpServletRequest request, Function<String, Optional<Content>> elsewhere) throws IOException {
         if (address.sha512().isEmpty()) {
-            Optional<Content> named = address.has(LOOK_UP) ? contents.named(address.first(), storing.caller(request)) : Optional.empty();
+            Optional<Content> named = address.has(LOOK_UP) ? contents.named(address.first(), storing.caller(request))
+                    : Optional.empty();
             return named.map(Stub::of).orElseGet(Refused::notFound);
         }
         String sha512 = address.sha512().get();
@@ -136,6 +137,7 @@ public final class DtfcDoor implements Door {
 
     private Answer delete(Address address, HttpServletRequest request) {
         boolean isMeant = address.option().isEmpty() || address.has(EVERYWHERE);
-        return address.sha512().filter(hash -> isMeant).flatMap(hash -> storing.delete(hash, request)).map(Stub::deleted).orElseGet(Refused::notFound);
+        return address.sha512().filter(hash -> isMeant).flatMap(hash -> storing.delete(hash, request))
+                .map(Stub::deleted).orElseGet(Refused::notFound);
     }
 }

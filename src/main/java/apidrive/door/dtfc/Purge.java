@@ -81,6 +81,7 @@ public final class Purge {
             line = tracked.next();
         }
         long removed = found.stream().limit(most).filter(hash -> contents.purge(hash, before, administrator)).count();
-        return new Outcome(tracked.count(), untracked, removed, List.copyOf(found.subList(0, Math.min(SHOWN, found.size()))));
+        return new Outcome(tracked.count(), untracked, removed,
+                List.copyOf(found.subList(0, Math.min(SHOWN, found.size()))));
     }
 }

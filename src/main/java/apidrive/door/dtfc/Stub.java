@@ -35,7 +35,8 @@ final class Stub {
     }
 
     private static Document described(Document document, Content content, String type) {
-        return document.with("sha512", content.sha512()).with("filename", content.fileName()).with("length", content.object().size())
+        return document.with("sha512", content.sha512()).with("filename", content.fileName())
+                .with("length", content.object().size())
                 .with("content_type", type);
     }
 

@@ -13,8 +13,8 @@ import java.util.Map;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
- * The metadata of a file, as fields of a header: {@code Apidrive-Meta-Colour: red} is the member {@code colour}. Field values are
- * ASCII; other characters, and the percent sign, are percent-encoded UTF-8 (RFC 3986 §2.1).
+ * The metadata of a file, as fields of a header: {@code Apidrive-Meta-Colour: red} is the member {@code colour}. Field
+ * values are ASCII; other characters, and the percent sign, are percent-encoded UTF-8 (RFC 3986 §2.1).
  */
 public final class NameFields {
     private static final String META = "apidrive-meta-";

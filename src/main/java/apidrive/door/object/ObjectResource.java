@@ -163,8 +163,8 @@ public final class ObjectResource {
         writer.requireAllowed(request.length(), request.condition());
         admission.foresee(sender, ObjectWriter.chunks(Math.max(0, request.length())));
         NewUploader client = NewUploader.of(sender, authenticator);
-        ObjectPins.Stored stored = writer.write(body, request.condition(), request.label(), wish, () -> admission.admit(sender),
-                pins.keeper(lifetime, client.uploader()));
+        ObjectPins.Stored stored = writer.write(body, request.condition(), request.label(), wish,
+                () -> admission.admit(sender), pins.keeper(lifetime, client.uploader()));
         StoredObject object = stored.object();
         return Response.status(Response.Status.CREATED)
                 .entity(ObjectDocument.of(object).with("EndsAt", stored.endsAt().orElse(null))).tag(Serving.tag(object))

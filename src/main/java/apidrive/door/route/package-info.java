@@ -7,8 +7,8 @@
  * take an address with a path work there. On a port that the settings give to doors there is nothing else, so that a firewall can
  * tell uploads from downloads as it could with the originals.
  *
- * <p>What nobody claims at the shared root, and is not this node's own, the dtfc door refuses as the original did. Each request
- * passes the {@link apidrive.api.auth.Authenticator} before its door sees it; a door words the refusal.
+ * <p>What nobody claims at the shared root, and is not this node's own, the dtfc door refuses as the original did. Each
+ * request passes the {@link apidrive.api.auth.Authenticator} before its door sees it; a door words the refusal.
  *
  * <p>Servlet mappings were ruled out: they know neither verbs nor shapes, and a path that two systems share (a PUT of any name is one
  * system's, a GET of some names another's) would need a servlet that does again what this filter does. So were virtual hosts and a

@@ -33,8 +33,8 @@ import apidrive.repair.NetworkChunks;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
- * The blobs of SOS clients: files in the space {@code sos}, whose names are the ids. A SHA-1 is also the id of any other public object with
- * these bytes. Thread-safe.
+ * The blobs of SOS clients: files in the space {@code sos}, whose names are the ids. A SHA-1 is also the id of any
+ * other public object with these bytes. Thread-safe.
  */
 public final class Blobs {
     private static final String SPACE = "sos";
@@ -43,8 +43,8 @@ public final class Blobs {
     private static final Pattern SHA1 = Pattern.compile("[0-9a-f]{40}");
 
     /** The objects that blobs are written and read with. */
-    public record Parts(Files files, Directory directory, Listing listing, ObjectWriter writer, ObjectReader reader, Handout handout,
-            NetworkChunks chunks, ClientAddresses addresses) {
+    public record Parts(Files files, Directory directory, Listing listing, ObjectWriter writer, ObjectReader reader,
+            Handout handout, NetworkChunks chunks, ClientAddresses addresses) {
     }
 
     /** A blob that was stored. */
@@ -72,15 +72,16 @@ public final class Blobs {
     }
 
     /**
-     * Stores the body of a request under an id; if that is empty, under its SHA-1. Throws IOException if the body breaks off,
-     * DIGEST_MISMATCH, and what storing an object throws.
+     * Stores the body of a request under an id; if that is empty, under its SHA-1. Throws IOException if the body
+     * breaks off, DIGEST_MISMATCH, and what storing an object throws.
      */
     Stored put(Optional<String> id, HttpServletRequest request) throws IOException {
         Map<String, String> metadata = Metadata.of(request);
         Condition condition = isStrict ? id.filter(Blobs::isSha1).map(Condition::ofSha1).orElse(Condition.NONE) : Condition.NONE;
         parts.writer().requireAllowed(request.getContentLengthLong(), condition);
         admission.foresee(request, ObjectWriter.chunks(Math.max(0, request.getContentLengthLong())));
-        Written written = parts.files().put(object -> path(id.orElse(object.digests().sha1())), caller(request), Precondition.NONE,
+        Written written = parts.files()
+                .put(object -> path(id.orElse(object.digests().sha1())), caller(request), Precondition.NONE,
                 new Files.Upload(request.getInputStream(), request.getContentLengthLong(), Metadata.label(metadata),
                         metadata, condition,
                         parts.chunks().wish(null, null), () -> admission.admit(request)));
@@ -95,10 +96,12 @@ public final class Blobs {
         if (found.isPresent()) {
             FileVersion file = found.get();
             return Optional.of(parts.handout().of(parts.reader().open(file.object()),
-                    Label.of(file.object().label().mediaType(), null), file.modifiedAt(), Metadata.fields(file.metadata()), request));
+                    Label.of(file.object().label().mediaType(), null), file.modifiedAt(),
+                    Metadata.fields(file.metadata()), request));
         }
         Optional<OpenObject> other = isSha1(id) ? parts.reader().openByHash(id) : Optional.empty();
-        return other.map(object -> parts.handout().of(object, object.object().label(), Instant.EPOCH, Map.of(), request));
+        return other.map(object ->
+                parts.handout().of(object, object.object().label(), Instant.EPOCH, Map.of(), request));
     }
 
     /** Deletes a blob; returns false if there is none. Other files with the same bytes stay. */
@@ -117,7 +120,8 @@ public final class Blobs {
     /** Returns all ids in order. */
     IdList list(HttpServletRequest request) {
         Caller caller = caller(request);
-        return new IdList(after -> parts.listing().page(ALL, caller, new Listing.Question("", after, IdList.PAGE, false)),
+        return new IdList(after ->
+                parts.listing().page(ALL, caller, new Listing.Question("", after, IdList.PAGE, false)),
                 places.take());
     }
 

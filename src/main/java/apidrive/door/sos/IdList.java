@@ -39,7 +39,8 @@ final class IdList {
             for (Listing.Page page = first; page != null; page = page.next().map(pages).orElse(null)) {
                 StringBuilder text = new StringBuilder();
                 for (Entry entry : page.entries()) {
-                    text.append(before).append('"').append(entry.name()).append('"');  // letters and digits: nothing to escape
+                    // letters and digits: nothing to escape
+                    text.append(before).append('"').append(entry.name()).append('"');
                     before = ",";
                 }
                 out.write(text.toString().getBytes(StandardCharsets.US_ASCII));

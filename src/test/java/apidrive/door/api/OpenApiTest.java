@@ -53,7 +53,8 @@ class OpenApiTest {
         assertThat(parsed.getOpenAPI().getOpenapi()).isEqualTo("3.1.0");
         TreeSet<String> described = new TreeSet<>();
         parsed.getOpenAPI().getPaths().forEach((path, item) -> item.readOperationsMap().forEach((verb, operation) ->
-                described.add(route(verb.name(), path, path.startsWith("/api/admin") && operation.getSecurity() != null))));
+                described.add(route(verb.name(), path, path.startsWith("/api/admin")
+                        && operation.getSecurity() != null))));
         assertThat(described).isEqualTo(routes());
     }
 

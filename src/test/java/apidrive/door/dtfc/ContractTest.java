@@ -181,7 +181,8 @@ class ContractTest {
         HttpResponse<byte[]> got = web.call("GET", "/" + hash, null);
         assertThat(header(got, "Content-Disposition")).isEqualTo("attachment; filename=\"last-one.md\"");
         assertThat(type(got)).isEqualTo("text/x-markdown; charset=utf-8");
-        assertThat(node.database().number("SELECT count(*) FROM apidrive.version JOIN apidrive.entry USING (space, entry)"
+        assertThat(node.database()
+                .number("SELECT count(*) FROM apidrive.version JOIN apidrive.entry USING (space, entry)"
                 + " WHERE key = '" + hash + "'")).as("versions").isOne();
         web.call("DELETE", "/" + hash, null);
         assertThat(node.database().number("SELECT count(*) FROM apidrive.dtfc_name WHERE sha512 = '\\x" + hash + "'"))

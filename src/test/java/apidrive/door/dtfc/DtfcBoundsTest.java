@@ -176,7 +176,8 @@ class DtfcBoundsTest {
             byte[] others = random(150_001);
             byte[] root = lyingRoot(web, others, hash);
             node.database().execute("UPDATE apidrive.content SET root = '\\x" + Chunk.of(root).digest() + "',"
-                    + " size = 150001, sha1 = decode(repeat('00', 20), 'hex'), sha256 = decode(repeat('00', 32), 'hex')");
+                    + " size = 150001, sha1 = decode(repeat('00', 20), 'hex'), sha256 = decode(repeat('00', 32), "
+                    + "'hex')");
 
             assertThatThrownBy(() -> web.call("GET", "/" + hash, null)).isInstanceOf(RuntimeException.class);
             String answer = raw(node, "GET /" + hash + " HTTP/1.1\r\nHost: x\r\n");

@@ -155,7 +155,8 @@ class PurgeTest {
     /** Everything was stored so much earlier. */
     private void age(String duration) {
         for (String table : List.of("entry", "version")) {
-            node.database().execute("UPDATE apidrive." + table + " SET modified_at = modified_at - interval '" + duration
+            node.database().execute("UPDATE apidrive." + table + " SET modified_at = modified_at - interval '"
+                    + duration
                     + "'");
         }
     }

@@ -135,7 +135,8 @@ class WriteTokensTest {
         String token = admin.token("token");
         assertThat(web.call("PUT", "/api/drive/chunk", DATA, "Authorization", proof("Bearer", token)).statusCode()).isEqualTo(200);
         assertThat(web.call("GET", "/api/admin/tokens", null, "Authorization", proof("Bearer", token)).statusCode()).isEqualTo(200);
-        assertThat(web.call("GET", "/api/admin/tokens", null, "Authorization", proof("Bearer", writer)).statusCode()).isEqualTo(403);
+        assertThat(web.call("GET", "/api/admin/tokens", null, "Authorization", proof("Bearer", writer)).statusCode())
+                .isEqualTo(403);
         byte[] signIn = ("{\"Token\":\"" + writer + "\"}").getBytes(UTF_8);
         assertThat(web.call("POST", "/api/admin/session", signIn, "Content-Type", "application/json").statusCode()).isEqualTo(401);
         admin.signedIn();
@@ -157,7 +158,8 @@ class WriteTokensTest {
         String secret = writer.substring(42);
         assertThat(node.database().number("SELECT count(*) FROM apidrive.credential"
                 + " WHERE NOT administers AND hash = '" + Secret.hash(secret) + "'")).isPositive();
-        assertThat(node.database().number("SELECT count(*) FROM apidrive.credential t WHERE t::text LIKE '%" + secret + "%'")).isZero();
+        assertThat(node.database()
+                .number("SELECT count(*) FROM apidrive.credential t WHERE t::text LIKE '%" + secret + "%'")).isZero();
         assertThat(node.database().number("SELECT count(*) FROM apidrive.audit a WHERE a::text LIKE '%" + secret + "%'")).isZero();
     }
 
