@@ -57,7 +57,8 @@ class FileCommandsTest {
 
         Cli.Run up = run("cp", "-r", photos, "drive:/round/");
         assertThat(up.code()).as(up.err()).isZero();
-        assertThat(run("cp", "-r", photos, "drive:/round/").err()).startsWith("0 copied, 0 B in");
+        assertThat(up.err()).contains("drive:/ is the public space");
+        assertThat(run("cp", "-r", photos, "drive:@public/round/").err()).startsWith("0 copied, 0 B in");
         Files.writeString(Files.createDirectories(folder.resolve("back/photos")).resolve("~"), "changed");
         Cli.Run down = run("cp", "-r", "drive:/round/photos", folder.resolve("back"));
 
@@ -126,7 +127,8 @@ class FileCommandsTest {
         String upload = Web.header(new Web(node).call("POST", "/api/drive/upload", Arrays.copyOf(data, 5_000_000),
                 "Tus-Resumable", "1.0.0", "Upload-Length", "20000000", "Content-Type",
                 "application/offset+octet-stream"), "Location");
-        Path journal = UserFolders.unfinished("upload", node.uri("").toString(), film.toRealPath().toString());
+        Path journal = UserFolders.unfinished("upload", node.uri("").toString(), film.toRealPath().toString(),
+                "drive:/films/film.bin");
         Files.createDirectories(journal.getParent());
         long changed = Files.getLastModifiedTime(film).toMillis();
         Files.writeString(journal, node.uri(upload) + "\n20000000 " + changed + "\n");
