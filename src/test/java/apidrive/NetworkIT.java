@@ -30,7 +30,7 @@ import apidrive.wire.Format;
 
 /** Real nodes on loopback, each with a database of its own, that find and lose each other. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class NetworkTest {
+class NetworkIT {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     @TempDir

@@ -35,7 +35,7 @@ import apidrive.wire.Format;
 
 /** Logins, spaces and shares on real nodes that are closed to the public. */
 @Timeout(120)
-class LoginTest {
+class LoginIT {
     private static final String CONFIG = "XDG_CONFIG_HOME";
     private static final String PASSWORD = " correct hörse battery ";
     private static final int LARGE = (16 << 20) + 1;  // the smallest file that cp uploads resumably

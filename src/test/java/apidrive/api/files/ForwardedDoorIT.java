@@ -30,7 +30,7 @@ import apidrive.wire.Document;
 
 /** SOS and dtfc at a node that joined by a token: it forwards their requests to the node that has the directory. */
 @Timeout(120)
-class ForwardedDoorTest {
+class ForwardedDoorIT {
     private static final byte[] DATA = random(3_000_000);
     private static final List<String> FIELDS = List.of("Content-Type", "Content-Length", "Content-Range",
             "Content-Disposition", "ETag", "Last-Modified", "X-Colour", "X-Content-Type-Options");

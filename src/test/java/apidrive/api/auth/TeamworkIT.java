@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>{@code -Dapidrive-test.minutes=60} runs for an hour at a gentle pace; {@code -Dapidrive-test.seed} repeats a run.
  */
-class TeamworkTest {
+class TeamworkIT {
     private static final List<String> PEOPLE = List.of("ada", "ben", "cy");
     private static final int MINUTES = Integer.getInteger("apidrive-test.minutes", 0);
     private static final Duration PAUSE = Duration.ofMillis(250);

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Three nodes of a closed network with the files and folders of the first: the second uses its database, and the third,
  * which joined by a token, forwards requests to it.
  */
-class SharedDirectoryTest {
+class SharedDirectoryIT {
     private static final String PATH = "/api/drive/files/public/";
     private static final String[] SECRET = {"Apidrive-Secret", "a-secret-that-is-long-enough-for-this-test-0"};
 

@@ -19,7 +19,7 @@ import apidrive.wire.Document;
 
 /** Objects that clients store through one node, and read or delete through others. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class ObjectNetworkTest {
+class ObjectNetworkIT {
     private static final String PATH = "/api/drive/object";
     private static TestNetwork network;
 
