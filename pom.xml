@@ -170,6 +170,11 @@
       <artifactId>nimbus-jose-jwt</artifactId>
       <version>10.10</version>
     </dependency>
+    <dependency>
+      <groupId>org.apache.james</groupId>
+      <artifactId>apache-mime4j-core</artifactId>
+      <version>0.8.15</version>
+    </dependency>
     <!-- What files are by their names, and what pictures, sound and films tell of themselves -->
     <dependency>
       <groupId>org.apache.tika</groupId>

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 /** The file name of an object in the field Content-Disposition (RFC 6266), in any letters (RFC 8187). */
 public final class Disposition {
     private static final Pattern PARAMETER = Pattern.compile(
-            ";\\s*([!#$%&'*+.^_`|~0-9A-Za-z-]+)\\s*=\\s*(\"((?:[^\"\\\\]|\\\\.)*)\"|[^\\s;\"]*)");
+            ";\\s*([!#$%&'*+.^_`|~0-9A-Za-z-]+)\\s*=\\s*(\"((?:[^\"\\\\]++|\\\\.)*+)\"|[^\\s;\"]*)");
     private static final Pattern EXTENDED = Pattern.compile("([A-Za-z0-9!#$%&+^_`{}~-]+)'[A-Za-z0-9-]*'(.*)");
     /** The characters that stand for themselves: attr-char of RFC 8187. */
     private static final String PLAIN = "!#$&+.^_`|~0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ-";

@@ -14,6 +14,11 @@ public record ForwardedDoor(Door door, DirectoryProxy proxy) implements Door {
     }
 
     @Override
+    public boolean authenticatesItself() {
+        return door.authenticatesItself();
+    }
+
+    @Override
     public boolean claims(String verb, String path) {
         return door.claims(verb, path);
     }

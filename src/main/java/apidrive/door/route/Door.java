@@ -8,6 +8,11 @@ import jakarta.servlet.http.HttpServletRequest;
 public interface Door {
     DoorName name();
 
+    /** Whether the protocol has its own credentials, and applies the node's public access itself. */
+    default boolean authenticatesItself() {
+        return false;
+    }
+
     /** Whether a request is this door's where it stands beside others, by its verb and its path, which begins with a slash. */
     boolean claims(String verb, String path);
 

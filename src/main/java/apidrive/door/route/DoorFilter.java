@@ -93,7 +93,9 @@ public final class DoorFilter extends HttpFilter {
 
     private Answer answered(Way way, HttpServletRequest request) {
         try {
-            authenticator.requireSignInUnlessPublic(request);
+            if (!way.door().authenticatesItself()) {
+                authenticator.requireSignInUnlessPublic(request);
+            }
         } catch (RuntimeException e) {
             return way.door().refusal(e, request);
         }
