@@ -9,6 +9,8 @@ CREATE TABLE apidrive.space (
     account      uuid             UNIQUE REFERENCES apidrive.account,
     quota        bigint           CHECK (quota >= 0),
     used         bigint           CHECK (used >= 0),
+    copies       integer          CHECK (copies BETWEEN 1 AND 8),
+    compresses   boolean          NOT NULL DEFAULT false,
     CHECK ((account IS NULL) = (name IN ('public', 'sos', 'dtfc'))),
     CHECK ((quota IS NULL) = (used IS NULL))
 );
@@ -19,6 +21,8 @@ COMMENT ON COLUMN apidrive.space.name IS 'First part of the path of each file in
 COMMENT ON COLUMN apidrive.space.max_versions IS 'Versions that are kept of each file, the current one included';
 COMMENT ON COLUMN apidrive.space.created_at IS 'When the space was created';
 COMMENT ON COLUMN apidrive.space.account IS 'Account or group that owns this private space; null: a public space';
+COMMENT ON COLUMN apidrive.space.copies IS 'Copies of new files, unless the client asks for others; null: the default';
+COMMENT ON COLUMN apidrive.space.compresses IS 'Whether new files are compressed before they are encrypted';
 COMMENT ON COLUMN apidrive.space.quota IS 'Limit for the bytes of all contents; null: none';
 COMMENT ON COLUMN apidrive.space.used IS
     'Bytes of all contents; null without a quota, so that writers need not wait for this row';
@@ -62,6 +66,9 @@ CREATE TABLE apidrive.content (
     sha512    bytea       NOT NULL CHECK (octet_length(sha512) = 64),
     stored_at timestamptz NOT NULL,
     aes_key   bytea       CHECK (octet_length(aes_key) = 32),
+    md5       bytea       CHECK (octet_length(md5) = 16),
+    deflated  boolean     NOT NULL DEFAULT false,
+    CHECK ((aes_key IS NULL) = (md5 IS NULL)),
     PRIMARY KEY (space, content)
 );
 
@@ -78,6 +85,8 @@ COMMENT ON COLUMN apidrive.content.sha1 IS 'SHA-1 of the bytes';
 COMMENT ON COLUMN apidrive.content.sha256 IS 'SHA-256 of the bytes';
 COMMENT ON COLUMN apidrive.content.sha512 IS 'SHA-512 of the bytes';
 COMMENT ON COLUMN apidrive.content.stored_at IS 'When the bytes were stored';
+COMMENT ON COLUMN apidrive.content.md5 IS 'MD5 of the bytes, for protocols that show it; null in public spaces';
+COMMENT ON COLUMN apidrive.content.deflated IS 'Whether the bytes were compressed before they were encrypted';
 COMMENT ON COLUMN apidrive.content.aes_key IS
     'AES-256-CTR key of the chunks; null in public spaces. The hashes are those of the plain bytes';
 

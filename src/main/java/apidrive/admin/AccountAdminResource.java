@@ -113,7 +113,7 @@ public final class AccountAdminResource {
     @Path("spaces/{name}")
     @Consumes(Format.JSON_TYPE)
     public void setQuota(@PathParam("name") String name, Document body, @Context HttpServletRequest request) {
-        if (body.members().keySet().stream().noneMatch("Quota"::equalsIgnoreCase)) {
+        if (!new Fields(body).has("Quota")) {
             throw MALFORMED.because("Quota is missing; send null to remove the quota");
         }
         spaces.setQuota(name, new Fields(body).number("Quota", 0, Long.MAX_VALUE), Gate.actor(request));

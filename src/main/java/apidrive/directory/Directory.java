@@ -85,10 +85,15 @@ public final class Directory {
         });
     }
 
+    /** Returns how a space stores new files. Throws NOT_FOUND. */
+    public SpaceSettings settings(String space) {
+        return new Spaces(database).settings(space);
+    }
+
     /** Writes a file, and creates the folders that are missing. */
     public Written put(FilePath path, Caller caller, Precondition condition, Draft draft) {
         requireFile(path);
-        if (path.isPublic() == draft.key().isPresent()) {
+        if (path.isPublic() == draft.encrypted().isPresent()) {
             throw new IllegalArgumentException("contents have a key in private spaces, and only there");
         }
         return change(path, false, caller, change -> {

@@ -6,22 +6,22 @@ import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.manifest.StoredObject;
-import apidrive.object.ContentKey;
 
 /**
  * A version that is to be written.
  *
- * @param content the pin that all chunks of the object have already
- * @param object  the root of the stored bytes, and the hashes of the plain bytes
- * @param key     key of the stored bytes; empty in a public space
+ * @param content   the pin that all chunks of the object have already
+ * @param object    the root of the stored bytes, and the size and hashes of the plain bytes
+ * @param encrypted empty in a public space
  */
-public record Draft(UUID content, StoredObject object, Optional<ContentKey> key, Map<String, String> metadata) {
+public record Draft(UUID content, StoredObject object, Optional<PrivateContent> encrypted,
+        Map<String, String> metadata) {
     static Draft of(FileRows.Stored stored) {
         FileVersion version = stored.version();
-        return new Draft(stored.content(), version.object(), version.key(), version.metadata());
+        return new Draft(stored.content(), version.object(), version.encrypted(), version.metadata());
     }
 
     FileVersion version(int number, Instant now) {
-        return new FileVersion(number, object, key, metadata, now);
+        return new FileVersion(number, object, encrypted, metadata, now);
     }
 }

@@ -21,6 +21,7 @@ import apidrive.chunk.PostgresReleases;
 import apidrive.manifest.Label;
 import apidrive.manifest.ObjectDigests;
 import apidrive.manifest.StoredObject;
+import apidrive.object.ContentEncoding;
 import apidrive.object.ContentKey;
 import apidrive.sql.Instants;
 import apidrive.sql.Sql;
@@ -37,14 +38,15 @@ final class FileRows {
     static final String COLUMNS = """
             version.version, root, size, sha1, sha256, sha512, media_type, metadata::text,
             version.modified_at,
-            content, aes_key""";
+            content, aes_key, deflated, md5""";
 
     private static final String VERSION = """
             SELECT %s FROM apidrive.version JOIN apidrive.content USING (space, content)
              WHERE space = ? AND entry = ? AND version = ?""".formatted(COLUMNS);
     private static final String INSERT_CONTENT = """
-            INSERT INTO apidrive.content (space, content, root, size, sha1, sha256, sha512, stored_at, aes_key)
-            SELECT ?, ?, ?, ?, ?, ?, ?, ?, ? WHERE NOT EXISTS (SELECT FROM apidrive.content WHERE content = ?)""";
+            INSERT INTO apidrive.content (space, content, root, size, sha1, sha256, sha512, stored_at, aes_key, md5,
+                                          deflated)
+            SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ? WHERE NOT EXISTS (SELECT FROM apidrive.content WHERE content = ?)""";
     private static final String INSERT_VERSION = """
             INSERT INTO apidrive.version (space, entry, version, content, media_type, metadata, modified_at)
             VALUES (?, ?, ?, ?, ?, ?::jsonb, ?)""";
@@ -84,8 +86,11 @@ final class FileRows {
         StoredObject object = new StoredObject(Digest.ofBytes(row.getBytes(first + 1)), row.getLong(first + 2),
                 ObjectDigests.of(row.getBytes(first + 3), row.getBytes(first + 4), row.getBytes(first + 5)),
                 new Label(row.getString(first + 6), Optional.of(name)));
-        Optional<ContentKey> key = Optional.ofNullable(row.getBytes(first + 10)).map(ContentKey::new);
-        return new Stored(new FileVersion(row.getInt(first), object, key, metadata(row.getString(first + 7)),
+        byte[] key = row.getBytes(first + 10);
+        Optional<PrivateContent> encrypted = key == null ? Optional.empty() : Optional.of(new PrivateContent(
+                new ContentEncoding(new ContentKey(key), row.getBoolean(first + 11)),
+                HexFormat.of().formatHex(row.getBytes(first + 12))));
+        return new Stored(new FileVersion(row.getInt(first), object, encrypted, metadata(row.getString(first + 7)),
                 Instants.instant(row, first + 8)), row.getObject(first + 9, UUID.class));
     }
 
@@ -99,10 +104,13 @@ final class FileRows {
         UUID pin = draft.content();
         StoredObject object = draft.object();
         HexFormat hex = HexFormat.of();
+        Optional<ContentEncoding> encoding = draft.encrypted().map(PrivateContent::encoding);
         int rows = Sql.run(connection, INSERT_CONTENT, space, pin, object.root().bytes(), object.size(),
                 hex.parseHex(object.digests().sha1()),
                 hex.parseHex(object.digests().sha256()), hex.parseHex(object.digests().sha512()), now,
-                draft.key().map(ContentKey::bytes).orElse(null), pin);
+                encoding.map(one -> one.key().bytes()).orElse(null),
+                draft.encrypted().map(one -> hex.parseHex(one.md5())).orElse(null),
+                encoding.filter(ContentEncoding::isCompressed).isPresent(), pin);
         if (rows == 0) {
             throw BUSY.because("the node chose an id that is in use; try again", RETRY);
         }

@@ -51,6 +51,10 @@ public final class Spaces {
                SET quota = ?, used = CASE WHEN ? THEN
                    (SELECT COALESCE(sum(size), 0) FROM apidrive.content WHERE content.space = space.space) END
              WHERE name = ?""";
+    private static final String SETTINGS = "SELECT max_versions, copies, compresses FROM apidrive.space WHERE name = ?";
+    private static final String CONFIGURE = """
+            UPDATE apidrive.space SET max_versions = ?, copies = ?, compresses = ?
+             WHERE name = ? AND account IS NOT NULL AND (? OR 'account ' || account = ANY (?))""";
     private static final String OF_ACCOUNT = """
             SELECT name FROM apidrive.space
              WHERE account = ANY (?::uuid || ARRAY(SELECT group_id FROM apidrive.membership WHERE member = ?))
@@ -106,6 +110,27 @@ public final class Spaces {
                 throw unknown(name);
             }
             Audit.done(connection, actor, "set-quota", name + " " + quota.map(Object::toString).orElse("none"));
+            return null;
+        });
+    }
+
+    /** Returns how a space stores new files. Throws NOT_FOUND. */
+    public SpaceSettings settings(String name) {
+        return database.autocommit(connection -> Sql.first(connection, SETTINGS, row -> new SpaceSettings(row.getInt(1),
+                Optional.ofNullable(row.getObject(2, Integer.class)), row.getBoolean(3)), name))
+                .orElseThrow(() -> unknown(name));
+    }
+
+    /** Changes a private space. Throws NOT_FOUND unless the caller is its owner, a member or an administrator. */
+    public void configure(String name, SpaceSettings settings, Caller caller) {
+        database.inTransaction(connection -> {
+            if (Sql.run(connection, CONFIGURE, settings.maxVersions(), settings.copies().orElse(null),
+                    settings.isCompressed(), name, caller.isAdministrator(), caller.subjects(connection)) == 0) {
+                throw unknown(name);
+            }
+            Audit.done(connection, new Audit.Actor(caller.name(), caller.client()), "configure-space", name
+                    + " versions=" + settings.maxVersions() + " compressed=" + settings.isCompressed()
+                    + " copies=" + settings.copies().map(Object::toString).orElse("default"));
             return null;
         });
     }

@@ -4,10 +4,15 @@ import static apidrive.problem.Problem.FILE_NOT_FOUND;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import apidrive.directory.Caller;
 import apidrive.directory.Directory;
@@ -16,11 +21,14 @@ import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Listing;
 import apidrive.directory.Precondition;
+import apidrive.directory.PrivateContent;
+import apidrive.directory.SpaceSettings;
 import apidrive.directory.Spaces;
 import apidrive.directory.Written;
 import apidrive.manifest.Label;
 import apidrive.manifest.StoredObject;
 import apidrive.object.Condition;
+import apidrive.object.ContentEncoding;
 import apidrive.object.ContentKey;
 import apidrive.object.Keeper;
 import apidrive.object.ObjectClaim;
@@ -80,13 +88,20 @@ public final class Files {
         if (path.isPublic() && isSmall) {
             return put(object -> path, caller, condition, upload);  // an early check would cost more than it saves
         }
-        InputStream bytes = new QuotaStream(upload.bytes(), requireRoom(path, caller, condition, upload.length()));
-        Optional<ContentKey> key = path.isPublic() ? Optional.empty() : Optional.of(ContentKey.random());
-        Keeper<Written> keeper = keeper(object -> path, caller, condition, key, upload.metadata());
-        return key.isEmpty()
-                ? writer.write(bytes, upload.condition(), upload.label(), upload.wish(), upload.admission(), keeper)
-                : writer.writeEncrypted(bytes, key.get(), upload.condition(), upload.label(), upload.wish(),
-                        upload.admission(), keeper);
+        long room = requireRoom(path, caller, condition, upload.length());
+        return store(path.space(), room, upload, draft -> directory.put(path, caller, condition, draft));
+    }
+
+    /**
+     * Writes a file whose path the client sends after the bytes. The caller must be allowed to add files to
+     * {@code folder}, and the path must be in the same space. Throws like
+     * {@link #put(FilePath, Caller, Precondition, Upload)}.
+     */
+    public Written putNamedLater(FilePath folder, Supplier<FilePath> path, Caller caller, Precondition condition,
+            Upload upload) throws IOException {
+        FilePath anyNewFile = folder.resolve(UUID.randomUUID().toString());
+        long room = requireRoom(anyNewFile, caller, Precondition.NONE, upload.length());
+        return store(folder.space(), room, upload, draft -> directory.put(path.get(), caller, condition, draft));
     }
 
     /**
@@ -96,12 +111,13 @@ public final class Files {
     public Written put(Function<StoredObject, FilePath> path, Caller caller, Precondition condition, Upload upload)
             throws IOException {
         return writer.write(upload.bytes(), upload.condition(), upload.label(), upload.wish(), upload.admission(),
-                keeper(path, caller, condition, Optional.empty(), upload.metadata()));
+                keeper(Optional::empty, upload,
+                        draft -> directory.put(path.apply(draft.object()), caller, condition, draft)));
     }
 
     /**
      * Writes a file from an existing object; the stream of {@code upload} is not read. The bytes are stored again only
-     * if they must be encrypted or decrypted for the space. Throws what {@link Directory#put} and
+     * if the space needs them in another form. Throws what {@link Directory#put} and
      * {@link ObjectWriter#plain} throw, and OBJECT_NOT_FOUND if some of the bytes are missing.
      */
     public Written putFromObject(FilePath path, Caller caller, Precondition condition, Source source, Upload upload)
@@ -109,10 +125,17 @@ public final class Files {
         OpenObject stored = reader.open(source.root());
         long size = stored.object().size();
         requireRoom(path, caller, condition, size);
-        OpenObject plain = writer.plain(stored, source.key(), upload.condition(), upload.admission());
-        if (path.isPublic() == source.key().isEmpty()) {
-            return claim.claim(plain, upload.label(),
-                    keeper(object -> path, caller, condition, source.key(), upload.metadata()));
+        MessageDigest md5 = md5();
+        OpenObject plain = writer.plain(stored, source.key(), upload.condition(), data -> {
+            upload.admission().run();
+            md5.update(data);
+        });
+        SpaceSettings settings = directory.settings(path.space());
+        boolean isDefault = settings.copies().isEmpty() && !settings.isCompressed();
+        if (isDefault && path.isPublic() == source.key().isEmpty()) {
+            return claim.claim(plain, upload.label(), keeper(
+                    () -> source.key().map(key -> privateContent(new ContentEncoding(key, false), md5)), upload,
+                    draft -> directory.put(path, caller, condition, draft)));
         }
         try (OpenObject.Passage all = plain.passage(0, size)) {
             return put(path, caller, condition, new Upload(all.stream(), size, upload.label(), upload.metadata(),
@@ -126,7 +149,7 @@ public final class Files {
      */
     public Open open(FilePath path, Caller caller, Optional<Integer> version) {
         FileVersion found = listing.open(path, caller, version);
-        return new Open(found, found.key().map(key -> reader.open(found.object(), key))
+        return new Open(found, found.encrypted().map(content -> reader.open(found.object(), content.encoding()))
                 .orElseGet(() -> reader.open(found.object())));
     }
 
@@ -152,8 +175,35 @@ public final class Files {
         return room;
     }
 
-    private Keeper<Written> keeper(Function<StoredObject, FilePath> path, Caller caller, Precondition condition,
-            Optional<ContentKey> key, Map<String, String> metadata) {
+    /** Stores at most {@code room} bytes as the space wants them, and then commits the version. */
+    private Written store(String space, long room, Upload upload, Function<Draft, Written> commit) throws IOException {
+        InputStream bytes = new QuotaStream(upload.bytes(), room);
+        if (FilePath.isPublic(space)) {
+            return writer.write(bytes, upload.condition(), upload.label(), upload.wish(), upload.admission(),
+                    keeper(Optional::empty, upload, commit));
+        }
+        SpaceSettings settings = directory.settings(space);
+        ContentEncoding encoding = new ContentEncoding(ContentKey.random(), settings.isCompressed());
+        MessageDigest md5 = md5();
+        return writer.writeEncrypted(new DigestInputStream(bytes, md5), encoding, upload.condition(), upload.label(),
+                settings.copies().map(upload.wish()::withDefault).orElse(upload.wish()), upload.admission(),
+                keeper(() -> Optional.of(privateContent(encoding, md5)), upload, commit));
+    }
+
+    private static PrivateContent privateContent(ContentEncoding encoding, MessageDigest md5) {
+        return new PrivateContent(encoding, HexFormat.of().formatHex(md5.digest()));
+    }
+
+    private static MessageDigest md5() {
+        try {
+            return MessageDigest.getInstance("MD5");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("Java lacks MD5", e);
+        }
+    }
+
+    private Keeper<Written> keeper(Supplier<Optional<PrivateContent>> encrypted, Upload upload,
+            Function<Draft, Written> commit) {
         return new Keeper<>() {
             @Override
             public UUID newPin() {
@@ -162,7 +212,7 @@ public final class Files {
 
             @Override
             public Written keep(StoredObject object, UUID pin) {
-                return directory.put(path.apply(object), caller, condition, new Draft(pin, object, key, metadata));
+                return commit.apply(new Draft(pin, object, encrypted.get(), upload.metadata()));
             }
 
             @Override

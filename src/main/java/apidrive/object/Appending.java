@@ -71,7 +71,7 @@ public final class Appending {
 
     Upload run(InputStream in, Optional<Checksum> checksum, Optional<ContentKey> key) throws IOException {
         UnaryOperator<InputStream> stored = plain ->
-                key.map(one -> one.encrypt(plain, claim.row().upload().received(), data -> { })).orElse(plain);
+                key.map(one -> one.encrypt(plain, claim.row().upload().received())).orElse(plain);
         ObjectHash hash = hashed();
         hashes.put(claim.id(), hash.copy());
         Intake intake = new Intake(pipe, hash, claim.row().state());

@@ -3,6 +3,10 @@ package apidrive.object;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.function.UnaryOperator;
+
+import apidrive.wire.Chunk;
 
 /** A stream of bytes that come in blocks. Closing it does nothing. */
 final class BlockStream extends InputStream {
@@ -17,6 +21,18 @@ final class BlockStream extends InputStream {
 
     BlockStream(Blocks blocks) {
         this.blocks = blocks;
+    }
+
+    /** Returns a stream that passes the bytes of {@code in} through {@code map}, in blocks that are not empty. */
+    static InputStream map(InputStream in, UnaryOperator<byte[]> map) {
+        return new BlockStream(() -> {
+            byte[] buffer = new byte[Chunk.MAX_BYTES / 4];
+            int read = in.read(buffer);
+            if (read <= 0) {
+                return read < 0 ? null : new byte[0];
+            }
+            return map.apply(read == buffer.length ? buffer : Arrays.copyOf(buffer, read));
+        });
     }
 
     @Override

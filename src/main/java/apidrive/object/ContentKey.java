@@ -6,17 +6,14 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
-import java.util.function.Consumer;
 import javax.crypto.Cipher;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 import apidrive.manifest.Label;
 import apidrive.manifest.StoredObject;
-import apidrive.wire.Chunk;
 import apidrive.wire.Digest;
 
 /**
@@ -80,19 +77,9 @@ public final class ContentKey {
         return cipher(offset).update(data);
     }
 
-    /** Encrypts a stream that begins at {@code offset} in the content. {@code plain} gets the bytes as they were. */
-    InputStream encrypt(InputStream in, long offset, Consumer<byte[]> plain) {
-        Cipher cipher = cipher(offset);
-        return new BlockStream(() -> {
-            byte[] buffer = new byte[Chunk.MAX_BYTES / 4];
-            int read = in.read(buffer);
-            if (read < 0) {
-                return null;
-            }
-            byte[] data = read == buffer.length ? buffer : Arrays.copyOf(buffer, read);
-            plain.accept(data);
-            return read == 0 ? data : cipher.update(data);
-        });
+    /** Encrypts a stream that begins at {@code offset} in the content. */
+    InputStream encrypt(InputStream in, long offset) {
+        return BlockStream.map(in, cipher(offset)::update);
     }
 
     private Cipher cipher(long offset) {

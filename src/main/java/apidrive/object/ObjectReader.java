@@ -96,8 +96,12 @@ public final class ObjectReader {
     }
 
     /** Opens an object that {@link ObjectWriter#writeEncrypted} stored. Throws like {@link #open(StoredObject)}. */
-    public OpenObject open(StoredObject plain, ContentKey key) {
-        return open(plain.id(), root -> plain.label()).decrypted(key, plain);
+    public OpenObject open(StoredObject plain, ContentEncoding encoding) {
+        OpenObject stored = open(plain.id(), root -> plain.label());
+        if (!stored.object().root().equals(plain.root())) {  // the id is only half of the hash
+            throw OBJECT_NOT_FOUND.because("the stored object differs from the requested one");
+        }
+        return stored.decoded(encoding, plain);
     }
 
     private OpenObject open(ChunkId id, Function<TreeNode, Label> label) {

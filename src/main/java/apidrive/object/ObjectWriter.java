@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 import apidrive.manifest.Label;
@@ -60,29 +61,36 @@ public final class ObjectWriter {
      * Encrypts all bytes of {@code in}, and stores them like {@link #write}. Only {@code keeper} gets the label and the
      * hashes of the plain bytes.
      */
-    public <T> T writeEncrypted(InputStream in, ContentKey key, Condition condition, Label label, Wish wish,
+    public <T> T writeEncrypted(InputStream in, ContentEncoding encoding, Condition condition, Label label, Wish wish,
             Runnable admission, Keeper<T> keeper) throws IOException {
         ObjectHash plain = new ObjectHash();
-        return write(key.encrypt(in, 0, plain::update), wish, admission, keeper, intake -> {
+        InputStream hashed = BlockStream.map(in, data -> {
+            plain.update(data);
+            requireAllowed(plain.bytes(), Condition.NONE);
+            return data;
+        });
+        InputStream bytes = encoding.isCompressed() ? BlockCompression.compress(hashed) : hashed;
+        return write(encoding.key().encrypt(bytes, 0), wish, admission, keeper, intake -> {
             ObjectDigests digests = plain.digests();
             StoredObject stored = intake.finish(Label.NONE, encrypted -> require(digests, condition));
-            return new StoredObject(stored.root(), stored.size(), digests, label);
+            return new StoredObject(stored.root(), plain.bytes(), digests, label);
         });
     }
 
     /**
      * Returns the plain bytes of an object that a client wants to make a file of. The object of a private upload is
      * read once, within the limits of uploads. Throws MALFORMED for a wrong or missing key, DIGEST_MISMATCH, and
-     * OBJECT_NOT_FOUND.
+     * OBJECT_NOT_FOUND. {@code observer} gets the bytes that are read.
      */
-    public OpenObject plain(OpenObject stored, Optional<ContentKey> key, Condition condition, Runnable admission) {
+    public OpenObject plain(OpenObject stored, Optional<ContentKey> key, Condition condition,
+            Consumer<byte[]> observer) {
         if (known.find(stored.object().id()).isEmpty()) {  // a root that a client made can claim any hashes
             throw OBJECT_NOT_FOUND.because("these chunks were not stored as an object or a file");
         }
         ContentKey.requireMatch(key, stored.object());
         Places.Place place = places.take();
         try (place) {
-            OpenObject plain = key.map(one -> stored.decryptAndHash(one, admission)).orElse(stored);
+            OpenObject plain = key.map(one -> stored.decryptAndHash(one, observer)).orElse(stored);
             require(plain.object().digests(), condition);
             return plain;
         }

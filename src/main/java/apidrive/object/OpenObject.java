@@ -8,7 +8,6 @@ import java.util.Iterator;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 import apidrive.manifest.StoredObject;
@@ -22,15 +21,11 @@ public final class OpenObject {
     /** A range of the object's bytes that is being read. */
     public static final class Passage implements AutoCloseable {
         private final ReadAhead leaves;
-        private final long from;
-        private final long to;
-        private final Function<ReadAhead.Fetched, byte[]> decoder;
+        private final Supplier<byte[]> blocks;  // returns null after the last
 
-        private Passage(ReadAhead leaves, long from, long to, Function<ReadAhead.Fetched, byte[]> decoder) {
+        private Passage(ReadAhead leaves, Supplier<byte[]> blocks) {
             this.leaves = leaves;
-            this.from = from;
-            this.to = to;
-            this.decoder = decoder;
+            this.blocks = blocks;
         }
 
         /** Waits for the first bytes. Throws if they cannot be read. */
@@ -41,26 +36,19 @@ public final class OpenObject {
 
         /** Writes the bytes, leaf by leaf. After an exception some of them have been written. */
         public void writeTo(OutputStream out) throws IOException {
-            for (byte[] data = next(); data != null; data = next()) {
+            for (byte[] data = blocks.get(); data != null; data = blocks.get()) {
                 out.write(data);
             }
         }
 
         /** Returns the bytes as a stream, which can be read until this passage is closed. */
         public InputStream stream() {
-            return new BlockStream(this::next);
+            return new BlockStream(blocks::get);
         }
 
-        /** Returns the bytes of the next leaf that are in the range; null after the last. */
-        private byte[] next() {
-            ReadAhead.Fetched next = leaves.next();
-            if (next == null) {
-                return null;
-            }
-            byte[] data = decoder.apply(next);
-            int first = (int) Math.max(0, from - next.leaf().offset());
-            int end = (int) Math.min(data.length, to - next.leaf().offset());
-            return end - first == data.length ? data : Arrays.copyOfRange(data, first, end);
+        /** Returns a range with other bytes, which {@code decoded} computes from those of this one. */
+        Passage decodedAs(Supplier<byte[]> decoded) {
+            return new Passage(leaves, decoded);
         }
 
         @Override
@@ -76,14 +64,14 @@ public final class OpenObject {
     private final int readAhead;
     private final Executor executor;
     private final Supplier<Consumer<byte[]>> witnesses;  // one for each read of all bytes
-    private final Optional<ContentKey> key;
+    private final Optional<ContentEncoding> encoding;
 
     OpenObject(ChunkSource chunks, StoredObject object, TreeNode root, TreeWalk.Nodes nodes, int readAhead, Executor executor) {
         this(chunks, object, root, nodes, readAhead, executor, () -> leaf -> { }, Optional.empty());
     }
 
     private OpenObject(ChunkSource chunks, StoredObject object, TreeNode root, TreeWalk.Nodes nodes, int readAhead, Executor executor,
-            Supplier<Consumer<byte[]>> witnesses, Optional<ContentKey> key) {
+            Supplier<Consumer<byte[]>> witnesses, Optional<ContentEncoding> encoding) {
         this.chunks = chunks;
         this.object = object;
         this.root = root;
@@ -91,7 +79,7 @@ public final class OpenObject {
         this.readAhead = readAhead;
         this.executor = executor;
         this.witnesses = witnesses;
-        this.key = key;
+        this.encoding = encoding;
     }
 
     /**
@@ -101,20 +89,25 @@ public final class OpenObject {
      */
     OpenObject proving(String hash, Runnable proven) {
         return new OpenObject(chunks, object, root, nodes, readAhead, executor,
-                () -> new Proof(root.bytes(), hash, proven)::take, key);
+                () -> new Proof(root.bytes(), hash, proven)::take, encoding);
     }
 
     /** Returns the plain bytes of this encrypted object. {@code plain} has their hashes and label. */
-    OpenObject decrypted(ContentKey key, StoredObject plain) {
-        return new OpenObject(chunks, plain, root, nodes, readAhead, executor, witnesses, Optional.of(key));
+    private OpenObject decrypted(ContentKey key, StoredObject plain) {
+        return decoded(new ContentEncoding(key, false), plain);
+    }
+
+    /** Returns the plain bytes of this private object. {@code plain} has their size, hashes and label. */
+    OpenObject decoded(ContentEncoding encoding, StoredObject plain) {
+        return new OpenObject(chunks, plain, root, nodes, readAhead, executor, witnesses, Optional.of(encoding));
     }
 
     /** Reads this encrypted object once, to compute the hashes of its plain bytes. */
-    OpenObject decryptAndHash(ContentKey key, Runnable admission) {
+    OpenObject decryptAndHash(ContentKey key, Consumer<byte[]> observer) {
         ObjectHash hash = new ObjectHash();
         try (Passage all = decrypted(key, object).passage(0, object.size())) {
-            for (byte[] data = all.next(); data != null; data = all.next()) {
-                admission.run();
+            for (byte[] data = all.blocks.get(); data != null; data = all.blocks.get()) {
+                observer.accept(data);
                 hash.update(data);
             }
         }
@@ -129,12 +122,30 @@ public final class OpenObject {
      * Begins to read the bytes from {@code from}, inclusive, to {@code to}, exclusive. The caller closes the result.
      */
     public Passage passage(long from, long to) {
+        if (encoding.filter(ContentEncoding::isCompressed).isPresent()) {
+            StoredObject compressed = new StoredObject(object.root(), root.bytes(), root.digests(), object.label());
+            return BlockCompression.read(decrypted(encoding.get().key(), compressed), object.size(), from, to);
+        }
         boolean isAll = from == 0 && to == root.bytes();
         Consumer<byte[]> witness = isAll ? witnesses.get() : leaf -> { };
-        return new Passage(new ReadAhead(chunks, leaves(from, to), readAhead, executor), from, to, fetched -> {
-            witness.accept(fetched.data());
-            return key.isPresent() ? key.get().decrypt(fetched.data(), fetched.leaf().offset()) : fetched.data();
+        ReadAhead leaves = new ReadAhead(chunks, leaves(from, to), readAhead, executor);
+        return new Passage(leaves, () -> {
+            ReadAhead.Fetched next = leaves.next();
+            if (next == null) {
+                return null;
+            }
+            witness.accept(next.data());
+            long offset = next.leaf().offset();
+            byte[] plain = encoding.map(one -> one.key().decrypt(next.data(), offset)).orElse(next.data());
+            return slice(plain, offset, from, to);
         });
+    }
+
+    /** Returns the part of a block that is in a range. The block begins at {@code offset} in the object. */
+    static byte[] slice(byte[] block, long offset, long from, long to) {
+        int first = (int) Math.max(0, from - offset);
+        int end = (int) Math.min(block.length, to - offset);
+        return end - first == block.length ? block : Arrays.copyOfRange(block, first, end);
     }
 
     /** Returns all leaves in order. */

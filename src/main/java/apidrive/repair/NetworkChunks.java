@@ -77,7 +77,7 @@ public final class NetworkChunks {
     /** Returns the write concern with these numbers; null stands for the usual number. */
     public Wish wish(Integer copies, Integer ack) {
         return copies == null && ack == null ? usual
-                : new Wish(copies == null ? usual.copies() : copies, ack == null ? usual.ack() : ack);
+                : new Wish(copies == null ? usual.copies() : copies, ack == null ? usual.ack() : ack, copies != null);
     }
 
     /** Returns the URLs of the servers that have a stored chunk, in the order of their ranking. */

@@ -11,6 +11,7 @@ import java.util.Optional;
 import apidrive.access.TokenText;
 import apidrive.api.auth.Authenticator;
 import apidrive.api.files.FileDocuments;
+import apidrive.directory.SpaceSettings;
 import apidrive.directory.Spaces;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Credential;
@@ -19,6 +20,7 @@ import apidrive.directory.account.Identity;
 import apidrive.directory.account.Passwords;
 import apidrive.directory.account.Sessions;
 import apidrive.wire.Document;
+import apidrive.wire.DriveRequest;
 import apidrive.wire.Format;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
@@ -62,6 +64,29 @@ public final class AccountResource {
         return new Document().with("Name", identity.name())
                 .with("DisplayName", accounts.get(identity.name()).displayName())
                 .with("IsAdministrator", identity.isAdministrator()).with("Spaces", usage);
+    }
+
+    @GET
+    @Path("spaces/{name}")
+    public Document settings(@PathParam("name") String name, @Context HttpServletRequest request) {
+        SpaceSettings settings = settings(name, authenticator.require(request));
+        return new Document().with("MaxVersions", settings.maxVersions()).with("Copies", settings.copies().orElse(null))
+                .with("IsCompressed", settings.isCompressed());
+    }
+
+    /** Changes how a space stores new files. Missing members stay as they are; a null for Copies means the default. */
+    @PUT
+    @Path("spaces/{name}")
+    @Consumes(Format.JSON_TYPE)
+    public void configure(@PathParam("name") String name, Document body, @Context HttpServletRequest request) {
+        SpaceSettings old = settings(name, authenticator.require(request));
+        Fields fields = new Fields(body).only("MaxVersions", "Copies", "IsCompressed");
+        int versions = fields.number("MaxVersions", 1, SpaceSettings.MAX_VERSIONS).map(Long::intValue)
+                .orElse(old.maxVersions());
+        Optional<Integer> copies = fields.has("Copies")
+                ? fields.number("Copies", 1, DriveRequest.MOST_COPIES).map(Long::intValue) : old.copies();
+        boolean isCompressed = fields.flag("IsCompressed").orElse(old.isCompressed());
+        spaces.configure(name, new SpaceSettings(versions, copies, isCompressed), authenticator.requireCaller(request));
     }
 
     @PUT
@@ -125,6 +150,13 @@ public final class AccountResource {
         if (!sessions.end(identity.account(), Fields.id(id), authenticator.actor(identity, request))) {
             throw NOT_FOUND.because("you have no session " + id);
         }
+    }
+
+    private SpaceSettings settings(String space, Identity identity) {
+        if (!spaces.of(identity.requireAccount()).contains(space)) {
+            throw NOT_FOUND.because("you have no space '" + space + "'");
+        }
+        return spaces.settings(space);
     }
 
     /** A stolen token must not be able to create more credentials, or to lock the owner out. */

@@ -38,6 +38,11 @@ public record Fields(Document document) {
         return this;
     }
 
+    /** Whether the body has this member, even if its value is null. */
+    public boolean has(String name) {
+        return document.members().keySet().stream().anyMatch(name::equalsIgnoreCase);
+    }
+
     public String required(String name) {
         return text(name).orElseThrow(() -> MALFORMED.because(name + " is missing"));
     }

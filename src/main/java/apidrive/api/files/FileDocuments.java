@@ -27,7 +27,7 @@ public final class FileDocuments {
         return new Document().with("Name", name).with("Kind", "file").with("Size", version.object().size())
                 .with("MediaType", version.object().label().mediaType()).with("ModifiedAt", version.modifiedAt())
                 .with("ETag", tag(version)).with("Version", version.number())
-                .with("Root", version.key().isPresent() ? null : version.object().id());
+                .with("Root", version.encrypted().isPresent() ? null : version.object().id());
     }
 
     /** A version with its metadata. */

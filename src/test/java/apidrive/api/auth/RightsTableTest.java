@@ -62,6 +62,7 @@ class RightsTableTest {
             write   | PUT object, POST object, DELETE object/{root}, POST upload, PATCH upload/{id}, DELETE upload/{id}
             write   | PUT files/{space}/{path}, POST files/{space}/{path}, DELETE files/{space}/{path}
             account | GET account, GET people, GET shares, POST shares, GET shares/received, DELETE shares/{id}
+            account | GET account/spaces/{name}, PUT account/spaces/{name}
             session | PUT account/password, GET account/sessions, DELETE account/sessions/{id}
             session | GET account/credentials, POST account/credentials, DELETE account/credentials/{id}""");
     private static final Map<DoorName, List<Row>> PROTOCOLS = Map.of(

@@ -7,6 +7,7 @@ import java.net.http.HttpResponse;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
 import apidrive.TestNode;
@@ -57,6 +58,31 @@ class PrivateFilesTest {
         assertThat(ada.write(FILES + "ada/diary", "")).isEqualTo(200);
         assertThat(ada.read(FILES + "ada/diary")).isEmpty();
         assertThat(node.database().texts("SELECT file_name FROM apidrive.object")).doesNotContain("diary");
+    }
+
+    @Test
+    void a_compressed_file_needs_fewer_chunks_and_is_read_in_any_range() {
+        Person zoe = admin.invite("zoe");
+        zoe.ok("PUT", "/api/drive/account/spaces/zoe", "IsCompressed", true);
+        int mib = 1 << 20;
+        for (int size : new int[] {0, 1, mib, 3 * mib + 5}) {
+            byte[] data = new byte[size];
+            for (int at = 0; at < size; at += 31) {
+                data[at] = (byte) ThreadLocalRandom.current().nextInt();
+            }
+            zoe.call("PUT", FILES + "zoe/log", data);
+
+            assertThat(zoe.call("GET", FILES + "zoe/log", null).body()).isEqualTo(data);
+            IntStream.of(0, mib - 10, mib - 1, mib, 2 * mib + 7, 3 * mib).filter(from -> from < size).forEach(from ->
+                    assertThat(zoe.with("Range", "bytes=" + from + "-" + (from + 9))
+                            .call("GET", FILES + "zoe/log", null).body())
+                            .isEqualTo(Arrays.copyOfRange(data, from, Math.min(size, from + 10))));
+        }
+        assertThat(node.database().texts("""
+                SELECT pin::text FROM apidrive.pin JOIN apidrive.content ON pin = content WHERE size = 3145733"""))
+                .hasSizeBetween(2, 8);
+        assertThat(ada.json("PUT", "/api/drive/account/spaces/zoe", "Copies", 1).statusCode()).isEqualTo(404);
+        assertThat(zoe.ok("GET", "/api/drive/account/spaces/zoe").get("IsCompressed")).contains(true);
     }
 
     @Test
