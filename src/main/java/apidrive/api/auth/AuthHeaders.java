@@ -24,10 +24,13 @@ public final class AuthHeaders {
     public static final String SECRET = "Apidrive-Secret";
     /** The cookie of a session. */
     public static final String SESSION = "apidrive_session";
+    /** The value of WWW-Authenticate that asks for a token (RFC 6750 §3). */
+    public static final String BEARER_CHALLENGE = "Bearer realm=\"apidrive\"";
+
     static final String CSRF = "X-CSRF-Token";
+    private static final String CLOUDSTRYPE_CSRF = "X-CSRFToken";
     private static final Set<String> SAFE = Set.of("GET", "HEAD", "OPTIONS");
     private static final String BASIC_CHALLENGE = "Basic realm=\"apidrive\", charset=\"UTF-8\"";
-    private static final String BEARER_CHALLENGE = "Bearer realm=\"apidrive\"";
 
     private AuthHeaders() {
     }
@@ -89,7 +92,8 @@ public final class AuthHeaders {
     /** Returns the cookie of the session, if the request only reads or has the session's CSRF token. */
     static Optional<String> session(HttpServletRequest request) {
         return cookie(request, SESSION).filter(cookie ->
-                isSafe(request) || Secret.areEqual(csrfToken(cookie), String.valueOf(request.getHeader(CSRF))));
+                isSafe(request) || Stream.of(CSRF, CLOUDSTRYPE_CSRF).anyMatch(header ->
+                        Secret.areEqual(csrfToken(cookie), String.valueOf(request.getHeader(header)))));
     }
 
     /** Whether the method only reads (RFC 9110 §9.2.1). */

@@ -119,7 +119,8 @@ public final class Authenticator {
                 + (Senders.isSecure(addresses, request) ? "; Secure" : "");
     }
 
-    private Caller caller(HttpServletRequest request, Optional<Identity> identity, Optional<String> secret) {
+    /** Returns a client that has been authenticated already, with the subjects whose rights it has. */
+    public Caller caller(HttpServletRequest request, Optional<Identity> identity, Optional<String> secret) {
         String client = client(request);
         String address = Subjects.address(client);
         boolean isAdmitted = identity.isPresent() || publicAccess(request).includes(needed(request));
