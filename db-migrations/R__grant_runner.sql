@@ -8,7 +8,7 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.leftover, apidrive.silent_owner
 GRANT SELECT, UPDATE ON apidrive.slot_shard TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.pin, apidrive.released_pin, apidrive.pending_release TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.account, apidrive.membership, apidrive.credential, apidrive.session,
-      apidrive.sign_in_failure TO "${runner}";
+      apidrive.sign_in_failure, apidrive.application TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.client_limit TO "${runner}";
 GRANT SELECT, INSERT ON apidrive.audit TO "${runner}";
 GRANT SELECT, INSERT, DELETE ON apidrive.dtfc_switch TO "${runner}";

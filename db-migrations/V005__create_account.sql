@@ -5,6 +5,7 @@ CREATE TABLE apidrive.account (
     account          uuid             NOT NULL PRIMARY KEY DEFAULT gen_random_uuid(),
     name             text COLLATE "C" NOT NULL UNIQUE CHECK (name ~ '^[a-z0-9][a-z0-9._-]{0,63}$'),
     display_name     text             NOT NULL CHECK (length(display_name) BETWEEN 1 AND 64),
+    email            text             UNIQUE CHECK (length(email) <= 254),
     is_group         boolean          NOT NULL,
     is_administrator boolean          NOT NULL,
     is_disabled      boolean          NOT NULL DEFAULT false,
@@ -16,6 +17,7 @@ COMMENT ON TABLE apidrive.account IS 'One row per account of a person, and per g
 COMMENT ON COLUMN apidrive.account.account IS 'Random id; a new account with the name of a deleted one has another id';
 COMMENT ON COLUMN apidrive.account.name IS 'Name for signing in, and name of the space';
 COMMENT ON COLUMN apidrive.account.display_name IS 'Name that other people see';
+COMMENT ON COLUMN apidrive.account.email IS 'Address for signing in and for reset links, in lower case; not verified';
 COMMENT ON COLUMN apidrive.account.is_group IS 'Whether this is a group, which has members and cannot sign in';
 COMMENT ON COLUMN apidrive.account.is_administrator IS 'Whether the account may do everything';
 COMMENT ON COLUMN apidrive.account.is_disabled IS 'Whether its credentials and the links that it created are refused';
@@ -34,24 +36,48 @@ COMMENT ON TABLE apidrive.membership IS 'One row per member of a group';
 COMMENT ON COLUMN apidrive.membership.member IS 'Account of a person, which has all rights of the group';
 COMMENT ON COLUMN apidrive.membership.group_id IS 'The group';
 
+CREATE TABLE apidrive.application (
+    id            uuid   NOT NULL PRIMARY KEY,
+    owner         uuid   NOT NULL REFERENCES apidrive.account ON DELETE CASCADE,
+    name          text   NOT NULL CHECK (length(name) BETWEEN 1 AND 64),
+    hash          text,
+    redirect_uris text[] NOT NULL
+);
+
+-- Lists the applications of an account.
+CREATE INDEX application_by_owner ON apidrive.application (owner);
+
+COMMENT ON TABLE apidrive.application IS 'One row per OAuth 2.0 client that can ask people for access to their files';
+COMMENT ON COLUMN apidrive.application.id IS 'Random id; the client_id';
+COMMENT ON COLUMN apidrive.application.owner IS 'Account that registered the application';
+COMMENT ON COLUMN apidrive.application.name IS 'Name on the consent page';
+COMMENT ON COLUMN apidrive.application.hash IS 'SHA-256 of the client_secret; null: a public client';
+COMMENT ON COLUMN apidrive.application.redirect_uris IS 'The only URIs that get authorization codes';
+
 CREATE TABLE apidrive.credential (
     id          uuid        NOT NULL PRIMARY KEY,
     account     uuid        REFERENCES apidrive.account ON DELETE CASCADE,
-    kind        text        NOT NULL CHECK (kind IN ('password', 'token', 'app-password', 'access-key', 'link')),
+    kind        text        NOT NULL CHECK (kind IN ('password', 'token', 'app-password', 'access-key', 'link', 'grant')),
     name        text        NOT NULL CHECK (length(name) BETWEEN 1 AND 64),
     hash        text        NOT NULL,
     administers boolean     NOT NULL,
     created_at  timestamptz NOT NULL DEFAULT now(),
     used_at     timestamptz,
     ends_at     timestamptz,
+    application uuid        REFERENCES apidrive.application ON DELETE CASCADE,
+    scope       text,
+    CHECK ((kind = 'grant') = (application IS NOT NULL AND scope IS NOT NULL AND NOT administers)),
     CHECK (account IS NOT NULL OR kind IN ('token', 'link')),
     CHECK (kind <> 'link' OR ends_at IS NOT NULL)
 );
 
 -- Lists the credentials of an account.
 CREATE INDEX credential_by_account ON apidrive.credential (account);
+-- Finds the grants that end with an application.
+CREATE INDEX credential_by_application ON apidrive.credential (application);
 
-COMMENT ON TABLE apidrive.credential IS 'One row per password, token, app password, access key or single-use link';
+COMMENT ON TABLE apidrive.credential IS
+    'One row per password, token, app password, access key, single-use link, or grant to an application';
 COMMENT ON COLUMN apidrive.credential.id IS 'Random id; the first part of a token''s text';
 COMMENT ON COLUMN apidrive.credential.account IS
     'Account that the credential authenticates; null: a token or link of this node';
@@ -65,11 +91,13 @@ COMMENT ON COLUMN apidrive.credential.administers IS
 COMMENT ON COLUMN apidrive.credential.created_at IS 'When the credential was created';
 COMMENT ON COLUMN apidrive.credential.used_at IS 'Last use, to the minute; null: not used yet';
 COMMENT ON COLUMN apidrive.credential.ends_at IS 'When the credential stops working; null: never';
+COMMENT ON COLUMN apidrive.credential.application IS 'Application that the account gave access; null: not a grant';
+COMMENT ON COLUMN apidrive.credential.scope IS 'What a grant allows, separated by spaces: read, write, groups';
 
 CREATE TABLE apidrive.session (
     id         uuid        NOT NULL PRIMARY KEY,
     hash       text        NOT NULL,
-    is_browser boolean     NOT NULL,
+    kind       text        NOT NULL CHECK (kind IN ('browser', 'program', 'key')),
     account    uuid        REFERENCES apidrive.account ON DELETE CASCADE,
     credential uuid        REFERENCES apidrive.credential ON DELETE CASCADE,
     name       text        NOT NULL,
@@ -88,7 +116,8 @@ CREATE INDEX session_by_credential ON apidrive.session (credential);
 COMMENT ON TABLE apidrive.session IS 'One row per browser or program that is signed in';
 COMMENT ON COLUMN apidrive.session.id IS 'Random id; the first part of the cookie or refresh token';
 COMMENT ON COLUMN apidrive.session.hash IS 'SHA-256 of the secret in the cookie, or in the newest refresh token';
-COMMENT ON COLUMN apidrive.session.is_browser IS 'Whether the session has a cookie; false: a refresh token';
+COMMENT ON COLUMN apidrive.session.kind IS
+    'A browser has a cookie, a program has a refresh token; a key is sent as a cookie or as a token';
 COMMENT ON COLUMN apidrive.session.account IS
     'Account that signed in; null: an administrator with a token or link of this node';
 COMMENT ON COLUMN apidrive.session.credential IS 'Password or token that was used to sign in; null: a link';

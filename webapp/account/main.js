@@ -5,6 +5,7 @@ import { drive, send } from '../page/http.js';
 import { faceTile, icon } from '../page/icons.js';
 import { router, trouble } from '../page/parts.js';
 import { loadSession } from '../page/session.js';
+import { consentForm } from './consent.js';
 import { passwordLinkForm, registrationForm, signInForm } from './sign-in.js';
 import { apps } from './views/apps.js';
 import { received } from './views/received.js';
@@ -21,13 +22,16 @@ const show = router(async () => {
   const [wanted, ...rest] = location.hash.slice(1).split('/');
   const isPasswordLink = wanted.startsWith('apidrive_');
   const isSignedIn = session.Account !== null && !isPasswordLink;
-  byId('side').hidden = !isSignedIn;
+  byId('side').hidden = !isSignedIn || wanted === 'authorize';
   byId('sign-out').hidden = !isSignedIn;
   if (isPasswordLink) {
     return passwordLinkForm(wanted, startOver);
   }
   if (!isSignedIn) {
     return wanted === 'register' && session.Registration ? registrationForm(startOver) : signInForm(session, proceed);
+  }
+  if (wanted === 'authorize') {
+    return consentForm(session, rest.join('/'));
   }
   const name = VIEWS.has(wanted) ? wanted : 'storage';
   showSide(session, name);

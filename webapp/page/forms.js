@@ -59,7 +59,7 @@ export function copyField(label, value, kind = '') {
     button('Copy', ({ currentTarget }) => copyBy(currentTarget, value), kind, label));
 }
 
-/** A form that calls `act` with the values of its fields by name, one call at a time. An error appears above the buttons. */
+/** A form that calls `act` with the values of its fields by name and the pressed button, one call at a time. An error appears above the buttons. */
 export function form(fields, buttons, act) {
   const error = el('p', { class: 'error', role: 'alert' });
   const element = el('form', { class: 'stack', submit: async (event) => {
@@ -70,7 +70,7 @@ export function form(fields, buttons, act) {
     element.setAttribute('aria-busy', 'true');
     error.textContent = '';
     try {
-      await act(Object.fromEntries(new FormData(element)));
+      await act(Object.fromEntries(new FormData(element)), event.submitter);
     } catch (failure) {
       error.textContent = sentence(failure.message);
     }

@@ -19,7 +19,11 @@ export const apps = {
   icon: 'key',
   async build({ again }) {
     const all = await send('GET', CREDENTIALS);
+    const grants = all.filter((one) => one.Kind === 'grant');
     return [head('Apps and keys', 'Give programs one of these instead of your password. Each can use all your files.'),
+      grants.length > 0 && el('section', { class: 'part' },
+        el('div', { class: 'head' }, el('div', {}, el('h2', {}, 'Connected apps'), el('p', {}, 'You allowed these apps to use your account.'))),
+        el('ul', { class: 'rows' }, grants.map((one) => credentialRow({ ...one, EndsAt: null }, again)))), // each use postpones the end
       ...KINDS.map((kind) => el('section', { class: 'part' },
         el('div', { class: 'head' }, el('div', {}, el('h2', {}, kind.title), el('p', {}, kind.use)), button(`New ${kind.noun}`, () => create(kind, again))),
         el('ul', { class: 'rows' }, all.filter((one) => one.Kind === kind.id).map((one) => credentialRow(one, again)))))];

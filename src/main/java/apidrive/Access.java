@@ -5,8 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 import apidrive.access.ClientAddresses;
 import apidrive.access.JwtSigner;
@@ -20,18 +22,33 @@ import apidrive.api.account.SignInResource;
 import apidrive.api.auth.Authenticator;
 import apidrive.api.auth.Forwarded;
 import apidrive.api.auth.IdentitySource;
+import apidrive.api.cloudstrype.CloudstrypeDoor;
+import apidrive.api.cloudstrype.Route;
+import apidrive.api.cloudstrype.auth.AccountMail;
+import apidrive.api.cloudstrype.auth.AuthParts;
+import apidrive.api.cloudstrype.auth.Mailer;
+import apidrive.api.cloudstrype.oauth.ApplicationRoutes;
+import apidrive.api.cloudstrype.oauth.ApplicationTokens;
+import apidrive.api.cloudstrype.oauth.ClientRoutes;
+import apidrive.api.cloudstrype.oauth.ConsentRoutes;
 import apidrive.api.forward.DirectoryProxy;
 import apidrive.api.forward.DirectoryUrl;
+import apidrive.config.DoorName;
 import apidrive.config.NodeConfig;
 import apidrive.config.PublicAccess;
 import apidrive.directory.Directory;
+import apidrive.directory.Listing;
 import apidrive.directory.Shares;
 import apidrive.directory.Spaces;
+import apidrive.directory.account.AccessTokens;
 import apidrive.directory.account.Accounts;
+import apidrive.directory.account.Applications;
 import apidrive.directory.account.Credentials;
+import apidrive.directory.account.Grants;
 import apidrive.directory.account.Passwords;
 import apidrive.directory.account.Sessions;
 import apidrive.door.api.Senders;
+import apidrive.door.route.Door;
 import apidrive.repair.MembersNetwork;
 import apidrive.sql.Database;
 import jakarta.servlet.Filter;
@@ -41,6 +58,8 @@ import org.slf4j.LoggerFactory;
 /** The part of a node that authenticates clients, and forwards their requests if another node has the directory. */
 final class Access implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Access.class);
+    private static final Pattern CLOUDSTRYPE_PATHS =
+            Pattern.compile("/api/auth/|/api/rest-auth/|/oauth2/|/api/v1/me/?(\\.\\w+)?\\z");
 
     private final NodeConfig config;
     private final InstantSource clock;
@@ -49,6 +68,8 @@ final class Access implements AutoCloseable {
     private final Optional<JwtSigner> forwarding;
     private final Optional<DirectoryProxy> proxy;
     private final Authenticator authenticator;
+    private final Grants grants;
+    private final Optional<Mailer> mailer;
 
     /** {@code own} is the database of this node, {@code directory} the one that has the directory. */
     Access(NodeConfig config, Database own, Database directory, MembersNetwork network, ClientAddresses addresses,
@@ -57,13 +78,16 @@ final class Access implements AutoCloseable {
         this.clock = clock;
         this.masterKey = masterKey(config);
         this.jwts = masterKey.signer("access tokens", clock);
+        this.grants = new Grants(directory, masterKey.signer("application tokens", clock));
+        this.mailer = config.access().smtp().map(Mailer::new);
         this.forwarding = config.network().key().map(key -> Forwarded.signer(key.bytes(), clock));
         PublicAccess publicAccess = config.access().publicAccess();
         IdentitySource ofNode = IdentitySource.of(own, jwts).withoutAccounts();
         this.proxy = config.directory().node().map(url -> new DirectoryProxy(new DirectoryUrl(url, network, own),
                 request -> new Forwarded(Senders.client(addresses, request), Senders.isSecure(addresses, request),
                         publicAccess, ofNode.find(request)), forwarding.orElseThrow()));
-        IdentitySource ofDirectory = proxy.isPresent() ? proxy.get() : IdentitySource.of(directory, jwts);
+        IdentitySource ofDirectory = proxy.isPresent() ? proxy.get()
+                : IdentitySource.of(directory, jwts).or(new ApplicationTokens(grants));
         boolean isDirectoryHere = proxy.isEmpty() && config.directory().jdbc().isEmpty();
         this.authenticator = new Authenticator(isDirectoryHere ? ofDirectory : ofNode.or(ofDirectory), publicAccess,
                 new SignInLock(own, clock), addresses);
@@ -92,15 +116,33 @@ final class Access implements AutoCloseable {
         Spaces spaces = new Spaces(database);
         Shares shares = new Shares(directory, database, masterKey);
         return List.of(
-                new SignInResource(authenticator, accounts, passwords, sessions, credentials, jwts,
-                        config.access().isRegistrationOpen()),
+                new SignInResource(authenticator, accounts, passwords, sessions, credentials,
+                        new AccessTokens(jwts, sessions), config.access().isRegistrationOpen()),
                 new AccountResource(authenticator, accounts, passwords, sessions, credentials, spaces, clock),
                 new ShareResource(authenticator, shares, accounts, config.url(), clock),
                 new AccountAdminResource(accounts, passwords, spaces, config.url()));
     }
 
+    /** The routes of Cloudstrype for accounts and applications. {@code database} has the directory. */
+    Door cloudstrype(Database database) {
+        Accounts accounts = new Accounts(database);
+        Passwords passwords = new Passwords(database, clock);
+        Sessions sessions = new Sessions(database);
+        Credentials credentials = new Credentials(database);
+        Applications applications = new Applications(database);
+        AccountMail mail = new AccountMail(mailer, accounts, passwords, new SignInLock(database, clock), config.url());
+        AuthParts auth = new AuthParts(authenticator, accounts, passwords, sessions, credentials,
+                new AccessTokens(jwts, sessions), new Listing(database), mail, config.access().isRegistrationOpen());
+        List<Route> routes = new ArrayList<>(auth.routes());
+        routes.addAll(new ApplicationRoutes(applications, credentials).routes());
+        routes.addAll(new ConsentRoutes(applications, grants).routes());
+        routes.addAll(new ClientRoutes(applications, grants, credentials, authenticator).routes());
+        return new CloudstrypeDoor(DoorName.CLOUDSTRYPE_AUTH, CLOUDSTRYPE_PATHS, routes, authenticator);
+    }
+
     @Override
     public void close() {
+        mailer.ifPresent(Mailer::close);
         proxy.ifPresent(DirectoryProxy::close);
     }
 

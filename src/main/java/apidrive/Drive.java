@@ -73,7 +73,8 @@ final class Drive implements AutoCloseable {
                 objects.handout(), chunks, addresses), objects.downloading(), admission, config.doors().sosStrict());
         this.dtfc = new Dtfc(config, own, new Marks(database), this, objects, chunks, ownObjects, network.addresses(),
                 admission, addresses, isReady);
-        this.doors = Stream.of(new UploadDoor(blobs), new DownloadDoor(blobs), new BlobDoor(blobs), dtfc.door())
+        this.doors = Stream.of(new UploadDoor(blobs), new DownloadDoor(blobs), new BlobDoor(blobs), dtfc.door(),
+                        access.cloudstrype(database))
                 .map(door -> proxy.<Door>map(to -> new ForwardedDoor(door, to)).orElse(door)).toList();
         jobs.add(new Cleaning(database, config.directory().restoreWindow()));
         if (proxy.isEmpty() && config.directory().jdbc().isEmpty()) {

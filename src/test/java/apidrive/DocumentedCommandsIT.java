@@ -31,6 +31,7 @@ class DocumentedCommandsIT {
      * commands that start nodes, the tests of {@code launch} and the scripts {@code ops/*}{@code /try}.
      */
     private static final Map<String, Integer> TESTED = Map.ofEntries(
+            entry("cloudstrype-accounts.md", 3),
             entry("README.md", 4), entry("administration.md", 1), entry("api.md", 1), entry("command-line.md", 1),
             entry("dtfc.md", 2), entry("files.md", 1), entry("install.md", 2), entry("network.md", 3),
             entry("objects.md", 2), entry("sos.md", 1), entry("write-access.md", 1), entry("accounts.md", 1),
@@ -80,6 +81,16 @@ class DocumentedCommandsIT {
             assertThat(out).contains("\"Quota\":5000000000,\"Used\":11", "\"Downloads\":1");
             assertThat(folder.resolve("diary.txt")).hasContent("Dear diary");
             assertThat(node.database().texts("SELECT path FROM apidrive_view.files")).contains("inbox/diary.txt");
+        }
+    }
+
+    @Test
+    void the_commands_for_accounts_of_cloudstrype_work() throws Exception {
+        try (TestNode node = TestNode.start(Map.of("registration", "true"))) {
+            String out = DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL, "url=" + node.uri(""),
+                    String.join("\n", DocumentedCommands.blocks("cloudstrype-accounts.md")));
+
+            assertThat(out).contains("\"valid\":true", "\"allowed\":true", "logged out", "\"active\":true");
         }
     }
 

@@ -4,6 +4,7 @@ import static apidrive.problem.Problem.MALFORMED;
 
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 
 import apidrive.api.account.Fields;
 import apidrive.api.files.FileDocuments;
@@ -59,7 +60,7 @@ public final class AccountAdminResource {
     public Document create(Document body, @Context HttpServletRequest request) {
         Fields fields = new Fields(body);
         Account account = accounts.create(new Accounts.Draft(fields.required("Name"), fields.text("DisplayName"),
-                fields.flag("IsGroup").orElse(false), fields.flag("IsAdministrator").orElse(false)),
+                fields.flag("IsGroup").orElse(false), fields.flag("IsAdministrator").orElse(false), Optional.empty()),
                 Gate.actor(request));
         return account.isGroup() ? new Document().with("Name", account.name()).with("Url", null).with("EndsAt", null)
                 : passwordLink(account.name(), request);

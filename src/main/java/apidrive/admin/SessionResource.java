@@ -44,7 +44,7 @@ public final class SessionResource {
     @POST
     @Consumes(Format.JSON_TYPE)
     public Response open(Document body, @Context HttpServletRequest request) {
-        Sessions.Device device = authenticator.device(request, true);
+        Sessions.Device device = authenticator.device(request, Sessions.Kind.BROWSER);
         // The target includes the address, so that other addresses cannot lock the administrators out.
         Optional<Sessions.Opened> session = lock.attempt("admin page from " + device.client(), device.client(),
                 () -> sessions.openWithToken(body.text("Token").orElse("").strip(), device));

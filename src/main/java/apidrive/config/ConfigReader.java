@@ -99,7 +99,26 @@ final class ConfigReader {
             faults.add(name(PUBLIC_ACCESS) + "=none needs " + name(NETWORK_KEY_FILE)
                     + " to join a network: in an open network any node can read all chunks");
         }
-        return new NodeConfig.Access(access, flag(REGISTRATION), optionalPath(MASTER_KEY_FILE));
+        return new NodeConfig.Access(access, flag(REGISTRATION), optionalPath(MASTER_KEY_FILE), smtp());
+    }
+
+    private Optional<NodeConfig.Smtp> smtp() {
+        if (settings.text(SMTP_URL).isEmpty()) {
+            return Optional.empty();
+        }
+        if (!settings.text(SMTP_FROM).matches("[\\w.+-]+@[\\w.-]+")) {
+            fault(SMTP_FROM, "must be an e-mail address", null);
+        }
+        try {
+            URI url = new URI(settings.text(SMTP_URL));
+            if (url.getHost() != null && url.toString().matches("smtps?://([^:@]+@)?[^@/]+:\\d{1,5}")) {
+                return Optional.of(new NodeConfig.Smtp(url, password(SMTP_PASSWORD_FILE), settings.text(SMTP_FROM)));
+            }
+        } catch (URISyntaxException e) {
+            // reported below, without the value, which may contain a password
+        }
+        faults.add(name(SMTP_URL) + " must be like smtps://USER@HOST:465, without a password; write @ in USER as %40");
+        return Optional.empty();
     }
 
     private NodeConfig.Objects objects() {

@@ -56,7 +56,16 @@ public record NodeConfig(
     }
 
     /** {@code masterKeyFile} is empty unless the setting names a file. */
-    public record Access(PublicAccess publicAccess, boolean isRegistrationOpen, Optional<Path> masterKeyFile) {
+    public record Access(PublicAccess publicAccess, boolean isRegistrationOpen, Optional<Path> masterKeyFile,
+            Optional<Smtp> smtp) {
+    }
+
+    /** A mail server. The URL has a host, a port, and perhaps a user. {@link #toString()} hides the password. */
+    public record Smtp(URI url, String password, String from) {
+        @Override
+        public String toString() {
+            return url.toString();
+        }
     }
 
     /** A PostgreSQL role. The password never shows in {@link #toString()}. */

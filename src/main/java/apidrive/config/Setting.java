@@ -77,6 +77,10 @@ public enum Setting {
     REGISTRATION("false", "Whether people can create their own accounts, without an invitation"),
     MASTER_KEY_FILE("", "File with the key that encrypts shared links and signs JWTs, created if it is missing; "
             + "empty: the network's key, or else DATA/master.key"),
+    SMTP_URL("", "Mail server for reset links and welcome e-mails: smtps://USER@HOST:465, or "
+            + "smtp://USER@HOST:587, which needs STARTTLS except on localhost; USER@ is optional; empty: no e-mail"),
+    SMTP_PASSWORD_FILE("", "File with the password of this user"),
+    SMTP_FROM("", "Address of the sender of these e-mails"),
     RATE_CHUNKS("1000000", "Chunks that one address (IPv6: one /64) may store in a period, 0 for no limit"),
     RATE_PERIOD("P1D", "Period of RATE_CHUNKS, PT1S to P366D"),
     TRUSTED_PROXIES("", "Addresses or CIDR ranges of proxies, comma-separated; only their X-Forwarded-For counts"),

@@ -22,7 +22,8 @@ import apidrive.sql.Sql;
  * table in the text format of COPY. The identity is needed to release the pins of the files.
  */
 public final class Dump {
-    private static final List<String> TABLES = List.of("account", "membership", "credential", "space", "entry",
+    private static final List<String> TABLES = List.of("account", "membership", "application",
+            "credential", "space", "entry",
             "content", "version", "right", "share", "trash", "change", "object_pin", "dtfc_mark", "dtfc_name",
             "pending_release");
     private static final String NODE = "node";

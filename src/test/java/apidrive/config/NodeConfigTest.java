@@ -54,7 +54,7 @@ class NodeConfigTest {
                 Set.of(DoorName.values()), Map.of(), true,
                 new NodeConfig.Dtfc(false, false, 32, List.of(), Optional.empty(), Optional.empty())));
         assertThat(config.access())
-                .isEqualTo(new NodeConfig.Access(PublicAccess.WRITE, false, Optional.empty()));
+                .isEqualTo(new NodeConfig.Access(PublicAccess.WRITE, false, Optional.empty(), Optional.empty()));
         assertThat(config.rateChunks()).isEqualTo(1_000_000);
         assertThat(config.ratePeriod()).isEqualTo(Duration.ofDays(1));
         assertThat(config.trustedProxies()).isEmpty();

@@ -1,6 +1,5 @@
 package apidrive.api.account;
 
-import static apidrive.problem.Problem.FORBIDDEN;
 import static apidrive.problem.Problem.MALFORMED;
 import static apidrive.problem.Problem.NOT_FOUND;
 
@@ -114,7 +113,7 @@ public final class AccountResource {
     public Document createCredential(Document body, @Context HttpServletRequest request) {
         Identity identity = signedIn(request);
         Fields fields = new Fields(body);
-        Credential.Kind kind = Credential.Kind.parse(fields.required("Kind")).filter(one -> one != Credential.Kind.LINK)
+        Credential.Kind kind = Credential.Kind.parse(fields.required("Kind")).filter(Credential.Kind::isToken)
                 .orElseThrow(() -> MALFORMED.because("Kind is token, app-password or access-key"));
         Credential.Draft draft = new Credential.Draft(identity.account(), kind, fields.required("Name"),
                 kind == Credential.Kind.TOKEN, fields.future("EndsAt", clock.instant()));
@@ -159,12 +158,9 @@ public final class AccountResource {
         return spaces.settings(space);
     }
 
-    /** A stolen token must not be able to create more credentials, or to lock the owner out. */
     private Identity signedIn(HttpServletRequest request) {
         Identity identity = authenticator.require(request);
-        if (identity.account().isEmpty() || identity.session().isEmpty()) {
-            throw FORBIDDEN.because("sign in with your password for this; a token is not enough");
-        }
+        identity.requireSession();
         return identity;
     }
 }

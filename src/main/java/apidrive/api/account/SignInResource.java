@@ -10,6 +10,7 @@ import apidrive.access.Audit;
 import apidrive.access.JwtSigner;
 import apidrive.api.auth.AuthHeaders;
 import apidrive.api.auth.Authenticator;
+import apidrive.directory.account.AccessTokens;
 import apidrive.directory.account.Account;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Credentials;
@@ -38,11 +39,11 @@ public final class SignInResource {
     private final Passwords passwords;
     private final Sessions sessions;
     private final Credentials credentials;
-    private final JwtSigner jwts;
+    private final AccessTokens jwts;
     private final boolean isRegistrationOpen;
 
     public SignInResource(Authenticator authenticator, Accounts accounts, Passwords passwords, Sessions sessions,
-            Credentials credentials, JwtSigner jwts, boolean isRegistrationOpen) {
+            Credentials credentials, AccessTokens jwts, boolean isRegistrationOpen) {
         this.authenticator = authenticator;
         this.accounts = accounts;
         this.passwords = passwords;
@@ -63,7 +64,7 @@ public final class SignInResource {
     @Path("session")
     @Consumes(Format.JSON_TYPE)
     public Response signIn(Document body, @Context HttpServletRequest request) {
-        return signedIn(open(new Fields(body), authenticator.device(request, true)), request);
+        return signedIn(open(new Fields(body), authenticator.device(request, Sessions.Kind.BROWSER)), request);
     }
 
     /** Ends the session of the request, or revokes the token of an account that it was sent with. */
@@ -88,9 +89,8 @@ public final class SignInResource {
         Fields fields = new Fields(body);
         Sessions.Opened session = fields.text("RefreshToken").map(token -> sessions.refresh(token)
                 .orElseThrow(() -> UNAUTHENTICATED.because("the refresh token is not valid; sign in again")))
-                .orElseGet(() -> open(fields, authenticator.device(request, false)));
-        JwtSigner.Jwt jwt = jwts.sign(new Document().with("sub", session.identity().name())
-                .with("sid", session.secret().id().toString()));
+                .orElseGet(() -> open(fields, authenticator.device(request, Sessions.Kind.PROGRAM)));
+        JwtSigner.Jwt jwt = jwts.sign(session);
         return new Document().with("AccessToken", jwt.text()).with("ExpiresAt", jwt.expiresAt())
                 .with("RefreshToken", session.secret().text());
     }
@@ -103,8 +103,10 @@ public final class SignInResource {
             throw FORBIDDEN.because("you need an invitation to create an account here; ask an administrator");
         }
         Fields fields = new Fields(body);
-        return signedIn(passwords.register(fields.required("Name"), fields.text("DisplayName"),
-                fields.required("Password"), authenticator.device(request, true)), request);
+        Accounts.Draft draft = Accounts.Draft.person(fields.required("Name"), fields.text("DisplayName"),
+                Optional.empty());
+        return signedIn(passwords.register(draft, fields.required("Password"),
+                authenticator.device(request, Sessions.Kind.BROWSER)), request);
     }
 
     /** Returns the account of an invitation or reset link. The token is in the body, so that no log has it. */
@@ -122,7 +124,7 @@ public final class SignInResource {
     public Response useLink(Document body, @Context HttpServletRequest request) {
         Fields fields = new Fields(body);
         return signedIn(passwords.useLink(fields.required("Token"), fields.required("Password"),
-                authenticator.device(request, true)), request);
+                authenticator.device(request, Sessions.Kind.BROWSER)), request);
     }
 
     private Sessions.Opened open(Fields fields, Sessions.Device device) {

@@ -37,9 +37,17 @@ public final class AuthHeaders {
 
     /** Returns the password of the Basic scheme (RFC 7617), whatever the user name is. */
     public static Optional<String> basicPassword(HttpServletRequest request) {
+        return basic(request).map(text -> text.substring(text.indexOf(':') + 1));
+    }
+
+    /** Returns the user name of the Basic scheme (RFC 7617). */
+    public static Optional<String> basicUser(HttpServletRequest request) {
+        return basic(request).map(text -> text.split(":", 2)[0]);
+    }
+
+    private static Optional<String> basic(HttpServletRequest request) {
         try {
-            return scheme(request, "Basic ").map(text -> new String(Base64.getDecoder().decode(text), UTF_8))
-                    .map(text -> text.substring(text.indexOf(':') + 1));
+            return scheme(request, "Basic ").map(text -> new String(Base64.getDecoder().decode(text), UTF_8));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
@@ -81,12 +89,13 @@ public final class AuthHeaders {
      * Returns a Bearer token (RFC 6750 §2.1), or a Basic password that looks like one of our tokens; other passwords
      * may belong to a proxy. Throws FORBIDDEN if another site makes a browser write with a remembered password.
      */
-    static Optional<String> token(HttpServletRequest request) {
+    public static Optional<String> token(HttpServletRequest request) {
         Optional<String> password = basicPassword(request).filter(text -> TokenText.parse(text).isPresent());
         if (password.isPresent() && !isSafe(request) && isCrossOrigin(request)) {
             throw FORBIDDEN.because("a page of another site cannot use a password that the browser remembers");
         }
-        return password.or(() -> scheme(request, "Bearer "));
+        return password.or(() -> scheme(request, "Bearer "))
+                .or(() -> scheme(request, "Token "));  // as clients of Cloudstrype spell it
     }
 
     /** Returns the cookie of the session, if the request only reads or has the session's CSRF token. */
@@ -97,7 +106,7 @@ public final class AuthHeaders {
     }
 
     /** Whether the method only reads (RFC 9110 §9.2.1). */
-    static boolean isSafe(HttpServletRequest request) {
+    public static boolean isSafe(HttpServletRequest request) {
         return SAFE.contains(request.getMethod());
     }
 

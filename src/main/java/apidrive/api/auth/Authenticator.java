@@ -107,15 +107,24 @@ public final class Authenticator {
         return new Audit.Actor(identity.name(), client(request));
     }
 
-    public Sessions.Device device(HttpServletRequest request, boolean isBrowser) {
-        return new Sessions.Device(isBrowser, client(request),
+    public Sessions.Device device(HttpServletRequest request, Sessions.Kind kind) {
+        return new Sessions.Device(kind, client(request),
                 Optional.ofNullable(request.getHeader("User-Agent")).orElse(""));
     }
 
     /** Returns the header Set-Cookie for a path below the context. An empty value deletes the cookie. */
     public String cookie(HttpServletRequest request, String name, String value, String path) {
+        return cookie(request, name, value, path, "; HttpOnly");
+    }
+
+    /** Like {@link #cookie}, for a cookie that the scripts of all pages can read. */
+    public String readableCookie(HttpServletRequest request, String name, String value) {
+        return cookie(request, name, value, "/", "");
+    }
+
+    private String cookie(HttpServletRequest request, String name, String value, String path, String flags) {
         return name + "=" + value + "; Path=" + request.getContextPath() + path + "; Max-Age="
-                + (value.isEmpty() ? 0 : Sessions.BROWSER_LIFETIME.toSeconds()) + "; HttpOnly; SameSite=Strict"
+                + (value.isEmpty() ? 0 : Sessions.BROWSER_LIFETIME.toSeconds()) + flags + "; SameSite=Strict"
                 + (Senders.isSecure(addresses, request) ? "; Secure" : "");
     }
 

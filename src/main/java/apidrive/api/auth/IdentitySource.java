@@ -1,9 +1,9 @@
 package apidrive.api.auth;
 
 import java.util.Optional;
-import java.util.UUID;
 
 import apidrive.access.JwtSigner;
+import apidrive.directory.account.AccessTokens;
 import apidrive.directory.account.Credentials;
 import apidrive.directory.account.Identity;
 import apidrive.directory.account.Sessions;
@@ -20,14 +20,14 @@ public interface IdentitySource {
     static IdentitySource of(Database database, JwtSigner jwts) {
         Credentials credentials = new Credentials(database);
         Sessions sessions = new Sessions(database);
+        AccessTokens tokens = new AccessTokens(jwts, sessions);
         return request -> {
             Optional<String> token = AuthHeaders.token(request);
             if (token.isEmpty()) {
                 return AuthHeaders.session(request).flatMap(sessions::authenticate);
             }
-            return credentials.authenticate(token.get()).or(() -> jwts.verify(token.get())
-                    .flatMap(claims -> claims.text("sid")).map(UUID::fromString).flatMap(sessions::find)
-                    .map(Sessions.Session::identity));
+            return credentials.authenticate(token.get()).or(() -> sessions.authenticateKey(token.get()))
+                    .or(() -> tokens.verify(token.get()));
         };
     }
 

@@ -6,6 +6,7 @@ import static apidrive.problem.Problem.NOT_FOUND;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,6 +29,13 @@ import jakarta.servlet.http.HttpServletResponse;
  */
 public record CloudstrypeDoor(DoorName name, Pattern prefixes, List<Route> routes, Authenticator authenticator)
         implements Door {
+
+    private static final String PATH = CloudstrypeDoor.class.getName();
+
+    /** Returns the path that a route has matched; empty for requests of other protocols. */
+    public static Optional<String> matchedPath(HttpServletRequest request) {
+        return Optional.ofNullable((String) request.getAttribute(PATH));
+    }
 
     @Override
     public boolean claims(String verb, String path) {
@@ -64,6 +72,7 @@ public record CloudstrypeDoor(DoorName name, Pattern prefixes, List<Route> route
                 continue;
             }
             if (route.methods().contains(request.getMethod())) {
+                request.setAttribute(PATH, target.path());
                 Call call = new Call(request, target, path, authenticator);
                 if (route.needsSignIn()) {
                     call.identity();

@@ -1,7 +1,11 @@
 package apidrive.api.cloudstrype;
 
 import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 
+import apidrive.problem.Problem;
+import apidrive.problem.ProblemException;
 import apidrive.wire.Document;
 
 /** A field of a request is missing or wrong. The answer is 400 with {@code {"field": ["message"]}}. */
@@ -18,6 +22,15 @@ public final class InvalidField extends RuntimeException {
 
     public static InvalidField missing(String field) {
         return new InvalidField(field, "This field is required.");
+    }
+
+    /** Runs {@code action}, and reports the problems in {@code fields} as errors of these fields. */
+    public static <T> T translate(Map<Problem, String> fields, Supplier<T> action) {
+        try {
+            return action.get();
+        } catch (ProblemException e) {
+            throw fields.containsKey(e.problem()) ? new InvalidField(fields.get(e.problem()), e.detail()) : e;
+        }
     }
 
     Document document() {

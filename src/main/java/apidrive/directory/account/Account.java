@@ -16,13 +16,19 @@ import java.util.regex.Pattern;
  * @param members     names of the members of a group, sorted
  */
 public record Account(UUID id, String name, String displayName, boolean isGroup, boolean isAdministrator,
-        boolean isDisabled, boolean hasPassword, List<String> members, Instant createdAt) {
+        boolean isDisabled, boolean hasPassword, List<String> members, Instant createdAt, Optional<String> email) {
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");
+    private static final Pattern EMAIL = Pattern.compile("[a-z0-9._%+'=-]{1,64}@[a-z0-9][a-z0-9.-]{0,188}");
     private static final int MAX_LABEL = 64;
 
     /** Returns a name in lower case, as it is stored; empty if no account can have it. */
     static Optional<String> parseName(String text) {
         return Optional.of(text.strip().toLowerCase(Locale.ROOT)).filter(NAME.asMatchPredicate());
+    }
+
+    /** Returns an e-mail address in lower case, as it is stored; empty if no account can have it. */
+    public static Optional<String> parseEmail(String text) {
+        return Optional.of(text.strip().toLowerCase(Locale.ROOT)).filter(EMAIL.asMatchPredicate());
     }
 
     /** Returns a display name, or the name of a credential, without spaces around it. Throws MALFORMED. */

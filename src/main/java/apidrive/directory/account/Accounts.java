@@ -29,11 +29,13 @@ public final class Accounts {
                    EXISTS (SELECT FROM apidrive.credential WHERE account = found.account AND kind = 'password'),
                    ARRAY(SELECT name FROM apidrive.membership JOIN apidrive.account ON account = member
                           WHERE group_id = found.account ORDER BY name),
-                   created_at
-              FROM apidrive.account AS found
+                   created_at, email
+            FROM apidrive.account AS found
             """;
     private static final String ALL = SELECT + "ORDER BY name";
     private static final String BY_NAME = SELECT + "WHERE name = ?";
+    private static final String BY_ID = SELECT + "WHERE account = ?";
+    private static final String BY_EMAIL = SELECT + "WHERE email = ?";
     private static final String LOCK = BY_NAME + " FOR NO KEY UPDATE";
     private static final String BY_PREFIX = SELECT + """
             WHERE NOT is_disabled AND (starts_with(name, ?) OR starts_with(lower(display_name), ?))
@@ -43,13 +45,20 @@ public final class Accounts {
                 ON CONFLICT (name) DO NOTHING RETURNING account""";
     private static final String UPDATE = """
             UPDATE apidrive.account SET display_name = ?, is_administrator = ?, is_disabled = ? WHERE account = ?""";
+    private static final String SET_EMAIL = "UPDATE apidrive.account SET email = ? WHERE account = ?";
     private static final String DELETE = "DELETE FROM apidrive.account WHERE account = ?";
     private static final String ADD_MEMBER = """
             INSERT INTO apidrive.membership (member, group_id) VALUES (?, ?) ON CONFLICT DO NOTHING""";
     private static final String REMOVE_MEMBER = "DELETE FROM apidrive.membership WHERE member = ? AND group_id = ?";
 
     /** A new account or group. Without a display name, people see its name. */
-    public record Draft(String name, Optional<String> displayName, boolean isGroup, boolean isAdministrator) {
+    public record Draft(String name, Optional<String> displayName, boolean isGroup, boolean isAdministrator,
+            Optional<String> email) {
+
+        /** An account that is not an administrator's. */
+        public static Draft person(String name, Optional<String> displayName, Optional<String> email) {
+            return new Draft(name, displayName, false, false, email);
+        }
     }
 
     /** Changes of an account; empty values stay as they are. */
@@ -80,6 +89,20 @@ public final class Accounts {
         return database.autocommit(connection -> find(connection, BY_NAME, name));
     }
 
+    /** Returns the account or group with this name, ignoring case. */
+    public Optional<Account> findByName(String name) {
+        return Account.parseName(name).flatMap(valid -> first(BY_NAME, valid));
+    }
+
+    /** Returns the account with this address, ignoring case. */
+    public Optional<Account> findByEmail(String email) {
+        return Account.parseEmail(email).flatMap(valid -> first(BY_EMAIL, valid));
+    }
+
+    public Optional<Account> findById(UUID id) {
+        return first(BY_ID, id);
+    }
+
     /** Creates an account without a password, or a group, and its space. Throws MALFORMED and NAME_TAKEN. */
     public Account create(Draft draft, Audit.Actor actor) {
         return database.inTransaction(connection -> create(connection, draft, actor));
@@ -97,6 +120,7 @@ public final class Accounts {
                         Account.label(draft.displayName().filter(text -> !text.isBlank()).orElse(name)),
                         draft.isGroup(), draft.isAdministrator());
         Spaces.create(connection, name, id.orElseThrow(() -> NAME_TAKEN.because("the name '" + name + "' is in use")));
+        setEmail(connection, id.get(), draft.email());
         Audit.done(connection, actor, draft.isGroup() ? "create-group" : "create-account",
                 name + (draft.isAdministrator() ? " administrator" : ""));
         return lock(connection, name);
@@ -125,6 +149,31 @@ public final class Accounts {
                     account.name() + " administrator=" + isAdministrator + " disabled=" + isDisabled);
             return null;
         });
+    }
+
+    /**
+     * Sets or removes the e-mail address, and ends a reset link that the old address may have got. Throws NOT_FOUND,
+     * MALFORMED and NAME_TAKEN.
+     */
+    public void setEmail(String name, Optional<String> email, Audit.Actor actor) {
+        database.inTransaction(connection -> {
+            Account account = lock(connection, name);
+            setEmail(connection, account.id(), email);
+            if (account.hasPassword()) {
+                Passwords.deleteLinks(connection, account.id());
+            }
+            Audit.done(connection, actor, "change-email", account.name());
+            return null;
+        });
+    }
+
+    private static void setEmail(Connection connection, UUID id, Optional<String> typed) throws SQLException {
+        String email = typed.map(text -> Account.parseEmail(text)
+                .orElseThrow(() -> MALFORMED.because("an e-mail address looks like ada@example.org"))).orElse(null);
+        if (Sql.first(connection, BY_EMAIL, row -> !account(row).id().equals(id), email).orElse(false)) {
+            throw NAME_TAKEN.because("another account has this e-mail address");
+        }
+        Sql.run(connection, SET_EMAIL, email, id);
     }
 
     /** Deletes an account or group. Throws NOT_FOUND, and FOLDER_NOT_EMPTY if its space or trash contains anything. */
@@ -162,6 +211,10 @@ public final class Accounts {
         return find(connection, LOCK, name);
     }
 
+    private Optional<Account> first(String sql, Object key) {
+        return database.autocommit(connection -> Sql.first(connection, sql, Accounts::account, key));
+    }
+
     private static Account find(Connection connection, String sql, String name) throws SQLException {
         return Sql.first(connection, sql, Accounts::account, Account.parseName(name).orElse(""))
                 .orElseThrow(() -> NOT_FOUND.because("there is no account or group '" + name + "'"));
@@ -170,6 +223,7 @@ public final class Accounts {
     private static Account account(ResultSet row) throws SQLException {
         return new Account(row.getObject(1, UUID.class), row.getString(2), row.getString(3), row.getBoolean(4),
                 row.getBoolean(5), row.getBoolean(6), row.getBoolean(7),
-                List.of((String[]) row.getArray(8).getArray()), Instants.instant(row, 9));
+                List.of((String[]) row.getArray(8).getArray()), Instants.instant(row, 9),
+                Optional.ofNullable(row.getString(10)));
     }
 }

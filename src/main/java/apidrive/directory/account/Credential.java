@@ -24,7 +24,14 @@ public record Credential(UUID id, Kind kind, String name, Identity identity, Ins
         /** For programs that ask for a key id and a secret. Never allows administration. */
         ACCESS_KEY,
         /** Works once: sets the password of its account, or opens the admin page if it has no account. */
-        LINK;
+        LINK,
+        /** The access that an account gave an application; see {@link Grants}. */
+        GRANT;
+
+        /** Whether people can create this kind, and send it with their requests. */
+        public boolean isToken() {
+            return this != LINK && this != GRANT;
+        }
 
         /** The name in the API and the database, such as {@code app-password}. */
         public String text() {

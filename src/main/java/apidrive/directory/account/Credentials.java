@@ -79,9 +79,9 @@ public final class Credentials {
                 token.id()))).flatMap(found -> found);
     }
 
-    /** Authenticates a request, and records the use. A link does not authenticate requests. */
+    /** Authenticates a request, and records the use. Links and grants do not authenticate requests. */
     public Optional<Identity> authenticate(String text) {
-        Optional<Credential> found = find(text).filter(credential -> credential.kind() != Credential.Kind.LINK);
+        Optional<Credential> found = find(text).filter(credential -> credential.kind().isToken());
         found.ifPresent(credential -> database.autocommit(connection -> Sql.run(connection, USE, credential.id())));
         return found.map(Credential::identity);
     }

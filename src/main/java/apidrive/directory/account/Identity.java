@@ -23,4 +23,13 @@ public record Identity(String name, Optional<UUID> account, boolean isAdministra
     public UUID requireAccount() {
         return account.orElseThrow(() -> FORBIDDEN.because("this token or session has no account; sign in with one"));
     }
+
+    /**
+     * Returns the session of an account. Throws FORBIDDEN for other clients: a stolen token must not be able to create
+     * more credentials, or to lock the owner out.
+     */
+    public UUID requireSession() {
+        return session.filter(id -> account.isPresent())
+                .orElseThrow(() -> FORBIDDEN.because("sign in with your password for this; a token is not enough"));
+    }
 }

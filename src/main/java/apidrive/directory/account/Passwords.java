@@ -30,6 +30,7 @@ public final class Passwords {
     private static final int MAX_LENGTH = 256;
     private static final Duration INVITATION_LIFETIME = Duration.ofDays(7);
     private static final Duration RESET_LIFETIME = Duration.ofDays(1);
+    private static final Duration RECENT_SIGN_IN = Duration.ofMinutes(5);
 
     private static final String SELECT = """
             SELECT id, account, hash FROM apidrive.credential JOIN apidrive.account USING (account)
@@ -60,9 +61,13 @@ public final class Passwords {
         this.clock = clock;
     }
 
-    /** Opens a session. Throws UNAUTHENTICATED, in the same way whether the name or the password is wrong. */
+    /**
+     * Opens a session, by the name or e-mail address of an account. Throws UNAUTHENTICATED, in the same way whether the
+     * name or the password is wrong.
+     */
     public Sessions.Opened signIn(String typedName, String password, Sessions.Device device) {
-        String name = Account.parseName(typedName).orElse("");
+        String name = new Accounts(database).findByEmail(typedName).map(Account::name)
+                .or(() -> Account.parseEmail(typedName)).or(() -> Account.parseName(typedName)).orElse("");
         return check(name, password, device.client()).flatMap(stored -> database.inTransaction(connection -> {
             Audit.done(connection, new Audit.Actor(name, device.client()), "sign-in", "by password");
             return Sessions.open(connection, name, stored.account(), stored.id(), device);
@@ -70,22 +75,49 @@ public final class Passwords {
     }
 
     /** Creates an account, and opens a session. An address can do this five times in 15 minutes. Throws NAME_TAKEN. */
-    public Sessions.Opened register(String name, Optional<String> displayName, String password,
-            Sessions.Device device) {
+    public Sessions.Opened register(Accounts.Draft draft, String password, Sessions.Device device) {
         requireLength(password);
         lock.count("registration", device.client());
         String hash = hash(password);
-        return database.inTransaction(connection -> open(connection, Accounts.create(connection,
-                new Accounts.Draft(name, displayName, false, false),
+        return database.inTransaction(connection -> open(connection, Accounts.create(connection, draft,
                 new Audit.Actor(Subjects.EVERYBODY, device.client())), hash, device));
+    }
+
+    /** Creates an account with a password that an administrator chose. Throws NAME_TAKEN. */
+    public void createAccount(Accounts.Draft draft, String password, Audit.Actor actor) {
+        requireLength(password);
+        String hash = hash(password);
+        database.inTransaction(connection -> insert(connection, Accounts.create(connection, draft, actor), hash));
+    }
+
+    /** Throws FORBIDDEN unless this is the password of the client's account. */
+    public void confirm(Identity identity, String password, String client) {
+        if (check(identity.name(), password, client).isEmpty()) {
+            throw FORBIDDEN.because("the current password is wrong");
+        }
     }
 
     /** Changes the password, and ends all other sessions. Throws FORBIDDEN if the old password is wrong. */
     public void change(Identity identity, String oldPassword, String password, String client) {
         requireLength(password);
-        if (check(identity.name(), oldPassword, client).isEmpty()) {
-            throw FORBIDDEN.because("the current password is wrong");
-        }
+        confirm(identity, oldPassword, client);
+        replace(identity, password, client);
+    }
+
+    /**
+     * Like {@link #change}, for clients of Cloudstrype, which do not send the old password. Throws FORBIDDEN unless the
+     * client got its key with the old password in the last five minutes.
+     */
+    public void changeAfterSignIn(Identity identity, String password, String client) {
+        requireLength(password);
+        new Sessions(database).find(identity.requireSession())
+                .filter(session -> session.device().kind() == Sessions.Kind.KEY)
+                .filter(session -> session.createdAt().plus(RECENT_SIGN_IN).isAfter(clock.instant()))
+                .orElseThrow(() -> FORBIDDEN.because("send the current password, or sign in again first"));
+        replace(identity, password, client);
+    }
+
+    private void replace(Identity identity, String password, String client) {
         String hash = hash(password);
         database.inTransaction(connection -> {
             Account account = Accounts.lock(connection, identity.name());
@@ -105,7 +137,7 @@ public final class Passwords {
                 throw MALFORMED.because("a group has no password");
             }
             Instant end = clock.instant().plus(account.hasPassword() ? RESET_LIFETIME : INVITATION_LIFETIME);
-            Sql.run(connection, DELETE_LINKS, account.id());
+            deleteLinks(connection, account.id());
             Audit.done(connection, actor, "make-password-link", account.name());
             return new Link(Credentials.create(connection, new Credential.Draft(Optional.of(account.id()),
                     Credential.Kind.LINK, account.name(), false, Optional.of(end))), end);
@@ -139,6 +171,10 @@ public final class Passwords {
             Audit.done(connection, new Audit.Actor(account.name(), device.client()), "set-password", account.name());
             return open(connection, account, hash, device);
         });
+    }
+
+    static void deleteLinks(Connection connection, UUID account) throws SQLException {
+        Sql.run(connection, DELETE_LINKS, account);
     }
 
     private Optional<Stored> check(String name, String password, String client) {

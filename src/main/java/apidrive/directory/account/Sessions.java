@@ -8,7 +8,9 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 import apidrive.access.Audit;
@@ -28,13 +30,13 @@ public final class Sessions {
 
     /** Inserts nothing if the credential has been deleted since it was checked. */
     private static final String INSERT = """
-            INSERT INTO apidrive.session (id, hash, is_browser, account, credential, name, client, user_agent,
+            INSERT INTO apidrive.session (id, hash, kind, account, credential, name, client, user_agent,
                                           max_idle, ends_at)
             SELECT ?, ?, ?, ?::uuid, used, ?, ?::cidr, left(?, 300), ?::interval, now() + ?::interval
               FROM (SELECT ?::uuid) AS given (used)
              WHERE used IS NULL OR EXISTS (SELECT FROM apidrive.credential WHERE id = used)""";
     private static final String SELECT = """
-            SELECT id, session.name, account, is_administrator IS NOT FALSE, hash, is_browser, host(client), user_agent,
+            SELECT id, session.name, account, is_administrator IS NOT FALSE, hash, kind, host(client), user_agent,
                    session.created_at, used_at
               FROM apidrive.session LEFT JOIN apidrive.account USING (account)
              WHERE is_disabled IS NOT TRUE AND LEAST(ends_at, used_at + max_idle) > now()
@@ -52,8 +54,18 @@ public final class Sessions {
     private static final String DELETE_ENDED = """
             DELETE FROM apidrive.session WHERE LEAST(ends_at, used_at + max_idle) <= now()""";
 
+    /** How a client uses the secret of its session. */
+    public enum Kind {
+        /** As a cookie. */
+        BROWSER,
+        /** As a refresh token, to get JWTs. */
+        PROGRAM,
+        /** As a cookie or as a token, with each request. Clients of Cloudstrype do this. */
+        KEY
+    }
+
     /** The browser or program that signs in, and its address. */
-    public record Device(boolean isBrowser, String client, String userAgent) {
+    public record Device(Kind kind, String client, String userAgent) {
     }
 
     /** A session. {@code hash} is that of its secret. */
@@ -89,16 +101,26 @@ public final class Sessions {
     static Optional<Opened> open(Connection connection, String name, UUID account, UUID credential, Device device)
             throws SQLException {
         TokenText secret = TokenText.random();
-        Sql.run(connection, INSERT, secret.id(), secret.hash(), device.isBrowser(), account, name, device.client(),
-                device.userAgent(), (device.isBrowser() ? BROWSER_IDLE : PROGRAM_IDLE).toString(),
-                (device.isBrowser() ? BROWSER_LIFETIME : PROGRAM_LIFETIME).toString(), credential);
+        boolean isBrowser = device.kind() == Kind.BROWSER;
+        Sql.run(connection, INSERT, secret.id(), secret.hash(), device.kind().name().toLowerCase(Locale.ROOT), account,
+                name, device.client(), device.userAgent(), (isBrowser ? BROWSER_IDLE : PROGRAM_IDLE).toString(),
+                (isBrowser ? BROWSER_LIFETIME : PROGRAM_LIFETIME).toString(), credential);
         return Sql.first(connection, BY_ID, row -> new Opened(session(row).identity(), secret), secret.id());
     }
 
     /** Authenticates a browser by its cookie, and records the use. */
     public Optional<Identity> authenticate(String cookie) {
-        Optional<Session> found = TokenText.parse(cookie).flatMap(secret ->
-                find(secret.id()).filter(session -> session.device().isBrowser() && secret.matches(session.hash())));
+        return authenticate(cookie, Set.of(Kind.BROWSER, Kind.KEY));
+    }
+
+    /** Authenticates a client that sends a {@link Kind#KEY} as a token, and records the use. */
+    public Optional<Identity> authenticateKey(String key) {
+        return authenticate(key, Set.of(Kind.KEY));
+    }
+
+    private Optional<Identity> authenticate(String text, Set<Kind> kinds) {
+        Optional<Session> found = TokenText.parse(text).flatMap(secret -> find(secret.id())
+                .filter(session -> kinds.contains(session.device().kind()) && secret.matches(session.hash())));
         found.ifPresent(session -> database.autocommit(connection -> Sql.run(connection, USE, session.id())));
         return found.map(Session::identity);
     }
@@ -114,7 +136,7 @@ public final class Sessions {
      */
     public Optional<Opened> refresh(String text) {
         Optional<TokenText> old = TokenText.parse(text);
-        return old.flatMap(token -> find(token.id())).filter(session -> !session.device().isBrowser())
+        return old.flatMap(token -> find(token.id())).filter(session -> session.device().kind() == Kind.PROGRAM)
                 .flatMap(session -> database.inTransaction(connection -> {
                     TokenText next = new TokenText(session.id(), Secret.random());
                     if (Sql.run(connection, ROTATE, next.hash(), session.id(), old.get().hash()) == 1) {
@@ -160,8 +182,9 @@ public final class Sessions {
         UUID id = row.getObject(1, UUID.class);
         Identity identity = new Identity(row.getString(2), Optional.ofNullable(row.getObject(3, UUID.class)),
                 row.getBoolean(4), Optional.of(id), Optional.empty());
+        Kind kind = Kind.valueOf(row.getString(6).toUpperCase(Locale.ROOT));
         return new Session(id, identity, row.getString(5),
-                new Device(row.getBoolean(6), row.getString(7), row.getString(8)), Instants.instant(row, 9),
+                new Device(kind, row.getString(7), row.getString(8)), Instants.instant(row, 9),
                 Instants.instant(row, 10));
     }
 }

@@ -3,6 +3,7 @@ package apidrive.door.api;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,9 +16,11 @@ import jakarta.servlet.http.HttpServletResponse;
 public final class Answer {
     /** What the original puts behind every media type. */
     static final String CHARSET = "; charset=utf-8";
+    private static final String SET_COOKIE = "Set-Cookie";
 
     private final int status;
     private final Map<String, String> headers = new LinkedHashMap<>();
+    private final List<String> cookies = new ArrayList<>();
     private List<ByteBuffer> body;  // one after another, each from its first byte up to its limit
     private Stream stream;
     private Runnable end = () -> { };
@@ -45,8 +48,13 @@ public final class Answer {
         return of(status).body(mediaType + CHARSET, Format.ofMediaType(mediaType).orElse(Format.JSON).encode(document));
     }
 
+    /** Sets a header field. Only Set-Cookie can have several values (RFC 6265 §3). */
     public Answer with(String header, Object value) {
-        headers.put(header, value.toString());
+        if (header.equalsIgnoreCase(SET_COOKIE)) {
+            cookies.add(value.toString());
+        } else {
+            headers.put(header, value.toString());
+        }
         return this;
     }
 
@@ -103,6 +111,7 @@ public final class Answer {
         try {
             response.setStatus(status);
             headers.forEach(response::setHeader);
+            cookies.forEach(cookie -> response.addHeader(SET_COOKIE, cookie));
             if (body != null) {
                 for (ByteBuffer part : body) {
                     BufferOutput.write(part, response.getOutputStream());

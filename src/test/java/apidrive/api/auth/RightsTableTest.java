@@ -66,6 +66,24 @@ class RightsTableTest {
             session | PUT account/password, GET account/sessions, DELETE account/sessions/{id}
             session | GET account/credentials, POST account/credentials, DELETE account/credentials/{id}""");
     private static final Map<DoorName, List<Row>> PROTOCOLS = Map.of(
+            DoorName.CLOUDSTRYPE_AUTH, rows("""
+                    nothing | GET /oauth2/authorize/
+                    secret  | POST /api/auth/login, POST /api/auth/refresh, POST /api/auth/logout
+                    secret  | POST /api/rest-auth/login/, POST /api/rest-auth/logout/
+                    secret  | POST /api/rest-auth/password/reset/, POST /api/rest-auth/password/reset/confirm/
+                    secret  | POST /oauth2/token/, POST /oauth2/revoke_token/, POST /oauth2/introspect/
+                    account | GET /api/v1/me/, GET /api/auth/me, GET /api/auth/user/me, GET /api/rest-auth/user/
+                    account | GET /api/auth/validate, GET /api/auth/authorize?path=/
+                    account | GET /api/auth/group/, GET /api/auth/group/{id}
+                    session | PATCH /api/auth/user/me, DELETE /api/auth/user/{id}, PATCH /api/rest-auth/user/
+                    session | POST /api/rest-auth/password/change/, POST /oauth2/authorize/
+                    session | GET /oauth2/applications/, POST /oauth2/applications/, GET /oauth2/applications/{id}/
+                    session | POST /oauth2/applications/{id}/update/, POST /oauth2/applications/{id}/delete/
+                    session | GET /oauth2/authorized_tokens/, POST /oauth2/authorized_tokens/{id}/delete/
+                    admin   | GET /api/auth/user/, PUT /api/auth/user/, GET /api/auth/user/owner
+                    admin   | PATCH /api/auth/user/owner, DELETE /api/auth/user/owner
+                    admin   | PUT /api/auth/group/, DELETE /api/auth/group/{id}
+                    admin   | PUT /api/auth/group/{id}/user/guest, DELETE /api/auth/group/{id}/user/guest"""),
             DoorName.SOS_UPLOAD, rows("write | POST /upload, POST /sos/upload"),
             DoorName.SOS_DOWNLOAD, rows("read | GET /fetch/a, HEAD /fetch/a"),
             DoorName.SOS_BLOB, rows("read | GET /blob/a, HEAD /blob/a, GET /blobs, GET /alive\nwrite | POST /blob/a"),

@@ -14,6 +14,8 @@ import java.util.Map;
 import apidrive.Ports;
 import apidrive.TestNode;
 import apidrive.admin.AdminCaller;
+import apidrive.api.account.Person;
+import apidrive.api.cloudstrype.auth.FormClient;
 import apidrive.door.object.Web;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -228,6 +230,28 @@ class AccountPagesIT {
         browser.find("#sign-in").click();
         signIn("mara");
         awaitText("for members");
+    }
+
+    @Test
+    void cs_41_a_person_refuses_connects_and_disconnects_an_application() {
+        String id = new FormClient(Person.stranger(node)).bearer(mara).expect(201, "POST /oauth2/applications/",
+                "name", MARKUP, "redirect_uris", node.uri("/").toString()).get("client_id");
+        String request = "/oauth2/authorize/?response_type=code&state=a/b&client_id=" + id;
+
+        open(request);
+        signIn("mara");
+        awaitText(MARKUP);
+        assertSound("consent");
+        click("Cancel");
+        browser.await("a refusal", () -> browser.driver.getCurrentUrl().endsWith("/?error=access_denied&state=a%2Fb"));
+        open(request);
+        click("Allow");
+        browser.await("a code", () -> browser.driver.getCurrentUrl().contains("/?code="));
+
+        open("/account/#apps");
+        click("Delete: " + MARKUP);
+        click("Delete");
+        browser.await("no connected app", () -> !text().contains("Connected apps"));
     }
 
     /** Opens the share dialog for one of Mara's folders. */

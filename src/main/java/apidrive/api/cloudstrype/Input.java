@@ -1,0 +1,33 @@
+package apidrive.api.cloudstrype;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import apidrive.api.form.Form;
+
+/** The fields of a request's body. A field can have several spellings, and counts as missing if it is empty. */
+public record Input(Form form) {
+
+    public static Input of(Call call) {
+        return new Input(Form.read(call.request()));
+    }
+
+    public Optional<String> text(String... names) {
+        return Stream.of(names).flatMap(name -> form.text(name).stream()).filter(text -> !text.isEmpty()).findFirst();
+    }
+
+    /** Throws {@link InvalidField} with the first name if the field is missing. */
+    public String required(String... names) {
+        return text(names).orElseThrow(() -> InvalidField.missing(names[0]));
+    }
+
+    /** Throws {@link InvalidField} for values other than true and false. */
+    public Optional<Boolean> flag(String name) {
+        return text(name).map(text -> switch (text.toLowerCase(Locale.ROOT)) {
+            case "true", "1" -> true;
+            case "false", "0" -> false;
+            default -> throw new InvalidField(name, "must be true or false");
+        });
+    }
+}

@@ -1,0 +1,64 @@
+package apidrive.api.cloudstrype.auth;
+
+import static apidrive.problem.Problem.BUSY;
+import static apidrive.problem.Problem.FORBIDDEN;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+import apidrive.access.Audit;
+import apidrive.access.SignInLock;
+import apidrive.api.cloudstrype.Template;
+import apidrive.directory.Subjects;
+import apidrive.directory.account.Account;
+import apidrive.directory.account.Accounts;
+import apidrive.directory.account.Passwords;
+
+/**
+ * Writes the e-mails about an account. Thread-safe.
+ *
+ * @param mailer empty if the node has no mail server
+ * @param url    the beginning of links; not taken from a request, whose header Host an attacker chooses
+ */
+public record AccountMail(Optional<Mailer> mailer, Accounts accounts, Passwords passwords, SignInLock lock, URI url) {
+
+    /** Confirms a new account, if it has an address and the node has a mail server. */
+    void sendWelcome(Account account) {
+        if (mailer.isEmpty() || account.email().isEmpty()) {
+            return;
+        }
+        mailer.get().offer(() -> Optional.of(mail(account, "Your API Drive account", "welcome",
+                Map.of("name", account.name(), "link", url + "/account/"))));
+    }
+
+    /**
+     * Sends a reset link. The account is looked up later, so neither the answer nor its time shows whether there is
+     * one. Throws FORBIDDEN without a mail server, LOCKED_OUT and BUSY.
+     */
+    void sendReset(String email, String client) {
+        Mailer sender = mailer.orElseThrow(() ->
+                FORBIDDEN.because("this server sends no e-mail; ask an administrator for a reset link"));
+        lock.count("reset from", client);
+        lock.count("reset to", email);
+        boolean isQueued = sender.offer(() -> accounts.findByEmail(email)
+                .filter(account -> account.hasPassword() && !account.isDisabled())
+                .map(account -> reset(account, client)));
+        if (!isQueued) {
+            throw BUSY.because("too many e-mails are waiting", Duration.ofMinutes(1));
+        }
+    }
+
+    private Mailer.Mail reset(Account account, String client) {
+        String token = passwords.createLink(account.name(), new Audit.Actor(Subjects.EVERYBODY, client)).token().text();
+        return mail(account, "Reset your API Drive password", "reset", Map.of("name", account.name(),
+                "link", url + "/account/#" + token, "uid", Users.uid(account.id()), "token", token));
+    }
+
+    private static Mailer.Mail mail(Account account, String subject, String template, Map<String, String> values) {
+        return new Mailer.Mail(account.email().orElseThrow(), subject,
+                Template.load(AccountMail.class, template + ".txt").fill(values),
+                Template.load(AccountMail.class, template + ".html").fill(values));
+    }
+}

@@ -1,0 +1,22 @@
+package apidrive.directory.account;
+
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.access.JwtSigner;
+import apidrive.wire.Document;
+
+/** The JWTs of sessions. Each is valid until it expires or its session ends. Thread-safe. */
+public record AccessTokens(JwtSigner signer, Sessions sessions) {
+
+    public JwtSigner.Jwt sign(Sessions.Opened session) {
+        return signer.sign(new Document().with("sub", session.identity().name())
+                .with("sid", session.secret().id().toString()));
+    }
+
+    /** Returns the client of a JWT; empty if it is not valid. */
+    public Optional<Identity> verify(String jwt) {
+        return signer.verify(jwt).flatMap(claims -> claims.text("sid")).map(UUID::fromString).flatMap(sessions::find)
+                .map(Sessions.Session::identity);
+    }
+}

@@ -1,0 +1,83 @@
+package apidrive.directory.account;
+
+import static apidrive.problem.Problem.FORBIDDEN;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.access.Audit;
+import apidrive.sql.Database;
+import apidrive.sql.Sql;
+
+/** The registered OAuth 2.0 clients. Those of a disabled account are not found. Thread-safe. */
+public final class Applications {
+    private static final int MAX_PER_ACCOUNT = 20;
+
+    private static final String SELECT = """
+            SELECT id, account.name, application.name, hash, redirect_uris
+            FROM apidrive.application JOIN apidrive.account ON account = owner
+            WHERE NOT is_disabled
+            """;
+    private static final String BY_ID = SELECT + "AND id = ?";
+    private static final String OF_OWNER = SELECT + "AND owner = ? ORDER BY application.name, id";
+    private static final String INSERT = """
+            INSERT INTO apidrive.application (id, owner, name, hash, redirect_uris) VALUES (?, ?, ?, ?, ?)""";
+    private static final String UPDATE = "UPDATE apidrive.application SET name = ?, redirect_uris = ? WHERE id = ?";
+    private static final String DELETE = "DELETE FROM apidrive.application WHERE id = ?";
+
+    private final Database database;
+
+    public Applications(Database database) {
+        this.database = database;
+    }
+
+    /** Returns the application; empty if there is none, or the text is not an id. */
+    public Optional<Application> find(String clientId) {
+        return Optional.of(clientId).filter(text -> text.matches("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"))
+                .flatMap(id -> database.autocommit(connection ->
+                        Sql.first(connection, BY_ID, Applications::application, UUID.fromString(id))));
+    }
+
+    /** Returns the applications that an account registered, sorted by name. */
+    public List<Application> of(UUID owner) {
+        return database.autocommit(connection -> Sql.rows(connection, OF_OWNER, Applications::application, owner));
+    }
+
+    /** Registers an application. Throws FORBIDDEN if its owner has too many. */
+    public void create(Application application, Audit.Actor actor) {
+        database.inTransaction(connection -> {
+            UUID owner = Accounts.lock(connection, application.owner()).id();
+            if (Sql.rows(connection, OF_OWNER, row -> true, owner).size() >= MAX_PER_ACCOUNT) {
+                throw FORBIDDEN.because("you have " + MAX_PER_ACCOUNT + " applications; delete some");
+            }
+            Audit.done(connection, actor, "create-application", application.name());
+            return Sql.run(connection, INSERT, application.id(), owner, application.name(),
+                    application.hash().orElse(null), application.redirectUris().toArray(String[]::new));
+        });
+    }
+
+    /** Saves the name and the redirect URIs. */
+    public void update(Application application, Audit.Actor actor) {
+        database.inTransaction(connection -> {
+            Audit.done(connection, actor, "change-application", application.name());
+            return Sql.run(connection, UPDATE, application.name(), application.redirectUris().toArray(String[]::new),
+                    application.id());
+        });
+    }
+
+    /** Deletes an application and all its grants. */
+    public void delete(Application application, Audit.Actor actor) {
+        database.inTransaction(connection -> {
+            Audit.done(connection, actor, "delete-application", application.name());
+            return Sql.run(connection, DELETE, application.id());
+        });
+    }
+
+    private static Application application(ResultSet row) throws SQLException {
+        return new Application(row.getObject(1, UUID.class), row.getString(2), row.getString(3),
+                Optional.ofNullable(row.getString(4)), List.of((String[]) row.getArray(5).getArray()));
+    }
+}

@@ -1,0 +1,140 @@
+package apidrive.directory.account;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.access.Audit;
+import apidrive.access.JwtSigner;
+import apidrive.access.Secret;
+import apidrive.access.TokenText;
+import apidrive.sql.Database;
+import apidrive.sql.Instants;
+import apidrive.sql.Sql;
+import apidrive.wire.Document;
+
+/**
+ * The access that people give applications. A grant is a credential whose secret works once: first the authorization
+ * code, then each refresh token. A wrong secret may be a stolen one, so it ends the grant (RFC 6749 §4.1.2, RFC 9700
+ * §4.14.2). Access tokens are JWTs that name their grant. Thread-safe.
+ */
+public final class Grants {
+    private static final Duration CODE_LIFETIME = Duration.ofMinutes(1);
+    private static final Duration REFRESH_LIFETIME = Duration.ofDays(30);
+    private static final int MAX_PER_APPLICATION = 10;  // of one account: one for each device
+
+    private static final String INSERT = """
+            INSERT INTO apidrive.credential (id, account, kind, name, hash, administers, ends_at, application, scope)
+            VALUES (?, ?, 'grant', ?, ?, false, now() + ?::interval, ?, ?)""";
+    private static final String DELETE_OLDEST = """
+            DELETE FROM apidrive.credential WHERE id IN (
+                SELECT id FROM apidrive.credential WHERE account = ? AND application = ?
+                ORDER BY COALESCE(used_at, created_at) DESC OFFSET ?)""";
+    private static final String SELECT = """
+            SELECT credential.id, person.name, person.account, application.id, scope, credential.hash, ends_at
+            FROM apidrive.credential
+            JOIN apidrive.account AS person USING (account)
+            JOIN apidrive.application ON application.id = credential.application
+            JOIN apidrive.account AS owner ON owner.account = application.owner
+            WHERE credential.id = ? AND ends_at > now() AND NOT person.is_disabled AND NOT owner.is_disabled""";
+    private static final String ROTATE = """
+            UPDATE apidrive.credential SET hash = ?, used_at = now(), ends_at = now() + ?::interval
+            WHERE id = ? AND hash = ?""";
+    private static final String DELETE = "DELETE FROM apidrive.credential WHERE id = ?";
+
+    /** {@code identity} has no session and never administers. {@code scope} is separated by spaces. */
+    public record Grant(UUID id, Identity identity, UUID application, String scope, String hash, Instant endsAt) {
+    }
+
+    /** An access or refresh token that is valid. */
+    public record Token(Grant grant, Instant expiresAt) {
+    }
+
+    /** New tokens for an application. */
+    public record Issued(JwtSigner.Jwt accessToken, TokenText refreshToken, String scope) {
+    }
+
+    /** The values that an application must repeat with its code. Without PKCE the challenge is empty. */
+    public record Binding(String redirectUri, String challenge) {
+
+        /** One comparison checks all three values, and a code cannot pass for a refresh token. */
+        private String hash(TokenText code) {
+            return Secret.hash(code.secret() + " " + challenge + " " + redirectUri);
+        }
+    }
+
+    private final Database database;
+    private final JwtSigner signer;
+
+    /** {@code signer} must sign nothing else. */
+    public Grants(Database database, JwtSigner signer) {
+        this.database = database;
+        this.signer = signer;
+    }
+
+    /** Records the consent of a person with a session; returns the authorization code. */
+    public TokenText create(Identity person, Application application, String scope, Binding binding,
+            Audit.Actor actor) {
+        TokenText code = TokenText.random();
+        return database.inTransaction(connection -> {
+            Sessions.lock(connection, person.requireSession());
+            Sql.run(connection, INSERT, code.id(), person.requireAccount(), application.name(), binding.hash(code),
+                    CODE_LIFETIME.toString(), application.id(), scope);
+            Sql.run(connection, DELETE_OLDEST, person.requireAccount(), application.id(), MAX_PER_APPLICATION);
+            Audit.done(connection, actor, "make-grant", application.name() + ": " + scope);
+            return code;
+        });
+    }
+
+    /** Exchanges an authorization code; empty if it is not valid for this application and binding. */
+    public Optional<Issued> redeem(Application application, String code, Binding binding) {
+        return TokenText.parse(code).flatMap(secret -> rotate(application, secret.id(), binding.hash(secret)));
+    }
+
+    /** Exchanges a refresh token; empty if it is not valid for this application. */
+    public Optional<Issued> refresh(Application application, String refreshToken) {
+        return TokenText.parse(refreshToken).flatMap(secret -> rotate(application, secret.id(), secret.hash()));
+    }
+
+    /** Returns an access token; empty if it has expired, or its grant has ended. */
+    public Optional<Token> findAccessToken(String text) {
+        return signer.verify(text).flatMap(claims -> find(UUID.fromString(claims.text("grant").orElseThrow()))
+                .map(grant -> new Token(grant, Instant.ofEpochSecond(claims.number("exp").orElseThrow()))));
+    }
+
+    /** Returns a valid access or refresh token of this application, without using it up. */
+    public Optional<Token> findToken(Application application, String text) {
+        return TokenText.parse(text).flatMap(secret -> find(secret.id()).filter(grant -> secret.matches(grant.hash())))
+                .map(grant -> new Token(grant, grant.endsAt())).or(() -> findAccessToken(text))
+                .filter(token -> token.grant().application().equals(application.id()));
+    }
+
+    private Optional<Issued> rotate(Application application, UUID id, String hash) {
+        TokenText next = new TokenText(id, Secret.random());
+        return find(id).filter(grant -> grant.application().equals(application.id()))
+                .flatMap(grant -> database.inTransaction(connection -> {
+                    if (Sql.run(connection, ROTATE, next.hash(), REFRESH_LIFETIME.toString(), id, hash) == 0) {
+                        Sql.run(connection, DELETE, id);
+                        return Optional.empty();
+                    }
+                    Document claims = new Document().with("sub", grant.identity().name()).with("grant", id.toString())
+                            .with("jti", UUID.randomUUID().toString());
+                    return Optional.of(new Issued(signer.sign(claims), next, grant.scope()));
+                }));
+    }
+
+    private Optional<Grant> find(UUID id) {
+        return database.autocommit(connection -> Sql.first(connection, SELECT, Grants::grant, id));
+    }
+
+    private static Grant grant(ResultSet row) throws SQLException {
+        UUID id = row.getObject(1, UUID.class);
+        Identity identity = new Identity(row.getString(2), Optional.of(row.getObject(3, UUID.class)), false,
+                Optional.empty(), Optional.of(id));
+        return new Grant(id, identity, row.getObject(4, UUID.class), row.getString(5), row.getString(6),
+                Instants.instant(row, 7));
+    }
+}

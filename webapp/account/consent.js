@@ -1,0 +1,41 @@
+// Asks whether another application may use the account (OAuth 2.0). /oauth2/authorize/ sends the browser here.
+
+import { el } from '../page/dom.js';
+import { form, submit } from '../page/forms.js';
+import { send } from '../page/http.js';
+import { lone } from '../page/parts.js';
+import { sentence } from '../page/words.js';
+
+const INVALID = 'This app cannot be connected';
+const SCOPES = {
+  read: ['See and download all your files, and those shared with you', 'See your name and e-mail address'],
+  write: ['Add, change and delete files, as you can'],
+  groups: ['See your groups and their members'],
+};
+
+/** `query` is that of the application's request. */
+export async function consentForm(session, query) {
+  const url = `../oauth2/authorize/?${query}`;
+  let request;
+  try {
+    request = await send('GET', url);
+  } catch (failure) {
+    if (failure.status !== 400) {
+      throw failure;
+    }
+    return lone(INVALID, `${sentence(failure.message)} Tell the makers of the app.`, el('a', { class: 'button', href: '#' }, 'Go to your account'));
+  }
+  const { protocol, host } = new URL(request.redirect_uri);
+  const place = protocol.startsWith('http') ? host : protocol.slice(0, -1);
+  const answer = async (allow) => location.replace((await send('POST', url, { allow })).location);
+  if (request.error) {
+    return lone(INVALID, `Its request is not valid (${request.error}). Tell the makers of the app.`, form([], [submit(`Go back to ${place}`, '')], () => answer(false)));
+  }
+  const allow = submit('Allow');
+  return lone(['Connect “', el('bdi', {}, request.application), '”?'], `This app asks for access to your account ${session.Account}. It will be able to:`,
+    form([
+      el('ul', { class: 'scopes' }, request.scopes.flatMap((scope) => SCOPES[scope]).map((text) => el('li', {}, text))),
+      el('p', {}, 'The app was registered by ', el('b', {}, request.owner), ' and runs at ', el('b', {}, place), '. Allow it only if you trust both.'),
+    ], [submit('Cancel', ''), allow], (values, pressed) => answer(pressed === allow)),
+    el('p', { class: 'note' }, 'You can end its access at any time, under “Apps and keys” in your account.'));
+}
