@@ -1,5 +1,8 @@
 package apidrive.api.cloudstrype.oauth;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URLDecoder;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -47,9 +50,19 @@ public record ClientRoutes(Applications applications, Grants grants, Credentials
     }
 
     private Optional<Application> authenticate(HttpServletRequest request, Input input) {
-        String secret = AuthHeaders.basicPassword(request).or(() -> input.text("client_secret")).orElse("");
-        return AuthHeaders.basicUser(request).or(() -> input.text("client_id")).flatMap(applications::find)
-                .filter(application -> application.accepts(secret));
+        String secret = AuthHeaders.basicPassword(request).map(ClientRoutes::decode)
+                .or(() -> input.text("client_secret")).orElse("");
+        return AuthHeaders.basicUser(request).map(ClientRoutes::decode).or(() -> input.text("client_id"))
+                .flatMap(applications::find).filter(application -> application.accepts(secret));
+    }
+
+    /** Clients encode their id and secret for Basic (RFC 6749 §2.3.1), some even hyphens and underscores. */
+    private static String decode(String text) {
+        try {
+            return URLDecoder.decode(text, UTF_8);
+        } catch (IllegalArgumentException e) {
+            return text;  // matches no id or secret
+        }
     }
 
     private Answer token(Call call, Input input, Application application) {

@@ -71,8 +71,8 @@ class OAuthIT {
     void registerApplication() {
         Map<String, String> made = maker.expect(201, REGISTER, "name", "Photos", "redirect_uris", REDIRECT);
         clientId = made.get("client_id");
-        app = stranger.with("Authorization", "Basic "
-                + Base64.getEncoder().encodeToString((clientId + ":" + made.get("client_secret")).getBytes(UTF_8)));
+        String pair = (clientId + ":" + made.get("client_secret")).replace("-", "%2D");  // as strict clients do
+        app = stranger.with("Authorization", "Basic " + Base64.getEncoder().encodeToString(pair.getBytes(UTF_8)));
     }
 
     @Test
