@@ -19,6 +19,7 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.survey_copies, apidrive.survey_
       apidrive.survey_comparison TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.object, apidrive.object_pin, apidrive.upload TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.space, apidrive.share TO "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.tag, apidrive.entry_tag TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.entry, apidrive.version, apidrive.content, apidrive.right, apidrive.trash
       TO "${runner}";
 GRANT SELECT, INSERT, DELETE ON apidrive.change, apidrive.directory_dump TO "${runner}";

@@ -37,6 +37,8 @@ CREATE TABLE apidrive.entry (
     key         text COLLATE "C" NOT NULL CHECK (octet_length(key) BETWEEN 1 AND 1025),
     version     integer,
     modified_at timestamptz      NOT NULL,
+    created_at  timestamptz      NOT NULL DEFAULT now(),
+    attributes  json,
     PRIMARY KEY (space, entry),
     UNIQUE (space, parent, key),
     FOREIGN KEY (space, parent) REFERENCES apidrive.entry,
@@ -55,6 +57,35 @@ COMMENT ON COLUMN apidrive.entry.key IS
     'Name in its folder, as the client sent it; the key of a folder ends in a slash';
 COMMENT ON COLUMN apidrive.entry.version IS 'Number of the current version of the file; null: a folder';
 COMMENT ON COLUMN apidrive.entry.modified_at IS 'When the file was last written, or the folder was created';
+COMMENT ON COLUMN apidrive.entry.created_at IS 'When the file or folder was created';
+COMMENT ON COLUMN apidrive.entry.attributes IS 'JSON object that a client saved, valid for all versions; null: none';
+
+CREATE TABLE apidrive.tag (
+    space integer          NOT NULL REFERENCES apidrive.space ON DELETE CASCADE,
+    tag   text COLLATE "C" NOT NULL CHECK (length(tag) BETWEEN 1 AND 32),
+    PRIMARY KEY (space, tag)
+);
+
+COMMENT ON TABLE apidrive.tag IS 'One row per tag of a space, whether or not an entry has it';
+COMMENT ON COLUMN apidrive.tag.space IS 'Space whose entries can have the tag';
+COMMENT ON COLUMN apidrive.tag.tag IS 'Name of the tag';
+
+CREATE TABLE apidrive.entry_tag (
+    space integer          NOT NULL,
+    entry bigint           NOT NULL,
+    tag   text COLLATE "C" NOT NULL,
+    PRIMARY KEY (space, entry, tag),
+    FOREIGN KEY (space, entry) REFERENCES apidrive.entry ON DELETE CASCADE,
+    FOREIGN KEY (space, tag) REFERENCES apidrive.tag ON UPDATE CASCADE ON DELETE CASCADE
+);
+
+-- Finds the entries that have a tag.
+CREATE INDEX entry_tag_by_tag ON apidrive.entry_tag (space, tag);
+
+COMMENT ON TABLE apidrive.entry_tag IS 'One row per tag of a file or folder';
+COMMENT ON COLUMN apidrive.entry_tag.space IS 'Space that contains the entry';
+COMMENT ON COLUMN apidrive.entry_tag.entry IS 'Number of the entry';
+COMMENT ON COLUMN apidrive.entry_tag.tag IS 'Name of the tag';
 
 CREATE TABLE apidrive.content (
     space     integer     NOT NULL,
@@ -220,7 +251,7 @@ COMMENT ON COLUMN apidrive.change.at IS 'When the change was made; the row is de
 COMMENT ON COLUMN apidrive.change.actor IS 'Name of the account, token or protocol; link and its id; or everybody';
 COMMENT ON COLUMN apidrive.change.client IS 'Address of the client; for IPv6 its /64 network';
 COMMENT ON COLUMN apidrive.change.action IS
-    'What the client did: write, create, move, copy, trash, restore, delete, share or unshare';
+    'What the client did: write, create, move, copy, trash, restore, delete, annotate, tag, share or unshare';
 COMMENT ON COLUMN apidrive.change.path IS
     'Path of the file or folder; for a move or copy also the new path, after an arrow';
 

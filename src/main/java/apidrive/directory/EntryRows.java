@@ -16,7 +16,8 @@ final class EntryRows {
      */
     private static final String INSERT = """
             WITH created AS (
-                INSERT INTO apidrive.entry (space, parent, key, version, modified_at) VALUES (?, ?, ?, ?, ?)
+                INSERT INTO apidrive.entry (space, parent, key, version, modified_at, created_at)
+                VALUES (?, ?, ?, ?, ?, ?)
                     ON CONFLICT (space, parent, key) DO NOTHING
                 RETURNING space, entry),
             owned AS (
@@ -52,7 +53,7 @@ final class EntryRows {
     /** Returns the number of the new folder; empty if the key exists already. */
     static Optional<Long> insertFolder(Connection connection, int space, long parent, String key, String owner,
             Instant now) throws SQLException {
-        return Sql.first(connection, INSERT_FOLDER, row -> row.getLong(1), space, parent, key, null, now, owner);
+        return Sql.first(connection, INSERT_FOLDER, row -> row.getLong(1), space, parent, key, null, now, now, owner);
     }
 
     /** Returns the number of the new file; empty if the key exists already. */
@@ -60,8 +61,8 @@ final class EntryRows {
             FileRows.Stored first) throws SQLException {
         FileVersion version = first.version();
         return Sql.first(connection, INSERT_FILE, row -> row.getLong(1), space, parent, key, version.number(),
-                version.modifiedAt(), owner, version.number(), first.content(), version.object().label().mediaType(),
-                FileRows.json(version.metadata()), version.modifiedAt());
+                version.modifiedAt(), version.modifiedAt(), owner, version.number(), first.content(),
+                version.object().label().mediaType(), FileRows.json(version.metadata()), version.modifiedAt());
     }
 
     static Optional<Long> find(Connection connection, int space, long parent, String key) throws SQLException {

@@ -109,7 +109,7 @@ public record FilePath(String space, List<String> keys) {
     }
 
     /** The folder that contains this file or folder. The top folder has none. */
-    FilePath parent() {
+    public FilePath parent() {
         return new FilePath(space, keys.subList(0, keys.size() - 1));
     }
 
@@ -121,7 +121,7 @@ public record FilePath(String space, List<String> keys) {
     }
 
     /** This path with a slash at its end. */
-    FilePath asFolder() {
+    public FilePath asFolder() {
         return isFolder() ? this : parent().child(key() + "/");
     }
 

@@ -49,10 +49,10 @@ final class FolderRows {
                 SELECT ?::integer AS space, ?::bigint AS folder, ?::text AS key, ?::timestamptz AS now,
                        ?::text AS owner),
             entries AS (
-                INSERT INTO apidrive.entry (space, entry, parent, key, version, modified_at)
+                INSERT INTO apidrive.entry (space, entry, parent, key, version, modified_at, created_at)
                 SELECT space, copy.number, coalesce(above.number, folder),
                        CASE WHEN above.number IS NULL THEN given.key ELSE copy.key END,
-                       CASE WHEN copy.version IS NOT NULL THEN 1 END, now
+                       CASE WHEN copy.version IS NOT NULL THEN 1 END, now, now
                   FROM given, numbered AS copy LEFT JOIN numbered AS above ON above.entry = copy.parent),
             versions AS (
                 INSERT INTO apidrive.version (space, entry, version, content, media_type, metadata, modified_at)

@@ -1,0 +1,22 @@
+package apidrive.directory;
+
+import java.time.Instant;
+import java.util.List;
+
+import apidrive.wire.Document;
+
+/**
+ * A file or folder with all its metadata.
+ *
+ * @param tags       sorted
+ * @param sharedWith names of the accounts and groups that have a share of this entry itself; empty for a caller that
+ *                   does not own the space
+ * @param versions   the oldest first; empty for a folder
+ */
+public record EntryDetails(EntryId id, FilePath path, Instant createdAt, List<String> tags, Document attributes,
+        List<String> sharedWith, List<FileVersion> versions) {
+    /** The current version of a file. */
+    public FileVersion current() {
+        return versions.get(versions.size() - 1);
+    }
+}
