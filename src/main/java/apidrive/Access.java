@@ -93,6 +93,10 @@ final class Access implements AutoCloseable {
                 new SignInLock(own, clock), addresses);
     }
 
+    Shares shares(Directory directory, Database database) {
+        return new Shares(directory, database, masterKey);
+    }
+
     Authenticator authenticator() {
         return authenticator;
     }
@@ -114,7 +118,7 @@ final class Access implements AutoCloseable {
         Sessions sessions = new Sessions(database);
         Credentials credentials = new Credentials(database);
         Spaces spaces = new Spaces(database);
-        Shares shares = new Shares(directory, database, masterKey);
+        Shares shares = shares(directory, database);
         return List.of(
                 new SignInResource(authenticator, accounts, passwords, sessions, credentials,
                         new AccessTokens(jwts, sessions), config.access().isRegistrationOpen()),

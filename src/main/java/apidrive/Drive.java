@@ -8,12 +8,15 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 import apidrive.access.ClientAddresses;
+import apidrive.api.cloudstrype.files.FilesDoor;
 import apidrive.api.files.FileRoutes;
 import apidrive.api.files.FilesServlet;
 import apidrive.api.files.LinkServlet;
 import apidrive.api.forward.DirectoryProxy;
 import apidrive.api.forward.ForwardedDoor;
 import apidrive.config.NodeConfig;
+import apidrive.directory.Annotations;
+import apidrive.directory.Catalog;
 import apidrive.directory.Cleaning;
 import apidrive.directory.Contents;
 import apidrive.directory.Directory;
@@ -21,7 +24,9 @@ import apidrive.directory.DumpList;
 import apidrive.directory.Dumping;
 import apidrive.directory.Links;
 import apidrive.directory.Listing;
+import apidrive.directory.Spaces;
 import apidrive.directory.Trash;
+import apidrive.directory.account.Accounts;
 import apidrive.door.api.Admission;
 import apidrive.door.api.ApiServlet;
 import apidrive.door.api.Traffic;
@@ -73,8 +78,12 @@ final class Drive implements AutoCloseable {
                 objects.handout(), chunks, addresses), objects.downloading(), admission, config.doors().sosStrict());
         this.dtfc = new Dtfc(config, own, new Marks(database), this, objects, chunks, ownObjects, network.addresses(),
                 admission, addresses, isReady);
+        Door cloudstrypeFiles = FilesDoor.of(new FilesDoor.Parts(files, directory, new Catalog(database),
+                new Annotations(directory, database), parts.trash(), access.shares(directory, database),
+                new Spaces(database), new Accounts(database), chunks, network::slots, objects.handout(), admission,
+                access.authenticator()));
         this.doors = Stream.of(new UploadDoor(blobs), new DownloadDoor(blobs), new BlobDoor(blobs), dtfc.door(),
-                        access.cloudstrype(database))
+                        access.cloudstrype(database), cloudstrypeFiles)
                 .map(door -> proxy.<Door>map(to -> new ForwardedDoor(door, to)).orElse(door)).toList();
         jobs.add(new Cleaning(database, config.directory().restoreWindow()));
         if (proxy.isEmpty() && config.directory().jdbc().isEmpty()) {

@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 import apidrive.access.Secret;
+import apidrive.api.cloudstrype.files.NetworkSlots;
 import apidrive.config.NodeConfig;
 import apidrive.config.PublicAccess;
 import apidrive.directory.DumpList;
@@ -22,6 +23,8 @@ import apidrive.door.api.Traffic;
 import apidrive.door.peer.PeerServlet;
 import apidrive.peer.Declared;
 import apidrive.peer.Envelope;
+import apidrive.peer.Member;
+import apidrive.peer.MemberTable;
 import apidrive.peer.Membership;
 import apidrive.peer.Observed;
 import apidrive.peer.PeerAddress;
@@ -76,6 +79,22 @@ final class Network implements AutoCloseable {
 
     Membership membership() {
         return membership;
+    }
+
+    /** Returns the slots of all servers that answer, as they reported them some seconds ago. */
+    NetworkSlots slots() {
+        long total = 0;
+        long used = 0;
+        List<Member> page = membership.table().page(NodeId.LOWEST, MemberTable.MAX_PAGE);
+        while (!page.isEmpty()) {
+            for (Member member : page.stream().filter(Member::reachable).toList()) {
+                boolean isSelf = member.id().equals(membership.id());
+                total += member.profile().slots();
+                used += (isSelf ? membership.vitals() : member.vitals().orElse(Vitals.NONE)).slotsUsed();
+            }
+            page = membership.table().page(page.get(page.size() - 1).id(), MemberTable.MAX_PAGE);
+        }
+        return new NetworkSlots(total, used);
     }
 
     PeerClient client() {

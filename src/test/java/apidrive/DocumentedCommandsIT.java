@@ -13,15 +13,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
+import apidrive.admin.AdminCaller;
+import apidrive.api.account.Person;
+import apidrive.door.object.Web;
+import apidrive.wire.Document;
+import apidrive.wire.Format;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-
-import apidrive.admin.AdminCaller;
-import apidrive.door.object.Web;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
 
 /** Runs the documented commands that no test of their subject runs. */
 @Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -32,6 +32,7 @@ class DocumentedCommandsIT {
      */
     private static final Map<String, Integer> TESTED = Map.ofEntries(
             entry("cloudstrype-accounts.md", 3),
+            entry("cloudstrype.md", 1),
             entry("README.md", 4), entry("administration.md", 1), entry("api.md", 1), entry("command-line.md", 1),
             entry("dtfc.md", 2), entry("files.md", 1), entry("install.md", 2), entry("network.md", 3),
             entry("objects.md", 2), entry("sos.md", 1), entry("write-access.md", 1), entry("accounts.md", 1),
@@ -104,6 +105,22 @@ class DocumentedCommandsIT {
                     "\"Total\":327680", "\"Score\":", "\"PartitionBits\":10", "\"openapi\"", "apidrive_slots_used");
             assertThat(out.lines().filter(line -> line.matches("[0-9a-f]{8}: .*")).count()).as("of xxd").isGreaterThan(8);
             assertThat(node.database().number("SELECT count(*) FROM apidrive.chunk")).as("three bytes, and a chunk").isEqualTo(2);
+        }
+    }
+
+    @Test
+    void the_commands_of_the_cloudstrype_page_work() throws Exception {
+        try (TestNode node = TestNode.start()) {
+            String jwt = Person.administrator(node).invite("ada").signedOut()
+                    .ok("POST", "/api/drive/jwt", "Name", "ada", "Password", Person.PASSWORD).text("AccessToken")
+                    .orElseThrow();
+
+            String out = DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL, "url=" + node.uri(""),
+                    "jwt=" + jwt, DocumentedCommands.blocks("cloudstrype.md").get(0));
+
+            assertThat(out).startsWith("Hello, Cloudstrype\n<chunk_data>{")
+                    .contains("\"path\":\"/notes\"", "\"attrs\":{\"colour\":\"red\"}").endsWith("}]");
+            assertThat(folder.resolve("copy.txt")).hasContent("Hello, Cloudstrype");
         }
     }
 

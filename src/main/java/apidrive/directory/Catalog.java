@@ -115,8 +115,8 @@ public final class Catalog {
 
     /** The error for a result with more than {@link #MAX_ROWS} rows. */
     public static ProblemException tooLarge() {
-        return TOO_LARGE.because("the list has more than " + MAX_ROWS + " folders and versions; /api/drive/files "
-                + "lists any number, page by page");
+        return TOO_LARGE.because("the list has more than " + MAX_ROWS + " items; the routes below /api/drive "
+                + "list any number, page by page");
     }
 
     private static List<EntryDetails> read(Connection connection, String query, Found base, Object key,

@@ -18,14 +18,15 @@ import apidrive.sql.Instants;
  * @param createdBy display name of the creator
  */
 public record Share(UUID id, FilePath path, boolean isInTrash, String subject, Optional<String> with, Rights rights,
-        Optional<Instant> endsAt, Optional<UUID> creator, String createdBy, Instant createdAt, Optional<Link> link) {
+        Optional<Instant> endsAt, Optional<UUID> creator, String createdBy, Instant createdAt, Optional<Link> link,
+        EntryId entry) {
     /** The query that {@link #of} reads, without its WHERE clause. */
     static final String SELECT = """
             SELECT id, space.name, path, top = 'trash/', subject,
                    COALESCE(receiver.name, substring(subject FROM '^address (.*?)(?:/32)?$')),
                    may_see, may_read, may_add, may_change, may_delete, ends_at, creator,
                    COALESCE(author.display_name, 'An administrator'), share.created_at,
-                   secret, password, max_downloads, downloads
+                   secret, password, max_downloads, downloads, share.space, share.entry
               FROM apidrive.share JOIN apidrive.right USING (space, entry, subject) JOIN apidrive.space USING (space)
               LEFT JOIN apidrive.account AS author ON author.account = creator
               LEFT JOIN apidrive.account AS receiver ON receiver.account = substring(subject FROM '^account (.*)')::uuid
@@ -56,6 +57,7 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
         return new Share(row.getObject(1, UUID.class), FilePath.parse(row.getString(2), row.getString(3)),
                 row.getBoolean(4), row.getString(5), Optional.ofNullable(row.getString(6)), Rights.of(row, 7),
                 Instants.nullable(row, 12), Optional.ofNullable(row.getObject(13, UUID.class)), row.getString(14),
-                Instants.instant(row, 15), link);
+                Instants.instant(row, 15), link,
+                new EntryId(row.getInt(20), row.getLong(21)));
     }
 }

@@ -14,6 +14,7 @@ import apidrive.access.Audit;
 import apidrive.problem.ProblemException;
 import apidrive.sql.Database;
 import apidrive.sql.Sql;
+import apidrive.wire.Chunk;
 
 /**
  * The rows of {@code space}: creation, locks and quotas. A quota counts the bytes of all contents, so it includes older
@@ -77,10 +78,12 @@ public final class Spaces {
                  GROUP BY content, size)
             SELECT is_group, quota, sums.*
               FROM chosen, (SELECT sum(size) FILTER (WHERE use = 1), sum(size) FILTER (WHERE use = 2),
-                                   sum(size) FILTER (WHERE use = 3) FROM sizes) AS sums""";
+                                   sum(size) FILTER (WHERE use = 3),
+                                   sum(ceil(size::numeric / ?)) FROM sizes) AS sums""";
 
-    /** The quota of a space, and the bytes of its current versions, older versions and trash. */
-    public record Usage(String name, boolean isGroup, Optional<Long> quota, long files, long versions, long trash) {
+    /** The quota of a space, the bytes of its current versions, older versions and trash, and the chunks they fill. */
+    public record Usage(String name, boolean isGroup, Optional<Long> quota, long files, long versions, long trash,
+            long chunks) {
     }
 
     private final Database database;
@@ -92,8 +95,8 @@ public final class Spaces {
     /** Counts the bytes of a space. Calls run one at a time, because each reads all its rows. Throws NOT_FOUND. */
     public synchronized Usage usage(String name) {
         return database.autocommit(connection -> Sql.first(connection, USAGE, row -> new Usage(name, row.getBoolean(1),
-                Optional.ofNullable(row.getObject(2, Long.class)), row.getLong(3), row.getLong(4), row.getLong(5)),
-                name)).orElseThrow(() -> unknown(name));
+                Optional.ofNullable(row.getObject(2, Long.class)), row.getLong(3), row.getLong(4), row.getLong(5),
+                row.getLong(6)), name, Chunk.MAX_BYTES)).orElseThrow(() -> unknown(name));
     }
 
     /** Returns the name of the account's own space, then those of its groups. */

@@ -1,5 +1,6 @@
 package apidrive.api.cloudstrype;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,6 +21,25 @@ public record Input(Form form) {
     /** Throws {@link InvalidField} with the first name if the field is missing. */
     public String required(String... names) {
         return text(names).orElseThrow(() -> InvalidField.missing(names[0]));
+    }
+
+    /** Reads a JSON array of strings, or a string with commas. Throws {@link InvalidField}. */
+    public Optional<List<String>> texts(String name) {
+        return form.document().get(name).map(value -> {
+            if (value instanceof String text) {
+                return text.isEmpty() ? List.of() : List.of(text.split(","));
+            }
+            if (value instanceof List<?> list && list.stream().allMatch(String.class::isInstance)) {
+                return list.stream().map(String.class::cast).toList();
+            }
+            throw new InvalidField(name, "must be a list of strings");
+        });
+    }
+
+    /** Throws {@link InvalidField} for other values. */
+    public Optional<Integer> choice(String name, List<Integer> choices) {
+        return text(name).map(text -> choices.stream().filter(choice -> choice.toString().equals(text)).findFirst()
+                .orElseThrow(() -> new InvalidField(name, "must be one of " + choices)));
     }
 
     /** Throws {@link InvalidField} for values other than true and false. */

@@ -13,7 +13,7 @@ import jakarta.ws.rs.core.HttpHeaders;
  * How a browser is to treat what strangers stored: by the type that was told and no other; what could run in this node's name is
  * saved and not shown.
  */
-final class Presentation {
+public final class Presentation {
     /** Types, and beginnings of types, that can do no harm where they are shown. */
     private static final Set<String> SHOWN = Set.of("text/plain", "application/pdf", "application/json", "application/ogg");
     private static final Set<String> SHOWN_KINDS = Set.of("image/", "audio/", "video/");
@@ -36,7 +36,8 @@ final class Presentation {
         return fields;
     }
 
-    static boolean isShown(String type) {
+    /** Whether a browser can safely show this media type, which has no parameters. */
+    public static boolean isShown(String type) {
         return SHOWN.contains(type) || SHOWN_KINDS.stream().anyMatch(type::startsWith) && !type.endsWith(SCRIPTABLE);
     }
 }

@@ -48,6 +48,13 @@ class RightsTableTest {
             read                    | GET file, HEAD file
             add                     | PUT new, PUT new-folder/
             delete                  | DELETE deleted, DELETE gone/""");
+    /** The same for Cloudstrype, whose clients name a shared file by its uid. */
+    private static final List<Row> BY_UID = rows("""
+            see                     | GET /api/filesystem/info/~, GET /api/v1/me/files/by-uid:~:
+            read                    | GET /api/filesystem/data/~, GET /api/v1/me/files/by-uid:~:/data/
+            change                  | POST /api/filesystem/info/~, PUT /api/filesystem/file/~/
+            change                  | DELETE /api/v1/me/files/by-uid:~:/tags/a/
+            delete                  | DELETE /api/v1/me/files/by-uid:~:""");
     /** What other routes need; paths are relative to {@code /api/drive/}. All of {@code /api/admin} needs admin. */
     private static final List<Row> ROUTES = rows("""
             nothing | GET /health/live, GET /health/ready, GET /metrics, GET openapi.json, GET session
@@ -87,6 +94,21 @@ class RightsTableTest {
             DoorName.SOS_UPLOAD, rows("write | POST /upload, POST /sos/upload"),
             DoorName.SOS_DOWNLOAD, rows("read | GET /fetch/a, HEAD /fetch/a"),
             DoorName.SOS_BLOB, rows("read | GET /blob/a, HEAD /blob/a, GET /blobs, GET /alive\nwrite | POST /blob/a"),
+            DoorName.CLOUDSTRYPE_FILES, rows("""
+                    nothing | GET /app/
+                    read    | GET /api/v1/clouds/
+                    account | POST /api/chunk/, PUT /api/chunk/chunk/, GET /api/chunk/{id}, DELETE /api/chunk/{id}
+                    account | GET /api/filesystem/info, GET /api/filesystem/info/{id}, POST /api/filesystem/info/{id}
+                    account | POST /api/filesystem/data, GET /api/filesystem/data/{id}, PUT /api/filesystem/file/{id}/
+                    account | GET ~dirs/by-path:/:, POST ~dirs/by-path:/d:, DELETE ~dirs/by-uid:a:, GET ~dirs/by-tag:a:
+                    account | GET ~files/by-uid:a:, DELETE ~files/by-path:/a:, GET ~files/by-path:/a:/data/
+                    account | POST ~files/by-path:/a:/data/, GET ~files/by-uid:a:/data/a/, POST ~files/by-uid:a:/move/
+                    account | POST ~files/by-uid:a:/copy/, POST ~files/by-uid:a:/share/, POST ~files/by-uid:a:/trash/
+                    account | POST ~files/by-uid:a:/tags/, DELETE ~files/by-uid:a:/tags/a/
+                    account | GET ~tags/, POST ~tags/, GET ~tags/a/, PUT ~tags/a/, DELETE ~tags/a/
+                    account | GET ~shares/, GET ~shares/received/, DELETE ~shares/{id}/
+                    account | GET ~trash/, POST ~trash/1/restore/, DELETE ~trash/1/
+                    account | GET ~options/, POST ~options/, GET ~clouds/""".replace("~", "/api/v1/me/")),
             DoorName.DTFC, rows("""
                     read  | GET /{sha512}, HEAD /{sha512}, GET /dtfc/a.txt/sha512, GET /{sha512}/ffmetadata
                     write | PUT /a.txt, DELETE /{sha512}, PUT /refreshpeers.html"""));
@@ -163,6 +185,22 @@ class RightsTableTest {
                     check(BY_LINK, rights, guest.signedOut(), owner.link("owner/" + linked, "Rights", rights) + "/",
                             linked);
                 });
+    }
+
+    @ParameterizedTest
+    @EnumSource(value = Right.class, names = "ADD", mode = EnumSource.Mode.EXCLUDE)
+    void each_request_by_uid_needs_exactly_the_right_of_its_row(Right right) {
+        String folder = copyOfTemplate();
+        String uid = Web.document(owner.call("GET", "/api/filesystem/info?path=" + folder + "file", null)).text("id")
+                .orElseThrow();
+        assertThat(BY_UID).allMatch(row -> guest.status(row.method(), row.path().replace("~", uid)) == 404);
+
+        owner.share("owner/" + folder, "With", "guest", "Rights", List.of(right.text()));
+
+        for (Row row : BY_UID) {
+            assertThat(guest.status(row.method(), row.path().replace("~", uid))).as("%s", row)
+                    .isEqualTo(List.of("see", right.text()).containsAll(row.needs()) ? 200 : 403);
+        }
     }
 
     @Test

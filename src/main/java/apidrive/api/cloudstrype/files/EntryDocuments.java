@@ -1,0 +1,62 @@
+package apidrive.api.cloudstrype.files;
+
+import java.util.List;
+
+import apidrive.directory.EntryDetails;
+import apidrive.directory.FilePath;
+import apidrive.directory.FileVersion;
+import apidrive.manifest.StoredObject;
+import apidrive.wire.Chunk;
+import apidrive.wire.Document;
+
+/** Writes Cloudstrype's objects for directories, files and versions. */
+final class EntryDocuments {
+    /** The network, as the provider that stores a file. */
+    static final String PROVIDER = "API Drive";
+
+    private EntryDocuments() {
+    }
+
+    static Document of(EntryDetails entry) {
+        Document document = new Document().with("uid", Uids.of(entry.id())).with("name", entry.path().name())
+                .with("path", path(entry.path())).with("created", entry.createdAt()).with("tags", entry.tags())
+                .with("attrs", entry.attributes());
+        if (entry.path().isFolder()) {
+            return document.with("mime", "application/x-directory");
+        }
+        long chunks = (entry.current().object().size() + Chunk.MAX_BYTES - 1) / Chunk.MAX_BYTES;
+        return withContent(document, entry.current()).with("extension", extension(entry.path().name()))
+                .with("version", version(entry, entry.current()))
+                .with("versions", entry.versions().stream().map(version -> version(entry, version)).toList())
+                .with("chunks", new Document().with(PROVIDER, chunks))
+                .with("shared_with",
+                        entry.sharedWith().stream().map(name -> new Document().with("username", name)).toList());
+    }
+
+    /** Writes either the folders or the files among these entries. */
+    static List<Document> ofKind(List<EntryDetails> entries, boolean isFolder) {
+        return entries.stream().filter(entry -> entry.path().isFolder() == isFolder).map(EntryDocuments::of).toList();
+    }
+
+    /** Returns a path with a slash at its beginning, and none after the last name. */
+    static String path(FilePath path) {
+        return path.isTop() ? "/" : "/" + path.parent() + path.name();
+    }
+
+    /** Returns {@code .gz} for {@code a.tar.gz}, and nothing for {@code .profile}. */
+    static String extension(String name) {
+        int dot = name.lastIndexOf('.');
+        return dot > 0 ? name.substring(dot) : "";
+    }
+
+    private static Document version(EntryDetails file, FileVersion version) {
+        return withContent(new Document().with("uid", Uids.of(file.id(), version)), version)
+                .with("created", version.modifiedAt());
+    }
+
+    private static Document withContent(Document document, FileVersion version) {
+        StoredObject object = version.object();
+        return document.with("size", object.size()).with("md5", version.md5().orElse(null))
+                .with("sha1", object.digests().sha1()).with("mime", object.label().mediaType());
+    }
+}

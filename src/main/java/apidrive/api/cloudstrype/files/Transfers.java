@@ -1,0 +1,60 @@
+package apidrive.api.cloudstrype.files;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+import apidrive.api.cloudstrype.Call;
+import apidrive.directory.EntryDetails;
+import apidrive.directory.FilePath;
+import apidrive.door.api.Answer;
+import apidrive.door.object.Presentation;
+import apidrive.drive.Files;
+import apidrive.manifest.Label;
+import apidrive.object.Condition;
+import apidrive.repair.Wish;
+import apidrive.wire.Disposition;
+
+/** Uploads and downloads the bytes of files and chunks. */
+record Transfers(FilesDoor.Parts parts) {
+    /** Writes a file, or a new version of it. */
+    EntryDetails upload(Call call, FilePath path, UploadBody body) throws IOException {
+        // The precondition runs again at the commit, when the fields after the bytes are known.
+        parts.files().put(path, call.caller(), current -> body.checkFields(), content(call, body, path.name()));
+        return parts.catalog().get(path, call.caller());
+    }
+
+    /** Writes a file whose path may follow its bytes. */
+    EntryDetails uploadNamedLater(Call call, String space, Supplier<FilePath> path, UploadBody body)
+            throws IOException {
+        parts.files().putNamedLater(FilePath.parse(space, ""), path, call.caller(), current -> body.checkFields(),
+                content(call, body, body.fileName().orElse("")));
+        return parts.catalog().get(path.get(), call.caller());
+    }
+
+    /** Answers with a version of a file, or a range of it; with the current version if {@code number} is empty. */
+    Answer download(Call call, FilePath path, Optional<Integer> number) {
+        Files.Open file = parts.files().open(path, call.caller(), number);
+        return send(call, file, file.version().object().label());
+    }
+
+    /** Answers with a file as bytes of no particular type. */
+    Answer downloadChunk(Call call, FilePath path) {
+        return send(call, parts.files().open(path, call.caller(), Optional.empty()), Label.NONE);
+    }
+
+    private Answer send(Call call, Files.Open file, Label label) {
+        boolean isHarmless = Presentation.isShown(label.plainType()) || label.plainType().equals(Label.OCTETS);
+        String disposition = Disposition.of(call.query("download").isPresent() || !isHarmless, label.fileName());
+        Map<String, String> fields = Map.of("Cache-Control", "private, no-cache, no-transform",
+                "Content-Disposition", disposition.replaceFirst("^inline; ", ""));  // Cloudstrype omits the word
+        return parts.handout().of(file.object(), label, file.version().modifiedAt(), fields, call.request());
+    }
+
+    private Files.Upload content(Call call, UploadBody body, String name) {
+        Wish wish = parts.chunks().wish(body.durability().copies().orElse(null), null);
+        return new Files.Upload(body.bytes(), -1, new Label(body.mediaType(name), Optional.empty()), Map.of(),
+                Condition.NONE, wish, () -> parts.admission().admit(call.request()));
+    }
+}
