@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -185,6 +186,10 @@ class CloudstrypeAccountsIT {
             assertThat(stranger.expect(401, "GET " + path)).containsOnlyKeys("detail");
         }
         stranger.expect(403, "GET /api/v1/me/");
+        ada.expect(200, "GET /api/filesystem/info?path=/");
+        stranger.expect(401, "GET /api/filesystem/info?path=/");
+        ada.expect(404, "GET /api/chunk/" + UUID.randomUUID());
+        stranger.expect(401, "GET /api/chunk/" + UUID.randomUUID());
         ada.expect(405, "DELETE /api/v1/me/");
         ada.expect(404, "GET /api/auth/unknown");
     }

@@ -140,6 +140,16 @@ class OAuthIT {
         reader.expect(200, "GET /api/v1/me/");
         writer.expect(403, "GET /api/v1/me/");
         reader.expect(403, "GET /api/auth/group/");
+        reader.expect(403, "POST /api/v1/me/dirs/by-path:/a:");
+        writer.expect(200, "POST /api/v1/me/dirs/by-path:/a:");
+        reader.expect(200, "GET /api/filesystem/info?path=/a");
+        writer.expect(403, "POST /api/v1/me/dirs/by-path:/a:/share/");
+        reader.expect(403, "GET /api/v1/me/shares/");
+        reader.expect(404, "GET /api/filesystem/info?path=/&space=maker");
+        String chunk = "/api/chunk/" + Web.document(writer.person().call("PUT", "/api/chunk/", "text".getBytes(UTF_8)))
+                .text("chunk_id").orElseThrow();
+        assertThat(reader.person().read(chunk)).isEqualTo("text");
+        writer.expect(403, "GET " + chunk);
     }
 
     @Test
