@@ -41,8 +41,10 @@ public final class Dump {
      */
     private static final String SET_NODE = """
             UPDATE apidrive.node SET id = ?::uuid, key = ?::bytea, epoch = ?::integer + 1, sequence = ?::bigint + 1000000""";
+    /** Clients may still know the ids of entries that were created after the dump. New entries must not get them. */
+    private static final long SKIPPED_ENTRIES = 1_000_000_000;
     private static final String SET_SEQUENCE = """
-            SELECT setval(pg_get_serial_sequence('apidrive.%1$s', '%2$s'), (SELECT COALESCE(max(%2$s), 0) + 1 FROM apidrive.%1$s))""";
+            SELECT setval(pg_get_serial_sequence('apidrive.%1$s', '%2$s'), (SELECT COALESCE(max(%2$s), 0) + ? FROM apidrive.%1$s))""";
 
     private Dump() {
     }
@@ -86,10 +88,9 @@ public final class Dump {
                 default -> copies.copyIn("COPY apidrive." + table(entry.getName()) + " FROM STDIN", zip);
             }
         }
-        for (String table : List.of("space", "entry")) {
-            Sql.rows(connection, SET_SEQUENCE.formatted(table, table), row -> row.getLong(1));
-        }
-        Sql.rows(connection, SET_SEQUENCE.formatted("change", "number"), row -> row.getLong(1));
+        Sql.rows(connection, SET_SEQUENCE.formatted("space", "space"), row -> row.getLong(1), 1);
+        Sql.rows(connection, SET_SEQUENCE.formatted("entry", "entry"), row -> row.getLong(1), SKIPPED_ENTRIES);
+        Sql.rows(connection, SET_SEQUENCE.formatted("change", "number"), row -> row.getLong(1), 1);
     }
 
     private static String table(String name) {

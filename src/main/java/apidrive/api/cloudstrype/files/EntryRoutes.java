@@ -1,6 +1,7 @@
 package apidrive.api.cloudstrype.files;
 
 import static apidrive.problem.Problem.FILE_NOT_FOUND;
+import static apidrive.problem.Problem.PRECONDITION_FAILED;
 
 import java.io.IOException;
 import java.util.List;
@@ -45,8 +46,14 @@ record EntryRoutes(FilesDoor.Parts parts, Locator locator, Transfers transfers) 
         return describe(call, folder);
     }
 
+    /** This deletion is final, so it must not hit another file that was moved to the path of a uid meanwhile. */
     private Answer deleteFile(Call call) {
-        parts.directory().delete(locator.path(call), call.caller(), Precondition.NONE, false);
+        EntryDetails file = locator.entry(call);
+        parts.directory().delete(file.path(), call.caller(), current -> {
+            if (!current.orElseThrow().object().equals(file.current().object())) {
+                throw PRECONDITION_FAILED.because("the file has just been changed; try again");
+            }
+        }, false);
         return Answer.of(200);
     }
 
@@ -56,7 +63,7 @@ record EntryRoutes(FilesDoor.Parts parts, Locator locator, Transfers transfers) 
     }
 
     private Answer downloadVersion(Call call) {
-        EntryDetails file = parts.catalog().get(locator.path(call), call.caller());
+        EntryDetails file = locator.entry(call);
         FileVersion version = file.versions().stream().filter(one -> Uids.of(file.id(), one).equals(call.group(4)))
                 .findFirst().orElseThrow(() -> FILE_NOT_FOUND.because("the file has no version with this uid"));
         return transfers.download(call, file.path(), Optional.of(version.number()));

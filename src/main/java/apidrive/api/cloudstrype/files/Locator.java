@@ -51,6 +51,15 @@ record Locator(Catalog catalog) {
         return isFolder ? path.asFolder() : requireKind(path, false);
     }
 
+    /** Returns the file or folder in a request that matches {@link #ENTRY}. */
+    EntryDetails entry(Call call) {
+        EntryDetails entry = catalog.get(path(call), call.caller());
+        if (call.group(3) != null && !entry.id().equals(Uids.parse(call.group(3)))) {
+            throw FILE_NOT_FOUND.because("the file or folder has just been moved or deleted");
+        }
+        return entry;
+    }
+
     FilePath byUid(Call call, String uid) {
         call.identity().requireAccount();
         return catalog.path(Uids.parse(uid), call.caller());
