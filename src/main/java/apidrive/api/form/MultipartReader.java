@@ -112,9 +112,9 @@ final class MultipartReader {
         return Optional.of(header);
     }
 
-    /** Browsers send file names in UTF-8 (RFC 7578 §4.2). */
+    /** Browsers send file names in UTF-8 (RFC 7578 §4.2). Line breaks are removed, as RawField refuses them. */
     private static String value(Field field) {
-        return new String(field.getRaw().toByteArray(), UTF_8).split(":", 2)[1].strip();
+        return new String(field.getRaw().toByteArray(), UTF_8).split(":", 2)[1].replaceAll("[\r\n]", "").strip();
     }
 
     private static Optional<String> parameter(String header, String name) {

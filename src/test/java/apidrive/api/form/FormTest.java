@@ -3,10 +3,12 @@ package apidrive.api.form;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Stream;
 
 import apidrive.door.object.Web;
 import apidrive.problem.ProblemException;
@@ -68,6 +70,18 @@ class FormTest {
     void reads_json_and_url_encoded_fields() throws IOException {
         assertThat(read("application/json", "{\"a\": 3}").text("a")).contains("3");
         assertThat(read("application/x-www-form-urlencoded", "b&a=x+%C3%BC").text("a")).contains("x ü");
+    }
+
+    @Test
+    void a_damaged_form_is_read_or_refused_as_a_problem() {
+        String body = FIELD + file("a", "bytes") + END;
+        for (String damage : List.of("", ":", ";", " ", "\"", "\r", "\n", "\n ", "\0", "\u00ff")) {
+            for (int at = 0; at < body.length(); at++) {
+                String damaged = body.substring(0, at) + damage + body.substring(at + 1);
+                assertThat(Stream.ofNullable(catchThrowable(() -> read(MULTIPART, damaged)))).as("%s", damaged)
+                        .allMatch(ProblemException.class::isInstance);
+            }
+        }
     }
 
     private static String file(String name, String data) {
