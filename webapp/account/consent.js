@@ -26,8 +26,11 @@ export async function consentForm(session, query) {
     return lone(INVALID, `${sentence(failure.message)} Tell the makers of the app.`, el('a', { class: 'button', href: '#' }, 'Go to your account'));
   }
   const { protocol, host } = new URL(request.redirect_uri);
-  const place = protocol.startsWith('http') ? host : protocol.slice(0, -1);
-  const answer = async (allow) => location.replace((await send('POST', url, { allow })).location);
+  const place = ['http:', 'https:'].includes(protocol) ? host : protocol.slice(0, -1);
+  // Names the address that the page shows, because the app can change its default while the page is open.
+  const others = new URLSearchParams([...new URLSearchParams(query)].filter(([name]) => name !== 'redirect_uri'));
+  const decision = `../oauth2/authorize/?redirect_uri=${encodeURIComponent(request.redirect_uri)}&${others}`;
+  const answer = async (allow) => location.replace((await send('POST', decision, { allow })).location);
   if (request.error) {
     return lone(INVALID, `Its request is not valid (${request.error}). Tell the makers of the app.`, form([], [submit(`Go back to ${place}`, '')], () => answer(false)));
   }

@@ -254,6 +254,21 @@ class AccountPagesIT {
         browser.await("no connected app", () -> !text().contains("Connected apps"));
     }
 
+    @Test
+    void cs_41_consent_is_only_for_the_place_that_the_page_shows() {
+        FormClient maker = new FormClient(Person.stranger(node)).bearer(mara);
+        String id = maker.expect(201, "POST /oauth2/applications/", "name", "Bank",
+                "redirect_uris", "https.evil://bank.example/").get("client_id");
+        open("/oauth2/authorize/?response_type=code&REDIRECT_URI=&client_id=" + id);
+        signIn("mara");
+        awaitText("runs at https.evil");
+
+        maker.expect(200, "POST /oauth2/applications/" + id + "/update/", "redirect_uris", node.uri("/").toString());
+        click("Allow");
+
+        awaitText("has not registered this address");
+    }
+
     /** Opens the share dialog for one of Mara's folders. */
     private static void share(String name) {
         open("/account/#shared");
