@@ -11,6 +11,7 @@ import apidrive.access.Audit;
 import apidrive.access.ClientAddresses;
 import apidrive.access.Secret;
 import apidrive.access.SignInLock;
+import apidrive.access.TokenText;
 import apidrive.config.PublicAccess;
 import apidrive.directory.Caller;
 import apidrive.directory.Subjects;
@@ -78,9 +79,17 @@ public final class Authenticator {
 
     void requireSignInUnlessPublic(HttpServletRequest request, PublicAccess needed) {
         if (!publicAccess(request).includes(needed)) {
-            credential(request).ifPresentOrElse(text -> recent.get(Secret.hash(text), hash -> require(request)),
-                    () -> require(request));
+            credential(request).ifPresentOrElse(text -> requireCached(request, text), () -> require(request));
         }
+    }
+
+    /** The token of an application is not cached, because it is valid only for some routes and methods. */
+    private void requireCached(HttpServletRequest request, String credential) {
+        recent.get(Secret.hash(credential), hash -> {
+            Identity identity = require(request);
+            boolean isOfApplication = identity.token().isPresent() && TokenText.parse(credential).isEmpty();
+            return isOfApplication ? null : identity;
+        });
     }
 
     /** Returns the client with the subjects whose rights it has. {@code secret} is that of an uploader. */

@@ -1,9 +1,12 @@
 package apidrive.api.cloudstrype;
 
+import static apidrive.problem.Problem.FORBIDDEN;
+
 import java.util.Optional;
 import java.util.regex.Matcher;
 
 import apidrive.access.Audit;
+import apidrive.api.auth.AuthHeaders;
 import apidrive.api.auth.Authenticator;
 import apidrive.directory.Caller;
 import apidrive.directory.account.Identity;
@@ -58,6 +61,16 @@ public final class Call {
     /** Returns the client with the subjects whose rights it has. */
     public Caller caller() {
         return authenticator.caller(request, Optional.of(identity()), Optional.empty());
+    }
+
+    /**
+     * Throws FORBIDDEN for a form on another site. It could sign a browser in to the attacker's account, or use the
+     * browser's address to register, to request e-mails and to cause lock-outs.
+     */
+    public void requireSameOrigin() {
+        if (AuthHeaders.isCrossOrigin(request)) {
+            throw FORBIDDEN.because("a page of another site cannot do this");
+        }
     }
 
     public Audit.Actor actor() {

@@ -44,16 +44,18 @@ public record AccountMail(Optional<Mailer> mailer, Accounts accounts, Passwords 
         lock.count("reset to", email);
         boolean isQueued = sender.offer(() -> accounts.findByEmail(email)
                 .filter(account -> account.hasPassword() && !account.isDisabled())
-                .map(account -> reset(account, client)));
+                .flatMap(account -> reset(account, client)));
         if (!isQueued) {
             throw BUSY.because("too many e-mails are waiting", Duration.ofMinutes(1));
         }
     }
 
-    private Mailer.Mail reset(Account account, String client) {
+    /** Empty if the address changed before the link was created; a later change ends the link. */
+    private Optional<Mailer.Mail> reset(Account account, String client) {
         String token = passwords.createLink(account.name(), new Audit.Actor(Subjects.EVERYBODY, client)).token().text();
-        return mail(account, "Reset your API Drive password", "reset", Map.of("name", account.name(),
-                "link", url + "/account/#" + token, "uid", Users.uid(account.id()), "token", token));
+        return accounts.findByName(account.name()).filter(current -> current.email().equals(account.email()))
+                .map(current -> mail(current, "Reset your API Drive password", "reset", Map.of("name", current.name(),
+                        "link", url + "/account/#" + token, "uid", Users.uid(current.id()), "token", token)));
     }
 
     private static Mailer.Mail mail(Account account, String subject, String template, Map<String, String> values) {

@@ -35,14 +35,13 @@ record RestAuthRoutes(AuthParts parts) {
     }
 
     private Answer login(Call call) {
-        requireSameOrigin(call);
         String key = InvalidField.translate(Map.of(Problem.UNAUTHENTICATED, "non_field_errors"),
                 () -> new TokenRoutes(parts).signIn(call, Sessions.Kind.KEY)).secret().text();
         return withCookies(call.ok(new Document().with("key", key)), call, key, AuthHeaders.csrfToken(key));
     }
 
     private Answer logout(Call call) {
-        requireSameOrigin(call);
+        call.requireSameOrigin();
         try {
             new TokenRoutes(parts).signOut(call);
         } catch (ProblemException e) {
@@ -83,6 +82,7 @@ record RestAuthRoutes(AuthParts parts) {
     }
 
     private Answer requestReset(Call call) {
+        call.requireSameOrigin();
         String email = Account.parseEmail(Input.of(call).required("email"))
                 .orElseThrow(() -> new InvalidField("email", "an e-mail address looks like ada@example.org"));
         parts.mail().sendReset(email, parts.authenticator().client(call.request()));
@@ -110,13 +110,6 @@ record RestAuthRoutes(AuthParts parts) {
         Authenticator authenticator = parts.authenticator();
         return answer.with("Set-Cookie", authenticator.cookie(call.request(), AuthHeaders.SESSION, session, "/"))
                 .with("Set-Cookie", authenticator.readableCookie(call.request(), "csrftoken", csrf));
-    }
-
-    /** A form on another site could otherwise sign a browser in to the attacker's account. */
-    private static void requireSameOrigin(Call call) {
-        if (AuthHeaders.isCrossOrigin(call.request())) {
-            throw Problem.FORBIDDEN.because("a page of another site cannot sign you in or out");
-        }
     }
 
     private static String newPassword(Input input) {

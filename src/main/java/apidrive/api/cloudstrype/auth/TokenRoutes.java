@@ -40,6 +40,7 @@ record TokenRoutes(AuthParts parts) {
 
     /** Opens a session with the name or e-mail address and the password in the body. */
     Sessions.Opened signIn(Call call, Sessions.Kind kind) {
+        call.requireSameOrigin();
         Input input = Input.of(call);
         return parts.passwords().signIn(input.required("username", "email", "name"), input.required("password"),
                 parts.authenticator().device(call.request(), kind));

@@ -44,6 +44,7 @@ record UserRoutes(AuthParts parts) {
     }
 
     private Answer create(Call call) {
+        call.requireSameOrigin();
         boolean isAdministrator = parts.authenticator().find(call.request()).filter(Identity::isAdministrator)
                 .isPresent();
         if (!isAdministrator && !parts.isRegistrationOpen()) {

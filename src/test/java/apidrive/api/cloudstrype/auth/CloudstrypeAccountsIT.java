@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -17,6 +19,7 @@ import apidrive.Ports;
 import apidrive.TestNode;
 import apidrive.api.account.Person;
 import apidrive.door.object.Web;
+import apidrive.sql.Sql;
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
 import jakarta.mail.Multipart;
@@ -246,6 +249,46 @@ class CloudstrypeAccountsIT {
     @Test
     void cs_42_a_client_can_request_only_five_resets() {
         IntStream.range(0, 6).forEach(i -> stranger.expect(i < 5 ? 200 : 429, RESET, "email", i + "@example.org"));
+    }
+
+    @Test
+    void cs_01_cs_03_a_form_on_another_site_cannot_use_the_address_of_its_visitors() {
+        for (String request : List.of("POST /api/auth/login", "POST /api/auth/register", RESET)) {
+            stranger.with("Origin", "https://evil.example").expect(403, request, "email", "a@b.c", "password", NEW);
+        }
+    }
+
+    @Test
+    void cs_41_a_token_that_has_read_the_clouds_is_still_refused_on_other_routes() {
+        Map<String, String> app = ada.expect(201, "POST /oauth2/applications/", "name", "Reader",
+                "redirect_uris", "https://app.example/");
+        String code = ada.expect(200, "POST /oauth2/authorize/", "client_id", app.get("client_id"),
+                "response_type", "code", "scope", "read", "allow", "true").get("location").split("code=")[1];
+        FormClient reader = stranger.bearer(stranger.expect(200, "POST /oauth2/token/", "code", code,
+                "grant_type", "authorization_code", "client_id", app.get("client_id"),
+                "client_secret", app.get("client_secret")).get("access_token"));
+
+        reader.expect(200, "GET /api/v1/clouds/");
+
+        assertThat(reader.person().call("POST", "/api/drive/chunk", new byte[1]).statusCode()).isEqualTo(401);
+    }
+
+    @Test
+    void cs_42_an_address_that_is_being_replaced_gets_no_link() throws Exception {
+        admin.createUser("fay");
+        try (Connection change = node.database().owner().getConnection()) {
+            change.setAutoCommit(false);
+            Sql.run(change, "UPDATE apidrive.account SET email = 'fay@other.example' WHERE name = 'fay'");
+            stranger.expect(200, RESET, "email", "fay@example.org");
+            Awaitility.await().until(() -> Sql.first(change,
+                    "SELECT FROM pg_locks WHERE pg_backend_pid() = ANY (pg_blocking_pids(pid))", row -> true),
+                    Optional::isPresent);
+            change.commit();
+        }
+
+        admin.createUser("gus");
+        mail("gus", 0);  // e-mails are sent in order
+        assertThat(smtp.getReceivedMessagesForDomain("fay@example.org")).as("only the welcome").hasSize(1);
     }
 
     private static String[] confirmation(String mail) {
