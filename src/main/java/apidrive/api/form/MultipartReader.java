@@ -41,6 +41,7 @@ final class MultipartReader {
     private final Document fields = new Document();
     private int parts;
     private int fieldBytes;
+    private boolean hasFile;
 
     private MultipartReader() {
     }
@@ -80,7 +81,12 @@ final class MultipartReader {
             String disposition = ";" + header.get().text("Content-Disposition").orElse("");
             Optional<String> name = parameter(disposition, "name");
             Optional<String> fileName = Disposition.fileName(disposition);
+            boolean isNameless = fileName.isEmpty() && name.isEmpty();
+            if (isNameless && hasFile && tokens.getInputStream().read() < 0) {
+                continue;  // Hifadhi's documentation sends such a part: curl --form =
+            }
             if (fileName.isPresent() || name.orElse("file").equals("file")) {
+                hasFile = true;
                 return Optional.of(new Form.FilePart(fileName, header.get().text("Content-Type"), new FileBytes()));
             }
             byte[] value = Bodies.read(tokens.getInputStream(), -1, Form.MAX_FIELD_BYTES - fieldBytes);
