@@ -13,6 +13,7 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.client_limit TO "${runner}";
 GRANT SELECT, INSERT ON apidrive.audit TO "${runner}";
 GRANT SELECT, INSERT, DELETE ON apidrive.dtfc_switch TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.dtfc_mark, apidrive.dtfc_name TO "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.hifadhi_instance TO "${runner}";
 GRANT SELECT, INSERT, UPDATE ON apidrive.running_period, apidrive.scrub_place TO "${runner}";
 GRANT SELECT, INSERT, UPDATE ON apidrive.survey TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.survey_copies, apidrive.survey_risk, apidrive.survey_parts,

@@ -14,6 +14,7 @@ import apidrive.api.files.FilesServlet;
 import apidrive.api.files.LinkServlet;
 import apidrive.api.forward.DirectoryProxy;
 import apidrive.api.forward.ForwardedDoor;
+import apidrive.api.hifadhi.HifadhiProtocol;
 import apidrive.config.NodeConfig;
 import apidrive.directory.Annotations;
 import apidrive.directory.Catalog;
@@ -22,6 +23,8 @@ import apidrive.directory.Contents;
 import apidrive.directory.Directory;
 import apidrive.directory.DumpList;
 import apidrive.directory.Dumping;
+import apidrive.directory.HifadhiInstances;
+import apidrive.directory.HifadhiSpace;
 import apidrive.directory.Links;
 import apidrive.directory.Listing;
 import apidrive.directory.Spaces;
@@ -55,6 +58,7 @@ final class Drive implements AutoCloseable {
     private final List<ApiServlet> servlets;
     private final Blobs blobs;
     private final Dtfc dtfc;
+    private final HifadhiProtocol hifadhi;
     private final List<Door> doors;
     private final List<Job> jobs = new ArrayList<>();
 
@@ -64,7 +68,8 @@ final class Drive implements AutoCloseable {
      */
     Drive(NodeConfig config, Database database, Database own, InstantSource clock, Objects objects,
             NetworkChunks chunks, OwnObjects ownObjects, Access access, ClientAddresses addresses, Traffic traffic,
-            Admission admission, Network network, BooleanSupplier isReady, DumpList dumps) {
+            Admission admission, Network network, BooleanSupplier isReady, DumpList dumps,
+            NetworkCapacity capacity) {
         Optional<DirectoryProxy> proxy = access.proxy();
         this.directory = new Directory(database, clock, config.directory().restoreWindow(), network::requireOnlyOne);
         this.listing = new Listing(database);
@@ -86,6 +91,11 @@ final class Drive implements AutoCloseable {
                         access.cloudstrype(database), cloudstrypeFiles)
                 .map(door -> proxy.<Door>map(to -> new ForwardedDoor(door, to)).orElse(door)).toList();
         jobs.add(new Cleaning(database, config.directory().restoreWindow()));
+        this.hifadhi = new HifadhiProtocol(config.hifadhi(), new HifadhiProtocol.Parts(files, directory,
+                new HifadhiSpace(directory, database, access.shares(directory, database)),
+                new HifadhiInstances(database), objects.handout(), objects.downloading(), chunks.wish(null, null),
+                admission, access.authenticator(), capacity), proxy, clock);
+        jobs.addAll(hifadhi.jobs());
         if (proxy.isEmpty() && config.directory().jdbc().isEmpty()) {
             config.network().key().ifPresent(key ->
                     jobs.add(new Dumping(database, objects.writer(), objects.pins(), chunks.wish(null, null),
@@ -129,7 +139,7 @@ final class Drive implements AutoCloseable {
 
     /** The protocols of other systems. */
     List<Door> doors() {
-        return doors;
+        return Stream.concat(doors.stream(), Stream.of(hifadhi.door())).toList();
     }
 
     void start(JobRunner runner) {
@@ -139,5 +149,6 @@ final class Drive implements AutoCloseable {
     @Override
     public void close() {
         dtfc.close();
+        hifadhi.close();
     }
 }

@@ -185,7 +185,8 @@ public final class Node implements AutoCloseable {
         doors.addAll(administration.repair(seen, copies, objects, inventory, jobs, leaseClock));
         this.drive = new Drive(config, directory, database, clock, objects, copies.chunks(),
                 new OwnObjects(objects.reader(chunks::retrieve), inventory, leaseClock), access, addresses, traffic,
-                admission, network, readiness::isReady, dumps);
+                admission, network, readiness::isReady, dumps,
+                new NetworkCapacity(network.membership(), chunks, config.network().copies()));
         List<PeerRoute> routes = new ArrayList<>(copies.routes());
         routes.addAll(objects.routes());
         if (network.isClosed()) {

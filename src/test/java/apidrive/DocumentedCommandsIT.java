@@ -33,6 +33,7 @@ class DocumentedCommandsIT {
     private static final Map<String, Integer> TESTED = Map.ofEntries(
             entry("cloudstrype-accounts.md", 3),
             entry("cloudstrype.md", 1),
+            entry("hifadhi.md", 2),
             entry("README.md", 4), entry("administration.md", 1), entry("api.md", 1), entry("command-line.md", 1),
             entry("dtfc.md", 2), entry("files.md", 1), entry("install.md", 2), entry("network.md", 3),
             entry("objects.md", 2), entry("sos.md", 1), entry("write-access.md", 1), entry("accounts.md", 1),
@@ -92,6 +93,27 @@ class DocumentedCommandsIT {
                     String.join("\n", DocumentedCommands.blocks("cloudstrype-accounts.md")));
 
             assertThat(out).contains("\"valid\":true", "\"allowed\":true", "logged out", "\"active\":true");
+        }
+    }
+
+    @Test
+    void the_commands_of_the_hifadhi_page_work() throws Exception {
+        try (TestNode kalahari = TestNode.start(Map.of("INSTANCE_NAME", "Kalahari", "SHARD_KEY", "BasicPassword"));
+                TestNode sahara = TestNode.start(Map.of("INSTANCE_NAME", "Sahara", "SHARD_KEY", "BasicPassword",
+                        "GOSSIP_INSTANCE", kalahari.uri("").getAuthority(), "allow-private-peers", "true"))) {
+            Files.writeString(folder.resolve("video.mp4"), "a public video");
+            Files.writeString(folder.resolve("another_video.mp4"), "a private video");
+            String lines = String.join("", DocumentedCommands.blocks("hifadhi.md"))
+                    .replace("http://localhost:7110", kalahari.uri("").toString())
+                    .replace("http://localhost:7510", sahara.uri("").toString());
+
+            String out = DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL, lines);
+
+            assertThat(out).contains("Kalahari@video.mp4", "\"instance_name\": \"Sahara\"");
+            assertThat(List.of("streamed.mp4", "downloaded.mp4", "from-sahara.mp4"))
+                    .allSatisfy(name -> assertThat(folder.resolve(name)).hasContent("a public video"));
+            assertThat(List.of("signed.mp4", "granted.mp4"))
+                    .allSatisfy(name -> assertThat(folder.resolve(name)).hasContent("a private video"));
         }
     }
 

@@ -66,7 +66,8 @@ public final class TestNode implements AutoCloseable {
         if (settings.containsKey("allow-private-peers")) {
             environment.put("APIDRIVE_URL", "http://127.0.0.1:" + port);
         }
-        settings.forEach((key, value) -> environment.put("APIDRIVE_" + key.toUpperCase().replace('-', '_'), value));
+        settings.forEach((key, value) -> environment.put(  // a key in upper case is the name of a variable
+                key.matches("[A-Z_]+") ? key : "APIDRIVE_" + key.toUpperCase().replace('-', '_'), value));
         NodeConfig config = NodeConfig.of(Settings.of(new Properties(), environment));
         config.doors().ports().keySet().forEach(this::listening);
 

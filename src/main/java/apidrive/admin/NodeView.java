@@ -7,7 +7,6 @@ import java.util.Locale;
 
 import apidrive.chunk.ChunkService;
 import apidrive.chunk.Slots;
-import apidrive.config.JoinToken;
 import apidrive.config.Setting;
 import apidrive.config.Settings;
 import apidrive.door.api.NodeResource;
@@ -70,7 +69,7 @@ public final class NodeView {
     @Path("settings")
     public List<Document> settings() {
         return Arrays.stream(Setting.values()).map(setting -> new Document().with("Key", setting.environmentKey())
-                .with("Value", JoinToken.hidden(settings.text(setting))).with("Default", setting.defaultValue())
+                .with("Value", settings.shownText(setting)).with("Default", setting.defaultValue())
                 .with("Origin", settings.value(setting).origin().name().toLowerCase(Locale.ROOT))
                 .with("Meaning", setting.meaning())).toList();
     }

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -41,6 +42,7 @@ final class ConfigReader {
     private static final long MOST_RATE = 1L << 36;
     private static final long LEAST_OBJECT = 64 << 10;
     private static final long MOST_OBJECT = 1L << 50;
+    private static final long MAX_CACHE_GIB = 1_000_000;
     private static final int MOST_TRANSFERS = 10_000;
     private static final long MOST_SLOTS = 1_000_000_000_000L;
 
@@ -67,7 +69,7 @@ final class ConfigReader {
                 jdbc(), directory(url), duration(DATABASE_WAIT, Duration.ZERO, Duration.ofHours(1)), pool,
                 slots, duration(LIFETIME, Duration.ofMinutes(1), Duration.ofDays(3_650)), size(CACHE_BYTES, 1L << 40),
                 store, read(pool - store.writers() - 1), objects(), doors(port),
-                access(), number(RATE_CHUNKS, 0, Long.MAX_VALUE),
+                hifadhi(url, port), access(), number(RATE_CHUNKS, 0, Long.MAX_VALUE),
                 duration(RATE_PERIOD, Duration.ofSeconds(1), Duration.ofDays(366)),
                 ranges(TRUSTED_PROXIES), network(slots), settings);
         if (!faults.isEmpty()) {
@@ -151,6 +153,31 @@ final class ConfigReader {
         }
         return new NodeConfig.Doors(open, ports, flag(SOS_STRICT), new NodeConfig.Dtfc(flag(DTFC_HTTPS), flag(DTFC_DELETED_STAYS),
                 (int) number(DTFC_TRANSFERS, 0, MOST_TRANSFERS), copyRules(), optionalPath(DTFC_PEER_FILE), couchdb()));
+    }
+
+    private HifadhiConfig hifadhi(URI url, int port) {
+        for (Setting setting : List.of(Setting.HIFADHI_PASSWORD, Setting.HIFADHI_GOSSIP_INSTANCE)) {
+            if (!settings.text(setting).isEmpty() && settings.text(Setting.HIFADHI_SHARD_KEY).isEmpty()) {
+                faults.add(name(setting) + " needs " + name(Setting.HIFADHI_SHARD_KEY));
+            }
+        }
+        return new HifadhiConfig(
+                optionalText(Setting.HIFADHI_INSTANCE_NAME, HifadhiConfig::isInstanceName,
+                        "must be 1 to 128 characters, without @ and slashes"),
+                headerKey(Setting.HIFADHI_SHARD_KEY), headerKey(Setting.HIFADHI_PASSWORD),
+                optionalText(Setting.HIFADHI_GOSSIP_INSTANCE, HifadhiConfig::isAddress, "must be host or host:port"),
+                number(Setting.HIFADHI_CACHE_LIMIT, 0, MAX_CACHE_GIB) << 30, flag(Setting.HIFADHI_HOME_PAGE),
+                settings.text(URL).isEmpty() ? Optional.empty() : Optional.ofNullable(url), port);
+    }
+
+    private Optional<NodeConfig.Key> headerKey(Setting setting) {
+        return optionalText(setting, text -> text.matches("[ -~]+"), "must be printable ASCII")
+                .map(text -> new NodeConfig.Key(text.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private Optional<String> optionalText(Setting setting, Predicate<String> isValid, String rule) {
+        Optional<String> text = Optional.of(settings.text(setting)).filter(value -> !value.isEmpty());
+        return text.isEmpty() || isValid.test(text.get()) ? text : fault(setting, rule, Optional.empty());
     }
 
     private Optional<URI> couchdb() {
@@ -391,7 +418,7 @@ final class ConfigReader {
     }
 
     private <T> T fault(Setting setting, String rule, T instead) {
-        faults.add(name(setting) + " " + rule + "; it is '" + settings.text(setting) + "'");
+        faults.add(name(setting) + " " + rule + "; it is '" + settings.shownText(setting) + "'");
         return instead;
     }
 

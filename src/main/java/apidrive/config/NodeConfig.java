@@ -14,6 +14,7 @@ import java.util.Set;
  * @param data        the node's own folder, absolute
  * @param host        address that {@code serve} listens on
  * @param port        port that {@code serve} listens on; 0 for any free one
+ * @param hifadhi     settings of Hifadhi's protocol
  * @param accessLog   where {@code serve} writes of each request; empty for nowhere
  * @param url         how others reach this node, without a trailing slash
  * @param zone        where this node stands
@@ -40,7 +41,8 @@ public record NodeConfig(
         Duration databaseWait,
         int pool,
         long slots, Duration lifetime, long cacheBytes, Store store, Read read, Objects objects,
-        Doors doors, Access access, long rateChunks, Duration ratePeriod, List<AddressRange> trustedProxies,
+        Doors doors,
+        HifadhiConfig hifadhi, Access access, long rateChunks, Duration ratePeriod, List<AddressRange> trustedProxies,
         Network network, Settings settings) {
 
     /** An external database and the roles to reach it by; {@code owner} equals {@code runner} where only one is named. */

@@ -72,6 +72,17 @@ public enum Setting {
             + "client requests, the node gets it from the first of them that has it; read again when it changes"),
     DTFC_COUCHDB("", "URL of a CouchDB; DTFC_TRANSFERS then limits each user with a session there (cookie "
             + "AuthSession) instead of the address; empty: none"),
+    HIFADHI_INSTANCE_NAME("", "Name of this node as a Hifadhi instance: 1 to 128 characters, without @ and slashes; "
+            + "empty: UNNAMED, or the name of the node that has the files"),
+    HIFADHI_SHARD_KEY("", "Key that Hifadhi clients and instances send in the header SHARD-KEY, in ASCII; empty: "
+            + "Hifadhi clients cannot store files"),
+    HIFADHI_PASSWORD("", "A second key for Hifadhi clients, with which no instance can register; empty: none"),
+    HIFADHI_GOSSIP_INSTANCE("", "Hifadhi instance to register with, as host or host:port; with https:// before it, "
+            + "http is not tried; empty: none"),
+    HIFADHI_CACHE_LIMIT("40", "GiB that are reserved for copies of the files of other Hifadhi instances, 0 to "
+            + "1000000; at most a quarter of the capacity is used"),
+    HIFADHI_HOME_PAGE("false", "Whether / shows Hifadhi's landing page; the web page of the drive is then at "
+            + "/index.html"),
     PUBLIC_ACCESS("write", "What clients may do without signing in, in all protocols: write (add and read public "
             + "files), read, or none; shared links always work"),
     REGISTRATION("false", "Whether people can create their own accounts, without an invitation"),
@@ -137,6 +148,11 @@ public enum Setting {
     /** Unit, range and effect in one sentence. */
     public String meaning() {
         return meaning;
+    }
+
+    /** Whether the value must not be shown. */
+    public boolean isSecret() {
+        return this == HIFADHI_SHARD_KEY || this == HIFADHI_PASSWORD;
     }
 
     static boolean isEnvironmentKey(String key) {

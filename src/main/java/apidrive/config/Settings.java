@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 
 /** The text of every setting and where it came from. Unknown keys and unreadable files are kept as faults. */
@@ -20,6 +21,10 @@ public final class Settings {
     }
 
     private static final String FILE_IN_DATA = "apidrive.properties";
+    private static final Map<String, Setting> HIFADHI_VARIABLES = Map.of("SHARD_KEY", Setting.HIFADHI_SHARD_KEY,
+            "INSTANCE_NAME", Setting.HIFADHI_INSTANCE_NAME, "GOSSIP_INSTANCE", Setting.HIFADHI_GOSSIP_INSTANCE,
+            "CACHE_LIMIT", Setting.HIFADHI_CACHE_LIMIT, "PASSWORD", Setting.HIFADHI_PASSWORD,
+            "HOST_PORT", Setting.PORT);
 
     private final Map<Setting, Value> values = new EnumMap<>(Setting.class);
     private final List<String> faults = new ArrayList<>();
@@ -38,6 +43,7 @@ public final class Settings {
     /** As {@link #ofProcess()}, from what is given. */
     public static Settings of(Properties systemProperties, Map<String, String> environment) {
         Settings settings = new Settings();
+        settings.readHifadhiVariables(environment);
         environment.forEach(settings::takeEnvironment);
         systemProperties.stringPropertyNames()
                 .forEach(name -> settings.takeProperty(name, systemProperties.getProperty(name)));
@@ -53,9 +59,23 @@ public final class Settings {
         return values.get(setting).text();
     }
 
+    /** Returns the text of a setting without its secrets. */
+    public String shownText(Setting setting) {
+        return setting.isSecret() && !text(setting).isEmpty() ? "(secret)" : JoinToken.hidden(text(setting));
+    }
+
     /** What was wrong with the sources themselves, in words for the operator. */
     List<String> faults() {
         return faults;
+    }
+
+    /** Other programs also use names such as PASSWORD, so Hifadhi's variables count only together with SHARD_KEY. */
+    private void readHifadhiVariables(Map<String, String> environment) {
+        if (!environment.getOrDefault("SHARD_KEY", "").isBlank()) {
+            put(Setting.HIFADHI_HOME_PAGE, "true", Origin.DEFAULT);
+            HIFADHI_VARIABLES.forEach((name, setting) -> Optional.ofNullable(environment.get(name))
+                    .ifPresent(text -> put(setting, text, Origin.ENVIRONMENT)));
+        }
     }
 
     private void takeEnvironment(String key, String text) {

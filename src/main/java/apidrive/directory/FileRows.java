@@ -123,7 +123,7 @@ final class FileRows {
                 json(version.metadata()), version.modifiedAt());
     }
 
-    private static Map<String, String> metadata(String json) {
+    static Map<String, String> metadata(String json) {
         if (json.equals("{}")) {  // as for most files, of which a listing has many
             return Map.of();
         }

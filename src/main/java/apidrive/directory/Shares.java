@@ -90,6 +90,12 @@ public final class Shares {
         return create(grant, Subjects.link(secret), Optional.of(link), caller);
     }
 
+    /** Creates a link for a protocol that has its own form of secrets. Throws like {@link #createLink}. */
+    void createLinkWithSecret(Grant grant, String secret, Caller caller) {
+        Share.Link link = new Share.Link(key.encrypt(secret), Optional.empty(), Optional.empty(), 0);
+        create(grant, Subjects.link(secret), Optional.of(link), caller);
+    }
+
     /**
      * Returns the secret of a link to its creator; empty if the master key has changed. Other members of a group do not
      * get it, because they would still know it after leaving the group.
@@ -149,28 +155,33 @@ public final class Shares {
         if (rights.has(Right.ADD) && !grant.path().isFolder()) {
             throw MALFORMED.because("only a folder can have the right 'add'");
         }
-        return directory.change(grant.path(), false, caller, change -> {
-            Connection connection = change.connection();
-            Found found = PathLookup.require(connection, grant.path(), caller);
-            String owner = owner(connection, grant.path());
-            if (!mayShare(connection, owner, caller)) {
-                throw FORBIDDEN.because("you can share only what is in your own space or in that of your group");
-            }
-            if (subject.equals(owner)) {
-                throw MALFORMED.because("the owner of the space has all rights already");
-            }
-            UUID id = UUID.randomUUID();
-            Sql.run(connection, DELETE_RIGHT, found.space(), found.last(), subject);
-            Sql.run(connection, INSERT, found.space(), found.last(), subject, rights.has(Right.SEE),
-                    rights.has(Right.READ), rights.has(Right.ADD), rights.has(Right.CHANGE), rights.has(Right.DELETE),
-                    grant.endsAt().orElse(null), id, caller.account().orElse(null),
-                    link.map(Share.Link::encryptedSecret).orElse(null),
-                    link.flatMap(Share.Link::passwordHash).orElse(null),
-                    link.flatMap(Share.Link::maxDownloads).orElse(null));
-            Share share = Sql.first(connection, BY_ID, Share::of, id).orElseThrow();
-            change.log(found.space(), "share", describe(share));
-            return share;
-        });
+        return directory.change(grant.path(), false, caller, change -> insert(change, grant, subject, link, caller));
+    }
+
+    /** Creates a share as a part of a change. */
+    static Share insert(Change change, Grant grant, String subject, Optional<Share.Link> link, Caller caller)
+            throws SQLException {
+        Rights rights = grant.rights();
+        Connection connection = change.connection();
+        Found found = PathLookup.require(connection, grant.path(), caller);
+        String owner = owner(connection, grant.path());
+        if (!mayShare(connection, owner, caller)) {
+            throw FORBIDDEN.because("you can share only what is in your own space or in that of your group");
+        }
+        if (subject.equals(owner)) {
+            throw MALFORMED.because("the owner of the space has all rights already");
+        }
+        UUID id = UUID.randomUUID();
+        Sql.run(connection, DELETE_RIGHT, found.space(), found.last(), subject);
+        Sql.run(connection, INSERT, found.space(), found.last(), subject, rights.has(Right.SEE),
+                rights.has(Right.READ), rights.has(Right.ADD), rights.has(Right.CHANGE), rights.has(Right.DELETE),
+                grant.endsAt().orElse(null), id, caller.account().orElse(null),
+                link.map(Share.Link::encryptedSecret).orElse(null),
+                link.flatMap(Share.Link::passwordHash).orElse(null),
+                link.flatMap(Share.Link::maxDownloads).orElse(null));
+        Share share = Sql.first(connection, BY_ID, Share::of, id).orElseThrow();
+        change.log(found.space(), "share", describe(share));
+        return share;
     }
 
     /** Returns the subject of the account or group that owns the space. */

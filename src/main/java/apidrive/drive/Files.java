@@ -99,9 +99,15 @@ public final class Files {
      */
     public Written putNamedLater(FilePath folder, Supplier<FilePath> path, Caller caller, Precondition condition,
             Upload upload) throws IOException {
+        return storeAndCommit(folder, caller, upload, draft -> directory.put(path.get(), caller, condition, draft));
+    }
+
+    /** Like {@link #putNamedLater}, but {@code commit} runs the transaction that makes a file of the bytes. */
+    public Written storeAndCommit(FilePath folder, Caller caller, Upload upload, Function<Draft, Written> commit)
+            throws IOException {
         FilePath anyNewFile = folder.resolve(UUID.randomUUID().toString());
         long room = requireRoom(anyNewFile, caller, Precondition.NONE, upload.length());
-        return store(folder.space(), room, upload, draft -> directory.put(path.get(), caller, condition, draft));
+        return store(folder.space(), room, upload, commit);
     }
 
     /**

@@ -20,7 +20,7 @@ import apidrive.directory.FilePath;
  * Reads and writes the path of a file in a URL. It decodes the URL itself, because Tomcat and Jetty remove empty names
  * and everything after a semicolon.
  */
-final class FileUrl {
+public final class FileUrl {
     static final String PATH = "/api/drive/files";
     private static final int HEX = 16;
 
@@ -63,7 +63,7 @@ final class FileUrl {
     }
 
     /** Percent-decodes (RFC 3986 §2.1). Throws MALFORMED if the result is not UTF-8. */
-    private static String decoded(String text) {
+    public static String decoded(String text) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(text.length());
         byte[] sent = text.getBytes(UTF_8);
         for (int at = 0; at < sent.length; at++) {

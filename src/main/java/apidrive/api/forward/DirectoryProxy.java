@@ -56,7 +56,7 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
     private static final Timeout CONNECT_LIMIT = Timeout.ofSeconds(5);
     private static final Timeout ANSWER_TIMEOUT = Timeout.ofMinutes(2);
     private static final Timeout COPY_TIMEOUT = Timeout.ofHours(1);  // a large copy answers only at its end
-    private static final Pattern SLOW = Pattern.compile("[?&](copy|move|root)=|/dtfc/");
+    private static final Pattern SLOW = Pattern.compile("[?&](copy|move|root)=|/dtfc/|/hifadhi/");
     private static final Duration RETRY = Duration.ofSeconds(5);
     private static final int MAX_CONNECTIONS = 100;  // half of a container's threads, in case the directory hangs
     private static final int MAX_SESSION_BYTES = 4_096;

@@ -14,6 +14,7 @@ import java.util.UUID;
 
 import apidrive.access.Audit;
 import apidrive.directory.FilePath;
+import apidrive.directory.HifadhiSpace;
 import apidrive.directory.Shares;
 import apidrive.directory.Spaces;
 import apidrive.directory.Subjects;
@@ -115,7 +116,8 @@ public final class Accounts {
         if (draft.isGroup() && draft.isAdministrator()) {
             throw MALFORMED.because("a group cannot be an administrator");
         }
-        Optional<UUID> id = FilePath.isPublic(name) || name.equals(Subjects.EVERYBODY) ? Optional.empty()
+        boolean isReserved = FilePath.isPublic(name) || List.of(Subjects.EVERYBODY, HifadhiSpace.NAME).contains(name);
+        Optional<UUID> id = isReserved ? Optional.empty()
                 : Sql.first(connection, INSERT, row -> row.getObject(1, UUID.class), name,
                         Account.label(draft.displayName().filter(text -> !text.isBlank()).orElse(name)),
                         draft.isGroup(), draft.isAdministrator());

@@ -58,6 +58,11 @@ public final class Answer {
         return this;
     }
 
+    public Answer without(String header) {
+        headers.remove(header);
+        return this;
+    }
+
     public Answer body(String contentType, byte[] bytes) {
         return body(contentType, ByteBuffer.wrap(bytes));
     }

@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The Range field of a request (RFC 9110 §14). */
-final class ByteRanges {
+public final class ByteRanges {
     /** Parts of one answer: beyond that the whole is sent, which costs less than the seeking. */
     static final int MOST = 16;
     /** Ranges with no more than this between them are sent as one: about what stands between two parts. */
@@ -18,13 +18,13 @@ final class ByteRanges {
     private static final Pattern SPEC = Pattern.compile("(\\d{0,18})[ \\t]*-[ \\t]*(\\d{0,18})");
 
     /** From the byte {@code first} on up to and with {@code last}. */
-    record Span(long first, long last) {
-        long length() {
+    public record Span(long first, long last) {
+        public long length() {
             return last - first + 1;
         }
 
         /** The value of Content-Range. */
-        String of(long size) {
+        public String of(long size) {
             return "bytes " + first + "-" + last + "/" + size;
         }
     }
@@ -36,7 +36,7 @@ final class ByteRanges {
      * The parts of {@code size} bytes that are asked for, ascending, none near another. Empty, so that the whole is sent, for a field
      * that is missing (null) or malformed, in another unit, or that asks for too many. Throws RANGE_NOT_SATISFIABLE when nothing is in them.
      */
-    static List<Span> parse(String field, long size) {
+    public static List<Span> parse(String field, long size) {
         Matcher unit = UNIT.matcher(field == null ? "" : field.strip());
         if (!unit.matches()) {
             return List.of();

@@ -24,7 +24,7 @@ public final class Presentation {
     }
 
     /** The fields that say so. {@code isDownload} saves in any case; {@code name} is what the reader calls it. */
-    static Map<String, String> fields(Label label, boolean isDownload, Optional<String> name) {
+    public static Map<String, String> fields(Label label, boolean isDownload, Optional<String> name) {
         boolean isAttachment = isDownload || !isShown(label.plainType());
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put(HttpHeaders.CONTENT_TYPE, label.mediaType());

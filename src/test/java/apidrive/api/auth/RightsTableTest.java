@@ -109,6 +109,15 @@ class RightsTableTest {
                     account | GET ~shares/, GET ~shares/received/, DELETE ~shares/{id}/
                     account | GET ~trash/, POST ~trash/1/restore/, DELETE ~trash/1/
                     account | GET ~options/, POST ~options/, GET ~clouds/""".replace("~", "/api/v1/me/")),
+            DoorName.HIFADHI, rows("""
+                    read | GET /hifadhi/, GET /api/v1/health, GET /api/v1/download/K@a, GET /api/v1/stream/K@a
+                    key  | POST /api/v1/store, POST /api/v1/delete, GET /api/v1/shard_download/K@a
+                    key  | GET /api/v1/presign/K@a, DELETE /api/v1/presign, GET /api/v1/information
+                    key  | GET /api/v1/pre-sign/K@a, DELETE /api/v1/pre-sign, GET /api/v1/logs, DELETE /api/v1/logs
+                    key  | GET /api/v1/ipv4access/K@a, DELETE /api/v1/ipv4access/K@a, POST /api/v1/fail-over
+                    key  | POST /api/v1/cache, POST /api/v1/shard_cache, POST /api/v1/delete_cache
+                    key  | POST /api/v1/register, GET /api/v1/registered_instances, GET /api/v1/get_registered_instances
+                    key  | GET /api/v1/shard_instance?instance_name=K, POST /api/v1/shard_instance?instance_name=K"""),
             DoorName.DTFC, rows("""
                     read  | GET /{sha512}, HEAD /{sha512}, GET /dtfc/a.txt/sha512, GET /{sha512}/ffmetadata
                     write | PUT /a.txt, DELETE /{sha512}, PUT /refreshpeers.html"""));
@@ -158,9 +167,10 @@ class RightsTableTest {
                 "nothing read write account session", guest);
         List<Row> rows = Stream.concat(routes(), PROTOCOLS.values().stream().flatMap(List::stream))
                 .filter(row -> !row.needs().contains("secret")).toList();
-        try (TestNode other = TestNode.start(node.database(), Map.of("public-access", access.text()))) {
+        try (TestNode other = TestNode.start(node.database(), Map.of("public-access", access.text(),
+                "hifadhi-instance-name", "K", "hifadhi-shard-key", "right"))) {
             clients.forEach((has, client) -> {
-                Person there = client.at(other);
+                Person there = client.at(other).with("SHARD-KEY", "wrong");
                 for (Row row : rows) {
                     int status = there.status(row.method(), row.route().replace("{space}", "public")
                             .replace("{sha512}", "0".repeat(128)).replaceAll("\\{\\w+}", UUID.randomUUID().toString()));

@@ -1,0 +1,73 @@
+package apidrive.api.hifadhi;
+
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import apidrive.api.auth.Authenticator;
+import apidrive.api.forward.DirectoryProxy;
+import apidrive.api.forward.ForwardedDoor;
+import apidrive.config.HifadhiConfig;
+import apidrive.directory.Directory;
+import apidrive.directory.HifadhiInstances;
+import apidrive.directory.HifadhiSpace;
+import apidrive.door.api.Admission;
+import apidrive.door.object.Handout;
+import apidrive.door.route.Door;
+import apidrive.drive.Files;
+import apidrive.job.Job;
+import apidrive.object.Places;
+import apidrive.repair.Wish;
+
+/** Creates the parts of the protocol, and owns their threads and connections. */
+public final class HifadhiProtocol implements AutoCloseable {
+    /** What the protocol needs of the drive. */
+    public record Parts(Files files, Directory directory, HifadhiSpace space, HifadhiInstances instances,
+            Handout handout, Places downloads, Wish wish, Admission admission, Authenticator authenticator,
+            Supplier<Capacity> capacity) {
+    }
+
+    private final Shard shard;
+    private final Door door;
+    private final List<Job> jobs;
+
+    /** {@code proxy} is present if another node has the directory; that node then answers all requests. */
+    public HifadhiProtocol(HifadhiConfig config, Parts parts, Optional<DirectoryProxy> proxy, InstantSource clock) {
+        LocalFiles local = new LocalFiles(parts, config.ownName());
+        FileCache cache = new FileCache(local, parts.space(), parts.capacity(), config.cacheBytes());
+        ShardClient client = new ShardClient(config.key());
+        Figures figures = new Figures(parts.space(), parts.capacity());
+        Registration registration = new Registration(config, client, parts.instances(), local, figures);
+        RemoteFiles remote = new RemoteFiles(client, cache, parts.handout(), parts.downloads());
+        RequestLog log = new RequestLog(clock);
+        this.shard = new Shard(parts.instances(), registration, client, local);
+        List<Route> routes = Stream.of(
+                new ReadRoutes(local, remote, shard, parts.handout()).routes(),
+                new WriteRoutes(local, cache, shard, parts.capacity()).routes(),
+                new AccessRoutes(local, parts.space(), shard).routes(),
+                new CacheRoutes(local, remote, cache, shard).routes(),
+                new ShardRoutes(shard, registration, parts.instances(), local, figures).routes(),
+                new StatusRoutes(parts.space(), registration, figures, parts.capacity(), log).routes())
+                .flatMap(List::stream).toList();
+        Door own = new HifadhiDoor(routes, config, parts.authenticator(), log);
+        this.door = proxy.<Door>map(to -> new ForwardedInstance(new ForwardedDoor(own, to), config.instance()))
+                .orElse(own);
+        this.jobs = proxy.isPresent() || config.key().isEmpty() ? List.of()
+                : List.of(new ShardJob(registration, shard), new CleanupJob(parts.space(), cache));
+    }
+
+    public Door door() {
+        return door;
+    }
+
+    public List<Job> jobs() {
+        return jobs;
+    }
+
+    @Override
+    public void close() {
+        shard.close();
+    }
+}

@@ -1,0 +1,103 @@
+package apidrive.api.hifadhi;
+
+import static apidrive.problem.Problem.FILE_NOT_FOUND;
+import static apidrive.problem.Problem.FORBIDDEN;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import apidrive.config.HifadhiConfig;
+import apidrive.directory.Caller;
+import apidrive.directory.FilePath;
+import apidrive.directory.HifadhiSpace;
+import apidrive.directory.Precondition;
+import apidrive.directory.Written;
+import apidrive.drive.Files;
+import apidrive.manifest.Label;
+import apidrive.object.Condition;
+import apidrive.problem.ProblemException;
+
+/** The files of the instances in this directory. Thread-safe. */
+final class LocalFiles {
+    private final HifadhiProtocol.Parts parts;
+    private final HifadhiSpace space;
+    private final String ownName;
+
+    LocalFiles(HifadhiProtocol.Parts parts, String ownName) {
+        this.parts = parts;
+        this.space = parts.space();
+        this.ownName = ownName;
+    }
+
+    /** Returns the instances that have a folder, and this node's own. */
+    List<String> instances() {
+        return Stream.concat(space.folders().stream().filter(HifadhiConfig::isInstanceName), Stream.of(ownName))
+                .distinct().toList();
+    }
+
+    /** Whether the instance of the file is in this directory. */
+    boolean owns(QueryString file, HifadhiRequest request) {
+        return file.instance().equals(request.instance()) || instances().contains(file.instance());
+    }
+
+    HifadhiSpace.FileInfo require(QueryString file) {
+        return space.find(file.path()).orElseThrow(() -> Refusal.notFound(file));
+    }
+
+    /**
+     * Opens a file, or throws {@link Refusal}. A concurrent override hides the file for a moment, so access is denied
+     * only if the same entry existed before and after an attempt.
+     */
+    Files.Open open(QueryString file, Caller caller) {
+        Set<Long> entries = new HashSet<>();
+        do {
+            Optional<Files.Open> open = tryOpen(file.path(), caller);
+            if (open.isPresent()) {
+                return open.get();
+            }
+        } while (entries.add(require(file).entry()));
+        throw Refusal.denied(file);
+    }
+
+    /** Opens a file; empty if there is none that the caller may read. */
+    Optional<Files.Open> tryOpen(FilePath path, Caller caller) {
+        try {
+            return Optional.of(parts.files().open(path, caller, Optional.empty()));
+        } catch (ProblemException e) {
+            if (e.problem() == FILE_NOT_FOUND || e.problem() == FORBIDDEN) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /** Stores the bytes, and then asks {@code target} for their path. The chunks count for the client's rate limit. */
+    Written write(HifadhiRequest request, InputStream bytes, Condition condition, Map<String, String> metadata,
+            Supplier<HifadhiSpace.Target> target) throws IOException {
+        space.create();
+        Files.Upload upload = new Files.Upload(bytes, -1, Label.NONE, metadata, condition, parts.wish(),
+                () -> parts.admission().admit(request.http()));
+        return parts.files().storeAndCommit(FilePath.parse(HifadhiSpace.NAME, ""), request.owner(), upload,
+                draft -> space.put(target.get(), draft, request.owner()));
+    }
+
+    /** Deletes a file; returns false if there is none. */
+    boolean delete(FilePath path, Caller caller) {
+        try {
+            parts.directory().delete(path, caller, Precondition.NONE, false);
+            return true;
+        } catch (ProblemException e) {
+            if (e.problem() == FILE_NOT_FOUND) {
+                return false;
+            }
+            throw e;
+        }
+    }
+}

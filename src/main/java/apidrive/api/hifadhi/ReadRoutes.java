@@ -1,0 +1,101 @@
+package apidrive.api.hifadhi;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import apidrive.directory.Caller;
+import apidrive.directory.HifadhiInstances.Instance;
+import apidrive.door.api.Answer;
+import apidrive.door.object.Handout;
+import apidrive.door.object.Presentation;
+import apidrive.drive.Files;
+import apidrive.manifest.Label;
+import apidrive.object.Places;
+import apidrive.wire.Disposition;
+
+/** Sends files to clients and to other instances. */
+final class ReadRoutes {
+    private static final int MAX_REMOTE_READS = 64;  // each holds a thread while another instance is slow
+    private static final String DISPOSITION = "Content-Disposition";
+    /** Rights end, and depend on the client's address and origin, so caches must ask each time. */
+    private static final String CACHE_CONTROL = "private, no-cache";
+
+    private final LocalFiles local;
+    private final RemoteFiles remote;
+    private final Shard shard;
+    private final Handout handout;
+    private final HotFiles hotFiles;
+    private final Places remoteReads = new Places("reads from other instances", MAX_REMOTE_READS);
+
+    ReadRoutes(LocalFiles local, RemoteFiles remote, Shard shard, Handout handout) {
+        this.local = local;
+        this.remote = remote;
+        this.shard = shard;
+        this.handout = handout;
+        this.hotFiles = new HotFiles(shard);
+    }
+
+    List<Route> routes() {
+        return List.of(new Route("GET", "download/", Route.Guard.FILE, request -> read(request, true)),
+                new Route("GET", "stream/", Route.Guard.FILE, request -> read(request, false)),
+                new Route("GET", "shard_download/", Route.Guard.KEY, this::sendToInstance));
+    }
+
+    private Answer read(HifadhiRequest request, boolean isDownload) {
+        QueryString file = request.fileInPath();
+        try {
+            Answer answer =
+                    local.owns(file, request) ? readLocal(file, request, isDownload) : readRemote(file, request);
+            return answer.with("Cache-Control", CACHE_CONTROL);
+        } catch (Refusal e) {
+            throw request.mayReadPublic() ? e : Refusal.denied(file);  // a closed node does not reveal what exists
+        }
+    }
+
+    private Answer readLocal(QueryString file, HifadhiRequest request, boolean isDownload) {
+        Files.Open open = local.open(file, request.reader());
+        hotFiles.countRead(file);
+        return isDownload ? attachment(open, file, request) : asStream(file,
+                handout.of(open.object(), file.label(), open.version().modifiedAt(), Map.of(), request.http()));
+    }
+
+    private Answer readRemote(QueryString file, HifadhiRequest request) {
+        Places.Place place = remoteReads.take();
+        try (place) {
+            Instance owner = shard.find(file.instance())
+                    .orElseThrow(() -> new Refusal(shard.isAlone() ? 500 : 404, "Instance Not In Shard"));
+            return asStream(file, remote.read(owner, file, request));
+        }
+    }
+
+    /** As in Hifadhi, an unknown instance in the query string means this one. */
+    private Answer sendToInstance(HifadhiRequest request) {
+        QueryString named = request.fileInPath();
+        boolean isKnown = local.owns(named, request) || shard.findKnown(named.instance()).isPresent();
+        QueryString file = isKnown ? named : new QueryString(request.instance(), named.name());
+        if (request.query("check").isPresent()) {
+            local.require(file);
+            return Answers.ok("File " + named.name() + " exists on instance " + named.instance());
+        }
+        // An original instance passes a client's signature on unescaped, so the client can add "&internal" to it.
+        boolean isInternal = request.query("internal").isPresent() && request.header(ShardClient.CLIENT).isEmpty();
+        Caller caller = isInternal ? request.owner() : request.remoteReader();
+        Files.Open open = local.open(file, caller);
+        return attachment(open, file, request).with("Cache-Control", CACHE_CONTROL)
+                .with("Last-Updated", Answers.stamp(open.version().modifiedAt()));
+    }
+
+    private Answer attachment(Files.Open open, QueryString file, HifadhiRequest request) {
+        String disposition = file.name().matches("[\\w.+-]+") ? "attachment; filename=" + file.name()
+                : Disposition.of(true, Optional.of(file.name()));
+        return handout.of(open.object(), Label.NONE, open.version().modifiedAt(), Map.of(DISPOSITION, disposition),
+                request.http());
+    }
+
+    /** A stream has no disposition, unless a browser could run scripts in it. */
+    private static Answer asStream(QueryString file, Answer answer) {
+        String type = file.label().plainType();
+        return Presentation.isShown(type) || type.equals(Label.OCTETS) ? answer.without(DISPOSITION) : answer;
+    }
+}

@@ -1,0 +1,150 @@
+package apidrive.api.hifadhi;
+
+import static apidrive.problem.Problem.DIGEST_MISMATCH;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+
+import apidrive.api.auth.AuthHeaders;
+import apidrive.api.hifadhi.ShardClient.Message;
+import apidrive.directory.HifadhiInstances.Instance;
+import apidrive.door.api.Answer;
+import apidrive.door.object.Handout;
+import apidrive.drive.Files;
+import apidrive.object.Places;
+import apidrive.problem.ProblemException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the files of other instances through the cache. The owner decides about each request. While it is unreachable,
+ * only public copies are served, because only the owner can check signatures and grants. Thread-safe.
+ */
+final class RemoteFiles {
+    private static final Logger LOG = LoggerFactory.getLogger(RemoteFiles.class);
+
+    /** What an instance sends to the owner to get a private file. */
+    private record Entitlement(String query, Map<String, String> headers) {
+        static final Entitlement NONE = new Entitlement("signature=None", Map.of());
+        static final Entitlement INTERNAL = new Entitlement("internal=true", Map.of());
+
+        /** Omits the address for scripts of other sites, which must not use the grants of their visitors. */
+        static Entitlement of(HifadhiRequest request) {
+            return new Entitlement("signature=" + request.signature().orElse("None"),
+                    AuthHeaders.isCrossOrigin(request.http()) ? Map.of()
+                            : Map.of(ShardClient.CLIENT, request.clientIp()));
+        }
+    }
+
+    private final ShardClient client;
+    private final FileCache cache;
+    private final Handout handout;
+    private final Places downloads;
+
+    RemoteFiles(ShardClient client, FileCache cache, Handout handout, Places downloads) {
+        this.client = client;
+        this.cache = cache;
+        this.handout = handout;
+        this.downloads = downloads;
+    }
+
+    /** Answers a client's GET or HEAD. A file that cannot be cached is passed on from its owner. */
+    Answer read(Instance owner, QueryString file, HifadhiRequest request) {
+        Optional<Files.Open> copy;
+        try {
+            try (OwnerDownload download = downloadForClient(owner, file, request)) {
+                copy = freshCopy(file, download, request);
+            }
+            if (copy.isEmpty()) {
+                return passOn(owner, file, request);
+            }
+        } catch (IOException e) {
+            copy = cache.open(file)
+                    .filter(open -> FileCache.isPublic(open.version().metadata()) && request.mayReadPublic());
+        }
+        Files.Open open = copy.orElseThrow(() -> Refusal.unreachable(file));
+        cache.countRead(file);
+        return handout.of(open.object(), file.label(), open.version().modifiedAt(), Map.of(), request.http());
+    }
+
+    /** Copies a public or private file, unless the cache has it already. */
+    Files.Open copy(Instance owner, QueryString file, HifadhiRequest request) {
+        try (OwnerDownload download = download(owner, file, Entitlement.INTERNAL)) {
+            return freshCopy(file, download, request)
+                    .orElseThrow(() -> new Refusal(409, "The cache has no room for the file, or is copying it now"));
+        } catch (IOException e) {
+            throw Refusal.unreachable(file);
+        }
+    }
+
+    private Optional<Files.Open> freshCopy(QueryString file, OwnerDownload download, HifadhiRequest request)
+            throws IOException {
+        try {
+            Optional<Files.Open> cached = cache.open(file).filter(copy -> FileCache.isFresh(copy, download));
+            return cached.isPresent() ? cached : cache.store(file, download, request);
+        } catch (ProblemException e) {
+            if (e.problem() == DIGEST_MISMATCH) {
+                throw new IOException("the owner sent damaged bytes", e);
+            }
+            LOG.debug("file of another instance not cached cause={}", e.problem());
+            return Optional.empty();
+        }
+    }
+
+    private Answer passOn(Instance owner, QueryString file, HifadhiRequest request) throws IOException {
+        OwnerDownload download = downloadForClient(owner, file, request);
+        try {
+            Answer answer = download.passOn(request.http(), file.label());
+            Places.Place place = downloads.take();
+            return answer.afterwards(() -> {
+                place.close();
+                download.close();
+            });
+        } catch (RuntimeException e) {
+            download.close();
+            throw e;
+        }
+    }
+
+    private OwnerDownload downloadForClient(Instance owner, QueryString file, HifadhiRequest request)
+            throws IOException {
+        boolean mayReadPublic = request.mayReadPublic();
+        OwnerDownload download = download(owner, file, Entitlement.of(request));
+        if (download.isPublic() && !mayReadPublic) {
+            download.close();
+            throw Refusal.denied(file);
+        }
+        return download;
+    }
+
+    /** Asks without the entitlement first: the protocol has no other way to learn whether a file is public. */
+    private OwnerDownload download(Instance owner, QueryString file, Entitlement entitlement) throws IOException {
+        ShardClient.OpenReply reply = ask(owner, file, Entitlement.NONE);
+        boolean isPrivate = reply.response().getCode() == 401;
+        if (isPrivate) {
+            reply.close();
+            if (cache.open(file).filter(copy -> FileCache.isPublic(copy.version().metadata())).isPresent()) {
+                cache.delete(file);
+            }
+            reply = ask(owner, file, entitlement);
+        }
+        OwnerDownload download = new OwnerDownload(reply, !isPrivate);
+        if (reply.response().getCode() == 200 && download.size() >= 0) {
+            return download;
+        }
+        ShardClient.Reply error = reply.readAndClose();
+        if (error.status() < 400 || error.status() >= 500) {
+            throw new IOException("the owner sent no file of a known size; status " + error.status());
+        }
+        if (error.status() == 404) {
+            cache.delete(file);
+        }
+        throw error.refusal();
+    }
+
+    private ShardClient.OpenReply ask(Instance owner, QueryString file, Entitlement entitlement) throws IOException {
+        return client.open(owner.address(), new Message("GET", "shard_download/" + file.encoded() + "?"
+                + entitlement.query(), entitlement.headers(), Optional.empty(), ShardClient.MEDIUM));
+    }
+}

@@ -1,0 +1,33 @@
+package apidrive.api.hifadhi;
+
+import java.io.IOException;
+
+import apidrive.door.api.Answer;
+
+/**
+ * A call of the protocol.
+ *
+ * @param path below {@code /api/v1/}; a slash at its end stands for a slash and a query string
+ */
+record Route(String method, String path, Guard guard, Handler handler) {
+    /** What a client needs. */
+    enum Guard {
+        /** A right to the file, which the handler checks. */
+        FILE,
+        /** The key, or access to public files. */
+        PUBLIC,
+        /** The shard's key, or the password of applications. */
+        KEY_OR_PASSWORD,
+        /** The shard's key. */
+        KEY
+    }
+
+    @FunctionalInterface
+    interface Handler {
+        Answer answer(HifadhiRequest request) throws IOException;
+    }
+
+    static Route withKey(String method, String path, Handler handler) {
+        return new Route(method, path, Guard.KEY_OR_PASSWORD, handler);
+    }
+}
