@@ -6,9 +6,13 @@ import * as api from '../api.js';
 import { confirmed } from '../confirm.js';
 import { card, el, table } from '../dom.js';
 import { bytes, count, date, some } from '../words.js';
+import { showHifadhi } from './hifadhi.js';
 
 const ROWS = 50;
-const PURPOSES = { public: 'Everybody can add files', sos: 'Files of SOS clients', dtfc: 'Files of dtfc clients' };
+const PURPOSES = {
+  public: 'Everybody can add files', sos: 'Files of SOS clients', dtfc: 'Files of dtfc clients',
+  hifadhi: 'Files of Hifadhi clients',
+};
 
 export const files = {
   title: 'Files',
@@ -103,6 +107,9 @@ async function showFolder(view, place, attempt, tell) {
   };
   view.replaceChildren(crumbs(place), box);
   await load();
+  if (place === 'hifadhi/') {
+    await showHifadhi(view, attempt, tell);
+  }
 }
 
 /** The way from all spaces to the folder. */

@@ -25,6 +25,7 @@ import apidrive.admin.FsckResource;
 import apidrive.admin.Gate;
 import apidrive.admin.HealResource;
 import apidrive.admin.HealTable;
+import apidrive.admin.HifadhiResource;
 import apidrive.admin.History;
 import apidrive.admin.HistoryResource;
 import apidrive.admin.JobResource;
@@ -120,6 +121,7 @@ final class Administration implements AutoCloseable {
     List<Object> drive(Drive drive, Database directory) {
         return List.of(new FileAdminResource(directory, drive.directory(), drive.listing(), audit),
                 new ReleaseResource(database, new PostgresReleases(directory), clock, audit),
+                new HifadhiResource(directory),
                 new SosResource(drive.blobs(), audit),
                 new DtfcResource(database, drive.dtfc().switches(), drive.dtfc().marks(), audit),
                 new DtfcPurgeResource(new Purge(drive.dtfc().contents(), clock), audit));

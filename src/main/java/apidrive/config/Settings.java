@@ -21,6 +21,7 @@ public final class Settings {
     }
 
     private static final String FILE_IN_DATA = "apidrive.properties";
+    private static final int HIFADHI_CACHE_PERCENT = 40;  // of the heap
     private static final Map<String, Setting> HIFADHI_VARIABLES = Map.of("SHARD_KEY", Setting.HIFADHI_SHARD_KEY,
             "INSTANCE_NAME", Setting.HIFADHI_INSTANCE_NAME, "GOSSIP_INSTANCE", Setting.HIFADHI_GOSSIP_INSTANCE,
             "CACHE_LIMIT", Setting.HIFADHI_CACHE_LIMIT, "PASSWORD", Setting.HIFADHI_PASSWORD,
@@ -69,10 +70,23 @@ public final class Settings {
         return faults;
     }
 
+    private static int count(Map<String, String> environment, String name) {
+        String text = environment.getOrDefault(name, "");
+        return text.matches("\\d{1,4}") ? Integer.parseInt(text) : 1;
+    }
+
     /** Other programs also use names such as PASSWORD, so Hifadhi's variables count only together with SHARD_KEY. */
     private void readHifadhiVariables(Map<String, String> environment) {
         if (!environment.getOrDefault("SHARD_KEY", "").isBlank()) {
             put(Setting.HIFADHI_HOME_PAGE, "true", Origin.DEFAULT);
+            put(Setting.CACHE_BYTES, Long.toString(Runtime.getRuntime().maxMemory() / 100 * HIFADHI_CACHE_PERCENT),
+                    Origin.DEFAULT);
+            int requests = count(environment, "WORKERS") * count(environment, "THREADS");
+            for (Setting limit : List.of(Setting.UPLOADS, Setting.DOWNLOADS)) {
+                if (requests > Integer.parseInt(text(limit))) {  // Hifadhi queues further requests, a node refuses them
+                    put(limit, Integer.toString(requests), Origin.ENVIRONMENT);
+                }
+            }
             HIFADHI_VARIABLES.forEach((name, setting) -> Optional.ofNullable(environment.get(name))
                     .ifPresent(text -> put(setting, text, Origin.ENVIRONMENT)));
         }

@@ -91,7 +91,7 @@ class AdminAnswersTest {
         Set<String> done = new TreeSet<>(Set.of("events"));  // which the next test reads
         for (String path : List.of("session", "tokens", "node", "slots", "settings", "history", "jobs", "chunks?limit=1",
                 "chunks?id=" + chunk.substring(0, 3), "database", "network/repair", "network/partitions", "network/heal",
-                "network/risk", "network/silent", "files", "spaces", "files/public")) {
+                "network/risk", "network/silent", "files", "spaces", "files/public", "hifadhi")) {
             done(done, admin.get(path));
         }
         done(done, admin.send("HEAD", "events", null));

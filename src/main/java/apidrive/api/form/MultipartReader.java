@@ -71,7 +71,11 @@ final class MultipartReader {
             fields.with(field.group(1), field.group(2));
             end = field.end();
         }
-        in.skipNBytes(start.indexOf('\n', end) + 1);
+        int data = start.indexOf('\n', end) + 1;
+        // The example has a blank line before each delimiter. A client that omits it follows MIME, and sends a blank
+        // line as the empty header of the file.
+        boolean hasEmptyHeader = !start.startsWith("\n\r\n", end - 3) && start.startsWith("\r\n\r\n", data - 2);
+        in.skipNBytes(hasEmptyHeader ? data + 2 : data);
         return new Form(fields, Optional.of(new Form.FilePart(Optional.empty(), Optional.empty(), in)));
     }
 

@@ -15,6 +15,7 @@ import apidrive.access.ClientAddresses;
 import apidrive.api.hifadhi.ShardClient.Message;
 import apidrive.directory.HifadhiSpace;
 import apidrive.door.api.Answer;
+import apidrive.wire.Document;
 
 /** Creates and revokes signatures and grants. Calls for the file of another instance are passed on to it. */
 record AccessRoutes(LocalFiles files, HifadhiSpace space, Shard shard) {
@@ -48,10 +49,19 @@ record AccessRoutes(LocalFiles files, HifadhiSpace space, Shard shard) {
         String text = request.query("signature").orElseThrow(() -> MALFORMED.because("Missing parameter signature"));
         request.signature().ifPresent(signature -> {
             if (!space.revokeSignature(signature, request.owner()) && !request.isRelayed()) {
-                shard.broadcast(Message.of("DELETE", "presign?signature=" + signature, ShardClient.SHORT));
+                revokeOnOthers(signature);
             }
         });
         return Answers.ok(Answers.escape(text));
+    }
+
+    private void revokeOnOthers(String signature) {
+        boolean isRevoked = shard.broadcast(Message.of("DELETE", "presign?signature=" + signature, ShardClient.SHORT))
+                .stream().flatMap(result -> result.members().values().stream())
+                .allMatch(reply -> ((Document) reply).number("status").orElse(0) == 200);
+        if (!isRevoked) {
+            throw new Refusal(502, "An instance did not answer; revoke the signature at the owner of the file");
+        }
     }
 
     private Answer grant(HifadhiRequest request) {
@@ -72,10 +82,8 @@ record AccessRoutes(LocalFiles files, HifadhiSpace space, Shard shard) {
         String address = address(ip);
         QueryString file = request.fileInPath();
         return relay(request, "DELETE", grantTarget(file, ip)).orElseGet(() -> {
-            Optional<HifadhiSpace.FileInfo> found = space.find(file.path());
-            found.ifPresent(info -> space.revokeGrant(info, address, request.owner()));
-            return Answers.ok(Answers.escape(found.isPresent() ? "Revoked Access To " + file + " from IP Address " + ip
-                    : Refusal.notFound(file).getMessage()));
+            space.revokeGrant(files.require(file), address, request.owner());
+            return Answers.ok(Answers.escape("Revoked Access To " + file + " from IP Address " + ip));
         });
     }
 

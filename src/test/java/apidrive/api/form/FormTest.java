@@ -59,10 +59,10 @@ class FormTest {
     void reads_the_variant_of_cloudstrype() throws IOException {
         for (String newline : List.of("\n", "\r\n")) {
             Form form = read("multipart/form-data; boundary=\"--b\"",
-                    "--b\nContent-Disposition: name=durability\n\nraid1(2)\n\n--b\n".replace("\n", newline) + "\nx\n");
+                    "--b\nContent-Disposition: name=durability\n\nraid1(2)\n\n--b\n".replace("\n", newline) + "\r\nx");
 
             assertThat(form.text("durability")).contains("raid1(2)");
-            assertThat(bytes(form)).isEqualTo("\nx\n");
+            assertThat(bytes(form)).isEqualTo("\r\nx");
         }
     }
 

@@ -28,7 +28,7 @@ class InstanceIT {
 
     @BeforeAll
     static void start() {
-        instance = TestInstance.start("Kalahari", "PASSWORD", "for-applications", "WORKERS", "4", "THREADS", "4");
+        instance = TestInstance.start("Kalahari", "PASSWORD", "for-applications", "WORKERS", "4", "THREADS", "32");
     }
 
     @AfterAll
@@ -150,7 +150,7 @@ class InstanceIT {
         assertThat(instance.call("DELETE", "ipv4access/Kalahari@g?ipv4=127.0.0.1"))
                 .isEqualTo("200 Revoked Access To Kalahari@g from IP Address 127.0.0.1");
         assertThat(instance.get("stream/Kalahari@g")).startsWith("401 ");
-        assertThat(instance.call("DELETE", "ipv4access/Kalahari@no?ipv4=127.0.0.1")).startsWith("200 Does not exist");
+        assertThat(instance.call("DELETE", "ipv4access/Kalahari@no?ipv4=127.0.0.1")).startsWith("404 Does not exist");
     }
 
     @Test
@@ -224,7 +224,7 @@ class InstanceIT {
     }
 
     @Test
-    void hf_27_40_41_is_healthy_with_the_variables_of_the_original_image() {
+    void hf_27_40_is_healthy_with_the_variables_of_the_original_image() {
         assertThat(instance.get("health", "Apidrive-Instance", "Forged%40x").replaceFirst("\\d+\\.\\d+", "N"))
                 .isEqualTo("""
                         200 {"status": "healthy", "uptime": N, "instance": "Kalahari", "known_instances": null}""");
@@ -238,11 +238,13 @@ class InstanceIT {
     }
 
     @Test
-    void hf_30_administrators_see_the_files_but_not_the_keys() {
+    void hf_30_administrators_see_files_and_grants_but_not_the_keys() {
         instance.store("x", "filename=managed", "mode=private");
+        instance.call("GET", "ipv4access/Kalahari@managed?duration=60&ipv4=192.0.2.7");
         Person admin = Person.administrator(instance.node());
 
         assertThat(admin.read("/api/admin/files/hifadhi?path=Kalahari/")).contains("managed");
+        assertThat(admin.read("/api/admin/hifadhi")).contains("Kalahari@managed", "192.0.2.7");
         assertThat(admin.read("/api/admin/settings")).contains("Kalahari").doesNotContain(KEY, "for-applications");
     }
 
@@ -280,6 +282,12 @@ class InstanceIT {
         instance.node().database().execute("DELETE FROM apidrive.chunk_data WHERE octet_length(data) > 60000");
 
         assertThat(instance.get("stream/Kalahari@hot", "Range", "bytes=100000-100002")).isEqualTo("206 xxx");
+    }
+
+    @Test
+    void hf_37_41_sizes_the_cache_and_the_transfers_like_the_original_image() {
+        assertThat(Person.administrator(instance.node()).read("/api/admin/settings"))
+                .contains("\"128\"", Long.toString(Runtime.getRuntime().maxMemory() / 100 * 40));
     }
 
     @Test

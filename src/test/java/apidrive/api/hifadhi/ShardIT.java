@@ -216,6 +216,7 @@ class ShardIT {
             sahara.post("cache", "priority=1&query_string=Namib@open");
             assertThat(sahara.get("stream/" + signed)).isEqualTo("200 secret");
         }
+        assertThat(sahara.call("DELETE", "presign?" + signed.split("\\?")[1])).startsWith("502 ");
 
         kalahari.runJob("hifadhi-shard");
         eventually(() -> assertThat(kalahari.call("GET", "registered_instances?health"))

@@ -1,7 +1,7 @@
 package apidrive.api.cloudstrype.auth;
 
 import static apidrive.problem.Problem.BUSY;
-import static apidrive.problem.Problem.FORBIDDEN;
+import static apidrive.problem.Problem.NOT_READY;
 
 import java.net.URI;
 import java.time.Duration;
@@ -35,11 +35,11 @@ public record AccountMail(Optional<Mailer> mailer, Accounts accounts, Passwords 
 
     /**
      * Sends a reset link. The account is looked up later, so neither the answer nor its time shows whether there is
-     * one. Throws FORBIDDEN without a mail server, LOCKED_OUT and BUSY.
+     * one. Throws NOT_READY without a mail server, LOCKED_OUT and BUSY.
      */
     void sendReset(String email, String client) {
         Mailer sender = mailer.orElseThrow(() ->
-                FORBIDDEN.because("this server sends no e-mail; ask an administrator for a reset link"));
+                NOT_READY.because("this server sends no e-mail; ask an administrator for a reset link"));
         lock.count("reset from", client);
         lock.count("reset to", email);
         boolean isQueued = sender.offer(() -> accounts.findByEmail(email)

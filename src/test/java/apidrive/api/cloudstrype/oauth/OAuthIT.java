@@ -216,7 +216,7 @@ class OAuthIT {
     @Test
     void cs_01_cs_42_registration_and_mail_are_off_by_default() {
         stranger.expect(403, "PUT /api/auth/user/", "username", "new", "password", Person.PASSWORD);
-        stranger.expect(403, "POST /api/rest-auth/password/reset/", "email", "ada@example.org");
+        stranger.expect(503, "POST /api/rest-auth/password/reset/", "email", "ada@example.org");
     }
 
     @Test
