@@ -20,7 +20,7 @@ export async function showHifadhi(view, attempt, tell) {
       { title: 'State', cell: (one) => (one.IsHealthy ? 'Healthy' : el('span', { class: 'pill bad' }, 'Unreachable')) },
     ], shard.Instances, 'No other instance has registered.'));
     shares.replaceChildren(table('Signatures and grants', [
-      { title: 'File', cell: (one) => [one.File, el('p', { class: 'under' },
+      { title: 'File', kind: 'name', cell: (one) => [one.File, el('p', { class: 'under' },
         `${one.Address ? `Grant for ${one.Address}` : 'Signature'}, until ${at(one.EndsAt)}`)] },
       { title: 'Actions', spoken: true, kind: 'actions', cell: (one) => el('button', {
         class: 'small quiet danger', type: 'button', 'aria-label': `Revoke access to ${one.File}`,
