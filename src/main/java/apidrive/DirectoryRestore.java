@@ -25,13 +25,13 @@ import apidrive.config.NodeConfig;
 import apidrive.config.PublicAccess;
 import apidrive.directory.Dump;
 import apidrive.directory.DumpList;
-import apidrive.directory.SealedFile;
+import apidrive.directory.EncryptedFile;
 import apidrive.directory.account.Identity;
-import apidrive.peer.Envelope;
 import apidrive.peer.NodeKey;
 import apidrive.peer.PeerAddress;
 import apidrive.peer.PeerClient;
 import apidrive.peer.PeerFailure;
+import apidrive.peer.RequestSigner;
 import apidrive.problem.ProblemException;
 import apidrive.sql.Database;
 import apidrive.sql.Schema;
@@ -138,7 +138,7 @@ public final class DirectoryRestore {
     }
 
     private static void restore(Database owner, Path file, byte[] key) throws IOException {
-        try (InputStream in = SealedFile.read(file, key)) {
+        try (InputStream in = EncryptedFile.read(file, key)) {
             owner.inTransaction(connection -> read(connection, in));
         } catch (SqlFailure e) {
             throw new IllegalStateException("The dump could not be restored: " + e.getMessage(), e);
@@ -156,7 +156,7 @@ public final class DirectoryRestore {
 
     private static PeerClient client(NodeConfig config) {
         NodeConfig.Network network = config.network();
-        Envelope envelope = new Envelope(network.name(), network.partitionBits(),
+        RequestSigner envelope = new RequestSigner(network.name(), network.partitionBits(),
                 network.key().map(NodeConfig.Key::bytes), NodeKey.generate(new SecureRandom()), InstantSource.system());
         try {
             return new PeerClient(envelope, new PeerAddress(network.allowPrivatePeers(), InetAddress::getAllByName),

@@ -7,9 +7,9 @@ import java.util.stream.Stream;
 import apidrive.api.hifadhi.Capacity;
 import apidrive.chunk.ChunkService;
 import apidrive.chunk.Slots;
+import apidrive.peer.LoadReport;
 import apidrive.peer.MemberTable;
 import apidrive.peer.Membership;
-import apidrive.peer.Vitals;
 import apidrive.wire.Chunk;
 import apidrive.wire.NodeId;
 
@@ -21,7 +21,7 @@ record NetworkCapacity(Membership membership, ChunkService chunks, int copies) i
                 membership.table().page(NodeId.LOWEST, MemberTable.MAX_PAGE).stream()
                         .filter(member -> member.reachable() && !member.id().equals(membership.id()))
                         .map(member -> new Slots(member.profile().slots(),
-                                member.vitals().orElse(Vitals.NONE).slotsUsed())))
+                                member.vitals().orElse(LoadReport.NONE).slotsUsed())))
                 .filter(slots -> slots.total() > 0).toList();
         double bytesPerSlot = (double) Chunk.MAX_BYTES / Math.max(1, Math.min(copies, nodes.size()));
         return new Capacity((long) (nodes.stream().mapToDouble(Slots::total).sum() * bytesPerSlot),

@@ -24,42 +24,42 @@ import apidrive.api.auth.AccessFilter;
 import apidrive.api.auth.Authenticator;
 import apidrive.api.forward.ForwardingFilter;
 import apidrive.chunk.ChunkService;
-import apidrive.chunk.EpochJob;
+import apidrive.chunk.DeferredDeleteJob;
+import apidrive.chunk.DeferredDeletes;
 import apidrive.chunk.Lease;
 import apidrive.chunk.LeaseClock;
-import apidrive.chunk.LeftoverJob;
-import apidrive.chunk.Leftovers;
+import apidrive.chunk.PartitionSweepJob;
 import apidrive.chunk.PostgresBlockList;
 import apidrive.chunk.PostgresChunkStore;
 import apidrive.chunk.PostgresInventory;
 import apidrive.config.NodeConfig;
 import apidrive.directory.DumpList;
-import apidrive.door.api.Admission;
 import apidrive.door.api.ApiPathFilter;
 import apidrive.door.api.ApiServlet;
 import apidrive.door.api.BatchResource;
-import apidrive.door.api.ContractServlet;
+import apidrive.door.api.ContentNegotiation;
 import apidrive.door.api.DocumentWriter;
-import apidrive.door.api.Drain;
 import apidrive.door.api.HealthResource;
-import apidrive.door.api.Negotiation;
-import apidrive.door.api.NetworkFacts;
+import apidrive.door.api.NetworkInfoResource;
 import apidrive.door.api.NodeLoad;
 import apidrive.door.api.NodeResource;
 import apidrive.door.api.ProblemMapper;
-import apidrive.door.api.RawServlet;
+import apidrive.door.api.RawChunkServlet;
 import apidrive.door.api.Readiness;
+import apidrive.door.api.RequestDrainer;
+import apidrive.door.api.RequestMetrics;
 import apidrive.door.api.ServersResource;
-import apidrive.door.api.Traffic;
-import apidrive.door.object.CutOff;
-import apidrive.door.route.DoorFilter;
+import apidrive.door.api.StoreRateLimit;
+import apidrive.door.api.StoreRetrieveServlet;
+import apidrive.door.object.AbortedResponseFilter;
+import apidrive.door.route.ProtocolFilter;
 import apidrive.door.web.PageFilter;
 import apidrive.job.Job;
 import apidrive.job.JobRunner;
-import apidrive.object.OwnObjects;
+import apidrive.object.LocalObjects;
+import apidrive.peer.LoadReport;
 import apidrive.peer.PeerRoute;
-import apidrive.peer.Vitals;
-import apidrive.repair.MembersNetwork;
+import apidrive.repair.MemberClusterView;
 import apidrive.sql.Database;
 import apidrive.sql.DatabaseClock;
 import apidrive.sql.Schema;
@@ -89,17 +89,17 @@ public final class Node implements AutoCloseable {
     private final NodeDatabase nodeDatabase;
     private final JobRunner jobs;
     private final ChunkService chunks;
-    private final Copies copies;
-    private final Objects objects;
-    private final Drive drive;
+    private final ReplicationModule copies;
+    private final ObjectModule objects;
+    private final DriveModule drive;
     private final StoreQuota quota;
     private final InstantSource clock;
     private final LeaseClock leaseClock;
-    private final Network network;
-    private final Administration administration;
+    private final MembershipModule network;
+    private final AdminModule administration;
     private final JvmGcMetrics gcMetrics = new JvmGcMetrics();
     private final List<ApiServlet> servlets;
-    private final Access access;
+    private final AccessModule access;
     private final List<Filter> filters = new ArrayList<>();
     private final Set<Object> doors = new LinkedHashSet<>();
     private final Thread atExit = new Thread(this::stop, "apidrive-exit");
@@ -144,47 +144,47 @@ public final class Node implements AutoCloseable {
         this.jobs = new JobRunner(clock);
 
         ClientAddresses addresses = new ClientAddresses(config.trustedProxies());
-        Admission admission = new Admission(addresses, quota);
-        Traffic traffic = new Traffic(metrics);
+        StoreRateLimit admission = new StoreRateLimit(addresses, quota);
+        RequestMetrics traffic = new RequestMetrics(metrics);
         String version = version();
         NodeLoad load = new NodeLoad(chunks, traffic);
-        this.network = new Network(config, database, version, clock, () -> vitals(load), metrics);
+        this.network = new MembershipModule(config, database, version, clock, () -> vitals(load), metrics);
         NodeResource.Identity identity =
                 new NodeResource.Identity(network.membership().id(), config.url(), config.zone(), version);
-        this.administration = new Administration(config, identity, database, clock, metrics);
+        this.administration = new AdminModule(config, identity, database, clock, metrics);
         Map<String, BooleanSupplier> checks = new LinkedHashMap<>();
         checks.put("Database",
                 () -> database.autocommit(connection -> Sql.first(connection, NODE_ID, row -> true)).isPresent());
         checks.put("Partitions", () -> store.isReady(lease.from(leaseClock.instant())));
         checks.put("Identity", network::isOnlyOne);
         Readiness readiness = new Readiness(checks);
-        doors.add(new Negotiation());
+        doors.add(new ContentNegotiation());
         doors.add(new ProblemMapper());
         doors.add(new DocumentWriter());
-        doors.add(new Drain());
+        doors.add(new RequestDrainer());
         doors.add(admission);
         doors.add(traffic);
-        MembersNetwork seen = new MembersNetwork(network.membership().id(), network.membership().table(),
+        MemberClusterView seen = new MemberClusterView(network.membership().id(), network.membership().table(),
                 config.network().partitionBits(), network.isClosed(),
                 () -> network.membership().self().profile().declared(), () -> !network.isOnlyOne());
-        this.access = new Access(config, database, directory, seen, addresses, clock);
+        this.access = new AccessModule(config, database, directory, seen, addresses, clock);
         Authenticator authenticator = access.authenticator();
         DumpList dumps = new DumpList(database, seen, network.client());
-        this.copies = new Copies(config, database, store, chunks, lease, leaseClock, clock, seen, network.client(),
+        this.copies = new ReplicationModule(config, database, store, chunks, lease, leaseClock, clock, seen, network.client(),
                 peer -> network.requireNoSuccessor(dumps, peer), metrics);
         doors.add(new BatchResource(copies.chunks(), admission));
         doors.add(new NodeResource(chunks, load, traffic, metrics));
         doors.add(new ServersResource(network.membership(), chunks, load, clock));
-        doors.add(new NetworkFacts(config.network().name(), config.network().partitionBits(), config.network().copies(),
+        doors.add(new NetworkInfoResource(config.network().name(), config.network().partitionBits(), config.network().copies(),
                 config.network().ack(), network.isClosed()));
         doors.add(new HealthResource(readiness, metrics));
         doors.addAll(administration.doors(chunks, copies, quota, limits, authenticator, jobs, network, directory));
-        this.objects = new Objects(config, database, copies.chunks(), seen, network.client(), clock, admission,
+        this.objects = new ObjectModule(config, database, copies.chunks(), seen, network.client(), clock, admission,
                 addresses, authenticator, metrics);
         doors.addAll(objects.doors());
         doors.addAll(administration.repair(seen, copies, objects, inventory, jobs, leaseClock));
-        this.drive = new Drive(config, directory, database, clock, objects, copies.chunks(),
-                new OwnObjects(objects.reader(chunks::retrieve), inventory, leaseClock), access, addresses, traffic,
+        this.drive = new DriveModule(config, directory, database, clock, objects, copies.chunks(),
+                new LocalObjects(objects.reader(chunks::retrieve), inventory, leaseClock), access, addresses, traffic,
                 admission, network, readiness::isReady, dumps,
                 new NetworkCapacity(network.membership(), chunks, config.network().copies()));
         List<PeerRoute> routes = new ArrayList<>(copies.routes());
@@ -193,23 +193,23 @@ public final class Node implements AutoCloseable {
             routes.add(dumps);
         }
         this.servlets = Stream.concat(drive.servlets().stream(), Stream.of(
-                new ContractServlet(copies.chunks(), traffic, admission),
-                new RawServlet(copies.chunks(), traffic, admission),
+                new StoreRetrieveServlet(copies.chunks(), traffic, admission),
+                new RawChunkServlet(copies.chunks(), traffic, admission),
                 network.door(routes, traffic, admission))).toList();
         doors.add(administration.objects(objects, copies));
         doors.add(administration.fsck(objects, drive, copies, leaseClock));
         doors.addAll(administration.drive(drive, directory));
         doors.addAll(access.resources(directory, drive.directory()));
-        filters.add(new CutOff());
+        filters.add(new AbortedResponseFilter());
         filters.add(access.forwardedVerifier());
-        filters.add(new DoorFilter(drive.doors(), config.doors(), PageFilter::isOurs, authenticator, traffic));
+        filters.add(new ProtocolFilter(drive.doors(), config.doors(), PageFilter::isOurs, authenticator, traffic));
         filters.add(new PageFilter());
         access.proxy().ifPresent(proxy -> filters.add(new ForwardingFilter(proxy, traffic)));
         filters.add(new AccessFilter(authenticator, traffic));
         filters.add(new ApiPathFilter());
-        jobs.start(new EpochJob(store, lease), leaseClock);
+        jobs.start(new PartitionSweepJob(store, lease), leaseClock);
         jobs.start(blocks, leaseClock);
-        jobs.start(new LeftoverJob(new Leftovers(database)));
+        jobs.start(new DeferredDeleteJob(new DeferredDeletes(database)));
         jobs.start(chunks.renewals(), leaseClock);
         jobs.start(quota);
         jobs.start(clockJob(databaseClock, leaseClock));
@@ -278,8 +278,8 @@ public final class Node implements AutoCloseable {
         }
     }
 
-    private Vitals vitals(NodeLoad load) {
-        return new Vitals(chunks.slots().used(), (float) load.score(), (float) copies.surveyor().share());
+    private LoadReport vitals(NodeLoad load) {
+        return new LoadReport(chunks.slots().used(), (float) load.score(), (float) copies.surveyor().share());
     }
 
     private static Job clockJob(DatabaseClock clock, LeaseClock leaseClock) {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 import apidrive.door.api.ApiServlet;
-import apidrive.door.api.Negotiation;
+import apidrive.door.api.ContentNegotiation;
 import apidrive.door.api.ProblemAnswers;
 import apidrive.door.api.RequestPath;
 import apidrive.door.web.PageFilter;
@@ -106,7 +106,7 @@ final class NodeFilter implements Filter {
             response.setContentType(Format.JSON_TYPE);
             response.getWriter().write("{\"Status\":\"up\"}");
         } else {
-            Negotiation.settle(request);
+            ContentNegotiation.settle(request);
             ProblemAnswers.of(NOT_READY.because(reason, RETRY), request).write(response);
         }
     }

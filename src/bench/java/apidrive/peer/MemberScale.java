@@ -1,12 +1,13 @@
 package apidrive.peer;
 
-import apidrive.wire.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SplittableRandom;
+
+import apidrive.wire.NodeId;
 
 /**
  * What a list of many members costs: heap, look-up, and the transfer by which a node joins. Run with the number of
@@ -40,8 +41,8 @@ final class MemberScale {
         List<NodeId> some = new ArrayList<>();
         for (int i = 0; i < members; i++) {
             Announcement announcement = census.next();
-            table.put(announcement, Observed.ALIVE, Duration.ofSeconds(i % 5_000));
-            table.told(announcement.id(), new Vitals(i, 0.3f, 0));
+            table.put(announcement, ObservedState.ALIVE, Duration.ofSeconds(i % 5_000));
+            table.told(announcement.id(), new LoadReport(i, 0.3f, 0));
             if (i % 1_000 == 0) {
                 some.add(announcement.id());
             }
@@ -52,9 +53,9 @@ final class MemberScale {
     /** Bytes that travel while a new node joins through one that knows all of the table, both ways, without HTTP. */
     static long transfer(MemberTable full) {
         SimNetwork network = new SimNetwork(1, SwimSettings.DEFAULT);
-        Exchange told = exchange(network, full, 0);
+        MemberExchange told = exchange(network, full, 0);
         MemberTable empty = new MemberTable(Duration.ofMinutes(10), Duration.ofDays(7));
-        Exchange.Conversation joining = exchange(network, empty, 1).begin();
+        MemberExchange.Conversation joining = exchange(network, empty, 1).begin();
         long bytes = 0;
         for (Optional<byte[]> request = joining.request(); request.isPresent(); request = joining.request()) {
             byte[] answer = told.answer(request.get(), 0);
@@ -93,11 +94,11 @@ final class MemberScale {
         return nanos / 1e3 / LOOKUPS;
     }
 
-    static Exchange exchange(SimNetwork network, MemberTable table, int key) {
-        Refusals refusals = new Refusals();
+    static MemberExchange exchange(SimNetwork network, MemberTable table, int key) {
+        RejectionCounts refusals = new RejectionCounts();
         Swim swim = new Swim(network.settings, SimKeys.get(key), SimNetwork.NAME, SimNode.profile(key), 0, table,
-                Optional::of, refusals, new SplittableRandom(key), announcement -> { }, () -> Vitals.NONE, 0);
-        return new Exchange(swim, table, Optional::of, refusals);
+                Optional::of, refusals, new SplittableRandom(key), announcement -> { }, () -> LoadReport.NONE, 0);
+        return new MemberExchange(swim, table, Optional::of, refusals);
     }
 
     private static double verification() {

@@ -79,9 +79,9 @@ final class SwimScale {
         network.run(network.random.nextDouble());
         victim.crash(true);
         double half = network.until(() -> network.nodes.stream().filter(node -> node.running()
-                && node.sees(victim) == Observed.DEAD).count() >= network.nodes.size() / 2, 200);
+                && node.sees(victim) == ObservedState.DEAD).count() >= network.nodes.size() / 2, 200);
         row.toHalf += half / row.toAll.length;
-        row.toAll[trial] = half + network.until(() -> network.allSee(victim, Observed.DEAD), 200);
+        row.toAll[trial] = half + network.until(() -> network.allSee(victim, ObservedState.DEAD), 200);
     }
 
     /** A false death is any one node's taking a running one for dead, however soon that is refuted. */
@@ -89,7 +89,7 @@ final class SwimScale {
         network.loss = LOSS;
         for (SimNode node : network.nodes) {
             node.traffic.reset();
-            node.table.onChange((id, member) -> member.filter(changed -> changed.observed() == Observed.DEAD
+            node.table.onChange((id, member) -> member.filter(changed -> changed.observed() == ObservedState.DEAD
                     && changed.since().isZero() && !id.equals(victim.key.id())).ifPresent(dead -> row.deaths++));
         }
         network.run((double) PROBES / row.toAll.length / network.nodes.size());

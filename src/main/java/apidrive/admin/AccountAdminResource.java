@@ -28,7 +28,7 @@ import jakarta.ws.rs.core.Context;
 /** Accounts, groups, and the quotas of spaces. */
 @Path("/api/admin")
 @Produces(Format.JSON_TYPE)
-@Administration
+@AdminOnly
 public final class AccountAdminResource {
     private final Accounts accounts;
     private final Passwords passwords;
@@ -61,7 +61,7 @@ public final class AccountAdminResource {
         Fields fields = new Fields(body);
         Account account = accounts.create(new Accounts.Draft(fields.required("Name"), fields.text("DisplayName"),
                 fields.flag("IsGroup").orElse(false), fields.flag("IsAdministrator").orElse(false), Optional.empty()),
-                Gate.actor(request));
+                AdminAuthFilter.actor(request));
         return account.isGroup() ? new Document().with("Name", account.name()).with("Url", null).with("EndsAt", null)
                 : passwordLink(account.name(), request);
     }
@@ -72,19 +72,19 @@ public final class AccountAdminResource {
     public void update(@PathParam("name") String name, Document body, @Context HttpServletRequest request) {
         Fields fields = new Fields(body);
         accounts.update(name, new Accounts.Update(fields.text("DisplayName"), fields.flag("IsAdministrator"),
-                fields.flag("IsDisabled")), Gate.actor(request));
+                fields.flag("IsDisabled")), AdminAuthFilter.actor(request));
     }
 
     @DELETE
     @Path("accounts/{name}")
     public void delete(@PathParam("name") String name, @Context HttpServletRequest request) {
-        accounts.delete(name, Gate.actor(request));
+        accounts.delete(name, AdminAuthFilter.actor(request));
     }
 
     @POST
     @Path("accounts/{name}/password-link")
     public Document passwordLink(@PathParam("name") String name, @Context HttpServletRequest request) {
-        Passwords.Link link = passwords.createLink(name, Gate.actor(request));
+        Passwords.Link link = passwords.createLink(name, AdminAuthFilter.actor(request));
         return new Document().with("Name", name).with("Url", url + "/account/#" + link.token().text())
                 .with("EndsAt", link.endsAt());
     }
@@ -93,14 +93,14 @@ public final class AccountAdminResource {
     @Path("accounts/{name}/members/{member}")
     public void addMember(@PathParam("name") String group, @PathParam("member") String member,
             @Context HttpServletRequest request) {
-        accounts.setMember(group, member, true, Gate.actor(request));
+        accounts.setMember(group, member, true, AdminAuthFilter.actor(request));
     }
 
     @DELETE
     @Path("accounts/{name}/members/{member}")
     public void removeMember(@PathParam("name") String group, @PathParam("member") String member,
             @Context HttpServletRequest request) {
-        accounts.setMember(group, member, false, Gate.actor(request));
+        accounts.setMember(group, member, false, AdminAuthFilter.actor(request));
     }
 
     @GET
@@ -117,6 +117,6 @@ public final class AccountAdminResource {
         if (!new Fields(body).has("Quota")) {
             throw MALFORMED.because("Quota is missing; send null to remove the quota");
         }
-        spaces.setQuota(name, new Fields(body).number("Quota", 0, Long.MAX_VALUE), Gate.actor(request));
+        spaces.setQuota(name, new Fields(body).number("Quota", 0, Long.MAX_VALUE), AdminAuthFilter.actor(request));
     }
 }

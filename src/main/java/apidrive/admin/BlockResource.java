@@ -2,6 +2,11 @@ package apidrive.admin;
 
 import java.util.List;
 
+import apidrive.access.Audit;
+import apidrive.repair.ChunkBlocker;
+import apidrive.wire.ChunkId;
+import apidrive.wire.Document;
+import apidrive.wire.Format;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.DefaultValue;
@@ -13,33 +18,27 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 
-import apidrive.access.Audit;
-import apidrive.repair.Blocking;
-import apidrive.wire.ChunkId;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
-
 /** The block list: chunks that no node stores or serves. An object is blocked by its root chunk. */
 @Path("/api/admin/blocks")
 @Produces(Format.JSON_TYPE)
-@Administration
+@AdminOnly
 public final class BlockResource {
     private final ChunkTable table;
-    private final Blocking blocking;
-    private final Deeds deeds;
+    private final ChunkBlocker blocking;
+    private final AuditedActions deeds;
 
-    public BlockResource(ChunkTable table, Blocking blocking, Audit audit) {
+    public BlockResource(ChunkTable table, ChunkBlocker blocking, Audit audit) {
         this.table = table;
         this.blocking = blocking;
-        this.deeds = new Deeds(audit);
+        this.deeds = new AuditedActions(audit);
     }
 
     /** At most {@code limit} blocked chunks with ids above {@code after}, ascending; {@code Next} as for chunks. */
     @GET
     public Document page(@QueryParam("after") @DefaultValue("") String after,
             @QueryParam("limit") @DefaultValue("50") String limit) {
-        int most = Query.limit(limit);
-        List<ChunkTable.Block> blocks = table.blocks(after.isEmpty() ? ChunkId.LOWEST : Query.chunk(after), most);
+        int most = QueryParameters.limit(limit);
+        List<ChunkTable.Block> blocks = table.blocks(after.isEmpty() ? ChunkId.LOWEST : QueryParameters.chunk(after), most);
         return new Document().with("Blocks", blocks.stream().map(block -> new Document().with("Id", block.id())
                         .with("Since", block.since()).with("HasBytes", block.hasBytes())).toList())
                 .with("Next", blocks.size() == most ? blocks.get(most - 1).id() : null);
@@ -49,18 +48,18 @@ public final class BlockResource {
     @PUT
     @Path("{id}")
     public void block(@PathParam("id") String id, @Context HttpServletRequest request) {
-        change("block-chunk", Query.chunk(id), true, request);
+        change("block-chunk", QueryParameters.chunk(id), true, request);
     }
 
     /** Unblocks a chunk. If it was blocked for more than a day, a client has to store its bytes again. */
     @DELETE
     @Path("{id}")
     public void unblock(@PathParam("id") String id, @Context HttpServletRequest request) {
-        change("unblock-chunk", Query.chunk(id), false, request);
+        change("unblock-chunk", QueryParameters.chunk(id), false, request);
     }
 
     private void change(String action, ChunkId id, boolean isBlocked, HttpServletRequest request) {
-        deeds.audited(Gate.actor(request), action, id.toString(), () -> {
+        deeds.audited(AdminAuthFilter.actor(request), action, id.toString(), () -> {
             blocking.change(id, isBlocked);
             return id;
         });

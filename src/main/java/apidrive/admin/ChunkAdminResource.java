@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.UUID;
 
 import apidrive.access.Audit;
-import apidrive.chunk.Refusals;
-import apidrive.repair.NetworkChunks;
+import apidrive.chunk.ChunkProblems;
+import apidrive.repair.ReplicatedChunks;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
@@ -27,16 +27,16 @@ import jakarta.ws.rs.core.Context;
 /** Lists the chunks of this node by id and extends their leases. */
 @Path("/api/admin/chunks")
 @Produces(Format.JSON_TYPE)
-@Administration
+@AdminOnly
 public final class ChunkAdminResource {
     private final ChunkTable table;
-    private final NetworkChunks chunks;
-    private final Deeds deeds;
+    private final ReplicatedChunks chunks;
+    private final AuditedActions deeds;
 
-    public ChunkAdminResource(ChunkTable table, NetworkChunks chunks, Audit audit) {
+    public ChunkAdminResource(ChunkTable table, ReplicatedChunks chunks, Audit audit) {
         this.table = table;
         this.chunks = chunks;
-        this.deeds = new Deeds(audit);
+        this.deeds = new AuditedActions(audit);
     }
 
     /**
@@ -46,9 +46,9 @@ public final class ChunkAdminResource {
     @GET
     public Document page(@QueryParam("id") @DefaultValue("") String id, @QueryParam("after") @DefaultValue("") String after,
             @QueryParam("limit") @DefaultValue("50") String limit) {
-        IdRange wanted = IdRange.of(id).orElseThrow(() -> MALFORMED.because("id is not the beginning of a chunk's id"));
-        IdRange range = after.isEmpty() ? wanted : wanted.from(Query.chunk(after).uuid());
-        int most = Query.limit(limit);
+        IdPrefixRange wanted = IdPrefixRange.of(id).orElseThrow(() -> MALFORMED.because("id is not the beginning of a chunk's id"));
+        IdPrefixRange range = after.isEmpty() ? wanted : wanted.from(QueryParameters.chunk(after).uuid());
+        int most = QueryParameters.limit(limit);
         List<ChunkTable.Row> rows = table.page(range.after(), range.last(), most);
         UUID next = rows.size() == most ? rows.get(most - 1).id().uuid() : null;
         return new Document().with("Chunks", rows.stream().map(ChunkAdminResource::described).toList())
@@ -59,11 +59,11 @@ public final class ChunkAdminResource {
     @POST
     @Path("{id}/renew")
     public Document renew(@PathParam("id") String id, @Context HttpServletRequest request) {
-        ChunkId chunk = Query.chunk(id);
-        Map<ChunkId, Instant> renewed = deeds.audited(Gate.actor(request), "renew-chunk", chunk.toString(),
+        ChunkId chunk = QueryParameters.chunk(id);
+        Map<ChunkId, Instant> renewed = deeds.audited(AdminAuthFilter.actor(request), "renew-chunk", chunk.toString(),
                 () -> chunks.renew(List.of(chunk)));
         if (!renewed.containsKey(chunk)) {
-            throw Refusals.of(CHUNK_NOT_FOUND, chunk);
+            throw ChunkProblems.of(CHUNK_NOT_FOUND, chunk);
         }
         return new Document().with("Id", chunk).with("ExpiresAt", renewed.get(chunk));
     }

@@ -10,8 +10,8 @@ import java.util.OptionalLong;
 import apidrive.access.Audit;
 import apidrive.access.ClientAddresses;
 import apidrive.access.ClientLimits;
-import apidrive.access.Consumers;
 import apidrive.access.StoreQuota;
+import apidrive.access.UsageReport;
 import apidrive.sql.Database;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
@@ -28,14 +28,14 @@ import jakarta.ws.rs.core.Context;
 /** Who stores how much, and what each may. */
 @Path("/api/admin")
 @Produces(Format.JSON_TYPE)
-@Administration
+@AdminOnly
 public final class ClientResource {
     private static final int MOST_ROWS = 100;
 
     private final Database database;
     private final StoreQuota quota;
     private final ClientLimits limits;
-    private final Consumers consumers;
+    private final UsageReport consumers;
     private final Audit audit;
     private final InstantSource clock;
 
@@ -43,7 +43,7 @@ public final class ClientResource {
         this.database = database;
         this.quota = quota;
         this.limits = limits;
-        this.consumers = new Consumers(database);
+        this.consumers = new UsageReport(database);
         this.audit = audit;
         this.clock = clock;
     }
@@ -76,7 +76,7 @@ public final class ClientResource {
         }
         database.inTransaction(connection -> {
             limits.set(connection, client, chunks);
-            Audit.done(connection, Gate.actor(request), "set-limit", client + " to "
+            Audit.done(connection, AdminAuthFilter.actor(request), "set-limit", client + " to "
                     + (chunks.isPresent() ? chunks.getAsLong() + " chunks" : "no limit"));
             return null;
         });
@@ -93,7 +93,7 @@ public final class ClientResource {
             if (!limits.clear(connection, client)) {
                 throw NOT_FOUND.because(client + " has no limit of its own");
             }
-            Audit.done(connection, Gate.actor(request), "clear-limit", client);
+            Audit.done(connection, AdminAuthFilter.actor(request), "clear-limit", client);
             return null;
         });
         limits.refresh();

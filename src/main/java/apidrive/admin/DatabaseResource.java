@@ -10,18 +10,18 @@ import jakarta.ws.rs.Produces;
 /** The database as its administrator sees it. */
 @Path("/api/admin/database")
 @Produces(Format.JSON_TYPE)
-@Administration
+@AdminOnly
 public final class DatabaseResource {
-    private final DatabaseFacts facts;
+    private final DatabaseStatistics facts;
 
     public DatabaseResource(Database database) {
-        this.facts = new DatabaseFacts(database);
+        this.facts = new DatabaseStatistics(database);
     }
 
     /** {@code Slowest} is null where the extension pg_stat_statements is missing or may not be read. */
     @GET
     public Document get() {
-        DatabaseFacts.Server server = facts.server();
+        DatabaseStatistics.Server server = facts.server();
         return new Document().with("Version", server.version()).with("Bytes", server.bytes())
                 .with("StartedAt", server.startedAt()).with("Standby", server.isStandby())
                 .with("SynchronousCommit", server.synchronousCommit()).with("Fsync", server.fsync())

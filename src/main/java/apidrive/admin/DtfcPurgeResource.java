@@ -22,16 +22,16 @@ import jakarta.ws.rs.core.Context;
 /** Takes from the dtfc door what nobody tracks any more. */
 @Path("/api/admin/dtfc/purge")
 @Produces(Format.JSON_TYPE)
-@Administration
+@AdminOnly
 public final class DtfcPurgeResource {
     private static final String USUAL_AGE = "P7D";
 
     private final Purge purge;
-    private final Deeds deeds;
+    private final AuditedActions deeds;
 
     public DtfcPurgeResource(Purge purge, Audit audit) {
         this.purge = purge;
-        this.deeds = new Deeds(audit);
+        this.deeds = new AuditedActions(audit);
     }
 
     /**
@@ -43,13 +43,13 @@ public final class DtfcPurgeResource {
             @Context HttpServletRequest request) throws IOException {
         Duration least = age(age == null ? USUAL_AGE : age);
         if (most == null) {
-            return described(purge.run(tracked, least, 0, Gate.caller(request)));
+            return described(purge.run(tracked, least, 0, AdminAuthFilter.caller(request)));
         }
         int number = most(most);
         try {
-            return deeds.audited(Gate.actor(request), "purge-dtfc", "at most " + number + " older than " + least, () -> {
+            return deeds.audited(AdminAuthFilter.actor(request), "purge-dtfc", "at most " + number + " older than " + least, () -> {
                 try {
-                    return described(purge.run(tracked, least, number, Gate.caller(request)));
+                    return described(purge.run(tracked, least, number, AdminAuthFilter.caller(request)));
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }

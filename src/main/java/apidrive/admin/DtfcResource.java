@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 import apidrive.access.Audit;
-import apidrive.door.dtfc.Mark;
-import apidrive.door.dtfc.Marks;
-import apidrive.door.dtfc.Switches;
-import apidrive.door.dtfc.Verb;
+import apidrive.door.dtfc.DtfcMethod;
+import apidrive.door.dtfc.MethodSwitches;
+import apidrive.door.dtfc.Tombstone;
+import apidrive.door.dtfc.Tombstones;
 import apidrive.sql.Database;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
@@ -28,28 +28,28 @@ import jakarta.ws.rs.core.Context;
 /** What may be done at the dtfc door: verbs that are off on this node, and hashes that are marked on all. */
 @Path("/api/admin/dtfc")
 @Produces(Format.JSON_TYPE)
-@Administration
+@AdminOnly
 public final class DtfcResource {
     private static final Pattern SHA512 = Pattern.compile("[0-9a-fA-F]{128}");
 
     private final Database database;
-    private final Switches switches;
-    private final Marks marks;
+    private final MethodSwitches switches;
+    private final Tombstones marks;
     private final Audit audit;
-    private final Deeds deeds;
+    private final AuditedActions deeds;
 
-    public DtfcResource(Database database, Switches switches, Marks marks, Audit audit) {
+    public DtfcResource(Database database, MethodSwitches switches, Tombstones marks, Audit audit) {
         this.database = database;
         this.switches = switches;
         this.marks = marks;
         this.audit = audit;
-        this.deeds = new Deeds(audit);
+        this.deeds = new AuditedActions(audit);
     }
 
     @GET
     @Path("verbs")
     public Document verbs() {
-        return new Document().with("Off", switches.refresh().stream().map(Verb::text).toList());
+        return new Document().with("Off", switches.refresh().stream().map(DtfcMethod::text).toList());
     }
 
     /** Switches a verb {@code Off}, or on again. */
@@ -57,11 +57,11 @@ public final class DtfcResource {
     @Path("verbs/{verb}")
     @Consumes(Format.JSON_TYPE)
     public Document set(@PathParam("verb") String name, Document wanted, @Context HttpServletRequest request) {
-        Verb verb = Verb.ofText(name).orElseThrow(() -> NOT_FOUND.because("the verbs are put, get, head and delete"));
+        DtfcMethod verb = DtfcMethod.ofText(name).orElseThrow(() -> NOT_FOUND.because("the verbs are put, get, head and delete"));
         boolean isOff = wanted.get("Off", Boolean.class).orElseThrow(() -> MALFORMED.because("Off is true or false"));
         database.inTransaction(connection -> {
             switches.set(connection, verb, isOff);
-            Audit.done(connection, Gate.actor(request), "switch-dtfc", verb.text() + (isOff ? " off" : " on"));
+            Audit.done(connection, AdminAuthFilter.actor(request), "switch-dtfc", verb.text() + (isOff ? " off" : " on"));
             return null;
         });
         return verbs();
@@ -81,10 +81,10 @@ public final class DtfcResource {
     @Consumes(Format.JSON_TYPE)
     public Document mark(@PathParam("sha512") String text, Document wanted, @Context HttpServletRequest request) {
         String sha512 = sha512(text);
-        Mark mark = wanted.number("Status").stream().boxed().findFirst().flatMap(Mark::of)
-                .filter(one -> one != Mark.DELETED)
+        Tombstone mark = wanted.number("Status").stream().boxed().findFirst().flatMap(Tombstone::of)
+                .filter(one -> one != Tombstone.DELETED)
                 .orElseThrow(() -> MALFORMED.because("Status is 403 or 404"));
-        return deeds.audited(Gate.actor(request), "mark-dtfc", sha512 + " " + mark.status(), () -> {
+        return deeds.audited(AdminAuthFilter.actor(request), "mark-dtfc", sha512 + " " + mark.status(), () -> {
             marks.set(sha512, mark);
             return described(sha512, Optional.of(mark));
         });
@@ -94,14 +94,14 @@ public final class DtfcResource {
     @Path("marks/{sha512}")
     public void unmark(@PathParam("sha512") String text, @Context HttpServletRequest request) {
         String sha512 = sha512(text);
-        deeds.audited(Gate.actor(request), "unmark-dtfc", sha512, () -> {
+        deeds.audited(AdminAuthFilter.actor(request), "unmark-dtfc", sha512, () -> {
             marks.remove(sha512);
             return null;
         });
     }
 
-    private static Document described(String sha512, Optional<Mark> mark) {
-        return new Document().with("Sha512", sha512).with("Status", mark.map(Mark::status).orElse(null));
+    private static Document described(String sha512, Optional<Tombstone> mark) {
+        return new Document().with("Sha512", sha512).with("Status", mark.map(Tombstone::status).orElse(null));
     }
 
     private String sha512(String text) {

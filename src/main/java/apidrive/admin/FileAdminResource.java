@@ -25,7 +25,7 @@ import jakarta.ws.rs.core.Context;
 /** The spaces of the directory, with their files and folders. */
 @Path("/api/admin")
 @Produces(Format.JSON_TYPE)
-@Administration
+@AdminOnly
 public final class FileAdminResource {
     private static final String NAMES = "SELECT name FROM apidrive.space ORDER BY name";
     private static final String USAGE = "SELECT name, files, bytes, in_trash FROM apidrive_view.spaces ORDER BY name";
@@ -33,8 +33,8 @@ public final class FileAdminResource {
     private final Database database;
     private final Directory directory;
     private final Listing listing;
-    private final SlowQuery<List<Document>> usage;
-    private final Deeds deeds;
+    private final CachedQuery<List<Document>> usage;
+    private final AuditedActions deeds;
 
     /** {@code database} has the directory. */
     public FileAdminResource(Database database, Directory directory, Listing listing,
@@ -42,8 +42,8 @@ public final class FileAdminResource {
         this.database = database;
         this.directory = directory;
         this.listing = listing;
-        this.usage = new SlowQuery<>(this::countFiles);
-        this.deeds = new Deeds(audit);
+        this.usage = new CachedQuery<>(this::countFiles);
+        this.deeds = new AuditedActions(audit);
     }
 
     /** Returns the names of the spaces. */
@@ -68,8 +68,8 @@ public final class FileAdminResource {
     public Document page(@PathParam("space") String space, @QueryParam("path") @DefaultValue("") String path,
             @QueryParam("after") @DefaultValue("") String after, @QueryParam("limit") @DefaultValue("50") String limit,
             @Context HttpServletRequest request) {
-        Listing.Page page = listing.page(FilePath.parse(space, path), Gate.caller(request),
-                new Listing.Question("", after, Query.limit(limit), false));
+        Listing.Page page = listing.page(FilePath.parse(space, path), AdminAuthFilter.caller(request),
+                new Listing.Question("", after, QueryParameters.limit(limit), false));
         return new Document().with("Entries", page.entries().stream().map(FileDocuments::entry).toList())
                 .with("Next", page.next().orElse(null));
     }
@@ -79,8 +79,8 @@ public final class FileAdminResource {
     @Path("files/{space}")
     public void delete(@PathParam("space") String space, @QueryParam("path") @DefaultValue("") String path,
             @Context HttpServletRequest request) {
-        deeds.audited(Gate.actor(request), "delete-file", space + "/" + path, () -> {
-            directory.delete(FilePath.parse(space, path), Gate.caller(request), Precondition.NONE, true);
+        deeds.audited(AdminAuthFilter.actor(request), "delete-file", space + "/" + path, () -> {
+            directory.delete(FilePath.parse(space, path), AdminAuthFilter.caller(request), Precondition.NONE, true);
             return null;
         });
     }

@@ -5,9 +5,6 @@ import static apidrive.problem.Problem.MALFORMED;
 import java.util.List;
 import java.util.Map;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import apidrive.access.Audit;
 import apidrive.chunk.Check;
 import apidrive.chunk.Finding;
@@ -20,21 +17,23 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Checks files, objects, chunks and slots, one page a call, and repairs what it can. */
 @Path("/api/admin/fsck")
 @Produces(Format.JSON_TYPE)
-@Administration
+@AdminOnly
 public final class FsckResource {
     private static final Logger LOG = LoggerFactory.getLogger(FsckResource.class);
 
     private final Map<String, Check> parts;
-    private final Deeds deeds;
+    private final AuditedActions deeds;
 
     /** {@code parts} are the checks by name. */
     public FsckResource(Map<String, Check> parts, Audit audit) {
         this.parts = parts;
-        this.deeds = new Deeds(audit);
+        this.deeds = new AuditedActions(audit);
     }
 
     /**
@@ -51,7 +50,7 @@ public final class FsckResource {
         boolean repairs = body.get("Repair", Boolean.class).orElse(false);
         Check.Page page = check.look(body.text("After").orElse(""));
         List<Document> findings = page.findings().stream()
-                .map(finding -> described(finding).with("Repaired", repairs && isRepaired(finding, Gate.actor(request)))).toList();
+                .map(finding -> described(finding).with("Repaired", repairs && isRepaired(finding, AdminAuthFilter.actor(request)))).toList();
         return new Document().with("Part", part).with("Checked", page.checked()).with("Unknown", page.unknown())
                 .with("Findings", findings).with("Next", page.next().orElse(null))
                 .with("Silent", page.silent().stream().map(NodeId::toString).sorted().toList());

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.repair.Survey;
-import apidrive.repair.Surveyor;
+import apidrive.repair.ReplicationStatus;
+import apidrive.repair.ReplicationStatusCollector;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
@@ -23,16 +23,16 @@ import jakarta.ws.rs.QueryParam;
 /** The copies that are still to be made, one by one, and what would be lost meanwhile if a server left. */
 @Path("/api/admin/network")
 @Produces(Format.JSON_TYPE)
-@Administration
+@AdminOnly
 public final class HealResource {
     private static final String BETWEEN = ".";  // a chunk's id and a node's
     private static final int ID = 36;
 
     private final HealTable table;
-    private final Surveyor surveyor;
+    private final ReplicationStatusCollector surveyor;
     private final InstantSource clock;
 
-    public HealResource(HealTable table, Surveyor surveyor, InstantSource clock) {
+    public HealResource(HealTable table, ReplicationStatusCollector surveyor, InstantSource clock) {
         this.table = table;
         this.surveyor = surveyor;
         this.clock = clock;
@@ -46,7 +46,7 @@ public final class HealResource {
     @Path("heal")
     public Document heal(@QueryParam("after") @DefaultValue("") String after, @QueryParam("limit") @DefaultValue("50") String limit,
             @QueryParam("failing") @DefaultValue("false") String failing) {
-        int most = Query.limit(limit);
+        int most = QueryParameters.limit(limit);
         List<HealTable.Row> rows = table.page(chunk(after), node(after), Boolean.parseBoolean(failing), most);
         HealTable.Row last = rows.size() == most ? rows.get(most - 1) : null;
         return new Document().with("Needs", rows.stream().map(HealResource::described).toList())
@@ -60,7 +60,7 @@ public final class HealResource {
     @GET
     @Path("risk")
     public Document risk() {
-        Survey survey = surveyor.look(clock.instant());
+        ReplicationStatus survey = surveyor.look(clock.instant());
         return new Document().with("Away", survey.away()).with("Servers", survey.only().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
                 .map(server -> new Document().with("Id", server.getKey().toString()).with("Chunks", server.getValue())).toList());

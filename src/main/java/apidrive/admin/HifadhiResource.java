@@ -15,7 +15,7 @@ import jakarta.ws.rs.Produces;
 /** The other instances of the Hifadhi shard, and the newest 200 signatures and grants that are valid. */
 @Path("/api/admin/hifadhi")
 @Produces(Format.JSON_TYPE)
-@Administration
+@AdminOnly
 public final class HifadhiResource {
     private static final String SHARES = """
             SELECT id, left(folder.key, -1) || '@' || entry.key, substring(subject FROM '^address (.*)/'), ends_at

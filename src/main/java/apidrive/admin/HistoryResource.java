@@ -11,9 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 import jakarta.ws.rs.GET;
@@ -23,10 +20,12 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The last hour, and what is added to it while one looks. */
 @Path("/api/admin")
-@Administration
+@AdminOnly
 public final class HistoryResource {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryResource.class);
     private static final int MOST_STREAMS = 16;  // each holds a thread of the container
@@ -36,10 +35,10 @@ public final class HistoryResource {
     /** Tells nginx to pass on what comes at once. */
     private static final String UNBUFFERED = "X-Accel-Buffering";
 
-    private final History history;
+    private final MetricHistory history;
     private final Semaphore streams = new Semaphore(MOST_STREAMS);
 
-    public HistoryResource(History history) {
+    public HistoryResource(MetricHistory history) {
         this.history = history;
     }
 
@@ -84,7 +83,7 @@ public final class HistoryResource {
         Instant seen = Instant.EPOCH;
         write(out, "retry: 2000\n\n");
         while (System.nanoTime() < end && !history.isClosed()) {
-            Optional<History.Sample> next = history.await(seen, HEARTBEAT);
+            Optional<MetricHistory.Sample> next = history.await(seen, HEARTBEAT);
             if (next.isPresent()) {
                 seen = next.get().at();
                 write(out, "data: " + new String(Format.JSON.write(described(next.get())), StandardCharsets.UTF_8) + "\n\n");
@@ -99,7 +98,7 @@ public final class HistoryResource {
         out.flush();
     }
 
-    private static Document described(History.Sample sample) {
+    private static Document described(MetricHistory.Sample sample) {
         return new Document().with("At", sample.at()).with("Stores", sample.stores())
                 .with("Retrieves", sample.retrieves()).with("StoreMs", described(sample.storeMs()))
                 .with("RetrieveMs", described(sample.retrieveMs())).with("Queue", sample.queue())
@@ -107,7 +106,7 @@ public final class HistoryResource {
                 .with("Failures", sample.failures());
     }
 
-    private static Document described(History.Latency latency) {
+    private static Document described(MetricHistory.Latency latency) {
         return new Document().with("P50", latency.p50()).with("P99", latency.p99());
     }
 }

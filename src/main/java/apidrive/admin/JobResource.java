@@ -21,7 +21,7 @@ import jakarta.ws.rs.core.Context;
 /** What the node does by itself, on this WAR. */
 @Path("/api/admin/jobs")
 @Produces(Format.JSON_TYPE)
-@Administration
+@AdminOnly
 public final class JobResource {
     private final JobRunner jobs;
     private final Audit audit;
@@ -48,7 +48,7 @@ public final class JobResource {
         if (!jobs.runNow(name)) {
             throw NOT_FOUND.because("there is no job " + name);
         }
-        audit.add(Gate.actor(request), "run-job", name, Audit.DONE);
+        audit.add(AdminAuthFilter.actor(request), "run-job", name, Audit.DONE);
     }
 
     private static Document described(Progress progress) {

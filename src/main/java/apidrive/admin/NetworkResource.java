@@ -10,10 +10,10 @@ import java.util.Locale;
 import java.util.function.BooleanSupplier;
 
 import apidrive.access.Audit;
-import apidrive.peer.Declared;
+import apidrive.peer.AnnouncedState;
 import apidrive.peer.Membership;
-import apidrive.peer.Observed;
-import apidrive.peer.Refusal;
+import apidrive.peer.ObservedState;
+import apidrive.peer.RejectionReason;
 import apidrive.peer.ServerState;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
@@ -32,7 +32,7 @@ import jakarta.ws.rs.core.Context;
 /** This node's place in the network. */
 @Path("/api/admin/network")
 @Produces(Format.JSON_TYPE)
-@Administration
+@AdminOnly
 public final class NetworkResource {
     private static final int MOST_URLS = 16;  // each may take as long as an exchange does
 
@@ -40,7 +40,7 @@ public final class NetworkResource {
     private final boolean isClosed;
     private final Membership membership;
     private final BooleanSupplier hasFiles;
-    private final Deeds deeds;
+    private final AuditedActions deeds;
 
     /**
      * {@code name} is the network's; {@code isClosed}: whether its nodes share a key; {@code hasFiles}: whether this
@@ -52,18 +52,18 @@ public final class NetworkResource {
         this.isClosed = isClosed;
         this.membership = membership;
         this.hasFiles = hasFiles;
-        this.deeds = new Deeds(audit);
+        this.deeds = new AuditedActions(audit);
     }
 
     /** What the node knows and refused since its start. */
     @GET
     public Document network() {
         Document members = new Document();
-        for (Observed observed : List.of(Observed.ALIVE, Observed.SUSPECT, Observed.DEAD)) {
+        for (ObservedState observed : List.of(ObservedState.ALIVE, ObservedState.SUSPECT, ObservedState.DEAD)) {
             members.with(camel(observed.name()), membership.table().count(observed));
         }
         Document refused = new Document();
-        for (Refusal reason : Refusal.values()) {
+        for (RejectionReason reason : RejectionReason.values()) {
             refused.with(camel(reason.name()), membership.refusals().of(reason));
         }
         return new Document().with("Name", name).with("Closed", isClosed).with("Id", membership.id().toString())
@@ -79,7 +79,7 @@ public final class NetworkResource {
     @Consumes(Format.JSON_TYPE)
     public Document join(Document wanted, @Context HttpServletRequest request) {
         List<String> urls = urls(wanted);
-        List<Membership.Joined> joined = deeds.audited(Gate.actor(request), "join-network", String.join(" ", urls),
+        List<Membership.Joined> joined = deeds.audited(AdminAuthFilter.actor(request), "join-network", String.join(" ", urls),
                 () -> membership.join(urls));
         return new Document().with("Servers", joined.stream().map(one -> new Document().with("Url", one.url().toString())
                 .with("Id", one.id().map(NodeId::toString).orElse(null)).with("Failure", one.failure().orElse(null)))
@@ -94,15 +94,15 @@ public final class NetworkResource {
     @Path("state")
     @Consumes(Format.JSON_TYPE)
     public Document declare(Document wanted, @Context HttpServletRequest request) {
-        Declared declared = wanted.text("State").flatMap(ServerState::parse).flatMap(ServerState::declared).orElseThrow(
+        AnnouncedState declared = wanted.text("State").flatMap(ServerState::parse).flatMap(ServerState::declared).orElseThrow(
                 () -> MALFORMED.because("State must be active, read-only, draining or left"));
         String state = ServerState.of(declared).text();
-        if ((declared == Declared.DRAINING || declared == Declared.LEFT) && hasFiles.getAsBoolean()) {
+        if ((declared == AnnouncedState.DRAINING || declared == AnnouncedState.LEFT) && hasFiles.getAsBoolean()) {
             throw FORBIDDEN.because("this server has the directory of all files, which other servers cannot take over "
                     + "while it runs."
                     + " To replace it, stop it and run 'apidrive directory restore' on the new server");
         }
-        deeds.audited(Gate.actor(request), "set-state", state, () -> {
+        deeds.audited(AdminAuthFilter.actor(request), "set-state", state, () -> {
             membership.declare(declared);
             return null;
         });
@@ -114,7 +114,7 @@ public final class NetworkResource {
     @Path("servers/{id}")
     public void forget(@PathParam("id") String text, @Context HttpServletRequest request) {
         NodeId id = NodeId.parse(text).orElseThrow(() -> MALFORMED.because("'" + text + "' is not a server's id"));
-        boolean isForgotten = deeds.audited(Gate.actor(request), "forget-server", id.toString(), () -> membership.forget(id));
+        boolean isForgotten = deeds.audited(AdminAuthFilter.actor(request), "forget-server", id.toString(), () -> membership.forget(id));
         if (!isForgotten) {
             throw NOT_FOUND.because("there is no server " + id + " that is dead or has left");
         }

@@ -18,7 +18,7 @@ import apidrive.object.ObjectPeers;
 import apidrive.object.ObjectReader;
 import apidrive.object.ObjectWriter;
 import apidrive.object.OpenObject;
-import apidrive.repair.Whereabouts;
+import apidrive.repair.ReplicaLocator;
 import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Document;
@@ -37,24 +37,24 @@ import jakarta.ws.rs.core.Context;
 /** The objects of the whole network. */
 @Path("/api/admin/objects")
 @Produces(Format.JSON_TYPE)
-@Administration
+@AdminOnly
 public final class ObjectAdminResource {
     private static final int LEAVES = 1_024;  // whose copies one answer counts: 64 MiB of the object
 
     private final ObjectReader reader;
     private final ObjectPeers peers;
-    private final Whereabouts whereabouts;
+    private final ReplicaLocator whereabouts;
     private final int copies;
-    private final Deeds deeds;
+    private final AuditedActions deeds;
 
     /** Of a chunk there are usually to be {@code copies}. */
-    public ObjectAdminResource(ObjectReader reader, ObjectPeers peers, Whereabouts whereabouts, int copies,
+    public ObjectAdminResource(ObjectReader reader, ObjectPeers peers, ReplicaLocator whereabouts, int copies,
             Audit audit) {
         this.reader = reader;
         this.peers = peers;
         this.whereabouts = whereabouts;
         this.copies = copies;
-        this.deeds = new Deeds(audit);
+        this.deeds = new AuditedActions(audit);
     }
 
     /** Shows the object with this root, SHA-1, SHA-256 or SHA-512. */
@@ -73,7 +73,7 @@ public final class ObjectAdminResource {
     @Path("{id}/copies")
     public Document copies(@PathParam("id") String id, @QueryParam("from") @DefaultValue("0") String from) {
         OpenObject object = reader.open(id);
-        long first = Query.number("from", from);
+        long first = QueryParameters.number("from", from);
         long leaves = chunks(object.object()) - 1;
         if (first < 0 || first > leaves) {
             throw MALFORMED.because("the object has " + leaves + " leaves");
@@ -82,7 +82,7 @@ public final class ObjectAdminResource {
         Set<ChunkId> chunks = new LinkedHashSet<>(first == 0 ? List.of(object.object().id()) : List.of());
         Iterator<TreeWalk.Leaf> walk = object.leaves(first * Chunk.MAX_BYTES, Math.min(object.object().size(), end * Chunk.MAX_BYTES));
         walk.forEachRemaining(leaf -> chunks.add(ChunkId.of(leaf.digest())));
-        Whereabouts.Answer answer = whereabouts.of(chunks);
+        ReplicaLocator.Answer answer = whereabouts.of(chunks);
         Map<Integer, Integer> byCopies = new TreeMap<>();
         Map<NodeId, Integer> byServer = new HashMap<>();
         for (ChunkId chunk : chunks) {
@@ -103,7 +103,7 @@ public final class ObjectAdminResource {
     @Path("{id}")
     public void delete(@PathParam("id") String id, @Context HttpServletRequest request) {
         ChunkId root = reader.open(id).object().id();
-        deeds.audited(Gate.actor(request), "delete-object", root.toString(), () -> {
+        deeds.audited(AdminAuthFilter.actor(request), "delete-object", root.toString(), () -> {
             peers.delete(root, List.of(), true);
             return null;
         });

@@ -20,7 +20,7 @@ import jakarta.ws.rs.core.Context;
 /** Chunks of deleted files, and chunks of which this node cannot find out whether they are still needed. */
 @Path("/api/admin/network")
 @Produces(Format.JSON_TYPE)
-@Administration
+@AdminOnly
 public final class ReleaseResource {
     private static final String SILENT = """
             SELECT owner::text, url, since, chunks FROM apidrive_view.silent_owners WHERE chunks > 0 ORDER BY since""";
@@ -29,7 +29,7 @@ public final class ReleaseResource {
     private final Releases releases;
     private final InstantSource clock;
     private final Audit audit;
-    private final SlowQuery<List<Document>> silent;
+    private final CachedQuery<List<Document>> silent;
 
     /** {@code database} is that of this node, {@code releases} are those of the database that has the directory. */
     public ReleaseResource(Database database, Releases releases, InstantSource clock, Audit audit) {
@@ -37,7 +37,7 @@ public final class ReleaseResource {
         this.releases = releases;
         this.clock = clock;
         this.audit = audit;
-        this.silent = new SlowQuery<>(this::countChunks);
+        this.silent = new CachedQuery<>(this::countChunks);
     }
 
     /** Deletes the bytes of deleted files now, although a backup of the last days may still need them. */
@@ -45,7 +45,7 @@ public final class ReleaseResource {
     @Path("release")
     public void release(@Context HttpServletRequest request) {
         releases.hasten(clock.instant());
-        audit.add(Gate.actor(request), "release-now", "network", Audit.DONE);
+        audit.add(AdminAuthFilter.actor(request), "release-now", "network", Audit.DONE);
     }
 
     /** Returns the servers that do not answer, although this node keeps chunks for their files and objects. */

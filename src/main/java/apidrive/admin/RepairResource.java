@@ -18,12 +18,12 @@ import apidrive.chunk.LeaseClock;
 import apidrive.chunk.Summary;
 import apidrive.job.JobRunner;
 import apidrive.placement.Placement;
-import apidrive.repair.Handover;
+import apidrive.repair.CompleteReplicas;
+import apidrive.repair.HandoffJob;
 import apidrive.repair.HealQueue;
-import apidrive.repair.MembersNetwork;
-import apidrive.repair.Repair;
-import apidrive.repair.Surveyor;
-import apidrive.repair.WholeCopies;
+import apidrive.repair.MemberClusterView;
+import apidrive.repair.RepairJobs;
+import apidrive.repair.ReplicationStatusCollector;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 import apidrive.wire.IdPrefix;
@@ -38,14 +38,14 @@ import jakarta.ws.rs.core.Context;
 /** The network's copies as this node knows them: what is missing, how fast it is mended, which parts are whole. */
 @Path("/api/admin/network")
 @Produces(Format.JSON_TYPE)
-@Administration
+@AdminOnly
 public final class RepairResource {
     private static final int MOST_BITS = 10;  // of the rows that tell of parts
 
-    private final MembersNetwork network;
-    private final Repair repair;
+    private final MemberClusterView network;
+    private final RepairJobs repair;
     private final LongSupplier unsettled;
-    private final Surveyor surveyor;
+    private final ReplicationStatusCollector surveyor;
     private final Inventory inventory;
     private final JobRunner jobs;
     private final Audit audit;
@@ -56,7 +56,7 @@ public final class RepairResource {
      * {@code unsettled} counts objects and releases of this node that other nodes do not know yet. A chunk usually has
      * {@code copies} copies.
      */
-    public RepairResource(MembersNetwork network, Repair repair, LongSupplier unsettled, Surveyor surveyor,
+    public RepairResource(MemberClusterView network, RepairJobs repair, LongSupplier unsettled, ReplicationStatusCollector surveyor,
             Inventory inventory, JobRunner jobs, Audit audit, LeaseClock clock, int copies) {
         this.network = network;
         this.repair = repair;
@@ -77,7 +77,7 @@ public final class RepairResource {
         HealQueue.Backlog backlog = repair.backlog(now);
         double pace = repair.heal().pace(now);
         boolean isDraining = network.isDraining();
-        Handover.Drain drain = repair.handover().drain();  // of the last look, which may have been before the state changed
+        HandoffJob.Drain drain = repair.handover().drain();  // of the last look, which may have been before the state changed
         return new Document()
                 .with("Copies", copies())
                 .with("Heal", new Document().with("Chunks", backlog.chunks()).with("Copies", backlog.needs())
@@ -101,7 +101,7 @@ public final class RepairResource {
      * until the chunks of a dead server are copied to others, null if no dead server waits for that.
      */
     private Document copies() {
-        Surveyor.Lacking lacking = surveyor.lacking(clock.instant());
+        ReplicationStatusCollector.Lacking lacking = surveyor.lacking(clock.instant());
         return new Document().with("Wanted", Math.min(copies, network.size()))
                 .with("Possible", Math.min(copies, network.placement().size()))
                 .with("Lacking", lacking.chunks()).with("IsCounted", lacking.isCounted()).with("Most", lacking.most())
@@ -123,7 +123,7 @@ public final class RepairResource {
         for (Summary summary : inventory.summaries(List.of(IdPrefix.ALL), placement.bits(), now, now)) {
             here.merge(summary.prefix(), summary.count(), Long::sum);
         }
-        WholeCopies known = new WholeCopies(network, repair.sync().comparisons(), copies);
+        CompleteReplicas known = new CompleteReplicas(network, repair.sync().comparisons(), copies);
         Map<NodeId, Integer> places = new LinkedHashMap<>();
         int bits = Math.min(placement.bits(), MOST_BITS);
         int each = 1 << placement.bits() - bits;
@@ -154,7 +154,7 @@ public final class RepairResource {
     public void sync(@Context HttpServletRequest request) {
         repair.sync().ask();
         jobs.runNow(repair.sync().name());
-        audit.add(Gate.actor(request), "sync-now", "network", Audit.DONE);
+        audit.add(AdminAuthFilter.actor(request), "sync-now", "network", Audit.DONE);
     }
 
     /** Reads every chunk again, from the first. */
@@ -163,7 +163,7 @@ public final class RepairResource {
     public void scrub(@Context HttpServletRequest request) {
         repair.scrub().ask();
         jobs.runNow(repair.scrub().name());
-        audit.add(Gate.actor(request), "scrub-now", "network", Audit.DONE);
+        audit.add(AdminAuthFilter.actor(request), "scrub-now", "network", Audit.DONE);
     }
 
     private static int place(NodeId id, Map<NodeId, Integer> places) {

@@ -6,7 +6,7 @@ import java.net.URI;
 import java.util.Optional;
 
 import apidrive.access.Audit;
-import apidrive.access.SignInLock;
+import apidrive.access.LoginThrottle;
 import apidrive.api.auth.AuthHeaders;
 import apidrive.api.auth.Authenticator;
 import apidrive.directory.account.Identity;
@@ -30,10 +30,10 @@ import jakarta.ws.rs.core.Response;
 public final class SessionResource {
     private final Authenticator authenticator;
     private final Sessions sessions;
-    private final SignInLock lock;
+    private final LoginThrottle lock;
     private final Audit audit;
 
-    public SessionResource(Authenticator authenticator, Sessions sessions, SignInLock lock, Audit audit) {
+    public SessionResource(Authenticator authenticator, Sessions sessions, LoginThrottle lock, Audit audit) {
         this.authenticator = authenticator;
         this.sessions = sessions;
         this.lock = lock;
@@ -60,20 +60,20 @@ public final class SessionResource {
     }
 
     @GET
-    @Administration
+    @AdminOnly
     public Document get(@Context HttpServletRequest request) {
-        return describe(Gate.actor(request).name(), AuthHeaders.cookie(request, AuthHeaders.SESSION));
+        return describe(AdminAuthFilter.actor(request).name(), AuthHeaders.cookie(request, AuthHeaders.SESSION));
     }
 
     /** Ends a session of this node. Redirects clients with an account, whose sessions are in the directory. */
     @DELETE
-    @Administration
+    @AdminOnly
     public Response close(@Context HttpServletRequest request) {
         Identity identity = authenticator.require(request);
         if (identity.account().isPresent()) {
             return Response.temporaryRedirect(URI.create("../drive/session")).build();
         }
-        identity.session().ifPresent(id -> sessions.end(Optional.empty(), id, Gate.actor(request)));
+        identity.session().ifPresent(id -> sessions.end(Optional.empty(), id, AdminAuthFilter.actor(request)));
         return Response.noContent()
                 .header(HttpHeaders.SET_COOKIE, authenticator.cookie(request, AuthHeaders.SESSION, "", "/")).build();
     }

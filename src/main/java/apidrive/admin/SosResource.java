@@ -15,22 +15,22 @@ import jakarta.ws.rs.core.Context;
 /** Deletes blobs, which SOS clients cannot do. */
 @Path("/api/admin/sos")
 @Produces(Format.JSON_TYPE)
-@Administration
+@AdminOnly
 public final class SosResource {
     private final Blobs blobs;
-    private final Deeds deeds;
+    private final AuditedActions deeds;
 
     public SosResource(Blobs blobs, Audit audit) {
         this.blobs = blobs;
-        this.deeds = new Deeds(audit);
+        this.deeds = new AuditedActions(audit);
     }
 
     /** Deletes a blob on all nodes. Other files with the same bytes stay. */
     @DELETE
     @Path("{id}")
     public void delete(@PathParam("id") String id, @Context HttpServletRequest request) {
-        boolean isDeleted = deeds.audited(Gate.actor(request), "delete-blob", id,
-                () -> blobs.delete(id, Gate.caller(request)));
+        boolean isDeleted = deeds.audited(AdminAuthFilter.actor(request), "delete-blob", id,
+                () -> blobs.delete(id, AdminAuthFilter.caller(request)));
         if (!isDeleted) {
             throw FILE_NOT_FOUND.because("there is no blob " + id);
         }

@@ -29,7 +29,7 @@ import jakarta.ws.rs.core.Context;
 /** The tokens of this node, which have no account, and links that open its admin page once. */
 @Path("/api/admin")
 @Produces(Format.JSON_TYPE)
-@Administration
+@AdminOnly
 public final class TokenResource {
     private static final String TOKEN = "token";
     private static final String WRITER = "writer";
@@ -75,7 +75,7 @@ public final class TokenResource {
                 .orElseThrow(() -> MALFORMED.because("Token must be a token of another node, and Kind must be writer")))
                 .orElseGet(TokenText::random);
         database.inTransaction(connection -> {
-            Audit.done(connection, Gate.actor(request), "make-" + kind, draft.name());
+            Audit.done(connection, AdminAuthFilter.actor(request), "make-" + kind, draft.name());
             return Credentials.insert(connection, token, draft);
         });
         return new Document().with("Name", draft.name()).with("Token", token.text());
@@ -85,7 +85,7 @@ public final class TokenResource {
     @DELETE
     @Path("tokens/{id}")
     public void revoke(@PathParam("id") String id, @Context HttpServletRequest request) {
-        credentials.revoke(Optional.empty(), Fields.id(id), Gate.actor(request));
+        credentials.revoke(Optional.empty(), Fields.id(id), AdminAuthFilter.actor(request));
     }
 
     /** Creates a link with this {@code Name} for another administrator. */
@@ -96,6 +96,6 @@ public final class TokenResource {
         String name = new Fields(body).required("Name").strip();
         Instant end = clock.instant().plus(AdminLink.LIFETIME);
         return new Document().with("Name", name)
-                .with("Url", AdminLink.make(database, url, name, Gate.actor(request), end)).with("ExpiresAt", end);
+                .with("Url", AdminLink.make(database, url, name, AdminAuthFilter.actor(request), end)).with("ExpiresAt", end);
     }
 }

@@ -5,16 +5,15 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
+import apidrive.wire.ChunkId;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Expiry;
 import com.github.benmanes.caffeine.cache.Ticker;
 
-import apidrive.wire.ChunkId;
-
 /**
  * Caches chunks that clients retrieve often, with a limit for bytes and time. The chunks that are retrieved most also
- * have a {@link DirectAnswer}, which counts towards the limit.
+ * have a {@link OffHeapResponse}, which counts towards the limit.
  */
 final class ChunkCache {
     /** After this time a chunk is read again, because an administrator may have deleted it through another process. */
@@ -24,7 +23,7 @@ final class ChunkCache {
     private static final int PART_DIRECT = 2;  // half of the limit
 
     private final Cache<ChunkId, StoredChunk> chunks;
-    private final DirectRoom room;
+    private final OffHeapBudget room;
 
     /** Caches at most {@code maxBytes}, up to half of them outside of the heap; 0 turns the cache off. */
     ChunkCache(long maxBytes) {
@@ -32,7 +31,7 @@ final class ChunkCache {
     }
 
     ChunkCache(long maxBytes, Ticker ticker) {
-        this.room = new DirectRoom(maxBytes / PART_DIRECT);
+        this.room = new OffHeapBudget(maxBytes / PART_DIRECT);
         this.chunks = Caffeine.newBuilder()
                 .maximumWeight(maxBytes)
                 .weigher(ChunkCache::weight)
@@ -54,7 +53,7 @@ final class ChunkCache {
     }
 
     /** Gives a cached chunk that is alive at {@code now} the later lease and the greater number of copies. */
-    void merge(Held lease, Instant now) {
+    void merge(InventoryEntry lease, Instant now) {
         chunks.asMap().computeIfPresent(lease.id(), (id, stored) -> !stored.isAlive(now) ? stored
                 : new StoredChunk(stored.chunk(), Math.max(stored.copies(), lease.copies()),
                         later(stored.leasedUntil(), lease.leasedUntil()), stored.isPinned()));
@@ -82,7 +81,7 @@ final class ChunkCache {
         if (hit.direct().isPresent() || ThreadLocalRandom.current().nextInt(HITS_A_COPY) > 0) {
             return hit;
         }
-        Optional<DirectAnswer> answer = DirectAnswer.of(hit.chunk(), room);
+        Optional<OffHeapResponse> answer = OffHeapResponse.of(hit.chunk(), room);
         answer.ifPresent(made -> chunks.asMap().replace(hit.chunk().id(), hit,
                 new StoredChunk(hit.chunk(), hit.copies(), hit.leasedUntil(), hit.isPinned(), answer)));
         return hit;

@@ -25,7 +25,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 
 /** Stores, retrieves and renews chunks for clients, and stores and returns copies for peers. Thread-safe. */
-public final class ChunkService implements OwnChunks, AutoCloseable {
+public final class ChunkService implements LocalChunks, AutoCloseable {
     private static final int COMPANY = 8;  // chunks in a transaction
 
     /** The limits of a service; see the settings of the same names. */
@@ -40,10 +40,10 @@ public final class ChunkService implements OwnChunks, AutoCloseable {
     private final Lease lease;
     private final Bounds bounds;
     private final GroupCommit<Put, PutResult> commits;
-    private final GroupRead<ChunkId, GetResult> reads;
-    private final Turnstile others;
+    private final ReadBatcher<ChunkId, GetResult> reads;
+    private final Bulkhead others;
     private final ChunkCache cache;
-    private final Renewals renewals;
+    private final LeaseRenewals renewals;
     private final Timer storing;
     private final Timer retrieving;
     private final Counter damaged;
@@ -59,10 +59,10 @@ public final class ChunkService implements OwnChunks, AutoCloseable {
         this.bounds = bounds;
         this.commits = new GroupCommit<>("store", puts -> store.put(puts, lease.from(clock.instant())),
                 new GroupCommit.Sharing(ChunkStore.MAX_PUT, COMPANY, bounds.writers()), bounds.queue(), bounds.patience());
-        this.reads = new GroupRead<>(ids -> store.get(ids, clock.instant()), ChunkStore.MAX_GET, bounds.readers(), bounds.readQueue());
-        this.others = new Turnstile(bounds.others(), bounds.readQueue());
+        this.reads = new ReadBatcher<>(ids -> store.get(ids, clock.instant()), ChunkStore.MAX_GET, bounds.readers(), bounds.readQueue());
+        this.others = new Bulkhead(bounds.others(), bounds.readQueue());
         this.cache = new ChunkCache(bounds.cacheBytes());
-        this.renewals = new Renewals(store, lease, clock);
+        this.renewals = new LeaseRenewals(store, lease, clock);
         this.storing = timer("apidrive.store", "From a chunk's bytes being whole to its flushed commit", metrics);
         this.retrieving = timer("apidrive.retrieve", "From a chunk being asked for to its checked bytes", metrics);
         this.damaged = Counter.builder("apidrive.chunks.damaged")
@@ -86,7 +86,7 @@ public final class ChunkService implements OwnChunks, AutoCloseable {
             if (put.isFresh()) {
                 began.stop(storing);
             }
-            cache.merge(new Held(put.chunk().id(), put.copies(), result.leasedUntil()), clock.instant());
+            cache.merge(new InventoryEntry(put.chunk().id(), put.copies(), result.leasedUntil()), clock.instant());
         }
         return result;
     }
@@ -96,7 +96,7 @@ public final class ChunkService implements OwnChunks, AutoCloseable {
      * unknown or its lease has ended, CHUNK_DAMAGED, BUSY.
      */
     public StoredChunk retrieve(ChunkId id) {
-        return find(id).orElseThrow(() -> Refusals.of(CHUNK_NOT_FOUND, id));
+        return find(id).orElseThrow(() -> ChunkProblems.of(CHUNK_NOT_FOUND, id));
     }
 
     /** Returns a chunk like {@link #retrieve(ChunkId)}; empty if it is unknown or its lease has ended. */
@@ -132,7 +132,7 @@ public final class ChunkService implements OwnChunks, AutoCloseable {
      */
     public Optional<ChunkInfo> info(ChunkId id) {
         if (blocks.isBlocked(id)) {
-            throw Refusals.of(CHUNK_BLOCKED, id);
+            throw ChunkProblems.of(CHUNK_BLOCKED, id);
         }
         return others.pass(() -> store.info(id, clock.instant()));
     }
@@ -157,11 +157,11 @@ public final class ChunkService implements OwnChunks, AutoCloseable {
      * gets longer than one lifetime from now.
      */
     @Override
-    public void merge(Collection<Held> leases) {
+    public void merge(Collection<InventoryEntry> leases) {
         Instant now = clock.instant();
         Instant latest = lease.from(now).until();
-        List<Held> bounded = leases.stream().map(held -> held.leasedUntil().isAfter(latest)
-                ? new Held(held.id(), held.copies(), latest) : held).toList();
+        List<InventoryEntry> bounded = leases.stream().map(held -> held.leasedUntil().isAfter(latest)
+                ? new InventoryEntry(held.id(), held.copies(), latest) : held).toList();
         others.pass(() -> {
             inventory.merge(bounded, now);
             return null;
@@ -170,9 +170,9 @@ public final class ChunkService implements OwnChunks, AutoCloseable {
     }
 
     @Override
-    public int release(Collection<Held> copies) {
+    public int release(Collection<InventoryEntry> copies) {
         int released = others.pass(() -> inventory.release(copies));
-        forget(copies.stream().map(Held::id).toList());
+        forget(copies.stream().map(InventoryEntry::id).toList());
         return released;
     }
 
@@ -308,7 +308,7 @@ public final class ChunkService implements OwnChunks, AutoCloseable {
                 .description("Chunks that wait to be stored").register(metrics);
         Gauge.builder("apidrive.retrieve.queue", this, ChunkService::readsWaiting)
                 .description("Retrievals that wait for the database").register(metrics);
-        Gauge.builder("apidrive.renewal.queue", renewals, Renewals::waiting)
+        Gauge.builder("apidrive.renewal.queue", renewals, LeaseRenewals::waiting)
                 .description("Renewed leases that wait to be written").register(metrics);
         FunctionCounter.builder("apidrive.cache.hits", cache, hot -> hot.stats().hitCount())
                 .description("Retrievals answered from the cache").register(metrics);

@@ -26,7 +26,7 @@ public record GetResult(StoredChunk stored, Optional<Problem> refusal, ProblemEx
 
     /** Returns the exception for the chunk that was requested as {@code id}; empty if the chunk was found. */
     public Optional<ProblemException> failure(ChunkId id) {
-        return refusal.map(problem -> told != null ? told : Refusals.of(problem, id));
+        return refusal.map(problem -> told != null ? told : ChunkProblems.of(problem, id));
     }
 
     /** Returns the chunk that was requested as {@code id}, or throws the reason why there is none. */

@@ -31,17 +31,17 @@ public interface Inventory {
      * Returns at most {@code limit} (up to {@link #MAX_LIST}) chunks within {@code within} with ids above {@code
      * after}, ascending.
      */
-    List<Held> list(Collection<IdPrefix> within, ChunkId after, int limit, Instant now);
+    List<InventoryEntry> list(Collection<IdPrefix> within, ChunkId after, int limit, Instant now);
 
     /** Returns those of {@code ids} that are kept, in no order. */
-    List<Held> held(Collection<ChunkId> ids, Instant now);
+    List<InventoryEntry> held(Collection<ChunkId> ids, Instant now);
 
     /**
      * Extends leases and increases wanted copies to the given values. Ignores chunks that the node does not have, and
      * those that nothing keeps any more: only a new copy of the bytes brings them back. The caller limits values that
      * come from a peer.
      */
-    void merge(Collection<Held> leases, Instant now);
+    void merge(Collection<InventoryEntry> leases, Instant now);
 
     /** Notes that the bytes of these chunks were read and match their ids. */
     void checked(Collection<ChunkId> ids, Instant now);
@@ -50,7 +50,7 @@ public interface Inventory {
      * Deletes copies that other nodes have, with their pins, and frees their slots; returns how many. A copy whose lease, pins or
      * wanted copies differ from the given ones stays, because a client stored or retrieved it since.
      */
-    int release(Collection<Held> copies);
+    int release(Collection<InventoryEntry> copies);
 
     /** Returns the pins of each chunk above {@code after}, at most {@code most} of each, ascending; chunks without any are left out. */
     Map<ChunkId, Set<UUID>> pins(Collection<ChunkId> ids, UUID after, int most);

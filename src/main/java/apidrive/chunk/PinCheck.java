@@ -14,7 +14,7 @@ import apidrive.wire.ChunkId;
 public final class PinCheck implements Check {
     private static final int PAGE = 1_000;  // small rows
 
-    /** What the row of a chunk should say; the checksum is that of {@link Held#checksum}. */
+    /** What the row of a chunk should say; the checksum is that of {@link InventoryEntry#checksum}. */
     private static final String KNOWN = """
             SELECT count(*) > 0 AS is_pinned,
                    COALESCE(bit_xor(('x' || right(replace(pin::text, '-', ''), 16))::bit(64)::bigint), 0) AS pins

@@ -68,7 +68,7 @@ final class PinRows {
         if (!added.isEmpty()) {
             List<ChunkId> ids = List.copyOf(added.keySet());
             Sql.run(connection, MARK, Columns.uuids(connection, ids),
-                    Columns.bigints(connection, ids.stream().map(id -> Held.checksum(added.get(id))).toList()));
+                    Columns.bigints(connection, ids.stream().map(id -> InventoryEntry.checksum(added.get(id))).toList()));
         }
     }
 }

@@ -15,13 +15,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-import apidrive.sql.Instants;
 import apidrive.sql.Database;
+import apidrive.sql.Instants;
 import apidrive.sql.Sql;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Digest;
 
-/** Chunks as rows of {@code chunk} and {@code chunk_data}; their expiry is {@link EpochSweep}'s. */
+/** Chunks as rows of {@code chunk} and {@code chunk_data}; their expiry is {@link PartitionSweeper}'s. */
 public final class PostgresChunkStore implements ChunkStore {
     private static final Duration OUTAGE_RETRY = Duration.ofSeconds(5);
 
@@ -35,21 +35,21 @@ public final class PostgresChunkStore implements ChunkStore {
              WHERE epoch IN (SELECT epoch FROM apidrive.chunk_epoch WHERE ends_at <= ?)""";
 
     private final Database database;
-    private final SlotLedger ledger;
-    private final Epochs epochs;
-    private final EpochSweep sweep;
+    private final SlotCounter ledger;
+    private final ExpiryPartitions epochs;
+    private final PartitionSweeper sweep;
 
     /** Creates a store with {@code slots} slots. The length of its partitions depends on {@code lease}. */
     public PostgresChunkStore(Database database, long slots, Lease lease) {
         this.database = database;
-        this.ledger = new SlotLedger(slots);
-        this.epochs = new Epochs(database, lease);
-        this.sweep = new EpochSweep(database, epochs);
+        this.ledger = new SlotCounter(slots);
+        this.epochs = new ExpiryPartitions(database, lease);
+        this.sweep = new PartitionSweeper(database, epochs);
     }
 
     @Override
     public List<PutResult> put(List<Put> puts, Lease.Term term) {
-        Map<ChunkId, Arrival> arrivals = new TreeMap<>();  // ascending, which avoids deadlocks
+        Map<ChunkId, PreparedPut> arrivals = new TreeMap<>();  // ascending, which avoids deadlocks
         Put.distinct(puts, term).forEach((id, put) -> arrivals.put(id, arrival(put)));
         Function<Put, PutResult> results = arrivals.isEmpty() ? put -> null : store(arrivals, term);
         return puts.stream().map(put -> !put.isAlive(term.now()) ? PutResult.refused(CHUNK_NOT_FOUND)
@@ -58,14 +58,14 @@ public final class PostgresChunkStore implements ChunkStore {
 
     @Override
     public Map<ChunkId, GetResult> get(Collection<ChunkId> ids, Instant now) {
-        return database.autocommit(connection -> new GetWork(connection, now).get(ids));
+        return database.autocommit(connection -> new ReadTransaction(connection, now).get(ids));
     }
 
     @Override
     public Optional<ChunkInfo> info(ChunkId id, Instant now) {
         return database.autocommit(connection -> Sql.first(connection, SELECT_LIVE, row -> {
             if (row.getBoolean(4)) {
-                throw Refusals.of(CHUNK_DAMAGED, id);
+                throw ChunkProblems.of(CHUNK_DAMAGED, id);
             }
             return new ChunkInfo(id, Digest.ofBytes(row.getBytes(1)), row.getInt(2),
                     Optional.of(Instants.instant(row, 3)).filter(until -> until.isAfter(now)));
@@ -75,7 +75,7 @@ public final class PostgresChunkStore implements ChunkStore {
     @Override
     public Map<ChunkId, Instant> renew(Collection<ChunkId> ids, Lease.Term term, boolean wereRead) {
         return database.inTransaction(connection -> {
-            Leases.renew(connection, ids, term, wereRead ? term.now() : null);
+            LeaseRows.renew(connection, ids, term, wereRead ? term.now() : null);
             Map<ChunkId, Instant> leases = new HashMap<>();
             Sql.each(connection, SELECT_LEASES, row -> leases.put(Columns.id(row, 1), Instants.instant(row, 2)),
                     Columns.uuids(connection, ids), term.now());
@@ -109,23 +109,23 @@ public final class PostgresChunkStore implements ChunkStore {
         return epochs.at(term.until()).isPresent();
     }
 
-    private Function<Put, PutResult> store(Map<ChunkId, Arrival> arrivals, Lease.Term term) {
+    private Function<Put, PutResult> store(Map<ChunkId, PreparedPut> arrivals, Lease.Term term) {
         return database.inTransaction(connection -> {
-            PutWork work = new PutWork(connection, term, ledger);
+            PutTransaction work = new PutTransaction(connection, term, ledger);
             if (work.put(arrivals)) {
                 return Optional.<Function<Put, PutResult>>of(work::result);
             }
             connection.rollback();
             return Optional.<Function<Put, PutResult>>empty();
         }).orElseGet(() -> database.inTransaction(connection -> {
-            PutWork work = new PutWork(connection, term, ledger);
+            PutTransaction work = new PutTransaction(connection, term, ledger);
             work.putAlone(arrivals);
             return work::result;
         }));
     }
 
-    private Arrival arrival(Put put) {
-        return new Arrival(put, !put.pins().isEmpty() ? Epochs.PINNED : epochs.at(put.leasedUntil()).orElseThrow(() ->
+    private PreparedPut arrival(Put put) {
+        return new PreparedPut(put, !put.pins().isEmpty() ? ExpiryPartitions.PINNED : epochs.at(put.leasedUntil()).orElseThrow(() ->
                 NOT_READY.because("no partition was made yet for leases that end " + put.leasedUntil(), OUTAGE_RETRY)).number());
     }
 }

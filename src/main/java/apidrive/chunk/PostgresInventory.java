@@ -25,7 +25,7 @@ import apidrive.wire.IdPrefix;
 
 /** The rows of {@code chunk}, walked by their ids. */
 public final class PostgresInventory implements Inventory {
-    /** The columns of {@link Held}. */
+    /** The columns of {@link InventoryEntry}. */
     private static final String TOLD = "id, copies, leased_until, pins";
     private static final String LIST = """
             SELECT held.*
@@ -70,20 +70,20 @@ public final class PostgresInventory implements Inventory {
     }
 
     @Override
-    public List<Held> list(Collection<IdPrefix> within, ChunkId after, int limit, Instant now) {
+    public List<InventoryEntry> list(Collection<IdPrefix> within, ChunkId after, int limit, Instant now) {
         return page(within, after, Math.min(limit, MAX_LIST), now);
     }
 
     @Override
-    public List<Held> held(Collection<ChunkId> ids, Instant now) {
+    public List<InventoryEntry> held(Collection<ChunkId> ids, Instant now) {
         return database.autocommit(connection ->
                 Sql.rows(connection, HELD, PostgresInventory::held, Columns.uuids(connection, ids), now));
     }
 
     @Override
-    public void merge(Collection<Held> leases, Instant now) {
+    public void merge(Collection<InventoryEntry> leases, Instant now) {
         database.inTransaction(connection -> {
-            Leases.mergeHeld(connection, leases, now);
+            LeaseRows.mergeHeld(connection, leases, now);
             return null;
         });
     }
@@ -94,13 +94,13 @@ public final class PostgresInventory implements Inventory {
     }
 
     @Override
-    public int release(Collection<Held> copies) {
-        List<ChunkId> ids = copies.stream().map(Held::id).toList();
-        Set<Held> told = new HashSet<>(copies);
+    public int release(Collection<InventoryEntry> copies) {
+        List<ChunkId> ids = copies.stream().map(InventoryEntry::id).toList();
+        Set<InventoryEntry> told = new HashSet<>(copies);
         return database.inTransaction(connection -> {
             PinRows.lock(connection, ids);  // no other transaction can add a pin now
             List<ChunkId> unchanged = Sql.rows(connection, ANY, PostgresInventory::held, Columns.uuids(connection, ids))
-                    .stream().filter(told::contains).map(Held::id).toList();
+                    .stream().filter(told::contains).map(InventoryEntry::id).toList();
             if (unchanged.isEmpty()) {
                 return 0;
             }
@@ -153,10 +153,10 @@ public final class PostgresInventory implements Inventory {
      * Reads the first rows of the given parts. It queries one part first, then two, four, and so on, to read few rows
      * that the page has no room for.
      */
-    private List<Held> page(Collection<IdPrefix> within, ChunkId after, int limit, Instant now) {
+    private List<InventoryEntry> page(Collection<IdPrefix> within, ChunkId after, int limit, Instant now) {
         List<IdRange> ranges = IdRange.of(within).stream().filter(range -> !range.isBelow(after)).toList();
         return database.inTransaction(connection -> {
-            List<Held> page = new ArrayList<>();
+            List<InventoryEntry> page = new ArrayList<>();
             for (int from = 0, count = 1; from < ranges.size() && page.size() < limit; from += count, count *= 2) {
                 List<IdRange> some = ranges.subList(from, Math.min(ranges.size(), from + count));
                 int left = limit - page.size();
@@ -167,22 +167,22 @@ public final class PostgresInventory implements Inventory {
         });
     }
 
-    private static Held held(ResultSet row) throws SQLException {
-        return new Held(Columns.id(row, 1), row.getInt(2), Instants.instant(row, 3), row.getLong(4));
+    private static InventoryEntry held(ResultSet row) throws SQLException {
+        return new InventoryEntry(Columns.id(row, 1), row.getInt(2), Instants.instant(row, 3), row.getLong(4));
     }
 
     /** Deletes the rows and frees their slots; the bytes follow later. */
     private static Set<ChunkId> deleteRows(Connection connection, Collection<ChunkId> ids) throws SQLException {
-        List<Leftovers.Leftover> gone = new ArrayList<>();
+        List<DeferredDeletes.Leftover> gone = new ArrayList<>();
         AtomicLong size = new AtomicLong();
         Sql.each(connection, DELETE, row -> {
-            gone.add(new Leftovers.Leftover(Columns.id(row, 1), row.getInt(2)));
+            gone.add(new DeferredDeletes.Leftover(Columns.id(row, 1), row.getInt(2)));
             size.addAndGet(row.getInt(3));
         }, Columns.uuids(connection, ids));
         if (!gone.isEmpty()) {
-            Leftovers.leave(connection, gone);
-            SlotLedger.free(connection, gone.size(), size.get());
+            DeferredDeletes.leave(connection, gone);
+            SlotCounter.free(connection, gone.size(), size.get());
         }
-        return gone.stream().map(Leftovers.Leftover::id).collect(Collectors.toSet());
+        return gone.stream().map(DeferredDeletes.Leftover::id).collect(Collectors.toSet());
     }
 }

@@ -181,7 +181,7 @@ public final class PostgresReleases implements Releases {
             if (!row.getBoolean(2) && !Instants.instant(row, 3).isAfter(Instant.EPOCH)) {
                 free.add(Columns.id(row, 1));
             }
-        }, Held.checksum(List.of(pin)), Columns.uuids(connection, unpinned));
+        }, InventoryEntry.checksum(List.of(pin)), Columns.uuids(connection, unpinned));
         return free.isEmpty() ? free : PostgresInventory.delete(connection, free);
     }
 

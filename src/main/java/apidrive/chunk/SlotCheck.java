@@ -43,9 +43,9 @@ public final class SlotCheck implements Check {
 
     private void repair() {
         database.inTransaction(connection -> {
-            SlotLedger.lockAlone(connection);
+            SlotCounter.lockAlone(connection);
             Count count = count(connection);
-            SlotLedger.free(connection, count.used() - count.chunks(), count.usedBytes() - count.bytes());
+            SlotCounter.free(connection, count.used() - count.chunks(), count.usedBytes() - count.bytes());
             return null;
         });
     }

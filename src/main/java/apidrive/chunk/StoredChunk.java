@@ -14,7 +14,7 @@ import apidrive.wire.Chunk;
  * @param isPinned    whether an object contains it
  * @param direct      an answer outside of the heap; empty for a chunk that is not retrieved often
  */
-public record StoredChunk(Chunk chunk, int copies, Instant leasedUntil, boolean isPinned, Optional<DirectAnswer> direct) {
+public record StoredChunk(Chunk chunk, int copies, Instant leasedUntil, boolean isPinned, Optional<OffHeapResponse> direct) {
     public StoredChunk(Chunk chunk, int copies, Instant leasedUntil, boolean isPinned) {
         this(chunk, copies, leasedUntil, isPinned, Optional.empty());
     }
@@ -31,6 +31,6 @@ public record StoredChunk(Chunk chunk, int copies, Instant leasedUntil, boolean 
 
     /** Returns the bytes, from the direct answer if there is one. The caller must not change them. */
     public ByteBuffer bytes() {
-        return direct.map(DirectAnswer::bytes).orElseGet(() -> ByteBuffer.wrap(chunk.data()));
+        return direct.map(OffHeapResponse::bytes).orElseGet(() -> ByteBuffer.wrap(chunk.data()));
     }
 }

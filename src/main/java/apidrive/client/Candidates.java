@@ -114,7 +114,7 @@ final class Candidates {
     }
 
     /** Takes in what came of a failed exchange that began at {@code began}. */
-    void failed(Candidate candidate, Outcome outcome, long began, long now) {
+    void failed(Candidate candidate, RequestFailure outcome, long began, long now) {
         candidate.complaint = outcome.why();
         switch (outcome.kind()) {
             case ABSENT, REFUSED -> {

@@ -38,7 +38,7 @@ final class CatCommand implements Callable<Integer> {
             throw new CommandFailure(ExitCode.FAILED, path + " is a folder; apidrive ls lists it");
         }
         MessageDigest sha256 = FileDigest.begin();
-        new FileReading(files, PATIENCE).read(path, file, 0, bytes -> write(bytes, sha256));
+        new RemoteFileReader(files, PATIENCE).read(path, file, 0, bytes -> write(bytes, sha256));
         if (!FileDigest.end(sha256).equals(file.sha256())) {
             throw new CommandFailure(ExitCode.FAILED, path + ": the bytes that arrived are damaged");
         }

@@ -27,7 +27,7 @@ final class ChunkPut {
     private static final class Attempt {
         private final Candidate candidate;
         private final long began;
-        private volatile CompletableFuture<Answer> answer;  // once it is sent
+        private volatile CompletableFuture<ServerResponse> answer;  // once it is sent
 
         private Attempt(Candidate candidate, long began) {
             this.candidate = candidate;
@@ -37,7 +37,7 @@ final class ChunkPut {
 
     /** Sends a store contract to the server of that number. */
     interface Sender {
-        CompletableFuture<Answer> send(int server, byte[] contract);
+        CompletableFuture<ServerResponse> send(int server, byte[] contract);
     }
 
     /** Hears of every copy as soon as it is acknowledged, and before the put ends. */
@@ -174,7 +174,7 @@ final class ChunkPut {
         left.stream().map(attempt -> attempt.answer).filter(Objects::nonNull).forEach(answer -> answer.cancel(true));
     }
 
-    private void ended(Attempt attempt, Answer answer, Throwable failure) {
+    private void ended(Attempt attempt, ServerResponse answer, Throwable failure) {
         Candidate candidate = attempt.candidate;
         synchronized (this) {
             candidates.ended(candidate);
@@ -184,7 +184,7 @@ final class ChunkPut {
                 return;
             }
             long now = System.nanoTime();
-            Reading<ChunkId> reading = failure != null ? Reading.none(Outcome.of(failure)) : read(answer);
+            QueryResult<ChunkId> reading = failure != null ? QueryResult.none(RequestFailure.of(failure)) : read(answer);
             if (!reading.isGood()) {
                 candidates.failed(candidate, reading.outcome(), attempt.began, now);
             } else {
@@ -204,28 +204,28 @@ final class ChunkPut {
     }
 
     /** The id that the server gave; none that cannot be right. Never throws: the put would wait for ever. */
-    private Reading<ChunkId> read(Answer answer) {
+    private QueryResult<ChunkId> read(ServerResponse answer) {
         if (!answer.isSuccess()) {
-            return Reading.none(refusal(Outcome.of(answer)));
+            return QueryResult.none(refusal(RequestFailure.of(answer)));
         }
         try {
             Optional<ChunkId> id = answer.document().id("Id");
             if (id.isEmpty()) {
-                return Reading.none(Outcome.wrong("its answer holds no id"));
+                return QueryResult.none(RequestFailure.wrong("its answer holds no id"));
             }
             boolean isOfOther = id.get().uuid().version() == ID_VERSION_OF_DERIVED && !id.get().equals(derived);
-            return isOfOther ? Reading.none(Outcome.wrong("it acknowledged other bytes than were sent"))
-                    : Reading.of(id.get());
+            return isOfOther ? QueryResult.none(RequestFailure.wrong("it acknowledged other bytes than were sent"))
+                    : QueryResult.of(id.get());
         } catch (RuntimeException e) {
-            return Reading.none(Outcome.wrong("its answer cannot be read: " + e.getMessage()));
+            return QueryResult.none(RequestFailure.wrong("its answer cannot be read: " + e.getMessage()));
         }
     }
 
     /** A store is not absent but the route is, and a server that fails with one chunk is not trusted with others. */
-    private static Outcome refusal(Outcome outcome) {
+    private static RequestFailure refusal(RequestFailure outcome) {
         return switch (outcome.kind()) {
-            case ABSENT -> new Outcome(Outcome.Kind.FOREIGN, outcome.why(), outcome.retryAfter());
-            case FAULTY -> new Outcome(Outcome.Kind.UNREACHABLE, outcome.why(), outcome.retryAfter());
+            case ABSENT -> new RequestFailure(RequestFailure.Kind.FOREIGN, outcome.why(), outcome.retryAfter());
+            case FAULTY -> new RequestFailure(RequestFailure.Kind.UNREACHABLE, outcome.why(), outcome.retryAfter());
             default -> outcome;
         };
     }

@@ -43,7 +43,7 @@ final class CopyTasks {
     }
 
     /** Runs all tasks; failures are reported and do not stop the others. */
-    void run(Transfer transfer, Report report) throws InterruptedException {
+    void run(TransferOptions transfer, Report report) throws InterruptedException {
         long began = System.nanoTime();
         ExecutorService threads = Executors.newFixedThreadPool(transfer.connections(1));
         try (Progress progress = transfer.progress("cp", tasks.stream().mapToLong(Task::bytes).sum(), 0)) {

@@ -43,7 +43,7 @@ final class CpCommand implements Callable<Integer> {
     private DriveOptions drive;
 
     @Mixin
-    private Transfer transfer;
+    private TransferOptions transfer;
 
     private final CopyTasks tasks = new CopyTasks();
     private List<String> sources;
@@ -109,7 +109,7 @@ final class CpCommand implements Callable<Integer> {
         Path to = Path.of(target);
         boolean isInto = isInto(target.endsWith("/"), Files.isDirectory(to), unfinished);
         requireFolder(to, isInto);
-        Download download = new Download(new FileReading(files, transfer.patience()));
+        Download download = new Download(new RemoteFileReader(files, transfer.patience()));
         CopyFromDrive copy = new CopyFromDrive(files, download, tasks);
         for (String source : sources) {
             DrivePath from = drive.path(source);

@@ -22,6 +22,6 @@ interface Destination {
     /** Whether a chunk may go to a further server while one takes long: it does no harm where they are one network. */
     boolean mayOvertake();
 
-    /** A store contract for {@code size} bytes, still zero, at {@link StoreContract#OFFSET}. */
+    /** A store contract for {@code size} bytes, still zero, at {@link StoreRequestBody#OFFSET}. */
     byte[] contract(int size);
 }

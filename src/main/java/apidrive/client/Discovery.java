@@ -25,13 +25,13 @@ final class Discovery {
     }
 
     /** The one network that all of the servers are part of; empty where there is none. */
-    Optional<Network> common(List<ServerUrl> servers) {
-        List<CompletableFuture<Optional<Network>>> questions = servers.stream().map(this::networkOf).toList();
-        List<Optional<Network>> answers = questions.stream().map(CompletableFuture::join).toList();
-        Optional<Network> known = answers.stream().flatMap(Optional::stream).findFirst();
+    Optional<NetworkView> common(List<ServerUrl> servers) {
+        List<CompletableFuture<Optional<NetworkView>>> questions = servers.stream().map(this::networkOf).toList();
+        List<Optional<NetworkView>> answers = questions.stream().map(CompletableFuture::join).toList();
+        Optional<NetworkView> known = answers.stream().flatMap(Optional::stream).findFirst();
         for (int i = 0; i < servers.size() && known.isPresent(); i++) {
             ServerUrl server = servers.get(i);
-            Network first = known.get();
+            NetworkView first = known.get();
             boolean isPart = answers.get(i).map(first::isSameAs).orElseGet(() -> first.lists(server));
             known = isPart ? known : Optional.empty();
         }
@@ -39,8 +39,8 @@ final class Discovery {
     }
 
     /** The network of the server that tells of one first; empty when all have been asked in vain. */
-    CompletableFuture<Optional<Network>> any(Collection<ServerUrl> servers) {
-        CompletableFuture<Optional<Network>> first = new CompletableFuture<>();
+    CompletableFuture<Optional<NetworkView>> any(Collection<ServerUrl> servers) {
+        CompletableFuture<Optional<NetworkView>> first = new CompletableFuture<>();
         AtomicInteger left = new AtomicInteger(servers.size());
         if (servers.isEmpty()) {
             first.complete(Optional.empty());
@@ -56,11 +56,11 @@ final class Discovery {
     }
 
     /** Never fails. */
-    private CompletableFuture<Optional<Network>> networkOf(ServerUrl server) {
+    private CompletableFuture<Optional<NetworkView>> networkOf(ServerUrl server) {
         return http.get(server.network(), MOST_FACTS).thenCompose(facts -> !facts.isSuccess()
-                ? CompletableFuture.completedFuture(Optional.<Network>empty())
+                ? CompletableFuture.completedFuture(Optional.<NetworkView>empty())
                 : list(server, ServerPage.first(server, ""), new ArrayList<>())
-                        .thenApply(list -> Network.of(facts.document(), list)))
+                        .thenApply(list -> NetworkView.of(facts.document(), list)))
                 .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).exceptionally(failure -> Optional.empty());
     }
 

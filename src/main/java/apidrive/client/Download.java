@@ -17,9 +17,9 @@ import java.nio.file.attribute.PosixFileAttributeView;
 final class Download {
     private static final int TAG_DIGITS = 8;  // so that a partial file continues only the version that it belongs to
 
-    private final FileReading reading;
+    private final RemoteFileReader reading;
 
-    Download(FileReading reading) {
+    Download(RemoteFileReader reading) {
         this.reading = reading;
     }
 

@@ -37,7 +37,7 @@ final class DriveCopy {
         if (files.space(source).equals(files.space(target)) && target.path().startsWith(source.path())) {
             throw new CommandFailure(ExitCode.FAILED, "a folder cannot be copied into itself");
         }
-        Answer answer = files.copy(source, target);
+        ServerResponse answer = files.copy(source, target);
         if (answer.problem().filter(IN_PARTS::contains).isEmpty()) {
             DriveFiles.required(target, answer);
             return;

@@ -71,12 +71,12 @@ final class DriveFiles {
 
     private Optional<DriveFile> find(DrivePath path, Set<Problem> absent) throws InterruptedException {
         if (!path.isFolder()) {
-            Answer answer = answer("HEAD", path, "");
+            ServerResponse answer = answer("HEAD", path, "");
             if (answer.status() != NOT_FOUND && answer.status() != FORBIDDEN) {  // a folder may have other rights
                 return Optional.of(file(path, required(path, answer)));
             }
         }
-        Answer answer = answer("GET", path.asFolder(), "?limit=1");
+        ServerResponse answer = answer("GET", path.asFolder(), "?limit=1");
         if (answer.problem().filter(absent::contains).isPresent()) {
             return Optional.empty();
         }
@@ -97,7 +97,7 @@ final class DriveFiles {
         while (after.isPresent()) {
             String query = "?limit=1000&after=" + ServerUrl.encoded(after.get()) + (isRecursive ? "&recursive" : "");
             Document page = required(folder, answer("GET", folder.asFolder(), query)).document();
-            Answer.documents(page, "Entries").stream().map(DriveFile::new).forEach(entries);
+            ServerResponse.documents(page, "Entries").stream().map(DriveFile::new).forEach(entries);
             after = page.text("Next");
         }
     }
@@ -112,7 +112,7 @@ final class DriveFiles {
     }
 
     /** Copies a file or folder. If there is a file at {@code to}, it gets a new version. Returns errors, too. */
-    Answer copy(DrivePath from, DrivePath to) throws InterruptedException {
+    ServerResponse copy(DrivePath from, DrivePath to) throws InterruptedException {
         return transfer("copy", from, to);
     }
 
@@ -125,7 +125,7 @@ final class DriveFiles {
         Optional<String> after = Optional.of("0");
         while (after.isPresent()) {
             Document page = required(top, answer("GET", top, "?trash&limit=1000&after=" + after.get())).document();
-            Answer.documents(page, "Entries").forEach(items);
+            ServerResponse.documents(page, "Entries").forEach(items);
             after = page.text("Next");
         }
     }
@@ -141,22 +141,22 @@ final class DriveFiles {
     }
 
     /** Writes a file, or only checks rights and quota if {@code query} says so. */
-    CompletableFuture<Answer> put(DrivePath path, String query, BodyPublisher body, Map<String, String> fields) {
+    CompletableFuture<ServerResponse> put(DrivePath path, String query, BodyPublisher body, Map<String, String> fields) {
         return http.exchange("PUT", url(path, query), body, fields(fields), MAX_ANSWER_BYTES);
     }
 
     /** Writes a file with the bytes of a stored object. */
-    CompletableFuture<Answer> link(DrivePath path, ChunkId root, Map<String, String> fields) {
+    CompletableFuture<ServerResponse> link(DrivePath path, ChunkId root, Map<String, String> fields) {
         return http.slowExchange("PUT", url(path, "?root=" + root), fields(fields), MAX_ANSWER_BYTES);
     }
 
     /** Reads a file's bytes. */
-    CompletableFuture<Answer> read(DrivePath path, Map<String, String> fields, BodyHandler<byte[]> handler) {
+    CompletableFuture<ServerResponse> read(DrivePath path, Map<String, String> fields, BodyHandler<byte[]> handler) {
         return http.read(url(path, ""), fields(fields), handler);
     }
 
     /** Returns the answer if it is a success. Otherwise throws a {@link CommandFailure} that names the path. */
-    static Answer required(DrivePath path, Answer answer) {
+    static ServerResponse required(DrivePath path, ServerResponse answer) {
         if (answer.status() == BAD_REQUEST && answer.problem().isEmpty()) {
             throw new CommandFailure(ExitCode.FAILED, Table.printable(path.toString()) + ": the web server refuses "
                     + "this path; give the file a name without backslashes and control characters");
@@ -168,7 +168,7 @@ final class DriveFiles {
         return answer;
     }
 
-    private Answer transfer(String verb, DrivePath from, DrivePath to) throws InterruptedException {
+    private ServerResponse transfer(String verb, DrivePath from, DrivePath to) throws InterruptedException {
         String query = "?overwrite&" + verb + "=" + ServerUrl.encoded(to.path());
         if (space(from).equals(space(to))) {
             return answer("POST", from, query);
@@ -177,16 +177,16 @@ final class DriveFiles {
         return await(http.slowExchange("POST", url, fields(Map.of()), MAX_ANSWER_BYTES));
     }
 
-    private Answer answer(String method, DrivePath path, String query) throws InterruptedException {
+    private ServerResponse answer(String method, DrivePath path, String query) throws InterruptedException {
         return await(http.exchange(method, url(path, query), BodyPublishers.noBody(), fields(Map.of()),
                 method.equals("HEAD") ? 0 : MAX_ANSWER_BYTES));
     }
 
-    private Answer await(CompletableFuture<Answer> exchange) throws InterruptedException {
+    private ServerResponse await(CompletableFuture<ServerResponse> exchange) throws InterruptedException {
         try {
             return exchange.get();
         } catch (ExecutionException e) {
-            throw new CommandFailure(ExitCode.FAILED, server + ": " + Outcome.of(e.getCause()).why());
+            throw new CommandFailure(ExitCode.FAILED, server + ": " + RequestFailure.of(e.getCause()).why());
         }
     }
 
@@ -201,7 +201,7 @@ final class DriveFiles {
         return fields;
     }
 
-    private static DriveFile file(DrivePath path, Answer head) {
+    private static DriveFile file(DrivePath path, ServerResponse head) {
         Optional<String> modified = head.headers().firstValue("Last-Modified")
                 .map(date -> ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME).toInstant().toString());
         return new DriveFile(new Document().with("Name", path.name()).with("Kind", "file")

@@ -14,11 +14,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
-import apidrive.manifest.Assembly;
 import apidrive.manifest.ChunkedFile;
 import apidrive.manifest.FileName;
 import apidrive.manifest.Manifest;
 import apidrive.manifest.ManifestReader;
+import apidrive.manifest.PartialFile;
 import apidrive.problem.ProblemException;
 import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
@@ -46,7 +46,7 @@ final class GetCommand implements Callable<Integer> {
     private ReadOptions others;
 
     @Mixin
-    private Transfer transfer;
+    private TransferOptions transfer;
 
     @Override
     public Integer call() throws InterruptedException {
@@ -116,7 +116,7 @@ final class GetCommand implements Callable<Integer> {
         if (!Files.isDirectory(folder)) {
             throw new CommandFailure(ExitCode.FAILED, "there is no folder " + folder);
         }
-        try (Assembly assembly = Assembly.open(manifest, target)) {
+        try (PartialFile assembly = PartialFile.open(manifest, target)) {
             if (assembly.heldChunks() > 0) {
                 transfer.note(target + ": " + assembly.heldChunks() + " of " + manifest.count()
                         + " chunks are there from an interrupted run");
@@ -124,7 +124,7 @@ final class GetCommand implements Callable<Integer> {
             long total = manifest.isSized() ? manifest.length() : (long) manifest.count() * Chunk.MAX_BYTES;
             int fetched;
             try (Progress progress = transfer.progress("get " + target.getFileName(), total, assembly.heldBytes())) {
-                fetched = new Fetching(http, manifest, assembly, others.servers(), transfer, progress)
+                fetched = new ManifestDownload(http, manifest, assembly, others.servers(), transfer, progress)
                         .run(transfer.connections(manifest.places().size()));
                 assembly.finish(force);
             } catch (FileAlreadyExistsException e) {

@@ -59,7 +59,7 @@ final class Http implements Closeable {
     }
 
     /** Sends a BSON document and takes a BSON answer. */
-    CompletableFuture<Answer> post(URI url, BodyPublisher body, int most) {
+    CompletableFuture<ServerResponse> post(URI url, BodyPublisher body, int most) {
         return send(bson(url, body), whole(most));
     }
 
@@ -67,41 +67,41 @@ final class Http implements Closeable {
      * Sends BSON documents one after another. Of a success, {@code sink} gets each document of at most {@code most} bytes
      * as it comes and the answer's body is empty; any other answer has its body.
      */
-    CompletableFuture<Answer> postMany(URI url, BodyPublisher body, int most, DocumentsBody.Sink sink) {
+    CompletableFuture<ServerResponse> postMany(URI url, BodyPublisher body, int most, DocumentsBody.Sink sink) {
         return send(bson(url, body), head -> head.statusCode() == OK ? new DocumentsBody(most, sink)
                 : whole(most).apply(head));
     }
 
-    CompletableFuture<Answer> get(URI url, int most) {
+    CompletableFuture<ServerResponse> get(URI url, int most) {
         return send(request(url, "GET", BodyPublishers.noBody()).header("Accept", Format.JSON_TYPE), whole(most));
     }
 
     /** Sends a JSON document to what a server guards. */
-    CompletableFuture<Answer> administer(String method, URI url, byte[] body, int most) {
+    CompletableFuture<ServerResponse> administer(String method, URI url, byte[] body, int most) {
         return send(request(url, method, BodyPublishers.ofByteArray(body)).header("Content-Type", Format.JSON_TYPE)
                 .header("Accept", Format.JSON_TYPE), whole(most));
     }
 
-    CompletableFuture<Answer> head(URI url) {
+    CompletableFuture<ServerResponse> head(URI url) {
         return send(request(url, "HEAD", BodyPublishers.noBody()), whole(0));
     }
 
     /** An exchange with these fields, whose answer has at most {@code most} bytes. */
-    CompletableFuture<Answer> exchange(String method, URI url, BodyPublisher body, Map<String, String> fields, int most) {
+    CompletableFuture<ServerResponse> exchange(String method, URI url, BodyPublisher body, Map<String, String> fields, int most) {
         HttpRequest.Builder request = request(url, method, body);
         fields.forEach(request::header);
         return send(request, whole(most));
     }
 
     /** An exchange without a body, which the server may answer only after it has read or rewritten whole files. */
-    CompletableFuture<Answer> slowExchange(String method, URI url, Map<String, String> fields, int most) {
+    CompletableFuture<ServerResponse> slowExchange(String method, URI url, Map<String, String> fields, int most) {
         HttpRequest.Builder request = request(url, method, BodyPublishers.noBody());
         fields.forEach(request::header);
         return send(request, whole(most), SLOW_TIMEOUT);
     }
 
     /** A GET with these fields, whose body goes to {@code handler}. */
-    CompletableFuture<Answer> read(URI url, Map<String, String> fields, BodyHandler<byte[]> handler) {
+    CompletableFuture<ServerResponse> read(URI url, Map<String, String> fields, BodyHandler<byte[]> handler) {
         HttpRequest.Builder request = request(url, "GET", BodyPublishers.noBody());
         fields.forEach(request::header);
         return send(request, handler);
@@ -131,12 +131,12 @@ final class Http implements Closeable {
         return head -> new BoundedBody(most, head.headers().firstValueAsLong("Content-Length").orElse(BoundedBody.UNKNOWN));
     }
 
-    private CompletableFuture<Answer> send(HttpRequest.Builder request, BodyHandler<byte[]> handler) {
+    private CompletableFuture<ServerResponse> send(HttpRequest.Builder request, BodyHandler<byte[]> handler) {
         return send(request, handler, timeout);
     }
 
     /** The future may be cancelled, which closes the connection. */
-    private CompletableFuture<Answer> send(HttpRequest.Builder request, BodyHandler<byte[]> handler, Duration limit) {
+    private CompletableFuture<ServerResponse> send(HttpRequest.Builder request, BodyHandler<byte[]> handler, Duration limit) {
         tokens.of(request.build()).ifPresent(text -> request.header("Authorization", "Bearer " + text));
         CompletableFuture<HttpResponse<byte[]>> exchange;
         try {
@@ -144,7 +144,7 @@ final class Http implements Closeable {
         } catch (IllegalArgumentException e) {
             return CompletableFuture.failedFuture(new IOException("no such address can be: " + e.getMessage(), e));
         }
-        CompletableFuture<Answer> answer = new CompletableFuture<>();
+        CompletableFuture<ServerResponse> answer = new CompletableFuture<>();
         Future<?> alarm = timer.schedule(() -> {
             answer.completeExceptionally(new TimeoutException("no whole answer within " + limit.toSeconds() + " s"));
         }, limit.toNanos(), TimeUnit.NANOSECONDS);
@@ -152,7 +152,7 @@ final class Http implements Closeable {
             if (failure != null) {
                 answer.completeExceptionally(failure);
             } else {
-                answer.complete(Answer.of(response.statusCode(), response.headers(), response.body()));
+                answer.complete(ServerResponse.of(response.statusCode(), response.headers(), response.body()));
             }
         });
         answer.whenComplete((done, failure) -> {

@@ -49,6 +49,6 @@ final class NamedServers implements Destination {
 
     @Override
     public byte[] contract(int size) {
-        return StoreContract.of(size, null, null);
+        return StoreRequestBody.of(size, null, null);
     }
 }

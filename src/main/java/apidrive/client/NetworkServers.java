@@ -16,7 +16,7 @@ import apidrive.wire.ChunkId;
  * copies. Where it does not answer the next one gets it, at last the servers that the user named.
  */
 final class NetworkServers implements Destination {
-    private final Network network;
+    private final NetworkView network;
     private final Integer copies;
     private final Integer ack;
     private final List<ServerUrl> servers;
@@ -24,7 +24,7 @@ final class NetworkServers implements Destination {
     private final int listed;
 
     /** What a store wishes for is null where the network's own rule is to hold. */
-    NetworkServers(Network network, List<ServerUrl> named, Integer copies, Integer ack) {
+    NetworkServers(NetworkView network, List<ServerUrl> named, Integer copies, Integer ack) {
         this.network = network;
         this.copies = copies;
         this.ack = ack;
@@ -72,7 +72,7 @@ final class NetworkServers implements Destination {
 
     @Override
     public byte[] contract(int size) {
-        return StoreContract.of(size, copies, ack);
+        return StoreRequestBody.of(size, copies, ack);
     }
 
     private void add(List<Candidate> all, int server, List<Server> states, BitSet having) {

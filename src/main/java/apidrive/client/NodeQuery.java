@@ -28,11 +28,11 @@ record NodeQuery(ServerUrl server, Tokens tokens, Duration timeout) {
     }
 
     Document get(URI url) throws InterruptedException {
-        return get(url, Answer::document);
+        return get(url, ServerResponse::document);
     }
 
     /** {@code reader} may throw {@link ProblemException}. */
-    <T> T get(URI url, Function<Answer, T> reader) throws InterruptedException {
+    <T> T get(URI url, Function<ServerResponse, T> reader) throws InterruptedException {
         return read(answer(http -> http.get(url, MOST_ANSWER)), reader);
     }
 
@@ -43,30 +43,30 @@ record NodeQuery(ServerUrl server, Tokens tokens, Duration timeout) {
     }
 
     void delete(URI url, Map<String, String> fields) throws InterruptedException {
-        read(deletion(url, fields), Answer::status);
+        read(deletion(url, fields), ServerResponse::status);
     }
 
     /** Revokes the token that the request carries. Also succeeds if the token is no longer valid. */
     void revokeToken() throws InterruptedException {
-        Answer answer = deletion(server.api("session"), Map.of());
+        ServerResponse answer = deletion(server.api("session"), Map.of());
         if (!answer.isUnauthorized()) {
-            read(answer, Answer::status);
+            read(answer, ServerResponse::status);
         }
     }
 
-    private Answer deletion(URI url, Map<String, String> fields) throws InterruptedException {
+    private ServerResponse deletion(URI url, Map<String, String> fields) throws InterruptedException {
         return answer(http -> http.exchange("DELETE", url, BodyPublishers.noBody(), fields, MOST_ANSWER));
     }
 
-    private Answer answer(Function<Http, CompletableFuture<Answer>> call) throws InterruptedException {
+    private ServerResponse answer(Function<Http, CompletableFuture<ServerResponse>> call) throws InterruptedException {
         try (Http http = new Http(timeout, tokens)) {
             return call.apply(http).get();
         } catch (ExecutionException e) {
-            throw new CommandFailure(ExitCode.FAILED, server + ": " + Outcome.of(e.getCause()).why());
+            throw new CommandFailure(ExitCode.FAILED, server + ": " + RequestFailure.of(e.getCause()).why());
         }
     }
 
-    private <T> T read(Answer answer, Function<Answer, T> reader) {
+    private <T> T read(ServerResponse answer, Function<ServerResponse, T> reader) {
         if (!answer.isSuccess()) {
             throw new CommandFailure(ExitCode.FAILED, server + ": " + answer.words());
         }

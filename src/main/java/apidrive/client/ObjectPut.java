@@ -70,9 +70,9 @@ final class ObjectPut {
     Done put(Path file, Path journal, Progress progress) throws IOException, InterruptedException {
         long length = Files.size(file);
         String state = length + " " + Files.getLastModifiedTime(file).toMillis();
-        Perseverance perseverance = new Perseverance(patience);
+        RetryPolicy perseverance = new RetryPolicy(patience);
         URI upload = resumed(journal, state);
-        Answer standing = upload == null ? null : standing(upload, perseverance);
+        ServerResponse standing = upload == null ? null : standing(upload, perseverance);
         if (standing == null || !standing.isSuccess()) {
             upload = created(file, length, perseverance);
             Files.deleteIfExists(journal);
@@ -87,7 +87,7 @@ final class ObjectPut {
         }
         progress.advance(offset);
         while (offset < length) {
-            Answer answer = part(file, upload, offset, Math.min(PART_BYTES, length - offset), perseverance);
+            ServerResponse answer = part(file, upload, offset, Math.min(PART_BYTES, length - offset), perseverance);
             long now = offset(answer);
             progress.advance(now - offset);
             if (now > offset) {
@@ -118,7 +118,7 @@ final class ObjectPut {
         }
     }
 
-    private URI created(Path file, long length, Perseverance perseverance) throws IOException, InterruptedException {
+    private URI created(Path file, long length, RetryPolicy perseverance) throws IOException, InterruptedException {
         String type = Files.probeContentType(file);
         String metadata = "filename " + base64(file.getFileName().toString()) + (type == null ? "" : ",filetype " + base64(type))
                 + options.lifetime().map(text -> ",lifetime " + base64(text)).orElse("")
@@ -126,7 +126,7 @@ final class ObjectPut {
         URI url = server.upload(options.query());
         Map<String, String> fields = Map.of("Tus-Resumable", "1.0.0", "Upload-Length", Long.toString(length),
                 "Upload-Metadata", metadata, SecretFile.HEADER, SecretFile.ofUser().readOrCreate());
-        Answer answer = perseverance.answer(server,
+        ServerResponse answer = perseverance.answer(server,
                 () -> http.exchange("POST", url, BodyPublishers.noBody(), fields, MOST_ANSWER));
         if (!answer.isSuccess()) {
             throw new CommandFailure(ExitCode.FAILED, server + ": " + answer.words());
@@ -134,37 +134,37 @@ final class ObjectPut {
         return located(url, answer, "Location");
     }
 
-    private Answer standing(URI upload, Perseverance perseverance) throws InterruptedException {
+    private ServerResponse standing(URI upload, RetryPolicy perseverance) throws InterruptedException {
         return perseverance.answer(server, () -> http.exchange("HEAD", upload, BodyPublishers.noBody(), PROTOCOL, 0));
     }
 
     /** The answer to a part; where that was none, or the upload stands elsewhere, the answer that tells where. */
-    private Answer part(Path file, URI upload, long offset, long length, Perseverance perseverance)
+    private ServerResponse part(Path file, URI upload, long offset, long length, RetryPolicy perseverance)
             throws IOException, InterruptedException {
-        Outcome outcome;
+        RequestFailure outcome;
         try {
-            Answer answer = http.exchange("PATCH", upload, body(file, offset, length), Map.of("Tus-Resumable", "1.0.0",
+            ServerResponse answer = http.exchange("PATCH", upload, body(file, offset, length), Map.of("Tus-Resumable", "1.0.0",
                     "Upload-Offset", Long.toString(offset), "Content-Type", "application/offset+octet-stream"), MOST_ANSWER).get();
             if (answer.isSuccess()) {
                 return answer;
             }
             outcome = answer.status() == LOCKED || answer.status() == OFFSET_MISMATCH
-                    ? new Outcome(Outcome.Kind.BUSY, answer.words(), Optional.of(LOCKED_PAUSE)) : Outcome.of(answer);
+                    ? new RequestFailure(RequestFailure.Kind.BUSY, answer.words(), Optional.of(LOCKED_PAUSE)) : RequestFailure.of(answer);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof UncheckedIOException unreadable) {
                 throw unreadable.getCause();
             }
-            outcome = Outcome.of(e.getCause());
+            outcome = RequestFailure.of(e.getCause());
         }
         perseverance.pause(server, outcome);
-        Answer standing = standing(upload, perseverance);
+        ServerResponse standing = standing(upload, perseverance);
         if (!standing.isSuccess()) {
             throw new CommandFailure(ExitCode.INCOMPLETE, server + ": the upload is gone; the same command begins it anew");
         }
         return standing;
     }
 
-    private Done done(URI upload, Answer answer, long length, Path file, Path journal)
+    private Done done(URI upload, ServerResponse answer, long length, Path file, Path journal)
             throws IOException, InterruptedException {
         URI url = located(server.upload(""), answer, "Object-Location");
         String path = url.getPath();
@@ -174,7 +174,7 @@ final class ObjectPut {
         if (options.isPrivate()) {  // the object has the digest of the encrypted bytes, so the caller has to compare
             return new Done(root, url, length, sha256, answer.headers().firstValue(KEY), upload);
         }
-        Answer object = new Perseverance(patience).answer(server, () -> http.head(url));
+        ServerResponse object = new RetryPolicy(patience).answer(server, () -> http.head(url));
         if (!object.headers().firstValue("ETag").orElse("").equals('"' + sha256 + '"')) {
             Files.delete(journal);
             throw new CommandFailure(ExitCode.FAILED, "the object is not the file: it was changed meanwhile, or the server took other bytes");
@@ -182,13 +182,13 @@ final class ObjectPut {
         return new Done(root, url, length, sha256, Optional.empty(), upload);
     }
 
-    private long offset(Answer answer) {
+    private long offset(ServerResponse answer) {
         return answer.headers().firstValueAsLong("Upload-Offset")
                 .orElseThrow(() -> new CommandFailure(ExitCode.FAILED, server + ": it does not tell where the upload stands"));
     }
 
     /** Where a server points to, which has to be itself. */
-    private URI located(URI from, Answer answer, String field) {
+    private URI located(URI from, ServerResponse answer, String field) {
         try {
             URI url = from.resolve(answer.headers().firstValue(field).orElseThrow());
             if (url.toString().startsWith(server + "/")) {

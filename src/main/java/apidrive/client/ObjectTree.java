@@ -74,7 +74,7 @@ final class ObjectTree {
         String complaint = "";
         for (ServerUrl server : servers) {
             try {
-                Answer answer = new Perseverance(patience).answer(server, () -> http.get(server.chunk(id), Chunk.MAX_BYTES));
+                ServerResponse answer = new RetryPolicy(patience).answer(server, () -> http.get(server.chunk(id), Chunk.MAX_BYTES));
                 if (answer.isSuccess()) {
                     return answer.body();
                 }

@@ -37,11 +37,11 @@ final class PutCommand implements Callable<Integer> {
     private static final int USUAL_COPIES = 3;
 
     /** Where all files go; {@code network} is empty where the servers named are none. */
-    private record Course(Optional<Network> network, Destination destination) {
+    private record Course(Optional<NetworkView> network, Destination destination) {
     }
 
     /** A file that is stored. */
-    private record Done(Path file, Path manifestPath, Manifest manifest, Storing storing, Duration took) {
+    private record Done(Path file, Path manifestPath, Manifest manifest, ManifestUpload storing, Duration took) {
     }
 
     @Spec
@@ -86,7 +86,7 @@ final class PutCommand implements Callable<Integer> {
     private String tokenFile;
 
     @Mixin
-    private Transfer transfer;
+    private TransferOptions transfer;
 
     private Course course;
 
@@ -154,7 +154,7 @@ final class PutCommand implements Callable<Integer> {
     }
 
     private Course course(Http http, List<ServerUrl> named, Integer acknowledged) {
-        Optional<Network> network = direct ? Optional.empty() : new Discovery(http).common(named);
+        Optional<NetworkView> network = direct ? Optional.empty() : new Discovery(http).common(named);
         return new Course(network, network.<Destination>map(known -> inNetwork(known, named, acknowledged))
                 .orElseGet(() -> onNamed(named)));
     }
@@ -167,7 +167,7 @@ final class PutCommand implements Callable<Integer> {
         }
     }
 
-    private Destination inNetwork(Network network, List<ServerUrl> named, Integer acknowledged) {
+    private Destination inNetwork(NetworkView network, List<ServerUrl> named, Integer acknowledged) {
         if (copies != null && copies > DriveRequest.MOST_COPIES) {
             throw new ParameterException(spec.commandLine(), "--copies is at most " + DriveRequest.MOST_COPIES
                     + " in a network; --direct stores on more servers");
@@ -182,7 +182,7 @@ final class PutCommand implements Callable<Integer> {
         return usesLogin ? new GatewayServer(named.get(0), all) : all;
     }
 
-    private int wanted(Network network) {
+    private int wanted(NetworkView network) {
         return copies == null ? network.copies() : copies;
     }
 
@@ -206,10 +206,10 @@ final class PutCommand implements Callable<Integer> {
         try (ChunkedFile source = ChunkedFile.open(file);
              PutJournal journal = PutJournal.open(journalPath, destination.servers().stream().map(ServerUrl::toString).toList(),
                      source.count(), Instant.now())) {
-            Storing storing;
+            ManifestUpload storing;
             Manifest manifest;
             try (Progress progress = transfer.progress("put " + file.getFileName(), source.length(), 0)) {
-                storing = new Storing(http, destination, transfer.patience(), progress);
+                storing = new ManifestUpload(http, destination, transfer.patience(), progress);
                 manifest = storing.run(source, file.getFileName().toString(), journal,
                         transfer.connections(destination.servers().size()));
             }
@@ -224,10 +224,10 @@ final class PutCommand implements Callable<Integer> {
     }
 
     private void tell(Done done, Report report) {
-        Optional<Network> network = course.network();
+        Optional<NetworkView> network = course.network();
         int times = network.map(this::wanted).orElse(course.destination().acknowledgements());
         Manifest manifest = done.manifest();
-        Storing storing = done.storing();
+        ManifestUpload storing = done.storing();
         if (storing.fewer() > 0) {
             transfer.note("warning: " + storing.fewer() + " of " + manifest.count() + " chunks have fewer copies than "
                     + times + ": servers gave the same chunk different ids, which one entry cannot name");
@@ -237,7 +237,7 @@ final class PutCommand implements Callable<Integer> {
                 .orElse(" chunks stored " + times + (times == 1 ? " time in " : " times in "));
         report.done(new Document().with("File", done.file().toString()).with("Manifest", done.manifestPath().toString())
                 .with("Bytes", manifest.length()).with("Chunks", manifest.count())
-                .with("Network", network.map(Network::name).orElse(null)).with("Copies", times)
+                .with("Network", network.map(NetworkView::name).orElse(null)).with("Copies", times)
                 .with("FewestHolders", storing.fewest())
                 .with("CopiesStoredBefore", storing.recalled()).with("ChunksWithFewerCopies", storing.fewer())
                 .with("Seconds", done.took().toNanos() / 1e9), done.file() + ": " + Progress.bytes(manifest.length()) + " in "

@@ -5,7 +5,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The options of commands that read the chunks of a manifest. */
-final class ReadOptions extends OtherServers {
+final class ReadOptions extends ExtraServerOptions {
     @Option(names = "--token-file", paramLabel = "FILE", description = "File with a token to use instead of your "
             + "login; - reads it from standard input. Only the servers of --server get it.")
     private String tokenFile;

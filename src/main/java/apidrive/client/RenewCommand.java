@@ -26,7 +26,7 @@ final class RenewCommand implements Callable<Integer> {
     private ReadOptions others;
 
     @Mixin
-    private Transfer transfer;
+    private TransferOptions transfer;
 
     @Override
     public Integer call() throws InterruptedException {
@@ -43,10 +43,10 @@ final class RenewCommand implements Callable<Integer> {
     }
 
     private void renew(Manifest manifest, Http http, Report report) throws IOException, InterruptedException {
-        Renewal renewal;
+        LeaseRenewer renewal;
         long named = IntStream.range(0, manifest.count()).mapToLong(order -> manifest.placesOf(order).length).sum();
         try (Progress progress = transfer.counting("renew " + manifest.name(), named)) {
-            renewal = new Renewal(http, manifest, others.servers(), transfer, progress);
+            renewal = new LeaseRenewer(http, manifest, others.servers(), transfer, progress);
             renewal.run(transfer.connections(manifest.places().size()));
         }
         String until = renewal.earliest().map(Instant::toString).orElse("");

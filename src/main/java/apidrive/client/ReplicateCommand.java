@@ -66,10 +66,10 @@ final class ReplicateCommand implements Callable<Integer> {
     private boolean isVerbose;
 
     @Mixin
-    private OtherServers others;
+    private ExtraServerOptions others;
 
     @Mixin
-    private Transfer transfer;
+    private TransferOptions transfer;
 
     @Override
     public Integer call() throws InterruptedException {
@@ -123,9 +123,9 @@ final class ReplicateCommand implements Callable<Integer> {
     /** What it cannot list to the end it fails with, so that nobody takes a part for the whole. */
     private void replicate(NodeQuery query, Ways ways, Report report) throws InterruptedException {
         ServerUrl server = query.server();
-        ReplicationTally tally = new ReplicationTally(server.toString(), copies);
+        ReplicationResult tally = new ReplicationResult(server.toString(), copies);
         long kept = query.get(server.slots()).number("Used").orElse(0);
-        KeptChunks pages = new KeptChunks(query);
+        ServerChunkList pages = new ServerChunkList(query);
         try (Progress progress = transfer.counting("replicate " + server, kept)) {
             for (Optional<Manifest> page = pages.next(); page.isPresent(); page = pages.next()) {
                 if (page.get().count() > 0) {
@@ -145,7 +145,7 @@ final class ReplicateCommand implements Callable<Integer> {
         List<Manifest> files = new ArrayList<>(ManifestReader.read(Files.newInputStream(path)));
         boolean isChanged = false;
         for (int i = 0; i < files.size(); i++) {
-            Replication replication = replicate(files.get(i), ways, report);
+            Replicator replication = replicate(files.get(i), ways, report);
             isChanged |= replication.renamed().isPresent();
             files.set(i, replication.renamed().orElse(files.get(i)));
         }
@@ -155,20 +155,20 @@ final class ReplicateCommand implements Callable<Integer> {
         }
     }
 
-    private Replication replicate(Manifest manifest, Ways ways, Report report) throws InterruptedException {
+    private Replicator replicate(Manifest manifest, Ways ways, Report report) throws InterruptedException {
         long named = IntStream.range(0, manifest.count()).mapToLong(order -> manifest.placesOf(order).length).sum();
-        Replication replication;
+        Replicator replication;
         try (Progress progress = transfer.counting("replicate " + manifest.name(), named)) {
             replication = replicate(manifest, ways, progress, true);
         }
-        ReplicationTally tally = new ReplicationTally(manifest.name(), copies);
+        ReplicationResult tally = new ReplicationResult(manifest.name(), copies);
         tally.add(replication);
         tally.tell(report);
         return replication;
     }
 
-    private Replication replicate(Manifest manifest, Ways ways, Progress progress, boolean warns) throws InterruptedException {
-        Replication replication = new Replication(ways.reading(), ways.writing(), manifest, copies, others.servers(), transfer,
+    private Replicator replicate(Manifest manifest, Ways ways, Progress progress, boolean warns) throws InterruptedException {
+        Replicator replication = new Replicator(ways.reading(), ways.writing(), manifest, copies, others.servers(), transfer,
                 progress);
         if (warns && replication.servers() < copies) {
             transfer.note("warning: " + copies + " copies are wanted but only " + replication.servers()

@@ -22,11 +22,11 @@ final class Report {
         void run() throws IOException, InterruptedException;
     }
 
-    private final Transfer transfer;
+    private final TransferOptions transfer;
     private final List<Object> files = new ArrayList<>();
     private int exitCode = ExitCode.DONE;
 
-    Report(Transfer transfer) {
+    Report(TransferOptions transfer) {
         this.transfer = transfer;
     }
 

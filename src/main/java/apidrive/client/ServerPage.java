@@ -14,7 +14,7 @@ record ServerPage(List<Document> servers, Optional<String> next) {
     private static final String FIRST = "?limit=10000";  // the most that a server puts on a page
 
     /** Throws MALFORMED. */
-    static ServerPage of(Answer answer) {
+    static ServerPage of(ServerResponse answer) {
         Matcher next = NEXT.matcher(answer.headers().firstValue("Link").orElse(""));
         return new ServerPage(answer.format().readDocuments(answer.body()), next.find() ? Optional.of(next.group(1)) : Optional.empty());
     }

@@ -36,7 +36,7 @@ final class SharesCommand implements Callable<Integer> {
         Optional<String> query = Optional.of("");
         while (query.isPresent()) {
             Document page = options.authenticated().get(options.server().api(route + query.get()));
-            for (Document share : Answer.documents(page, "Entries")) {
+            for (Document share : ServerResponse.documents(page, "Entries")) {
                 spec.commandLine().getOut().println(isJson ? Table.json(share) : line(share));
             }
             query = page.get("Next").map(next -> "?after=" + ServerUrl.encoded(next.toString()));

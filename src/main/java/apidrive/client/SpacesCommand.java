@@ -33,7 +33,7 @@ final class SpacesCommand implements Callable<Integer> {
         if (!isJson) {
             out.printf(ROW, "FILES", "VERSIONS", "TRASH", "QUOTA", "PATH");
         }
-        for (Document space : Answer.documents(account, "Spaces")) {
+        for (Document space : ServerResponse.documents(account, "Spaces")) {
             if (isJson) {
                 out.println(Table.json(space));
             } else {

@@ -44,7 +44,7 @@ final class Upload {
             progress.advance(size);
             return true;
         }
-        DriveFiles.required(target, new Perseverance(patience).answer(files.server(), () ->
+        DriveFiles.required(target, new RetryPolicy(patience).answer(files.server(), () ->
                 files.put(target, "?check&size=" + size, BodyPublishers.noBody(), Map.of())));
         putResumably(source, target, progress);
         return true;
@@ -61,7 +61,7 @@ final class Upload {
         ObjectPut.Done object = upload.put(source, journal, progress);
         Map<String, String> fields = fields(source, object.sha256());
         object.key().ifPresent(key -> fields.put(ObjectPut.KEY, key));
-        Answer answer = new Perseverance(patience).answer(files.server(), () ->
+        ServerResponse answer = new RetryPolicy(patience).answer(files.server(), () ->
                 files.link(target, object.root(), fields));
         if (answer.isSuccess() || answer.problem().filter(Problem.DIGEST_MISMATCH::equals).isPresent()) {
             Files.delete(journal);
@@ -77,8 +77,8 @@ final class Upload {
         Map<String, String> fields = fields(source, FileDigest.of(source));
         BodyPublisher body = BodyPublishers.ofFile(source);
         try {
-            Answer answer = files.put(target, "", body, fields).get();
-            if (!answer.isSuccess() && Perseverance.passes(Outcome.of(answer))) {
+            ServerResponse answer = files.put(target, "", body, fields).get();
+            if (!answer.isSuccess() && RetryPolicy.passes(RequestFailure.of(answer))) {
                 return false;
             }
             DriveFiles.required(target, answer);

@@ -47,7 +47,7 @@ final class VerifyCommand implements Callable<Integer> {
     private ReadOptions others;
 
     @Mixin
-    private Transfer transfer;
+    private TransferOptions transfer;
 
     @Override
     public Integer call() throws InterruptedException {
@@ -67,10 +67,10 @@ final class VerifyCommand implements Callable<Integer> {
     }
 
     private void verify(Manifest manifest, Http http, Report report) throws IOException, InterruptedException {
-        Census census;
+        ReplicaCounter census;
         long named = IntStream.range(0, manifest.count()).mapToLong(order -> manifest.placesOf(order).length).sum();
         try (Progress progress = transfer.counting("verify " + manifest.name(), named)) {
-            census = new Census(http, manifest, deep, others.servers(), transfer, progress);
+            census = new ReplicaCounter(http, manifest, deep, others.servers(), transfer, progress);
             census.run(Placement.MAX_RANKED, transfer.connections(manifest.places().size()));
         }
         Map<Integer, Integer> histogram = new TreeMap<>();
@@ -81,7 +81,7 @@ final class VerifyCommand implements Callable<Integer> {
         report.done(document(manifest, census, histogram, worst), text(manifest, census, histogram, worst), code);
     }
 
-    private Document document(Manifest manifest, Census census, Map<Integer, Integer> histogram, List<Integer> worst) {
+    private Document document(Manifest manifest, ReplicaCounter census, Map<Integer, Integer> histogram, List<Integer> worst) {
         List<Document> counts = new ArrayList<>();
         histogram.forEach((live, chunks) -> counts.add(new Document().with("Copies", live).with("Chunks", chunks)));
         return new Document().with("File", manifest.name()).with("Chunks", manifest.count()).with("Wanted", copies)
@@ -93,7 +93,7 @@ final class VerifyCommand implements Callable<Integer> {
                         .with("Live", count.live()).with("Missing", count.missing())).toList());
     }
 
-    private String text(Manifest manifest, Census census, Map<Integer, Integer> histogram, List<Integer> worst) {
+    private String text(Manifest manifest, ReplicaCounter census, Map<Integer, Integer> histogram, List<Integer> worst) {
         StringBuilder text = new StringBuilder(manifest.name() + ": " + manifest.count() + " chunks");
         histogram.forEach((live, chunks) -> text.append(String.format("%n  %d with %d live %s", chunks, live,
                 live == 1 ? "copy" : "copies")));

@@ -135,11 +135,11 @@ final class ConfigReader {
     }
 
     private NodeConfig.Doors doors(int port) {
-        Set<DoorName> open = EnumSet.noneOf(DoorName.class);
+        Set<ProtocolName> open = EnumSet.noneOf(ProtocolName.class);
         if (!settings.text(DOORS).equals(NONE)) {
             parts(DOORS).forEach(text -> open.addAll(named(DOORS, text)));
         }
-        Map<Integer, Set<DoorName>> ports = new TreeMap<>();
+        Map<Integer, Set<ProtocolName>> ports = new TreeMap<>();
         for (String text : parts(PORT_DOORS)) {
             Matcher rule = PORT_DOOR.matcher(text);
             int number = rule.matches() ? Integer.parseInt(rule.group(1)) : 0;
@@ -148,7 +148,7 @@ final class ConfigReader {
             } else if (number == port) {
                 faults.add(name(PORT_DOORS) + " must not name " + name(PORT) + ", by which other nodes come");
             } else {
-                ports.computeIfAbsent(number, none -> EnumSet.noneOf(DoorName.class)).addAll(named(PORT_DOORS, rule.group(2)));
+                ports.computeIfAbsent(number, none -> EnumSet.noneOf(ProtocolName.class)).addAll(named(PORT_DOORS, rule.group(2)));
             }
         }
         return new NodeConfig.Doors(open, ports, flag(SOS_STRICT), new NodeConfig.Dtfc(flag(DTFC_HTTPS), flag(DTFC_DELETED_STAYS),
@@ -199,8 +199,8 @@ final class ConfigReader {
         return List.copyOf(rules);
     }
 
-    private Set<DoorName> named(Setting setting, String text) {
-        Set<DoorName> doors = DoorName.named(text);
+    private Set<ProtocolName> named(Setting setting, String text) {
+        Set<ProtocolName> doors = ProtocolName.named(text);
         if (doors.isEmpty()) {
             faults.add(name(setting) + ": there is no way in called " + text);
         }

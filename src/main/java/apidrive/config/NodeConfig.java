@@ -105,7 +105,7 @@ public record NodeConfig(
      * @param ports     those that are all there is on a port
      * @param sosStrict whether an SOS id of 40 hexadecimal digits is only ever that of its bytes
      */
-    public record Doors(Set<DoorName> open, Map<Integer, Set<DoorName>> ports, boolean sosStrict, Dtfc dtfc) {
+    public record Doors(Set<ProtocolName> open, Map<Integer, Set<ProtocolName>> ports, boolean sosStrict, Dtfc dtfc) {
     }
 
     /**

@@ -61,7 +61,7 @@ final class Change {
         return addedBytes;
     }
 
-    void addContent(int space, Draft draft) throws SQLException {
+    void addContent(int space, VersionDraft draft) throws SQLException {
         FileRows.insertContent(connection, space, draft, now);
         addedBytes += draft.object().size();
     }
@@ -117,7 +117,7 @@ final class Change {
      * Writes a new file, or a new version of one that exists. If the name belongs to a file that the caller may not
      * see, writes a new file with a number in its name. Throws FORBIDDEN, and what {@code condition} throws.
      */
-    Written write(Found folder, String key, Draft draft, Precondition condition) throws SQLException {
+    WrittenVersion write(Found folder, String key, VersionDraft draft, Precondition condition) throws SQLException {
         Optional<EntryRows.Locked> existing = EntryRows.lock(connection, folder.space(), folder.last(), key);
         if (existing.isPresent()) {
             Rights rights = folder.inherited().has(Right.CHANGE) ? folder.inherited()
@@ -125,7 +125,7 @@ final class Change {
             if (rights.has(Right.SEE)) {
                 condition.require(current(folder.space(), existing.get(), key).map(FileRows.Stored::version));
                 rights.require(folder.path(), Right.CHANGE);
-                return new Written(replace(folder, existing.get(), draft), false);
+                return new WrittenVersion(replace(folder, existing.get(), draft), false);
             }
         }
         folder.require(Right.ADD);
@@ -134,7 +134,7 @@ final class Change {
         Optional<Long> created = EntryRows.insertFile(connection, folder.space(), folder.last(),
                 existing.isPresent() ? freeName(folder, key) : key, caller.uploader(folder.path()),
                 new FileRows.Stored(version, draft.content()));
-        return created.isPresent() ? new Written(version, true)
+        return created.isPresent() ? new WrittenVersion(version, true)
                 : write(folder, key, draft, condition);  // another transaction created it meanwhile
     }
 
@@ -164,7 +164,7 @@ final class Change {
         }
     }
 
-    private FileVersion replace(Found folder, EntryRows.Locked file, Draft draft) throws SQLException {
+    private FileVersion replace(Found folder, EntryRows.Locked file, VersionDraft draft) throws SQLException {
         FileVersion version = draft.version(file.version().orElseThrow() + 1, now);
         FileRows.insertVersion(connection, folder.space(), file.entry(), new FileRows.Stored(version, draft.content()));
         EntryRows.setVersion(connection, folder.space(), file.entry(), version);

@@ -3,7 +3,7 @@ package apidrive.directory;
 import java.util.List;
 import java.util.UUID;
 
-import apidrive.object.KeptObjects;
+import apidrive.object.PinnedObjects;
 import apidrive.sql.Database;
 import apidrive.sql.Instants;
 import apidrive.sql.Sql;
@@ -11,7 +11,7 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.Digest;
 
 /** The stored contents of all files, including older versions and files in the trash. Thread-safe. */
-public final class Contents implements KeptObjects {
+public final class Contents implements PinnedObjects {
     private static final String AFTER = """
             SELECT content, root, stored_at FROM apidrive.content WHERE content > ? ORDER BY content LIMIT ?""";
     private static final String PATH = """

@@ -75,7 +75,7 @@ public final class Directory {
         return database.inTransactionByIndex(connection -> {
             Found found = PathLookup.find(connection, path, caller);
             if (found.isVisible()) {
-                condition.require(Optional.of(Reading.current(connection, found).version()));
+                condition.require(Optional.of(FileLookup.current(connection, found).version()));
                 found.require(Right.CHANGE);
             } else {
                 found.require(Right.ADD);
@@ -91,7 +91,7 @@ public final class Directory {
     }
 
     /** Writes a file, and creates the folders that are missing. */
-    public Written put(FilePath path, Caller caller, Precondition condition, Draft draft) {
+    public WrittenVersion put(FilePath path, Caller caller, Precondition condition, VersionDraft draft) {
         requireFile(path);
         if (path.isPublic() == draft.encrypted().isPresent()) {
             throw new IllegalArgumentException("contents have a key in private spaces, and only there");
@@ -99,7 +99,7 @@ public final class Directory {
         return change(path, false, caller, change -> {
             Found folder = change.folder(path.parent());
             change.addContent(folder.space(), draft);
-            Written written = change.write(folder, path.key(), draft, condition);
+            WrittenVersion written = change.write(folder, path.key(), draft, condition);
             change.log(folder.space(), "write", path.toString());
             return written;
         });
@@ -177,7 +177,7 @@ public final class Directory {
             } else if (existing.get().entry() != source.entry()) {
                 requireOverwrite(wanted, isOverwrite);
                 source.require(Right.READ, Right.DELETE);
-                change.write(folder, wanted.key(), Draft.of(source.current().orElseThrow()), Precondition.NONE);
+                change.write(folder, wanted.key(), VersionDraft.of(source.current().orElseThrow()), Precondition.NONE);
                 change.delete(source.space(), source.entry());
             }
             change.log(folder.space(), "move", from + " → " + wanted);
@@ -198,15 +198,15 @@ public final class Directory {
             boolean isOverwrite) {
         FilePath wanted = destination(from, to);
         return change(from, false, caller, change -> {
-            Found source = Reading.requireRead(change.connection(), from, caller);
+            Found source = FileLookup.requireRead(change.connection(), from, caller);
             Found folder = change.destinationFolder(wanted);
             if (from.isFolder()) {
                 folder.require(Right.ADD);
                 FolderRows.copy(change, source, folder, wanted, caller);
             } else {
-                condition.require(Optional.of(Reading.current(change.connection(), source).version()));
-                FileRows.Stored copied = Reading.version(change.connection(), source, version);
-                change.write(folder, wanted.key(), Draft.of(copied), existing -> {
+                condition.require(Optional.of(FileLookup.current(change.connection(), source).version()));
+                FileRows.Stored copied = FileLookup.version(change.connection(), source, version);
+                change.write(folder, wanted.key(), VersionDraft.of(copied), existing -> {
                     if (existing.isPresent()) {
                         requireOverwrite(wanted, isOverwrite);
                     }

@@ -11,7 +11,7 @@ import java.util.UUID;
 
 import apidrive.peer.PeerClient;
 import apidrive.peer.PeerRoute;
-import apidrive.repair.Network;
+import apidrive.repair.ClusterView;
 import apidrive.sql.Database;
 import apidrive.sql.Instants;
 import apidrive.sql.Sql;
@@ -60,10 +60,10 @@ public final class DumpList implements PeerRoute {
     }
 
     private final Database database;
-    private final Network network;
+    private final ClusterView network;
     private final PeerClient client;
 
-    public DumpList(Database database, Network network, PeerClient client) {
+    public DumpList(Database database, ClusterView network, PeerClient client) {
         this.database = database;
         this.network = network;
         this.client = client;

@@ -41,7 +41,7 @@ public record FilePath(String space, List<String> keys) {
         return new FilePath(space, keys);
     }
 
-    /** Throws MALFORMED if a file or folder cannot have this name. {@link Walk} uses U+10FFFF as an upper bound. */
+    /** Throws MALFORMED if a file or folder cannot have this name. {@link FolderWalk} uses U+10FFFF as an upper bound. */
     private static void requireName(String name) {
         if (name.equals(".") || name.equals("..")) {
             throw MALFORMED.because("'" + name + "' cannot be the name of a file or folder");

@@ -100,7 +100,7 @@ final class FileRows {
     }
 
     /** Throws BUSY if another content has the pin: of a billion random pins, two may be equal. */
-    static void insertContent(Connection connection, int space, Draft draft, Instant now) throws SQLException {
+    static void insertContent(Connection connection, int space, VersionDraft draft, Instant now) throws SQLException {
         UUID pin = draft.content();
         StoredObject object = draft.object();
         HexFormat hex = HexFormat.of();

@@ -122,7 +122,7 @@ public final class HifadhiSpace {
      * Writes a file and its mode in one transaction. An override deletes the old file with its versions and shares, so
      * old rights never open new bytes, nor new rights old bytes. Throws FILE_EXISTS and QUOTA_EXCEEDED.
      */
-    public Written put(Target target, Draft draft, Caller caller) {
+    public WrittenVersion put(Target target, VersionDraft draft, Caller caller) {
         FilePath path = target.path();
         StoredObject bytes = draft.object();
         StoredObject labelled = new StoredObject(bytes.root(), bytes.size(), bytes.digests(), target.label());
@@ -130,7 +130,7 @@ public final class HifadhiSpace {
             PathLookup.Found folder = change.folder(path.parent());
             folder.rights().require(path, Right.ADD, Right.DELETE);
             change.addContent(folder.space(), draft);
-            FileVersion version = new Draft(draft.content(), labelled, draft.encrypted(), draft.metadata())
+            FileVersion version = new VersionDraft(draft.content(), labelled, draft.encrypted(), draft.metadata())
                     .version(1, change.now());
             boolean isNew = true;
             while (EntryRows.insertFile(change.connection(), folder.space(), folder.last(), path.key(), null,
@@ -143,7 +143,7 @@ public final class HifadhiSpace {
                 Shares.insert(change, new Shares.Grant(path, READ, Optional.empty()), Subjects.EVERYBODY,
                         Optional.empty(), caller);
             }
-            return new Written(version, isNew);
+            return new WrittenVersion(version, isNew);
         });
     }
 

@@ -6,8 +6,8 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 import apidrive.access.Argon2Hash;
+import apidrive.access.LoginThrottle;
 import apidrive.access.Secret;
-import apidrive.access.SignInLock;
 import apidrive.sql.Database;
 import apidrive.sql.Sql;
 
@@ -35,11 +35,11 @@ public final class Links {
     }
 
     private final Database database;
-    private final SignInLock lock;
+    private final LoginThrottle lock;
 
     public Links(Database database, InstantSource clock) {
         this.database = database;
-        this.lock = new SignInLock(database, clock);
+        this.lock = new LoginThrottle(database, clock);
     }
 
     /**

@@ -53,13 +53,13 @@ public final class Listing {
     /** Returns a version of a file that the caller may read; the current one if {@code version} is empty. */
     public FileVersion open(FilePath file, Caller caller, Optional<Integer> version) {
         return database.inTransactionByIndex(connection ->
-                Reading.version(connection, Reading.requireRead(connection, file, caller), version).version());
+                FileLookup.version(connection, FileLookup.requireRead(connection, file, caller), version).version());
     }
 
     /** Returns the current version of a file that the caller may see. Use {@link #open} to read its bytes. */
     public FileVersion describe(FilePath file, Caller caller) {
         return database.inTransactionByIndex(connection ->
-                Reading.current(connection, PathLookup.require(connection, file, caller)).version());
+                FileLookup.current(connection, PathLookup.require(connection, file, caller)).version());
     }
 
     /** Checks that a file or folder exists, and that the caller has these rights to it. */
@@ -96,7 +96,7 @@ public final class Listing {
         if (!found.exists() || !found.inherited().has(Right.SEE)) {
             return new Page(List.of(), Optional.empty());
         }
-        Walk walk = new Walk(connection, found.space(), question.limit(), question.isRecursive());
+        FolderWalk walk = new FolderWalk(connection, found.space(), question.limit(), question.isRecursive());
         walk.read(found.last(), above, question.prefix().substring(slash), rest(question.after(), above));
         return walk.page();
     }

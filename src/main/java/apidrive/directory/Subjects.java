@@ -19,7 +19,7 @@ public final class Subjects {
         return "account " + id;
     }
 
-    /** An IPv4 address or an IPv6 /64 network, written as {@link ClientAddresses#client} does. */
+    /** An IPv4 address or an IPv6 /64 network, written as {@link apidrive.access.ClientAddresses#client} does. */
     public static String address(String client) {
         return "address " + client;
     }

@@ -118,7 +118,7 @@ public final class Trash {
     }
 
     /**
-     * Moves a locked entry to the trash until {@code endsAt}, when {@link Cleaning} deletes it with everything in it.
+     * Moves a locked entry to the trash until {@code endsAt}, when {@link TrashCleanupJob} deletes it with everything in it.
      */
     static void add(Change change, Change.Target target, Instant endsAt) throws SQLException {
         Connection connection = change.connection();

@@ -16,7 +16,6 @@ import java.util.function.Supplier;
 
 import apidrive.directory.Caller;
 import apidrive.directory.Directory;
-import apidrive.directory.Draft;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Listing;
@@ -24,19 +23,20 @@ import apidrive.directory.Precondition;
 import apidrive.directory.PrivateContent;
 import apidrive.directory.SpaceSettings;
 import apidrive.directory.Spaces;
-import apidrive.directory.Written;
+import apidrive.directory.VersionDraft;
+import apidrive.directory.WrittenVersion;
 import apidrive.manifest.Label;
 import apidrive.manifest.StoredObject;
-import apidrive.object.Condition;
 import apidrive.object.ContentEncoding;
 import apidrive.object.ContentKey;
-import apidrive.object.Keeper;
-import apidrive.object.ObjectClaim;
+import apidrive.object.ObjectCommitter;
+import apidrive.object.ObjectPinner;
 import apidrive.object.ObjectReader;
 import apidrive.object.ObjectWriter;
 import apidrive.object.OpenObject;
+import apidrive.object.StorePreconditions;
 import apidrive.problem.ProblemException;
-import apidrive.repair.Wish;
+import apidrive.repair.WriteConcern;
 import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 
@@ -49,8 +49,8 @@ public final class Files {
      * @param condition condition on the bytes
      * @param admission runs before each chunk is stored, and throws if the client exceeds its limits
      */
-    public record Upload(InputStream bytes, long length, Label label, Map<String, String> metadata, Condition condition,
-            Wish wish, Runnable admission) {
+    public record Upload(InputStream bytes, long length, Label label, Map<String, String> metadata, StorePreconditions condition,
+            WriteConcern wish, Runnable admission) {
     }
 
     /**
@@ -68,10 +68,10 @@ public final class Files {
     private final Directory directory;
     private final Listing listing;
     private final ObjectWriter writer;
-    private final ObjectClaim claim;
+    private final ObjectPinner claim;
     private final ObjectReader reader;
 
-    public Files(Directory directory, Listing listing, ObjectWriter writer, ObjectClaim claim, ObjectReader reader) {
+    public Files(Directory directory, Listing listing, ObjectWriter writer, ObjectPinner claim, ObjectReader reader) {
         this.directory = directory;
         this.listing = listing;
         this.writer = writer;
@@ -83,7 +83,7 @@ public final class Files {
      * Writes a file, and returns when its bytes and its name are durable. After a failure the file is unchanged. Throws
      * what {@link Directory#put} throws, DIGEST_MISMATCH, TOO_LARGE, and what storing a chunk throws.
      */
-    public Written put(FilePath path, Caller caller, Precondition condition, Upload upload) throws IOException {
+    public WrittenVersion put(FilePath path, Caller caller, Precondition condition, Upload upload) throws IOException {
         boolean isSmall = upload.length() >= 0 && upload.length() <= Chunk.MAX_BYTES;
         if (path.isPublic() && isSmall) {
             return put(object -> path, caller, condition, upload);  // an early check would cost more than it saves
@@ -97,13 +97,13 @@ public final class Files {
      * {@code folder}, and the path must be in the same space. Throws like
      * {@link #put(FilePath, Caller, Precondition, Upload)}.
      */
-    public Written putNamedLater(FilePath folder, Supplier<FilePath> path, Caller caller, Precondition condition,
+    public WrittenVersion putNamedLater(FilePath folder, Supplier<FilePath> path, Caller caller, Precondition condition,
             Upload upload) throws IOException {
         return storeAndCommit(folder, caller, upload, draft -> directory.put(path.get(), caller, condition, draft));
     }
 
     /** Like {@link #putNamedLater}, but {@code commit} runs the transaction that makes a file of the bytes. */
-    public Written storeAndCommit(FilePath folder, Caller caller, Upload upload, Function<Draft, Written> commit)
+    public WrittenVersion storeAndCommit(FilePath folder, Caller caller, Upload upload, Function<VersionDraft, WrittenVersion> commit)
             throws IOException {
         FilePath anyNewFile = folder.resolve(UUID.randomUUID().toString());
         long room = requireRoom(anyNewFile, caller, Precondition.NONE, upload.length());
@@ -114,7 +114,7 @@ public final class Files {
      * Writes a public file whose path depends on its bytes, such as on their hash. Throws like
      * {@link #put(FilePath, Caller, Precondition, Upload)}.
      */
-    public Written put(Function<StoredObject, FilePath> path, Caller caller, Precondition condition, Upload upload)
+    public WrittenVersion put(Function<StoredObject, FilePath> path, Caller caller, Precondition condition, Upload upload)
             throws IOException {
         return writer.write(upload.bytes(), upload.condition(), upload.label(), upload.wish(), upload.admission(),
                 keeper(Optional::empty, upload,
@@ -126,7 +126,7 @@ public final class Files {
      * if the space needs them in another form. Throws what {@link Directory#put} and
      * {@link ObjectWriter#plain} throw, and OBJECT_NOT_FOUND if some of the bytes are missing.
      */
-    public Written putFromObject(FilePath path, Caller caller, Precondition condition, Source source, Upload upload)
+    public WrittenVersion putFromObject(FilePath path, Caller caller, Precondition condition, Source source, Upload upload)
             throws IOException {
         OpenObject stored = reader.open(source.root());
         long size = stored.object().size();
@@ -145,7 +145,7 @@ public final class Files {
         }
         try (OpenObject.Passage all = plain.passage(0, size)) {
             return put(path, caller, condition, new Upload(all.stream(), size, upload.label(), upload.metadata(),
-                    Condition.NONE, upload.wish(), upload.admission()));
+                    StorePreconditions.NONE, upload.wish(), upload.admission()));
         }
     }
 
@@ -174,7 +174,7 @@ public final class Files {
     /** Refuses a file before its bytes are read; returns the bytes that the quota has room for. */
     private long requireRoom(FilePath path, Caller caller, Precondition condition, long length) {
         long room = directory.requirePut(path, caller, condition);
-        writer.requireAllowed(length, Condition.NONE);
+        writer.requireAllowed(length, StorePreconditions.NONE);
         if (length > room) {
             throw Spaces.quotaExceeded();
         }
@@ -182,7 +182,7 @@ public final class Files {
     }
 
     /** Stores at most {@code room} bytes as the space wants them, and then commits the version. */
-    private Written store(String space, long room, Upload upload, Function<Draft, Written> commit) throws IOException {
+    private WrittenVersion store(String space, long room, Upload upload, Function<VersionDraft, WrittenVersion> commit) throws IOException {
         InputStream bytes = new QuotaStream(upload.bytes(), room);
         if (FilePath.isPublic(space)) {
             return writer.write(bytes, upload.condition(), upload.label(), upload.wish(), upload.admission(),
@@ -208,17 +208,17 @@ public final class Files {
         }
     }
 
-    private Keeper<Written> keeper(Supplier<Optional<PrivateContent>> encrypted, Upload upload,
-            Function<Draft, Written> commit) {
-        return new Keeper<>() {
+    private ObjectCommitter<WrittenVersion> keeper(Supplier<Optional<PrivateContent>> encrypted, Upload upload,
+            Function<VersionDraft, WrittenVersion> commit) {
+        return new ObjectCommitter<>() {
             @Override
             public UUID newPin() {
                 return directory.newPin();
             }
 
             @Override
-            public Written keep(StoredObject object, UUID pin) {
-                return commit.apply(new Draft(pin, object, encrypted.get(), upload.metadata()));
+            public WrittenVersion keep(StoredObject object, UUID pin) {
+                return commit.apply(new VersionDraft(pin, object, encrypted.get(), upload.metadata()));
             }
 
             @Override

@@ -68,9 +68,9 @@ final class Demo implements AutoCloseable {
     void watch(boolean restart, PrintWriter out) throws InterruptedException {
         while (true) {
             End end = ends.take();
-            DemoWords.ended(out, end.node(), end.exitCode(), restart);
+            DemoMessages.ended(out, end.node(), end.exitCode(), restart);
             if (restart) {
-                RESTART.execute(() -> DemoWords.restarted(out, begin(end.node())));
+                RESTART.execute(() -> DemoMessages.restarted(out, begin(end.node())));
             }
         }
     }

@@ -76,7 +76,7 @@ final class DemoCommand implements Callable<Integer> {
         out.println("Starting " + nodes + (nodes == 1 ? " node" : " nodes") + ", data and logs in " + folder + " ...");
         out.flush();
         try (Demo demo = Demo.start(plan)) {
-            DemoWords.greet(out, plan, demo.nodes());
+            DemoMessages.greet(out, plan, demo.nodes());
             IdleMemory.giveBack();
             demo.watch(restart, out);
             return CommandLine.ExitCode.OK;

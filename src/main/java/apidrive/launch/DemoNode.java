@@ -108,7 +108,7 @@ final class DemoNode {
         List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         command.addAll(JAVA_OPTIONS);
         command.addAll(List.of("-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"), "-jar", plan.war().toString(), "serve",
-                "--data", folder.toString(), EndWithInput.OPTION));
+                "--data", folder.toString(), ExitOnEndOfInput.OPTION));
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().keySet().removeIf(key -> key.startsWith("APIDRIVE_"));
         process = builder.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile())).start();

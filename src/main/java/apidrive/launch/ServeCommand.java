@@ -8,8 +8,8 @@ import java.util.logging.Logger;
 import java.util.stream.Collectors;
 
 import apidrive.config.ConfigException;
-import apidrive.config.DoorName;
 import apidrive.config.NodeConfig;
+import apidrive.config.ProtocolName;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
@@ -40,14 +40,14 @@ final class ServeCommand {
                 "Each option may also stand in the environment (APIDRIVE_JDBC_URL for --jdbc-url) or in the properties "
                         + "file (jdbc-url = ...); an option beats both.");
         SettingOptions.addTo(spec);
-        EndWithInput.addTo(spec);
+        ExitOnEndOfInput.addTo(spec);
         return spec;
     }
 
     /** Runs the parsed command; returns its exit code. */
     int run(ParseResult parsed) {
         SettingOptions.take(parsed);
-        EndWithInput.watchWhereAsked(parsed);
+        ExitOnEndOfInput.watchWhereAsked(parsed);
         TALKERS.forEach(talker -> talker.setLevel(Level.WARNING));
         PATHS.setLevel(Level.SEVERE);
         try {
@@ -59,7 +59,7 @@ final class ServeCommand {
             PrintWriter out = parsed.commandSpec().commandLine().getOut();
             out.println("API Drive serves at " + server.url());
             config.doors().ports().forEach((port, doors) -> out.println("Port " + port + ": "
-                    + doors.stream().map(DoorName::text).collect(Collectors.joining(", "))));
+                    + doors.stream().map(ProtocolName::text).collect(Collectors.joining(", "))));
             server.join();
             return CommandLine.ExitCode.OK;
         } catch (ConfigException e) {

@@ -2,7 +2,7 @@
  * What a client knows of a file: its chunks in order, and where each is kept.
  *
  * <p>{@link apidrive.manifest.ChunkedFile} cuts a file, {@link apidrive.manifest.Manifest} describes it,
- * {@link apidrive.manifest.Assembly} puts it together again, in place and resumable. {@link
+ * {@link apidrive.manifest.PartialFile} puts it together again, in place and resumable. {@link
  * apidrive.manifest.ManifestReader} and {@link apidrive.manifest.ManifestWriter} stream the JSON of {@code .apidrive}
  * files, the original's shape with two more members per chunk ({@code Size}, {@code Digest}). Everything in such a file
  * is untrusted: it is checked whole before anything is fetched, and a name in it becomes a path only through

@@ -22,7 +22,7 @@ import apidrive.manifest.ObjectDigests;
 import apidrive.manifest.StoredObject;
 import apidrive.peer.PeerClient;
 import apidrive.peer.PeerRoute;
-import apidrive.repair.Network;
+import apidrive.repair.ClusterView;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Digest;
 import apidrive.wire.Document;
@@ -39,12 +39,12 @@ public final class ObjectPeers {
 
     private final ObjectTable table;
     private final ObjectPins pins;
-    private final Network network;
+    private final ClusterView network;
     private final PeerClient client;
     private final int copies;
 
     /** {@code copies} is the usual number of copies of a chunk. */
-    public ObjectPeers(ObjectTable table, ObjectPins pins, Network network, PeerClient client, int copies) {
+    public ObjectPeers(ObjectTable table, ObjectPins pins, ClusterView network, PeerClient client, int copies) {
         this.table = table;
         this.pins = pins;
         this.network = network;

@@ -20,7 +20,7 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.NodeId;
 
 /** The objects that clients stored through this node without a path: rows of {@code object_pin}. Thread-safe. */
-public final class ObjectPins implements KeptObjects {
+public final class ObjectPins implements PinnedObjects {
     private static final String INSERT = """
             INSERT INTO apidrive.object_pin (pin, root, uploader, stored_at, ends_at) VALUES (?, ?, ?, ?, ?)""";
     private static final String AFTER = """
@@ -62,13 +62,13 @@ public final class ObjectPins implements KeptObjects {
     }
 
     /** Keeps objects for {@code lifetime}; if that is empty, until a client deletes them. */
-    public Keeper<Stored> keeper(Optional<Duration> lifetime, Uploader uploader) {
+    public ObjectCommitter<Stored> keeper(Optional<Duration> lifetime, Uploader uploader) {
         return keeper(lifetime, uploader::proof);
     }
 
     /** {@code proof} returns the {@link Uploader#proof} for a root. */
-    Keeper<Stored> keeper(Optional<Duration> lifetime, Function<ChunkId, String> proof) {
-        return new Keeper<>() {
+    ObjectCommitter<Stored> keeper(Optional<Duration> lifetime, Function<ChunkId, String> proof) {
+        return new ObjectCommitter<>() {
             @Override
             public UUID newPin() {
                 return PinId.create(self);

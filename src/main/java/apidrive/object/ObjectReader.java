@@ -11,9 +11,6 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
-
 import apidrive.chunk.GetResult;
 import apidrive.manifest.Label;
 import apidrive.manifest.StoredObject;
@@ -23,6 +20,8 @@ import apidrive.problem.ProblemException;
 import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Digest;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 
 /** Opens objects, whichever node they were stored through. Thread-safe. */
 public final class ObjectReader {
@@ -30,11 +29,11 @@ public final class ObjectReader {
     private static final Duration KNOWN_FOR = Duration.ofMinutes(1);
 
     private final ChunkSource chunks;
-    private final KnownNodes nodes;
+    private final TreeNodeCache nodes;
     private final ObjectLookup lookup;
     private final int readAhead;
     private final Executor executor;
-    private final Proofs proofs = new Proofs();
+    private final VerifiedDigests proofs = new VerifiedDigests();
     private final Cache<ChunkId, Label> labels = Caffeine.newBuilder().maximumSize(MOST_KNOWN)
             .expireAfterWrite(KNOWN_FOR)
             .executor(Runnable::run).build();
@@ -42,7 +41,7 @@ public final class ObjectReader {
     /** {@code executor} fetches leaves before the reader needs them, at most {@code readAhead} of an object. */
     public ObjectReader(ChunkSource chunks, ObjectLookup lookup, int readAhead, Executor executor) {
         this.chunks = chunks;
-        this.nodes = new KnownNodes(chunks);
+        this.nodes = new TreeNodeCache(chunks);
         this.lookup = lookup;
         this.readAhead = readAhead;
         this.executor = executor;
@@ -133,6 +132,6 @@ public final class ObjectReader {
     /** Returns the bytes of a node of a tree. Throws what a retrieval throws. */
     static byte[] node(ChunkSource chunks, Digest digest) {
         ChunkId id = ChunkId.of(digest);
-        return new Retrieval(chunks, () -> true).of(List.of(id)).get(id).data();
+        return new RetryingReader(chunks, () -> true).of(List.of(id)).get(id).data();
     }
 }

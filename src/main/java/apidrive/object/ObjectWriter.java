@@ -17,8 +17,8 @@ import apidrive.manifest.Label;
 import apidrive.manifest.ObjectDigests;
 import apidrive.manifest.StoredObject;
 import apidrive.manifest.TreeShape;
-import apidrive.repair.NetworkChunks;
-import apidrive.repair.Wish;
+import apidrive.repair.ReplicatedChunks;
+import apidrive.repair.WriteConcern;
 import apidrive.wire.Chunk;
 import apidrive.wire.Digest;
 
@@ -30,13 +30,13 @@ public final class ObjectWriter {
      */
     private static final Duration LIMIT = Duration.ofDays(20);
 
-    private final NetworkChunks chunks;
+    private final ReplicatedChunks chunks;
     private final ObjectLookup known;
-    private final Places places;
+    private final TransferLimit places;
     private final long most;
 
     /** {@code places} limits how many uploads run at the same time; an object has at most {@code most} bytes. */
-    public ObjectWriter(NetworkChunks chunks, ObjectLookup known, Places places, long most) {
+    public ObjectWriter(ReplicatedChunks chunks, ObjectLookup known, TransferLimit places, long most) {
         this.chunks = chunks;
         this.known = known;
         this.places = places;
@@ -50,8 +50,8 @@ public final class ObjectWriter {
      *
      * @param admission runs before each chunk
      */
-    public <T> T write(InputStream in, Condition condition, Label label, Wish wish, Runnable admission,
-            Keeper<T> keeper)
+    public <T> T write(InputStream in, StorePreconditions condition, Label label, WriteConcern wish, Runnable admission,
+            ObjectCommitter<T> keeper)
             throws IOException {
         return write(in, wish, admission, keeper,
                 intake -> intake.finish(label, digests -> require(digests, condition)));
@@ -61,12 +61,12 @@ public final class ObjectWriter {
      * Encrypts all bytes of {@code in}, and stores them like {@link #write}. Only {@code keeper} gets the label and the
      * hashes of the plain bytes.
      */
-    public <T> T writeEncrypted(InputStream in, ContentEncoding encoding, Condition condition, Label label, Wish wish,
-            Runnable admission, Keeper<T> keeper) throws IOException {
-        ObjectHash plain = new ObjectHash();
+    public <T> T writeEncrypted(InputStream in, ContentEncoding encoding, StorePreconditions condition, Label label, WriteConcern wish,
+            Runnable admission, ObjectCommitter<T> keeper) throws IOException {
+        ObjectHasher plain = new ObjectHasher();
         InputStream hashed = BlockStream.map(in, data -> {
             plain.update(data);
-            requireAllowed(plain.bytes(), Condition.NONE);
+            requireAllowed(plain.bytes(), StorePreconditions.NONE);
             return data;
         });
         InputStream bytes = encoding.isCompressed() ? BlockCompression.compress(hashed) : hashed;
@@ -82,13 +82,13 @@ public final class ObjectWriter {
      * read once, within the limits of uploads. Throws MALFORMED for a wrong or missing key, DIGEST_MISMATCH, and
      * OBJECT_NOT_FOUND. {@code observer} gets the bytes that are read.
      */
-    public OpenObject plain(OpenObject stored, Optional<ContentKey> key, Condition condition,
+    public OpenObject plain(OpenObject stored, Optional<ContentKey> key, StorePreconditions condition,
             Consumer<byte[]> observer) {
         if (known.find(stored.object().id()).isEmpty()) {  // a root that a client made can claim any hashes
             throw OBJECT_NOT_FOUND.because("these chunks were not stored as an object or a file");
         }
         ContentKey.requireMatch(key, stored.object());
-        Places.Place place = places.take();
+        TransferLimit.Place place = places.take();
         try (place) {
             OpenObject plain = key.map(one -> stored.decryptAndHash(one, observer)).orElse(stored);
             require(plain.object().digests(), condition);
@@ -96,21 +96,21 @@ public final class ObjectWriter {
         }
     }
 
-    private <T> T write(InputStream in, Wish wish, Runnable admission, Keeper<T> keeper,
-            Function<Intake, StoredObject> finish) throws IOException {
-        Places.Place place = places.take();
+    private <T> T write(InputStream in, WriteConcern wish, Runnable admission, ObjectCommitter<T> keeper,
+            Function<ObjectChunker, StoredObject> finish) throws IOException {
+        TransferLimit.Place place = places.take();
         try (place) {
             UUID pin = keeper.newPin();
-            return write(in, new ChunkPipe(chunks, wish, admission, pin), pin, keeper, finish);
+            return write(in, new ChunkUploader(chunks, wish, admission, pin), pin, keeper, finish);
         }
     }
 
-    private <T> T write(InputStream in, ChunkPipe pipe, UUID pin, Keeper<T> keeper,
-            Function<Intake, StoredObject> finish) throws IOException {
+    private <T> T write(InputStream in, ChunkUploader pipe, UUID pin, ObjectCommitter<T> keeper,
+            Function<ObjectChunker, StoredObject> finish) throws IOException {
         long begun = System.nanoTime();
         boolean isRecording = false;
         try {
-            Intake intake = new Intake(pipe, new ObjectHash(), Intake.State.EMPTY);
+            ObjectChunker intake = new ObjectChunker(pipe, new ObjectHasher(), ObjectChunker.State.EMPTY);
             intake.take(in, most);
             if (intake.bytes() == most && in.read() >= 0) {
                 throw tooLarge();
@@ -134,7 +134,7 @@ public final class ObjectWriter {
      *
      * @param declared size in bytes; -1 if unknown
      */
-    public void requireAllowed(long declared, Condition condition) {
+    public void requireAllowed(long declared, StorePreconditions condition) {
         if (declared > most) {
             throw tooLarge();
         }
@@ -149,7 +149,7 @@ public final class ObjectWriter {
         return bytes > 0 && bytes < Chunk.MAX_BYTES ? 1 : TreeShape.STANDARD.chunks(bytes);
     }
 
-    private void require(ObjectDigests digests, Condition condition) {
+    private void require(ObjectDigests digests, StorePreconditions condition) {
         Digest sha256 = Digest.parse(digests.sha256()).orElseThrow();
         if (condition.expected().isPresent() && !condition.expected().get().equals(sha256)) {
             throw DIGEST_MISMATCH.because("these bytes have the SHA-256 " + sha256 + ", not " + condition.expected().get());

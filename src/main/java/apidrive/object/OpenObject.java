@@ -89,7 +89,7 @@ public final class OpenObject {
      */
     OpenObject proving(String hash, Runnable proven) {
         return new OpenObject(chunks, object, root, nodes, readAhead, executor,
-                () -> new Proof(root.bytes(), hash, proven)::take, encoding);
+                () -> new DigestVerifier(root.bytes(), hash, proven)::take, encoding);
     }
 
     /** Returns the plain bytes of this encrypted object. {@code plain} has their hashes and label. */
@@ -104,7 +104,7 @@ public final class OpenObject {
 
     /** Reads this encrypted object once, to compute the hashes of its plain bytes. */
     OpenObject decryptAndHash(ContentKey key, Consumer<byte[]> observer) {
-        ObjectHash hash = new ObjectHash();
+        ObjectHasher hash = new ObjectHasher();
         try (Passage all = decrypted(key, object).passage(0, object.size())) {
             for (byte[] data = all.blocks.get(); data != null; data = all.blocks.get()) {
                 observer.accept(data);

@@ -15,8 +15,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 
+import apidrive.chunk.ChunkProblems;
 import apidrive.chunk.ChunkStore;
-import apidrive.chunk.Refusals;
 import apidrive.manifest.TreeWalk.Leaf;
 import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
@@ -36,7 +36,7 @@ final class ReadAhead implements AutoCloseable {
     private record Group(List<Leaf> leaves, FutureTask<Map<ChunkId, Chunk>> fetching) {
     }
 
-    private final Retrieval retrieval;
+    private final RetryingReader retrieval;
     private final Iterator<Leaf> leaves;
     private final Executor executor;
     private final int mostInGroup;
@@ -47,7 +47,7 @@ final class ReadAhead implements AutoCloseable {
 
     /** {@code executor} fetches at most {@code most} leaves, and at least one, before the reader needs them. */
     ReadAhead(ChunkSource chunks, Iterator<Leaf> leaves, int most, Executor executor) {
-        this.retrieval = new Retrieval(chunks, () -> !isClosed);
+        this.retrieval = new RetryingReader(chunks, () -> !isClosed);
         this.leaves = leaves;
         this.executor = executor;
         this.mostInGroup = Math.max(1, Math.min(ChunkStore.MAX_GET, most / GROUPS));
@@ -99,7 +99,7 @@ final class ReadAhead implements AutoCloseable {
         ChunkId id = ChunkId.of(leaf.digest());
         Chunk chunk = came.get(id);
         if (chunk == null || chunk.size() != leaf.size() || !chunk.digest().equals(leaf.digest())) {
-            throw Refusals.of(CHUNK_DAMAGED, id);
+            throw ChunkProblems.of(CHUNK_DAMAGED, id);
         }
         return chunk;
     }

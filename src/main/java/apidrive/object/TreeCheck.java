@@ -12,7 +12,7 @@ import java.util.Set;
 
 import apidrive.chunk.Check;
 import apidrive.chunk.Finding;
-import apidrive.repair.Whereabouts;
+import apidrive.repair.ReplicaLocator;
 import apidrive.wire.ChunkId;
 
 /**
@@ -24,14 +24,14 @@ public final class TreeCheck implements Check {
     private static final int OBJECTS = 64;  // read at once
     private static final Duration LIMIT = Duration.ofSeconds(10);  // after which a call checks no further objects
 
-    private final KeptObjects objects;
+    private final PinnedObjects objects;
     private final ObjectReader reader;
-    private final Whereabouts whereabouts;
-    private final TreeDoubts doubts;
+    private final ReplicaLocator whereabouts;
+    private final TreeFindings doubts;
     private final InstantSource clock;
 
     /** {@code reader} reads trees without renewing leases. */
-    public TreeCheck(KeptObjects objects, ObjectReader reader, Whereabouts whereabouts, TreeDoubts doubts,
+    public TreeCheck(PinnedObjects objects, ObjectReader reader, ReplicaLocator whereabouts, TreeFindings doubts,
             InstantSource clock) {
         this.objects = objects;
         this.reader = reader;
@@ -42,13 +42,13 @@ public final class TreeCheck implements Check {
 
     @Override
     public Page look(String after) {
-        TreePlace place = TreePlace.parse(after);
-        TreePieces pieces = new TreePieces(reader, PAGE, LIMIT);
+        TreeCursor place = TreeCursor.parse(after);
+        TreeScan pieces = new TreeScan(reader, PAGE, LIMIT);
         boolean isEnd = false;
         while (!isEnd && pieces.hasRoom()) {
-            List<KeptObjects.Kept> some = objects.after(place.after(), OBJECTS);
+            List<PinnedObjects.Kept> some = objects.after(place.after(), OBJECTS);
             isEnd = some.size() < OBJECTS;
-            for (KeptObjects.Kept object : some) {
+            for (PinnedObjects.Kept object : some) {
                 if (!pieces.hasRoom()) {
                     isEnd = false;
                     break;
@@ -60,15 +60,15 @@ public final class TreeCheck implements Check {
         return page(pieces, isEnd ? Optional.empty() : Optional.of(place.text()));
     }
 
-    private Page page(TreePieces pieces, Optional<String> next) {
+    private Page page(TreeScan pieces, Optional<String> next) {
         Set<ChunkId> all = new HashSet<>();
         pieces.byObject().values().forEach(some -> all.addAll(some.keySet()));
-        Whereabouts.Answer answer = whereabouts.of(all);
+        ReplicaLocator.Answer answer = whereabouts.of(all);
         Instant now = clock.instant();
         List<Finding> findings = new ArrayList<>();
         long unknown = pieces.unknown();
-        for (Map.Entry<KeptObjects.Kept, Map<ChunkId, String>> one : pieces.byObject().entrySet()) {
-            TreeDoubts.Doubts some = doubts.of(one.getKey(), one.getValue(), pieces.broken(), answer, now);
+        for (Map.Entry<PinnedObjects.Kept, Map<ChunkId, String>> one : pieces.byObject().entrySet()) {
+            TreeFindings.Doubts some = doubts.of(one.getKey(), one.getValue(), pieces.broken(), answer, now);
             unknown += some.unknown();
             if (!some.findings().isEmpty()) {
                 String name = objects.name(one.getKey().pin());

@@ -18,7 +18,7 @@ import apidrive.chunk.PostgresReleases;
 import apidrive.manifest.Label;
 import apidrive.manifest.StoredObject;
 import apidrive.problem.ProblemException;
-import apidrive.repair.Wish;
+import apidrive.repair.WriteConcern;
 import apidrive.sql.Database;
 import apidrive.sql.Instants;
 import apidrive.sql.Sql;
@@ -65,7 +65,7 @@ final class UploadTable {
      *
      * @param pin pin of the chunks; empty once the upload is complete
      */
-    record Row(Upload upload, Label label, Wish wish, Intake.State state, Instant createdAt, Optional<UUID> pin,
+    record Row(Upload upload, Label label, WriteConcern wish, ObjectChunker.State state, Instant createdAt, Optional<UUID> pin,
             Uploader uploader) {
     }
 
@@ -119,7 +119,7 @@ final class UploadTable {
     }
 
     /** Saves the bytes received so far, and extends the lock. Throws like {@link #hold}. */
-    void save(Claim claim, Upload upload, Intake.State state, Instant until) {
+    void save(Claim claim, Upload upload, ObjectChunker.State state, Instant until) {
         require(database.autocommit(connection -> Sql.run(connection, SAVE, nullable(upload.length()),
                 upload.received(), state.tree(), state.tail(), upload.expiresAt(), until, claim.id().bytes(),
                 claim.writer())));
@@ -185,7 +185,7 @@ final class UploadTable {
         Upload upload = new Upload(row.getLong(2), length == null ? OptionalLong.empty() : OptionalLong.of(length), row.getString(3),
                 Instants.instant(row, 4), Optional.ofNullable(row.getObject(5, UUID.class)).map(ChunkId::new));
         return new Row(upload, new Label(row.getString(6), Optional.ofNullable(row.getString(7))),
-                new Wish(row.getInt(8), row.getInt(9)), new Intake.State(row.getBytes(10), row.getBytes(11)),
+                new WriteConcern(row.getInt(8), row.getInt(9)), new ObjectChunker.State(row.getBytes(10), row.getBytes(11)),
                 Instants.instant(row, 12), Optional.ofNullable(row.getObject(13, UUID.class)),
                 new Uploader(row.getString(14)));
     }

@@ -19,18 +19,17 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
-
 import apidrive.manifest.Label;
 import apidrive.problem.Problem;
 import apidrive.problem.ProblemException;
-import apidrive.repair.NetworkChunks;
 import apidrive.repair.PinId;
-import apidrive.repair.Wish;
+import apidrive.repair.ReplicatedChunks;
+import apidrive.repair.WriteConcern;
 import apidrive.sql.Database;
 import apidrive.wire.Digest;
 import apidrive.wire.NodeId;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 
 /**
  * Resumable uploads: objects whose bytes come in several requests, each of which continues where the last one ended.
@@ -46,22 +45,22 @@ public final class Uploads {
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private final UploadTable table;
-    private final NetworkChunks chunks;
+    private final ReplicatedChunks chunks;
     private final NodeId self;
-    private final Appending.Reading reading;
+    private final UploadAppend.Reading reading;
     private final InstantSource clock;
-    private final Places places;
+    private final TransferLimit places;
     private final long most;
     private final Duration lifetime;
-    private final Cache<Digest, ObjectHash> hashes = Caffeine.newBuilder().maximumSize(MOST_HASHES).expireAfterAccess(HASHES_KEPT)
+    private final Cache<Digest, ObjectHasher> hashes = Caffeine.newBuilder().maximumSize(MOST_HASHES).expireAfterAccess(HASHES_KEPT)
             .executor(Runnable::run).build();
 
     /**
      * {@code places} limits how many requests run at the same time; an object has at most {@code most} bytes. An upload
      * expires when it has received nothing for {@code lifetime}.
      */
-    public Uploads(Database database, NetworkChunks chunks, NodeId self, Appending.Reading reading, InstantSource clock,
-            Places places, long most, Duration lifetime) {
+    public Uploads(Database database, ReplicatedChunks chunks, NodeId self, UploadAppend.Reading reading, InstantSource clock,
+            TransferLimit places, long most, Duration lifetime) {
         this.table = new UploadTable(database);
         this.chunks = chunks;
         this.self = self;
@@ -78,7 +77,7 @@ public final class Uploads {
      *
      * @param length size of the object in bytes; empty if the client sends it later
      */
-    public String create(OptionalLong length, Label label, String metadata, Wish wish, Uploader uploader) {
+    public String create(OptionalLong length, Label label, String metadata, WriteConcern wish, Uploader uploader) {
         requireSize(length.orElse(0));
         if (metadata.length() > MOST_METADATA) {
             throw MALFORMED.because("the metadata has more than " + MOST_METADATA + " characters");
@@ -91,7 +90,7 @@ public final class Uploads {
         Upload upload = new Upload(0, length, metadata, expiry(now), Optional.empty());
         Label stored = contentKey(secret, upload).map(ContentKey::label).orElse(label);
         table.create(key(secret), new UploadTable.Row(upload, stored,
-                wish, Intake.State.EMPTY, now, Optional.of(PinId.create(self)), uploader));
+                wish, ObjectChunker.State.EMPTY, now, Optional.of(PinId.create(self)), uploader));
         return secret;
     }
 
@@ -119,10 +118,10 @@ public final class Uploads {
             Runnable admission) throws IOException {
         requireSize(length.orElse(0));
         Digest id = key(secret);
-        Places.Place place = places.take();
+        TransferLimit.Place place = places.take();
         try (place) {
             Instant now = clock.instant();
-            UploadTable.Claim claim = table.claim(id, offset, now, now.plus(Appending.HOLD));
+            UploadTable.Claim claim = table.claim(id, offset, now, now.plus(UploadAppend.HOLD));
             try {
                 Upload before = claim.row().upload();
                 OptionalLong whole = agreed(before.length(), length);
@@ -130,8 +129,8 @@ public final class Uploads {
                 if (before.root().isPresent()) {
                     return before;
                 }
-                ChunkPipe pipe = new ChunkPipe(chunks, claim.row().wish(), admission, claim.row().pin().orElseThrow());
-                return new Appending(table, claim, whole, most, pipe, hashes, reading, clock, this::expiry)
+                ChunkUploader pipe = new ChunkUploader(chunks, claim.row().wish(), admission, claim.row().pin().orElseThrow());
+                return new UploadAppend(table, claim, whole, most, pipe, hashes, reading, clock, this::expiry)
                         .run(in, checksum, contentKey(secret, before));
             } catch (ProblemException failure) {
                 if (!GONE.contains(failure.problem())) {

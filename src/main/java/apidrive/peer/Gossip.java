@@ -1,6 +1,5 @@
 package apidrive.peer;
 
-import apidrive.wire.NodeId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -9,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+
+import apidrive.wire.NodeId;
 
 /**
  * What this node believes of others and passes on. A newer announcement beats every rumour about an older one; death
@@ -19,9 +20,9 @@ final class Gossip {
     private static final int MAX_WAITING = 1_024;
 
     private final SwimSettings settings;
-    private final Self self;
+    private final LocalMember self;
     private final MemberTable table;
-    private final Refusals refusals;
+    private final RejectionCounts refusals;
     private final LocalHealth health;
     private final Rumours rumours = new Rumours();
     private final Map<NodeId, Suspicion> suspicions = new HashMap<>();
@@ -31,7 +32,7 @@ final class Gossip {
     private long mayRefuteAt;
     private boolean accused;
 
-    Gossip(SwimSettings settings, Self self, MemberTable table, Refusals refusals, LocalHealth health) {
+    Gossip(SwimSettings settings, LocalMember self, MemberTable table, RejectionCounts refusals, LocalHealth health) {
         this.settings = settings;
         this.self = self;
         this.table = table;
@@ -48,13 +49,13 @@ final class Gossip {
         boolean mine = rumour.about().equals(self.id());
         long known = mine ? self.sequence() : table.sequence(rumour.about());
         if (rumour.sequence() < known) {
-            refusals.count(Refusal.OLDER_SEQUENCE);
+            refusals.count(RejectionReason.OLDER_SEQUENCE);
         } else if (rumour instanceof Rumour.Announced announced) {
             if (rumour.sequence() > known && waiting.size() < MAX_WAITING) {
                 waiting.add(announced.announcement());
             }
         } else if (known < 0 || rumour.sequence() > known) {
-            refusals.count(Refusal.UNKNOWN_NODE);
+            refusals.count(RejectionReason.UNKNOWN_NODE);
         } else if (mine) {
             refute(now);
         } else if (rumour instanceof Rumour.Suspected suspected) {
@@ -65,15 +66,15 @@ final class Gossip {
     }
 
     /** A row of another's list: what it holds of a node at the sequence that is known here. */
-    void compare(NodeId id, long sequence, Observed theirs, long now) {
+    void compare(NodeId id, long sequence, ObservedState theirs, long now) {
         if (id.equals(self.id())) {
-            if (sequence == self.sequence() && theirs != Observed.ALIVE) {
+            if (sequence == self.sequence() && theirs != ObservedState.ALIVE) {
                 refute(now);
             }
-        } else if (sequence == table.sequence(id) && theirs.compareTo(Observed.DEAD) >= 0) {
+        } else if (sequence == table.sequence(id) && theirs.compareTo(ObservedState.DEAD) >= 0) {
             if (table.reachable(id)) {
                 doubt(id, true);
-            } else if (theirs == Observed.FORGOTTEN) {
+            } else if (theirs == ObservedState.FORGOTTEN) {
                 table.forgetToo(id);
             }
         }
@@ -90,21 +91,21 @@ final class Gossip {
                 rumours.add(new Rumour.Announced(announcement));
             }
         } else if (announcement.sequence() > table.sequence(id)) {
-            refusals.count(Refusal.TABLE_FULL);
+            refusals.count(RejectionReason.TABLE_FULL);
         }
     }
 
     /** Takes what another node tells of a third. Its death is believed only where nobody alive is known here. */
-    void learn(Entry entry, boolean spread) {
+    void learn(MemberEntry entry, boolean spread) {
         Announcement announcement = entry.announcement();
         NodeId id = announcement.id();
-        if (entry.observed() != Observed.DEAD || id.equals(self.id())) {
+        if (entry.observed() != ObservedState.DEAD || id.equals(self.id())) {
             accept(announcement, spread);
         } else if (table.reachable(id)) {
             accept(announcement, spread);
             doubt(id, true);
         } else {
-            table.put(announcement, Observed.DEAD, entry.since());
+            table.put(announcement, ObservedState.DEAD, entry.since());
         }
     }
 
@@ -196,7 +197,7 @@ final class Gossip {
         }
         Suspicion suspicion = suspicions.get(id);
         if (suspicion == null) {
-            table.observe(id, Observed.SUSPECT);
+            table.observe(id, ObservedState.SUSPECT);
             long shortest = (long) (settings.suspicion() * Math.max(1, Math.log10(table.reachable()))
                     * settings.period().toNanos());
             suspicions.put(id, new Suspicion(by, now, shortest, settings.patience() * shortest,
@@ -210,7 +211,7 @@ final class Gossip {
     private void die(Rumour rumour) {
         if (table.reachable(rumour.about())) {
             suspicions.remove(rumour.about());
-            table.observe(rumour.about(), Observed.DEAD);
+            table.observe(rumour.about(), ObservedState.DEAD);
             rumours.add(rumour);
         }
     }

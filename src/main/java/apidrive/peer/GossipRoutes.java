@@ -21,13 +21,13 @@ final class GossipRoutes {
     private static final Duration RETRY = Duration.ofSeconds(1);
 
     private final Swim swim;
-    private final Exchange exchange;
+    private final MemberExchange exchange;
     private final PeerClient client;
     private final Runnable settle;
     private final Semaphore relays = new Semaphore(MOST_RELAYS);
 
     /** {@code settle} admits, in its own time, what came in. */
-    GossipRoutes(Swim swim, Exchange exchange, PeerClient client, Runnable settle) {
+    GossipRoutes(Swim swim, MemberExchange exchange, PeerClient client, Runnable settle) {
         this.swim = swim;
         this.exchange = exchange;
         this.client = client;
@@ -45,7 +45,7 @@ final class GossipRoutes {
     List<PeerRoute> all() {
         return List.of(route(PING, Message.MAX_BYTES, this::ping),
                 route(PING_REQUEST, Message.MAX_BYTES, this::pingForAnother),
-                route(EXCHANGE, Exchange.MAX_BYTES, request -> exchange.answer(request, System.nanoTime())));
+                route(EXCHANGE, MemberExchange.MAX_BYTES, request -> exchange.answer(request, System.nanoTime())));
     }
 
     private byte[] ping(byte[] request) {

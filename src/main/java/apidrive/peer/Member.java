@@ -1,8 +1,9 @@
 package apidrive.peer;
 
-import apidrive.wire.NodeId;
 import java.time.Duration;
 import java.util.Optional;
+
+import apidrive.wire.NodeId;
 
 /**
  * One node as this node knows it at one moment. Durations are of this node's own clock.
@@ -15,8 +16,8 @@ import java.util.Optional;
  * @param vitals as it told this node itself last; empty when it has not
  * @param placed whether placement counts it in: it offers room and is not dead for longer than the heal delay
  */
-public record Member(Announcement announcement, Observed observed, Duration since, Optional<Duration> heard,
-                     Optional<Vitals> vitals, boolean placed) {
+public record Member(Announcement announcement, ObservedState observed, Duration since, Optional<Duration> heard,
+                     Optional<LoadReport> vitals, boolean placed) {
     public NodeId id() {
         return announcement.id();
     }
@@ -31,7 +32,7 @@ public record Member(Announcement announcement, Observed observed, Duration sinc
 
     /** Whether it is worth a call: alive or suspect, and it has not left. */
     public boolean reachable() {
-        return (observed == Observed.ALIVE || observed == Observed.SUSPECT)
-                && profile().declared() != Declared.LEFT;
+        return (observed == ObservedState.ALIVE || observed == ObservedState.SUSPECT)
+                && profile().declared() != AnnouncedState.LEFT;
     }
 }

@@ -7,7 +7,7 @@ import java.util.Arrays;
  * references would take three times the heap. Times are in tenths of a second.
  */
 final class MemberColumns {
-    private static final Observed[] OBSERVED = Observed.values();
+    private static final ObservedState[] OBSERVED = ObservedState.values();
     private static final int OBSERVED_MASK = 3;
     private static final int PLACED = 4;
     private static final int LEFT = 8;
@@ -56,14 +56,14 @@ final class MemberColumns {
     /** Sets the announcement, and from it whether the node left. */
     void announcement(int slot, Announcement announcement) {
         packed[slot] = announcement.packed();
-        flag(slot, LEFT, announcement.profile().declared() == Declared.LEFT);
+        flag(slot, LEFT, announcement.profile().declared() == AnnouncedState.LEFT);
     }
 
-    Observed observed(int slot) {
+    ObservedState observed(int slot) {
         return OBSERVED[flags[slot] & OBSERVED_MASK];
     }
 
-    void observed(int slot, Observed observed) {
+    void observed(int slot, ObservedState observed) {
         flags[slot] = (byte) (flags[slot] & ~OBSERVED_MASK | observed.ordinal());
     }
 
@@ -81,7 +81,7 @@ final class MemberColumns {
 
     /** Whether it is worth a call; false of an empty slot. */
     boolean isReachable(int slot) {
-        return isTaken(slot) && !isLeft(slot) && observed(slot).compareTo(Observed.SUSPECT) <= 0;
+        return isTaken(slot) && !isLeft(slot) && observed(slot).compareTo(ObservedState.SUSPECT) <= 0;
     }
 
     int since(int slot) {
@@ -109,11 +109,11 @@ final class MemberColumns {
         return (flags[slot] & TOLD) != 0;
     }
 
-    Vitals vitals(int slot) {
-        return new Vitals(Integer.toUnsignedLong(used[slot]), load[slot], lacking[slot]);
+    LoadReport vitals(int slot) {
+        return new LoadReport(Integer.toUnsignedLong(used[slot]), load[slot], lacking[slot]);
     }
 
-    void vitals(int slot, Vitals vitals) {
+    void vitals(int slot, LoadReport vitals) {
         used[slot] = (int) Math.min(vitals.slotsUsed(), 0xFFFF_FFFFL);
         load[slot] = vitals.load();
         lacking[slot] = vitals.lacking();

@@ -2,7 +2,6 @@ package apidrive.peer;
 
 import static apidrive.peer.IdIndex.NONE;
 
-import apidrive.wire.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,6 +12,8 @@ import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+
+import apidrive.wire.NodeId;
 
 /**
  * Every node this one knows, itself among them, at less than 300 bytes of heap each. Threads may share it; each method
@@ -28,8 +29,8 @@ public final class MemberTable {
 
     private final IdIndex index = new IdIndex();
     private final MemberColumns columns = new MemberColumns();
-    private final Digests digests = new Digests();
-    private final int[] counts = new int[Observed.values().length];
+    private final MemberDigests digests = new MemberDigests();
+    private final int[] counts = new int[ObservedState.values().length];
     private final int healDelay;
     private final int forgetAfter;
     private BiConsumer<NodeId, Supplier<Optional<Member>>> listener = (id, member) -> { };
@@ -51,8 +52,8 @@ public final class MemberTable {
      * Takes back what was kept over a restart, before {@link Swim} is made: the packed announcement (verified once, it
      * is not again), the observed state and its age. Suspects come back alive: their accusers are forgotten.
      */
-    public synchronized void restore(byte[] announcement, Observed observed, Duration since) {
-        put(Announcement.of(announcement), observed == Observed.SUSPECT ? Observed.ALIVE : observed, since);
+    public synchronized void restore(byte[] announcement, ObservedState observed, Duration since) {
+        put(Announcement.of(announcement), observed == ObservedState.SUSPECT ? ObservedState.ALIVE : observed, since);
     }
 
     /**
@@ -66,7 +67,7 @@ public final class MemberTable {
     /** What is known of a node; empty when nothing, or when it was forgotten. */
     public synchronized Optional<Member> find(NodeId id) {
         int slot = index.find(id);
-        return slot == NONE || columns.observed(slot) == Observed.FORGOTTEN ? Optional.empty()
+        return slot == NONE || columns.observed(slot) == ObservedState.FORGOTTEN ? Optional.empty()
                 : Optional.of(member(slot));
     }
 
@@ -76,7 +77,7 @@ public final class MemberTable {
         int wanted = Math.min(limit, MAX_PAGE);
         int[] slots = index.between(after, HIGHEST, wanted);
         while (slots.length > 0) {
-            Arrays.stream(slots).filter(slot -> columns.observed(slot) != Observed.FORGOTTEN)
+            Arrays.stream(slots).filter(slot -> columns.observed(slot) != ObservedState.FORGOTTEN)
                     .forEach(slot -> page.add(member(slot)));
             slots = index.between(index.id(slots[slots.length - 1]), HIGHEST, wanted - page.size());
         }
@@ -85,11 +86,11 @@ public final class MemberTable {
 
     /** Members listed, of any state but forgotten. */
     public synchronized int size() {
-        return index.size() - count(Observed.FORGOTTEN);
+        return index.size() - count(ObservedState.FORGOTTEN);
     }
 
     /** Members in this state. */
-    public synchronized int count(Observed observed) {
+    public synchronized int count(ObservedState observed) {
         return counts[observed.ordinal()];
     }
 
@@ -99,7 +100,7 @@ public final class MemberTable {
                 .mapToObj(left -> Duration.ofNanos(left * TENTH)).findFirst();
     }
 
-    /** The sum of {@link Vitals#lacking} over the other nodes that can be reached, as each told last. */
+    /** The sum of {@link LoadReport#lacking} over the other nodes that can be reached, as each told last. */
     public synchronized double lacking() {
         return taken().filter(slot -> columns.isReachable(slot) && columns.isTold(slot))
                 .mapToDouble(slot -> columns.vitals(slot).lacking()).sum();
@@ -128,11 +129,11 @@ public final class MemberTable {
     /** Forgets a dead or left member by hand; false when it is unknown or neither. Other nodes follow in exchanges. */
     public synchronized boolean forget(NodeId id) {
         int slot = index.find(id);
-        if (slot == NONE || columns.observed(slot) != Observed.DEAD
-                && !(columns.isLeft(slot) && columns.observed(slot) != Observed.FORGOTTEN)) {
+        if (slot == NONE || columns.observed(slot) != ObservedState.DEAD
+                && !(columns.isLeft(slot) && columns.observed(slot) != ObservedState.FORGOTTEN)) {
             return false;
         }
-        change(slot, Observed.FORGOTTEN);
+        change(slot, ObservedState.FORGOTTEN);
         return true;
     }
 
@@ -151,7 +152,7 @@ public final class MemberTable {
 
     /** Keeps a new or newer announcement, whose node is alive then; false when it is not newer or there is no room. */
     synchronized boolean announced(Announcement announcement) {
-        boolean kept = put(announcement, Observed.ALIVE, Duration.ZERO);
+        boolean kept = put(announcement, ObservedState.ALIVE, Duration.ZERO);
         if (kept) {
             columns.heard(index.find(announcement.id()), now);
         }
@@ -159,15 +160,15 @@ public final class MemberTable {
     }
 
     /** As {@link #announced}, in a state that somebody observed {@code since}. Who left is neither dead nor suspect. */
-    synchronized boolean put(Announcement announcement, Observed observed, Duration since) {
+    synchronized boolean put(Announcement announcement, ObservedState observed, Duration since) {
         int slot = index.find(announcement.id());
         boolean isNew = slot == NONE;
         if (isNew ? index.size() == MAX_MEMBERS : announcement.sequence() <= columns.sequence(slot)) {
             return false;
         }
         Profile profile = announcement.profile();
-        boolean leaves = profile.declared() == Declared.LEFT;
-        Observed state = leaves && observed != Observed.FORGOTTEN ? Observed.ALIVE : observed;
+        boolean leaves = profile.declared() == AnnouncedState.LEFT;
+        ObservedState state = leaves && observed != ObservedState.FORGOTTEN ? ObservedState.ALIVE : observed;
         boolean samePlace = !isNew && announcement(slot).profile().equals(profile);
         boolean sameState = !isNew && columns.observed(slot) == state && columns.isLeft(slot) == leaves;
         if (isNew) {
@@ -187,12 +188,12 @@ public final class MemberTable {
     }
 
     /** Changes what is observed of a member that is known. */
-    synchronized void observe(NodeId id, Observed observed) {
+    synchronized void observe(NodeId id, ObservedState observed) {
         change(index.find(id), observed);
     }
 
     /** The node answered this one itself. */
-    synchronized void told(NodeId id, Vitals vitals) {
+    synchronized void told(NodeId id, LoadReport vitals) {
         int slot = index.find(id);
         if (slot != NONE) {
             columns.heard(slot, now);
@@ -207,9 +208,9 @@ public final class MemberTable {
     }
 
     /** What is observed of a node; FORGOTTEN also when it is unknown. */
-    synchronized Observed observed(NodeId id) {
+    synchronized ObservedState observed(NodeId id) {
         int slot = index.find(id);
-        return slot == NONE ? Observed.FORGOTTEN : columns.observed(slot);
+        return slot == NONE ? ObservedState.FORGOTTEN : columns.observed(slot);
     }
 
     /** Whether a node is worth a call: {@link Member#reachable()}. */
@@ -220,7 +221,7 @@ public final class MemberTable {
 
     /** Members worth a call, this node included. */
     synchronized int reachable() {
-        return count(Observed.ALIVE) + count(Observed.SUSPECT) - left;
+        return count(ObservedState.ALIVE) + count(ObservedState.SUSPECT) - left;
     }
 
     /** Slots to draw from: {@link #reachableAt} and {@link #deadAt} below this number tell of each member once. */
@@ -235,18 +236,18 @@ public final class MemberTable {
 
     /** The member in this slot if it is dead. */
     synchronized Optional<NodeId> deadAt(int slot) {
-        return slot < index.slots() && columns.isTaken(slot) && columns.observed(slot) == Observed.DEAD
+        return slot < index.slots() && columns.isTaken(slot) && columns.observed(slot) == ObservedState.DEAD
                 ? Optional.of(index.id(slot)) : Optional.empty();
     }
 
     /** What an exchange tells of a node, forgotten or not; empty when it is unknown. */
-    synchronized Optional<Entry> entry(NodeId id) {
+    synchronized Optional<MemberEntry> entry(NodeId id) {
         int slot = index.find(id);
         return slot == NONE ? Optional.empty() : Optional.of(entry(slot));
     }
 
     /** At most {@code limit} entries above {@code after} and not above {@code last}, ascending, the forgotten too. */
-    synchronized List<Entry> entries(NodeId after, NodeId last, int limit) {
+    synchronized List<MemberEntry> entries(NodeId after, NodeId last, int limit) {
         return Arrays.stream(index.between(after, last, limit)).mapToObj(this::entry).toList();
     }
 
@@ -257,7 +258,7 @@ public final class MemberTable {
 
     /** Takes out of placement, forgets and drops those whose time has come. */
     synchronized void sweep() {
-        if (count(Observed.DEAD) + count(Observed.FORGOTTEN) + left == 0) {
+        if (count(ObservedState.DEAD) + count(ObservedState.FORGOTTEN) + left == 0) {
             return;
         }
         for (int slot = 0; slot < index.slots(); slot++) {
@@ -268,19 +269,19 @@ public final class MemberTable {
     }
 
     private void sweep(int slot, int age) {
-        if (age > forgetAfter && columns.observed(slot) == Observed.FORGOTTEN) {
+        if (age > forgetAfter && columns.observed(slot) == ObservedState.FORGOTTEN) {
             tally(slot, -1);
             listener.accept(index.id(slot), Optional::empty);
             columns.clear(slot);
             index.remove(slot);
         } else if (age > forgetAfter) {
-            change(slot, Observed.FORGOTTEN);
+            change(slot, ObservedState.FORGOTTEN);
         } else if (age > healDelay && columns.isPlaced(slot)) {
             changed(slot, announcement(slot).profile(), true);
         }
     }
 
-    private void change(int slot, Observed observed) {
+    private void change(int slot, ObservedState observed) {
         tally(slot, -1);
         columns.observed(slot, observed);
         columns.since(slot, now);
@@ -305,14 +306,14 @@ public final class MemberTable {
 
     /** Adds the member to the sums, or takes it away. */
     private void tally(int slot, int by) {
-        Observed observed = columns.observed(slot);
+        ObservedState observed = columns.observed(slot);
         counts[observed.ordinal()] += by;
-        left += columns.isLeft(slot) && observed != Observed.FORGOTTEN ? by : 0;
+        left += columns.isLeft(slot) && observed != ObservedState.FORGOTTEN ? by : 0;
         digests.toggle(index.id(slot), columns.sequence(slot), observed);
     }
 
     private IntStream deadInPlacement() {
-        return taken().filter(slot -> columns.observed(slot) == Observed.DEAD && columns.isPlaced(slot));
+        return taken().filter(slot -> columns.observed(slot) == ObservedState.DEAD && columns.isPlaced(slot));
     }
 
     private IntStream taken() {
@@ -325,8 +326,8 @@ public final class MemberTable {
                 columns.isTold(slot) ? Optional.of(columns.vitals(slot)) : Optional.empty(), columns.isPlaced(slot));
     }
 
-    private Entry entry(int slot) {
-        return new Entry(announcement(slot), columns.observed(slot), age(columns.since(slot)));
+    private MemberEntry entry(int slot) {
+        return new MemberEntry(announcement(slot), columns.observed(slot), age(columns.since(slot)));
     }
 
     private Announcement announcement(int slot) {

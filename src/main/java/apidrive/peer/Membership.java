@@ -14,17 +14,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
+import apidrive.config.NodeConfig;
+import apidrive.job.Job;
+import apidrive.wire.NodeId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-import apidrive.config.NodeConfig;
-import apidrive.job.Job;
-import apidrive.wire.NodeId;
-
 /**
- * This node among the others: drives {@link Swim} and {@link Exchange} by real time over {@link PeerClient}, finds others
- * by {@link Joining}, and keeps the list in the {@link PeerStore}. Several WARs on one database each do so for the one
+ * This node among the others: drives {@link Swim} and {@link MemberExchange} by real time over {@link PeerClient}, finds others
+ * by {@link Joiner}, and keeps the list in the {@link PeerStore}. Several WARs on one database each do so for the one
  * node that they are. Threads may share it.
  */
 public final class Membership implements AutoCloseable {
@@ -43,23 +42,23 @@ public final class Membership implements AutoCloseable {
     private final PeerStore store;
     private final PeerClient client;
     private final PeerAddress addresses;
-    private final Supplier<Vitals> measured;
-    private final Refusals refusals = new Refusals();
+    private final Supplier<LoadReport> measured;
+    private final RejectionCounts refusals = new RejectionCounts();
     private final MemberTable table;
     private final SwimSettings settings;
     private final Swim swim;
-    private final Exchange exchange;
-    private final Joining joining;
-    private final Keeping keeping;
-    private final Duplicates duplicates;
+    private final MemberExchange exchange;
+    private final Joiner joining;
+    private final MembershipPersister keeping;
+    private final DuplicateNodeDetector duplicates;
     private final boolean isReachable;
     private final AtomicLong sequence = new AtomicLong();
     private final AtomicBoolean isSettling = new AtomicBoolean();
     private final Workers driver = new Workers("apidrive-gossip", 1);
     private final Workers workers = new Workers("apidrive-gossip-worker", WORKERS);
     private final Workers slow = new Workers("apidrive-join", SLOW_WORKERS);
-    private volatile Vitals vitals = Vitals.NONE;
-    private volatile Declared declared;
+    private volatile LoadReport vitals = LoadReport.NONE;
+    private volatile AnnouncedState declared;
 
     /**
      * The node as its row tells, in the network as it was saved. Nothing is sent before {@link #start}.
@@ -69,7 +68,7 @@ public final class Membership implements AutoCloseable {
      * @param measured how it fares; may take long, and is asked now and then
      */
     public Membership(NodeConfig.Network network, PeerStore store, PeerStore.Own own, Profile profile, PeerAddress addresses,
-            PeerClient client, Supplier<Vitals> measured) {
+            PeerClient client, Supplier<LoadReport> measured) {
         this.network = network;
         this.store = store;
         this.client = client;
@@ -79,7 +78,7 @@ public final class Membership implements AutoCloseable {
         this.settings = settings(network.gossipPeriod());
         this.isReachable = isAllowed(profile.url());
         this.table = new MemberTable(network.healDelay(), FORGET_AFTER);
-        this.duplicates = new Duplicates(own.key(), store, client, refusals);
+        this.duplicates = new DuplicateNodeDetector(own.key(), store, client, refusals);
         duplicates.add(profile.url());
         store.each(network.name(), (id, announcement, observed, since) -> {
             if (id.equals(own.key().id())) {
@@ -88,9 +87,9 @@ public final class Membership implements AutoCloseable {
                 table.restore(announcement, observed, since);
             }
         });
-        this.keeping = new Keeping(network.name(), store, table, sequence::get, own.sequence(), this::refresh);
-        SignedAdmission signed = new SignedAdmission(network.name(), client::mayCall, refusals);
-        Admission admission = announcement -> {
+        this.keeping = new MembershipPersister(network.name(), store, table, sequence::get, own.sequence(), this::refresh);
+        SignedAnnouncementPolicy signed = new SignedAnnouncementPolicy(network.name(), client::mayCall, refusals);
+        AnnouncementPolicy admission = announcement -> {
             Optional<Announcement> admitted = signed.admit(announcement);
             admitted.filter(one -> one.id().equals(own.key().id())).ifPresent(one -> duplicates.add(one.profile().url()));
             return admitted;
@@ -98,9 +97,9 @@ public final class Membership implements AutoCloseable {
         this.swim = new Swim(settings, own.key(), network.name(), profile.declaring(own.declared()), own.sequence(), table,
                 admission, refusals, new SplittableRandom(), announcement -> sequence.accumulateAndGet(announcement.sequence(),
                 Math::max), () -> vitals, System.nanoTime());
-        this.exchange = new Exchange(swim, table, admission, refusals);
-        this.joining = new Joining(exchange, client, new Seeds(network.join(), network.joinFile(), addresses),
-                () -> store.someUrls(network.name(), SAVED_SEEDS), this::isAlone, () -> declared == Declared.LEFT,
+        this.exchange = new MemberExchange(swim, table, admission, refusals);
+        this.joining = new Joiner(exchange, client, new Seeds(network.join(), network.joinFile(), addresses),
+                () -> store.someUrls(network.name(), SAVED_SEEDS), this::isAlone, () -> declared == AnnouncedState.LEFT,
                 settings.exchange(), refusals, slow);
     }
 
@@ -150,12 +149,12 @@ public final class Membership implements AutoCloseable {
         return table;
     }
 
-    public Refusals refusals() {
+    public RejectionCounts refusals() {
         return refusals;
     }
 
     /** What this node tells of how it fares, some seconds old. */
-    public Vitals vitals() {
+    public LoadReport vitals() {
         return vitals;
     }
 
@@ -187,7 +186,7 @@ public final class Membership implements AutoCloseable {
     }
 
     /** Tells the network what this node is willing to do from now on; it is kept over restarts. */
-    public void declare(Declared wanted) {
+    public void declare(AnnouncedState wanted) {
         store.declare(wanted);
         take(wanted);
     }
@@ -287,14 +286,14 @@ public final class Membership implements AutoCloseable {
         }
     }
 
-    private void take(Declared wanted) {
+    private void take(AnnouncedState wanted) {
         declared = wanted;
         swim.announce(self().profile().declaring(wanted));
     }
 
     private void refresh() {
         vitals = measured.get();
-        Declared wanted = store.declared();
+        AnnouncedState wanted = store.declared();
         if (wanted != declared) {
             take(wanted);
         }

@@ -1,7 +1,8 @@
 package apidrive.peer;
 
-import apidrive.wire.NodeId;
 import java.util.List;
+
+import apidrive.wire.NodeId;
 
 /** What nodes say to each other to find out who is alive, each with rumours on its back. */
 public sealed interface Message {
@@ -30,7 +31,7 @@ public sealed interface Message {
      * @param sequence of its announcement
      * @param vitals how it fares
      */
-    record Ack(NodeId from, long sequence, Vitals vitals, List<Rumour> rumours) implements Message {
+    record Ack(NodeId from, long sequence, LoadReport vitals, List<Rumour> rumours) implements Message {
     }
 
     /**

@@ -2,9 +2,10 @@ package apidrive.peer;
 
 import static apidrive.problem.Problem.MALFORMED;
 
-import apidrive.wire.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+
+import apidrive.wire.NodeId;
 
 /** The binary form of {@link Message}: a format byte, a kind byte, the members in their order, then the rumours. */
 final class MessageCodec {
@@ -51,7 +52,7 @@ final class MessageCodec {
         }
         return switch (in.get8()) {
             case PING -> new Message.Ping(in.getId(), in.getCount(), in.getId(), in.getCount(), rumours(in));
-            case ACK -> new Message.Ack(in.getId(), in.getCount(), new Vitals(in.getCount(),
+            case ACK -> new Message.Ack(in.getId(), in.getCount(), new LoadReport(in.getCount(),
                     Float.intBitsToFloat(in.get32()), Float.intBitsToFloat(in.get32())), rumours(in));
             case PING_REQUEST -> new Message.PingRequest(in.getId(), in.getId(), in.getCount(),
                     in.getCount(MAX_MILLIS), rumours(in));

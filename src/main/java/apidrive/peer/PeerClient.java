@@ -20,9 +20,16 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-
 import javax.net.ssl.SSLContext;
 
+import apidrive.problem.Problem;
+import apidrive.problem.ProblemException;
+import apidrive.wire.Document;
+import apidrive.wire.Format;
+import apidrive.wire.NodeId;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.micrometer.core.instrument.MeterRegistry;
 import org.apache.hc.client5.http.DnsResolver;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.TlsConfig;
@@ -46,19 +53,8 @@ import org.apache.hc.core5.pool.PoolConcurrencyPolicy;
 import org.apache.hc.core5.reactor.IOReactorConfig;
 import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
-
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
-
-import apidrive.problem.Problem;
-import apidrive.problem.ProblemException;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
-import apidrive.wire.NodeId;
-import io.micrometer.core.instrument.MeterRegistry;
 
 /**
  * Calls peers over HTTP/1.1. Dials only addresses that {@link PeerAddress} let pass, while Host and the name that TLS
@@ -78,7 +74,7 @@ public final class PeerClient implements AutoCloseable {
     private static final int MOST_CONNECTIONS = 64;  // to one peer
     private static final int SOCKET_BUFFER = 65_536;  // a chunk in a read or two
 
-    private final Envelope envelope;
+    private final RequestSigner envelope;
     private final PeerAddress addresses;
     private final PeerMetrics metrics;
     private final MinimalHttpAsyncClient client;
@@ -93,7 +89,7 @@ public final class PeerClient implements AutoCloseable {
             Caffeine.newBuilder().maximumSize(MOST_HOSTS).expireAfterWrite(WARNED_FOR).executor(Runnable::run).build();
 
     /** {@code tls}: whom to trust, as {@link SSLContext#getDefault()} does. */
-    public PeerClient(Envelope envelope, PeerAddress addresses, SSLContext tls, MeterRegistry metrics) {
+    public PeerClient(RequestSigner envelope, PeerAddress addresses, SSLContext tls, MeterRegistry metrics) {
         this.envelope = envelope;
         this.addresses = addresses;
         this.metrics = new PeerMetrics(metrics);
@@ -169,7 +165,7 @@ public final class PeerClient implements AutoCloseable {
             if (failure != null) {
                 answer.completeExceptionally(understood(peer, failure));
             } else if (!answer.isDone()) {
-                exchange(new Request(node, peer, path, body, Envelope.digest(body), most, answer), true);
+                exchange(new Request(node, peer, path, body, RequestSigner.digest(body), most, answer), true);
             }
         });
         return answer;
@@ -194,7 +190,7 @@ public final class PeerClient implements AutoCloseable {
         }
     }
 
-    Envelope envelope() {
+    RequestSigner envelope() {
         return envelope;
     }
 
@@ -265,7 +261,7 @@ public final class PeerClient implements AutoCloseable {
                 fields.forEach(head::addHeader);
                 head.addHeader("Accept", Format.JSON_TYPE);
                 connection.execute(new BasicRequestProducer(head, new BufferProducer(request.body())),
-                        new BoundedAnswer(request.most()), received(request, isFirst, fields.get(Envelope.PROOF), connection));
+                        new BoundedAnswer(request.most()), received(request, isFirst, fields.get(RequestSigner.PROOF), connection));
             }
         });
         answer.whenComplete((bytes, failure) -> {
@@ -302,7 +298,7 @@ public final class PeerClient implements AutoCloseable {
         if (!received.isSuccess()) {
             throw refusal(request, received);
         }
-        if (!envelope.isProven(proof, received.body(), received.field(Envelope.PROOF))) {
+        if (!envelope.isProven(proof, received.body(), received.field(RequestSigner.PROOF))) {
             throw new PeerFailure(PeerFailure.Kind.NOT_A_PEER,
                     request.peer() + " does not prove that it knows the network's key", null);
         }

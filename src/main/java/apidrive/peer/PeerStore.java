@@ -48,7 +48,7 @@ public final class PeerStore {
     private static final String FORGET = "DELETE FROM apidrive.peer WHERE id = ANY (?)";
 
     /** This node's row. */
-    public record Own(NodeKey key, long sequence, Declared declared) {
+    public record Own(NodeKey key, long sequence, AnnouncedState declared) {
         /** The id alone: a key is never logged. */
         @Override
         public String toString() {
@@ -59,7 +59,7 @@ public final class PeerStore {
     /** Takes one saved member: its packed announcement, and for how long it has been observed so. */
     @FunctionalInterface
     public interface Reader {
-        void take(NodeId id, byte[] announcement, Observed observed, Duration since);
+        void take(NodeId id, byte[] announcement, ObservedState observed, Duration since);
     }
 
     private final Database database;
@@ -81,7 +81,7 @@ public final class PeerStore {
     }
 
     /** What administrators told this node to be, whichever of its WARs they told it. */
-    public Declared declared() {
+    public AnnouncedState declared() {
         return database.autocommit(connection -> Sql.first(connection, OWN, PeerStore::declared).orElseThrow());
     }
 
@@ -100,7 +100,7 @@ public final class PeerStore {
         return database.autocommit(connection -> Sql.first(connection, STARTED, row -> row.getLong(1)).orElseThrow());
     }
 
-    public void declare(Declared declared) {
+    public void declare(AnnouncedState declared) {
         database.autocommit(connection -> Sql.run(connection, DECLARE, text(declared)));
     }
 
@@ -113,7 +113,7 @@ public final class PeerStore {
                 try (ResultSet rows = statement.executeQuery()) {
                     while (rows.next()) {
                         reader.take(new NodeId(rows.getObject(1, UUID.class)), rows.getBytes(2),
-                                Observed.valueOf(rows.getString(3).toUpperCase(Locale.ROOT)),
+                                ObservedState.valueOf(rows.getString(3).toUpperCase(Locale.ROOT)),
                                 Duration.ofMillis((long) (rows.getDouble(4) * 1_000)));
                     }
                 }
@@ -143,7 +143,7 @@ public final class PeerStore {
         });
     }
 
-    private static Declared declared(ResultSet row) throws SQLException {
+    private static AnnouncedState declared(ResultSet row) throws SQLException {
         return ServerState.parse(row.getString(3)).flatMap(ServerState::declared).orElseThrow();
     }
 
@@ -156,7 +156,7 @@ public final class PeerStore {
                 profile.version()};
     }
 
-    private static String text(Declared declared) {
+    private static String text(AnnouncedState declared) {
         return ServerState.of(declared).text();
     }
 }

@@ -1,6 +1,5 @@
 package apidrive.peer;
 
-import apidrive.wire.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -8,6 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+
+import apidrive.wire.NodeId;
 
 /** Probes one member a period, with helpers when it does not answer. Not for threads: {@link Swim} holds the lock. */
 final class Prober {
@@ -19,7 +20,7 @@ final class Prober {
     private static final int MAX_DRAWS = 64;
 
     private final SwimSettings settings;
-    private final Self self;
+    private final LocalMember self;
     private final MemberTable table;
     private final Gossip gossip;
     private final LocalHealth health;
@@ -32,7 +33,7 @@ final class Prober {
     /** Whether the last probe was one of the round: not every one may be out of turn. */
     private boolean inTurn = true;
 
-    Prober(SwimSettings settings, Self self, MemberTable table, Gossip gossip, LocalHealth health,
+    Prober(SwimSettings settings, LocalMember self, MemberTable table, Gossip gossip, LocalHealth health,
            RandomGenerator random) {
         this.settings = settings;
         this.self = self;
@@ -81,7 +82,7 @@ final class Prober {
     /** The ping that another node asks for; empty when this node cannot make it. */
     Optional<Call> ping(Message.PingRequest asked) {
         return table.find(asked.target()).filter(member -> !member.id().equals(self.id())
-                && member.profile().declared() != Declared.LEFT).map(member -> call(Call.Kind.PING, member,
+                && member.profile().declared() != AnnouncedState.LEFT).map(member -> call(Call.Kind.PING, member,
                 new Message.Ping(self.id(), self.sequence(), member.id(), member.sequence(),
                         gossip.news(gossip.warning(member.id()))),
                 Duration.ofMillis(Math.min(asked.millis(), MAX_MILLIS))));
@@ -89,7 +90,7 @@ final class Prober {
 
     /** Somebody to compare lists with: the dead as often as is their share, at most every other time. */
     Optional<NodeId> partner() {
-        int dead = table.count(Observed.DEAD);
+        int dead = table.count(ObservedState.DEAD);
         int others = table.reachable() - 1;
         boolean amongDead = random.nextDouble() * (dead + others) < (others == 0 ? dead : Math.min(dead, others));
         int slots = table.slots();

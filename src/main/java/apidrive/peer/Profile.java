@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * @param version of its software, at most 32 bytes
  */
 public record Profile(URI url, String zone, String group, long slots, long weight, boolean preferred,
-                      Declared declared, String version) {
+                      AnnouncedState declared, String version) {
     static final int MAX_URL_BYTES = 256;
     static final int MAX_NAME_BYTES = 64;
     static final int MAX_VERSION_BYTES = 32;
@@ -43,13 +43,13 @@ public record Profile(URI url, String zone, String group, long slots, long weigh
     }
 
     /** The same, declaring something else. */
-    public Profile declaring(Declared other) {
+    public Profile declaring(AnnouncedState other) {
         return new Profile(url, zone, group, slots, weight, preferred, other, version);
     }
 
     /** Whether it may hold chunks of the placement. */
     public boolean offersRoom() {
-        return declared == Declared.ACTIVE && weight > 0;
+        return declared == AnnouncedState.ACTIVE && weight > 0;
     }
 
     void pack(Packer out) {
@@ -59,7 +59,7 @@ public record Profile(URI url, String zone, String group, long slots, long weigh
 
     /** Reads what {@link #pack} wrote and leaves unread what a later version may have added. */
     static Profile unpack(Unpacker in) {
-        Declared declared = in.getOneOf(Declared.values());
+        AnnouncedState declared = in.getOneOf(AnnouncedState.values());
         boolean preferred = (in.get8() & 1) != 0;
         long slots = in.getCount();
         long weight = in.getCount();

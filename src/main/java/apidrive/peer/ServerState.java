@@ -9,8 +9,8 @@ public enum ServerState {
     ACTIVE, READ_ONLY, DRAINING, SUSPECT, DEAD, LEFT;
 
     public static ServerState of(Member member) {
-        Declared declared = member.profile().declared();
-        if (declared == Declared.LEFT) {
+        AnnouncedState declared = member.profile().declared();
+        if (declared == AnnouncedState.LEFT) {
             return LEFT;
         }
         return switch (member.observed()) {
@@ -21,7 +21,7 @@ public enum ServerState {
     }
 
     /** As a node that is alive and says so is shown. */
-    public static ServerState of(Declared declared) {
+    public static ServerState of(AnnouncedState declared) {
         return valueOf(declared.name());
     }
 
@@ -31,8 +31,8 @@ public enum ServerState {
     }
 
     /** What an administrator may tell a node to be; empty for what is only observed. */
-    public Optional<Declared> declared() {
-        return Arrays.stream(Declared.values()).filter(declared -> declared.name().equals(name())).findFirst();
+    public Optional<AnnouncedState> declared() {
+        return Arrays.stream(AnnouncedState.values()).filter(declared -> declared.name().equals(name())).findFirst();
     }
 
     /** In lower case with hyphens: {@code read-only}. */

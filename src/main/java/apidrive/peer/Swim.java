@@ -3,8 +3,6 @@ package apidrive.peer;
 import static apidrive.problem.Problem.MALFORMED;
 import static apidrive.problem.Problem.NOT_FOUND;
 
-import apidrive.problem.ProblemException;
-import apidrive.wire.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +11,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
+import apidrive.problem.ProblemException;
+import apidrive.wire.NodeId;
+
 /**
  * Finds out who is alive and spreads it: SWIM with Lifeguard. Pure: whoever drives it hands in the time, sends the
  * calls it returns and hands back their outcomes. {@code nanos} is any monotonic clock, always the same one
@@ -20,13 +21,13 @@ import java.util.random.RandomGenerator;
  * is suspected. Threads may share it; no method blocks but {@link #settle}.
  */
 public final class Swim {
-    private final Self self;
+    private final LocalMember self;
     private final MemberTable table;
-    private final Admission admission;
-    private final Refusals refusals;
+    private final AnnouncementPolicy admission;
+    private final RejectionCounts refusals;
     private final RandomGenerator random;
-    private final Supplier<Vitals> vitals;
-    private final Elapsed clock;
+    private final Supplier<LoadReport> vitals;
+    private final MonotonicTime clock;
     private final LocalHealth health = new LocalHealth();
     private final Gossip gossip;
     private final Prober prober;
@@ -39,15 +40,15 @@ public final class Swim {
      * @param vitals what acks tell of this node
      */
     public Swim(SwimSettings settings, NodeKey key, String network, Profile profile, long lastSequence,
-                MemberTable table, Admission admission, Refusals refusals, RandomGenerator random,
-                Consumer<Announcement> persist, Supplier<Vitals> vitals, long nanos) {
+                MemberTable table, AnnouncementPolicy admission, RejectionCounts refusals, RandomGenerator random,
+                Consumer<Announcement> persist, Supplier<LoadReport> vitals, long nanos) {
         this.table = table;
         this.admission = admission;
         this.refusals = refusals;
         this.random = random;
         this.vitals = vitals;
-        this.clock = new Elapsed(nanos, settings.period().toNanos());
-        this.self = new Self(key, network, profile, lastSequence, table.entry(key.id()).map(Entry::announcement),
+        this.clock = new MonotonicTime(nanos, settings.period().toNanos());
+        this.self = new LocalMember(key, network, profile, lastSequence, table.entry(key.id()).map(MemberEntry::announcement),
                 persist);
         this.gossip = new Gossip(settings, self, table, refusals, health);
         this.prober = new Prober(settings, self, table, gossip, health, random);
@@ -171,18 +172,18 @@ public final class Swim {
     }
 
     /** Takes entries, admitted before, of another node's list; {@code spread} passes on what is new. */
-    synchronized void learn(List<Entry> entries, boolean spread, long nanos) {
+    synchronized void learn(List<MemberEntry> entries, boolean spread, long nanos) {
         advance(nanos);
         entries.forEach(entry -> gossip.learn(entry, spread));
     }
 
     /** Compares rows of another node's list with the own. */
-    synchronized void compare(List<Row> rows, long nanos) {
+    synchronized void compare(List<MemberSummary> rows, long nanos) {
         long now = advance(nanos);
         rows.forEach(row -> gossip.compare(row.id(), row.sequence(), row.observed(), now));
     }
 
-    /** Whom to compare lists with: {@link Exchange#partner}. */
+    /** Whom to compare lists with: {@link MemberExchange#partner}. */
     synchronized Optional<NodeId> partner() {
         return prober.partner();
     }
@@ -212,7 +213,7 @@ public final class Swim {
     }
 
     private ProblemException malformed() {
-        refusals.count(Refusal.MALFORMED);
+        refusals.count(RejectionReason.MALFORMED);
         return MALFORMED.because("a message of another kind than this route takes");
     }
 
@@ -220,7 +221,7 @@ public final class Swim {
         try {
             return Optional.of(MessageCodec.decode(body));
         } catch (ProblemException e) {
-            refusals.count(Refusal.MALFORMED);
+            refusals.count(RejectionReason.MALFORMED);
             return Optional.empty();
         }
     }

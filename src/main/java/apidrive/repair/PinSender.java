@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-import apidrive.chunk.Held;
-import apidrive.chunk.OwnChunks;
+import apidrive.chunk.InventoryEntry;
+import apidrive.chunk.LocalChunks;
 import apidrive.wire.ChunkId;
 
 /** Sends the leases and pins of chunks to a peer that has the chunks as well. */
@@ -19,11 +19,11 @@ final class PinSender {
     /** Below all pins. */
     static final UUID FIRST = new UUID(0, 0);
     private static final int CHUNKS = 64;
-    private static final int PINS = Shelf.MAX_IDS / CHUNKS;  // of each chunk in one call
+    private static final int PINS = ReplicaStore.MAX_IDS / CHUNKS;  // of each chunk in one call
 
-    private final OwnChunks own;
+    private final LocalChunks own;
 
-    PinSender(OwnChunks own) {
+    PinSender(LocalChunks own) {
         this.own = own;
     }
 
@@ -32,24 +32,24 @@ final class PinSender {
      * chunks that still lack pins there. A lease that is longer by at most {@code little} is not sent. Throws
      * ProblemException.
      */
-    Set<ChunkId> update(Shelf shelf, Collection<Held> chunks, Map<ChunkId, Leased> there, Duration little,
+    Set<ChunkId> update(ReplicaStore shelf, Collection<InventoryEntry> chunks, Map<ChunkId, LeaseInfo> there, Duration little,
             Instant now) {
-        List<Leased> both = chunks.stream().filter(held -> there.containsKey(held.id()))
-                .map(held -> Leased.of(held, now)).toList();
-        List<Leased> more = both.stream().filter(mine -> mine.isMore(there.get(mine.id()), little)).toList();
+        List<LeaseInfo> both = chunks.stream().filter(held -> there.containsKey(held.id()))
+                .map(held -> LeaseInfo.of(held, now)).toList();
+        List<LeaseInfo> more = both.stream().filter(mine -> mine.isMore(there.get(mine.id()), little)).toList();
         if (!more.isEmpty()) {
             shelf.renew(more);
         }
-        Set<ChunkId> incomplete = both.stream().filter(mine -> mine.hasOtherPins(there.get(mine.id()))).map(Leased::id)
+        Set<ChunkId> incomplete = both.stream().filter(mine -> mine.hasOtherPins(there.get(mine.id()))).map(LeaseInfo::id)
                 .collect(Collectors.toSet());
         incomplete.removeAll(send(shelf, incomplete));
         return incomplete;
     }
 
     /** Returns the chunks that the peer has with all pins that are not released. Throws ProblemException. */
-    Set<ChunkId> send(Shelf shelf, Collection<ChunkId> ids) {
+    Set<ChunkId> send(ReplicaStore shelf, Collection<ChunkId> ids) {
         Set<ChunkId> complete = new HashSet<>(ids);
-        for (List<ChunkId> some : LocalShelf.parts(ids, CHUNKS)) {
+        for (List<ChunkId> some : LocalReplicaStore.parts(ids, CHUNKS)) {
             Map<ChunkId, Set<UUID>> first = own.inventory().pins(some, FIRST, PINS);
             Set<ChunkId> there = shelf.pin(first);
             first.forEach((id, pins) -> {
@@ -62,7 +62,7 @@ final class PinSender {
     }
 
     /** Sends the pins of a chunk after these; returns whether the peer still has the chunk. */
-    private boolean sendRest(Shelf shelf, ChunkId id, Set<UUID> sent) {
+    private boolean sendRest(ReplicaStore shelf, ChunkId id, Set<UUID> sent) {
         Set<UUID> page = sent;
         while (page.size() == PINS) {
             Map<ChunkId, Set<UUID>> next = own.inventory().pins(List.of(id), last(page), PINS);

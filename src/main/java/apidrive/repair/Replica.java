@@ -34,7 +34,7 @@ public record Replica(Chunk chunk, int copies, Duration left, boolean isFresh, C
     }
 
     /** A chunk that a client stores now, with a lease or for an object. */
-    static Replica ofFresh(Fresh fresh, Duration left, Collection<NodeId> owed) {
+    static Replica ofFresh(PendingWrite fresh, Duration left, Collection<NodeId> owed) {
         return new Replica(fresh.chunk(), fresh.wish().copies(), left, true, owed,
                 fresh.pin().map(Set::of).orElse(Set.of()), fresh.object());
     }

@@ -1,26 +1,26 @@
 /**
  * Keeps copies of each chunk on several nodes.
  *
- * <p>{@link apidrive.repair.NetworkChunks} is what the rest of the node calls. {@link apidrive.repair.Spreading} sends
+ * <p>{@link apidrive.repair.ReplicatedChunks} is what the rest of the node calls. {@link apidrive.repair.ReplicatedWriter} sends
  * a stored chunk to the nodes that {@link apidrive.placement} names. One of them lists those that may lack it in its
- * {@link apidrive.repair.HealQueue}, in the transaction that stores the chunk. {@link apidrive.repair.Fetching} reads
+ * {@link apidrive.repair.HealQueue}, in the transaction that stores the chunk. {@link apidrive.repair.HedgedReader} reads
  * chunks that this node does not have.
  *
- * <p>Nodes ask each other for what is on a {@link apidrive.repair.Shelf}: their own chunks, never those that they would
- * have to fetch. Four jobs repair what is wrong, on each node for itself. {@link apidrive.repair.Sync} compares this
- * node's chunks and pins with those of its peers. {@link apidrive.repair.Heal} makes the missing copies.
- * {@link apidrive.repair.Handover} deletes copies that belong on other nodes, after all of these have theirs.
- * {@link apidrive.repair.Scrub} reads all bytes and finds damage. A {@link apidrive.repair.Budget} limits how much they
+ * <p>Nodes ask each other for what is on a {@link apidrive.repair.ReplicaStore}: their own chunks, never those that they would
+ * have to fetch. Four jobs repair what is wrong, on each node for itself. {@link apidrive.repair.SyncJob} compares this
+ * node's chunks and pins with those of its peers. {@link apidrive.repair.HealJob} makes the missing copies.
+ * {@link apidrive.repair.HandoffJob} deletes copies that belong on other nodes, after all of these have theirs.
+ * {@link apidrive.repair.ScrubJob} reads all bytes and finds damage. A {@link apidrive.repair.RepairThrottle} limits how much they
  * move. Clock, randomness and peers are arguments, so the same classes run in a node and in a simulation.
  *
  * <p>Chunks are copied with their pins. Each pin belongs to the node that created it ({@link apidrive.repair.PinId}),
- * and only this owner may release it. {@link apidrive.repair.Releasing} sends releases to all nodes, and deletes the
- * chunks of released pins. {@link apidrive.repair.Collector} asks the owners for releases that this node has missed.
+ * and only this owner may release it. {@link apidrive.repair.PinReleaseJob} sends releases to all nodes, and deletes the
+ * chunks of released pins. {@link apidrive.repair.PinCollectorJob} asks the owners for releases that this node has missed.
  *
  * <p>A retrieval extends one copy's lease, and the others follow when nodes compare their leases, within two days. If
- * less than three days were left, {@link apidrive.repair.LateLeases} sends the new lease soon, before the old ones end.
+ * less than three days were left, {@link apidrive.repair.ExpiringLeaseSync} sends the new lease soon, before the old ones end.
  *
- * <p>{@link apidrive.repair.Surveyor} adds up what is known of all copies, for the admin page, metrics and views.
+ * <p>{@link apidrive.repair.ReplicationStatusCollector} adds up what is known of all copies, for the admin page, metrics and views.
  *
  * <p>A coordinator that repairs for all nodes could fail itself, and its view of them would be out of date. Merkle
  * trees that each store updates would slow down stores; three levels of checksums, computed on request, cost a scan of

@@ -29,6 +29,20 @@ import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import java.util.logging.StreamHandler;
 
+import apidrive.OpenApi;
+import apidrive.TestDatabase;
+import apidrive.TestNode;
+import apidrive.door.object.Web;
+import apidrive.peer.AnnouncedState;
+import apidrive.peer.Announcement;
+import apidrive.peer.Member;
+import apidrive.peer.NodeKey;
+import apidrive.peer.ObservedState;
+import apidrive.peer.PeerStore;
+import apidrive.peer.Profile;
+import apidrive.sql.Database;
+import apidrive.wire.Chunk;
+import apidrive.wire.Document;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -36,21 +50,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.util.DefaultLocale;
-
-import apidrive.OpenApi;
-import apidrive.TestDatabase;
-import apidrive.TestNode;
-import apidrive.door.object.Web;
-import apidrive.peer.Announcement;
-import apidrive.peer.Declared;
-import apidrive.peer.Member;
-import apidrive.peer.NodeKey;
-import apidrive.peer.Observed;
-import apidrive.peer.PeerStore;
-import apidrive.peer.Profile;
-import apidrive.sql.Database;
-import apidrive.wire.Chunk;
-import apidrive.wire.Document;
 
 /** What {@code /api/admin} answers is what the OpenAPI document says; {@link AdminCaller} compares them. */
 @Timeout(120)
@@ -64,9 +63,9 @@ class AdminAnswersTest {
     @BeforeAll
     static void start() {
         TestDatabase database = TestDatabase.migrated();
-        Profile gone = new Profile(URI.create("http://127.0.0.1:1"), "", "", 1, 1, false, Declared.LEFT, "1");
+        Profile gone = new Profile(URI.create("http://127.0.0.1:1"), "", "", 1, 1, false, AnnouncedState.LEFT, "1");
         dead = Announcement.sign(NodeKey.generate(new SecureRandom()), "default", gone, 1);
-        new PeerStore(new Database(database.runner())).save("default", List.of(new Member(dead, Observed.DEAD, Duration.ZERO,
+        new PeerStore(new Database(database.runner())).save("default", List.of(new Member(dead, ObservedState.DEAD, Duration.ZERO,
                 Optional.empty(), Optional.empty(), false)), List.of());
         node = TestNode.start(database, Map.of("allow-private-peers", "true"));
     }

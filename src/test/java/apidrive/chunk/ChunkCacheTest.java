@@ -10,11 +10,10 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
-import org.junit.jupiter.api.Test;
-
 import apidrive.wire.Chunk;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
+import org.junit.jupiter.api.Test;
 
 class ChunkCacheTest {
     private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
@@ -74,7 +73,7 @@ class ChunkCacheTest {
         ChunkCache cache = new ChunkCache(100_000);
         StoredChunk stored = stored(1_000);
         cache.put(stored);
-        DirectAnswer direct = warmed(cache, stored).direct().orElseThrow();
+        OffHeapResponse direct = warmed(cache, stored).direct().orElseThrow();
 
         byte[] bson = Format.BSON.write(new Document().with("Id", null).with("Data", stored.chunk().data()));
         assertThat(direct.bson()).isEqualTo(ByteBuffer.wrap(bson)).matches(ByteBuffer::isDirect).matches(Buffer::isReadOnly);

@@ -21,15 +21,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-
 import apidrive.problem.ProblemException;
 import apidrive.repair.HealQueue;
 import apidrive.repair.MemoryHealQueue;
 import apidrive.wire.ChunkId;
 import apidrive.wire.NodeId;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 /** What a service does for peers, and how that meets what users see of its caches. */
 class ChunkServiceTest {
@@ -123,13 +122,13 @@ class ChunkServiceTest {
         memory.put(puts(chunk("a"), chunk("b")), MONTH.from(NOON));
         service.retrieve(List.of(A, chunk("b").id()));
         now = NOON.plus(Duration.ofHours(10));
-        service.merge(List.of(new Held(A, 7, END.plusSeconds(60)), new Held(chunk("b").id(), 1, END.plus(Duration.ofDays(900)))));
+        service.merge(List.of(new InventoryEntry(A, 7, END.plusSeconds(60)), new InventoryEntry(chunk("b").id(), 1, END.plus(Duration.ofDays(900)))));
 
         assertThat(service.retrieve(A)).extracting(StoredChunk::copies, StoredChunk::leasedUntil)
                 .containsExactly(7, END.plusSeconds(60));
         assertThat(service.retrieve(chunk("b").id())).extracting(StoredChunk::copies, StoredChunk::leasedUntil)
                 .containsExactly(3, now.plus(MONTH.lifetime()));
-        assertThat(memory.held(List.of(A, chunk("b").id()), now)).extracting(Held::leasedUntil)
+        assertThat(memory.held(List.of(A, chunk("b").id()), now)).extracting(InventoryEntry::leasedUntil)
                 .containsExactly(END.plusSeconds(60), now.plus(MONTH.lifetime()));
     }
 
@@ -139,7 +138,7 @@ class ChunkServiceTest {
         service.copies(List.of(A));
         service.find(A);
         now = END;
-        service.merge(List.of(new Held(A, 3, END.plusSeconds(60))));
+        service.merge(List.of(new InventoryEntry(A, 3, END.plusSeconds(60))));
 
         assertThat(service.find(A)).isEmpty();
     }

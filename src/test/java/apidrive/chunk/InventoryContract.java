@@ -15,12 +15,11 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-
 import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 import apidrive.wire.IdPrefix;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /** What every {@link Inventory} does; each implementation runs it on an empty store. */
 abstract class InventoryContract {
@@ -48,12 +47,12 @@ abstract class InventoryContract {
     @Test
     void lists_what_is_kept_page_by_page_in_the_order_of_ids() {
         putAll();
-        List<Held> first = inventory.list(ALL, FIRST, 300, NOON);
-        List<Held> second = inventory.list(ALL, first.get(299).id(), 300, NOON);
+        List<InventoryEntry> first = inventory.list(ALL, FIRST, 300, NOON);
+        List<InventoryEntry> second = inventory.list(ALL, first.get(299).id(), 300, NOON);
 
-        assertThat(first).extracting(Held::id).isEqualTo(IDS.subList(0, 300));
-        assertThat(second).extracting(Held::id).isEqualTo(IDS.subList(300, 500));
-        assertThat(first.get(0)).isEqualTo(new Held(IDS.get(0), 3, END));
+        assertThat(first).extracting(InventoryEntry::id).isEqualTo(IDS.subList(0, 300));
+        assertThat(second).extracting(InventoryEntry::id).isEqualTo(IDS.subList(300, 500));
+        assertThat(first.get(0)).isEqualTo(new InventoryEntry(IDS.get(0), 3, END));
         assertThat(inventory.list(ALL, IDS.get(499), 300, NOON)).isEmpty();
     }
 
@@ -64,8 +63,8 @@ abstract class InventoryContract {
         List<ChunkId> expected = IDS.stream().filter(id -> some.contains(IdPrefix.of(id, 6))).toList();
         assertThat(expected).hasSizeGreaterThan(20);
 
-        assertThat(inventory.list(some, FIRST, 1_000, NOON)).extracting(Held::id).isEqualTo(expected);
-        assertThat(inventory.list(some, expected.get(9), 5, NOON)).extracting(Held::id).isEqualTo(expected.subList(10, 15));
+        assertThat(inventory.list(some, FIRST, 1_000, NOON)).extracting(InventoryEntry::id).isEqualTo(expected);
+        assertThat(inventory.list(some, expected.get(9), 5, NOON)).extracting(InventoryEntry::id).isEqualTo(expected.subList(10, 15));
         assertThat(inventory.list(List.of(), FIRST, 5, NOON)).isEmpty();
     }
 
@@ -84,7 +83,7 @@ abstract class InventoryContract {
         put("kept", 5);
 
         assertThat(inventory.held(List.of(chunk("never").id(), chunk("kept").id()), NOON))
-                .containsExactly(new Held(chunk("kept").id(), 5, END));
+                .containsExactly(new InventoryEntry(chunk("kept").id(), 5, END));
     }
 
     @Test
@@ -148,18 +147,18 @@ abstract class InventoryContract {
     void merging_moves_a_lease_to_the_later_end_and_copies_to_the_greater_number() {
         put("shorter", 3);
         put("longer", 3);
-        inventory.merge(List.of(new Held(chunk("shorter").id(), 2, END.plusSeconds(1)),
-                new Held(chunk("longer").id(), 4, END.minusSeconds(1)), new Held(chunk("unknown").id(), 8, END)), NOON);
+        inventory.merge(List.of(new InventoryEntry(chunk("shorter").id(), 2, END.plusSeconds(1)),
+                new InventoryEntry(chunk("longer").id(), 4, END.minusSeconds(1)), new InventoryEntry(chunk("unknown").id(), 8, END)), NOON);
 
         assertThat(inventory.held(List.of(chunk("shorter").id(), chunk("longer").id(), chunk("unknown").id()), NOON))
-                .containsExactlyInAnyOrder(new Held(chunk("shorter").id(), 3, END.plusSeconds(1)),
-                        new Held(chunk("longer").id(), 4, END));
+                .containsExactlyInAnyOrder(new InventoryEntry(chunk("shorter").id(), 3, END.plusSeconds(1)),
+                        new InventoryEntry(chunk("longer").id(), 4, END));
     }
 
     @Test
     void merging_brings_nothing_back_that_has_run_out() {
         put("gone", 3);
-        inventory.merge(List.of(new Held(chunk("gone").id(), 3, END.plusSeconds(60))), END);
+        inventory.merge(List.of(new InventoryEntry(chunk("gone").id(), 3, END.plusSeconds(60))), END);
 
         assertThat(inventory.held(List.of(chunk("gone").id()), END)).isEmpty();
     }
@@ -169,7 +168,7 @@ abstract class InventoryContract {
         putAll();
         put("kept", 3);
 
-        List<Held> held = inventory.held(IDS, NOON);
+        List<InventoryEntry> held = inventory.held(IDS, NOON);
         assertThat(inventory.release(held)).isEqualTo(500);
         assertThat(inventory.release(held)).isZero();
         assertThat(chunks.slots().used()).isEqualTo(1);
@@ -183,7 +182,7 @@ abstract class InventoryContract {
         put("as it was", 3);
         put("renewed", 3);
         put("wanted more", 3);
-        List<Held> looked = inventory.list(ALL, FIRST, 10, NOON);
+        List<InventoryEntry> looked = inventory.list(ALL, FIRST, 10, NOON);
         chunks.renew(List.of(chunk("renewed").id()), MONTH.from(NOON.plus(MONTH.step()).plusSeconds(1)), false);
         put("wanted more", 4);
 

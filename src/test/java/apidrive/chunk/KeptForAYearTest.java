@@ -32,7 +32,7 @@ class KeptForAYearTest {
             Database database = new Database(tenant.runner());
             PostgresChunkStore store = new PostgresChunkStore(database, 2L * OBJECTS, MONTH);
             Releases releases = new PostgresReleases(database);
-            Leftovers leftovers = new Leftovers(database);
+            DeferredDeletes leftovers = new DeferredDeletes(database);
             store.openAhead(NOON);
             for (int from = 0; from < OBJECTS; from += ChunkStore.MAX_PUT) {
                 store.put(IntStream.range(from, Math.min(OBJECTS, from + ChunkStore.MAX_PUT)).mapToObj(i -> object(i, 1)).toList(), MONTH.from(NOON));

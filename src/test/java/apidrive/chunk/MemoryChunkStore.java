@@ -139,18 +139,18 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
     }
 
     @Override
-    public synchronized List<Held> list(Collection<IdPrefix> within, ChunkId after, int limit, Instant now) {
+    public synchronized List<InventoryEntry> list(Collection<IdPrefix> within, ChunkId after, int limit, Instant now) {
         return alive(within, now).filter(row -> row.chunk().id().compareTo(after) > 0)
                 .limit(Math.min(limit, MAX_LIST)).map(MemoryRow::held).toList();
     }
 
     @Override
-    public synchronized List<Held> held(Collection<ChunkId> ids, Instant now) {
+    public synchronized List<InventoryEntry> held(Collection<ChunkId> ids, Instant now) {
         return ids.stream().distinct().flatMap(id -> live(id, now).stream()).map(MemoryRow::held).toList();
     }
 
     @Override
-    public synchronized void merge(Collection<Held> leases, Instant now) {
+    public synchronized void merge(Collection<InventoryEntry> leases, Instant now) {
         leases.forEach(lease -> live(lease.id(), now).ifPresent(row ->
                 chunks.put(lease.id(), row.merged(lease.copies(), lease.leasedUntil()))));
     }
@@ -161,7 +161,7 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
     }
 
     @Override
-    public synchronized int release(Collection<Held> copies) {
+    public synchronized int release(Collection<InventoryEntry> copies) {
         int before = chunks.size();
         copies.forEach(copy -> chunks.computeIfPresent(copy.id(), (id, row) ->
                 row.held().equals(copy) ? null : row));

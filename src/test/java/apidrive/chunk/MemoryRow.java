@@ -17,8 +17,8 @@ record MemoryRow(Chunk chunk, int copies, Instant storedAt, Instant leasedUntil,
         return new StoredChunk(chunk, copies, leasedUntil, !pins.isEmpty());
     }
 
-    Held held() {
-        return new Held(chunk.id(), copies, leasedUntil, Held.checksum(pins));
+    InventoryEntry held() {
+        return new InventoryEntry(chunk.id(), copies, leasedUntil, InventoryEntry.checksum(pins));
     }
 
     boolean isAlive(Instant now) {
@@ -50,7 +50,7 @@ record MemoryRow(Chunk chunk, int copies, Instant storedAt, Instant leasedUntil,
     /** Spreads the bits of its id and pins evenly over a number (the finaliser of MurmurHash3, by Austin Appleby). */
     long mixed() {
         UUID id = chunk.id().uuid();
-        long mixed = 31 * Held.checksum(pins) + id.getMostSignificantBits() ^ Long.rotateLeft(id.getLeastSignificantBits(), 31);
+        long mixed = 31 * InventoryEntry.checksum(pins) + id.getMostSignificantBits() ^ Long.rotateLeft(id.getLeastSignificantBits(), 31);
         mixed = (mixed ^ mixed >>> 33) * 0xFF51_AFD7_ED55_8CCDL;
         mixed = (mixed ^ mixed >>> 33) * 0xC4CE_B9FE_1A85_EC53L;
         return mixed ^ mixed >>> 33;

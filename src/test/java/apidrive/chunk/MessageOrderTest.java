@@ -17,15 +17,14 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-
 import apidrive.Rounds;
 import apidrive.TestDatabase;
 import apidrive.sql.Database;
 import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 import apidrive.wire.IdPrefix;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 /** Copies and releases that peers send may be late, repeated and in any order. */
 class MessageOrderTest {
@@ -76,7 +75,7 @@ class MessageOrderTest {
 
             List<ChunkId> ids = chunks.stream().map(Chunk::id).toList();
             assertThat(inventory.pins(ids, new UUID(0, 0), ALL)).as("round %d of seed %d", round, seed).isEqualTo(kept);
-            assertThat(inventory.held(ids, NOON)).extracting(Held::id).containsExactlyInAnyOrderElementsOf(kept.keySet());
+            assertThat(inventory.held(ids, NOON)).extracting(InventoryEntry::id).containsExactlyInAnyOrderElementsOf(kept.keySet());
         }
         assertThat(store.slots().used()).isEqualTo(inventory.list(List.of(IdPrefix.ALL), ChunkId.LOWEST, 100 * ALL, NOON).size());
     }

@@ -91,7 +91,7 @@ class PinsTest {
         assertThat(release(ONE)).containsExactlyInAnyOrder(A.id(), B.id());
         assertThat(get(store, A.id(), NOON)).isEmpty();
         assertThat(store.slots().used()).isZero();
-        assertThat(new Leftovers(database).delete(PAGE)).isEqualTo(2);
+        assertThat(new DeferredDeletes(database).delete(PAGE)).isEqualTo(2);
         assertThat(tenant.number("SELECT count(*) FROM apidrive.chunk_data")).isZero();
         assertThat(tenant.number(WRONG)).isZero();
     }
@@ -216,7 +216,7 @@ class PinsTest {
     @Test
     void a_copy_that_got_a_pin_since_a_peer_looked_at_it_is_not_given_up() {
         store.put(List.of(pinned(A, ONE), pinned(B, ONE)), MONTH.from(NOON));
-        List<Held> looked = inventory.held(List.of(A.id(), B.id()), NOON);
+        List<InventoryEntry> looked = inventory.held(List.of(A.id(), B.id()), NOON);
         store.put(List.of(pinned(A, OTHER)), MONTH.from(NOON));
 
         assertThat(inventory.release(looked)).isOne();

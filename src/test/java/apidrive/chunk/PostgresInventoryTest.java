@@ -10,13 +10,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-
 import apidrive.TestDatabase;
 import apidrive.sql.Database;
 import apidrive.wire.ChunkId;
 import apidrive.wire.IdPrefix;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 class PostgresInventoryTest extends InventoryContract {
     private TestDatabase database;
@@ -61,7 +60,7 @@ class PostgresInventoryTest extends InventoryContract {
                 chunk("nowhere").id());
 
         assertThat(inventory().release(inventory().held(ids, NOON))).isEqualTo(5);
-        assertThat(new Leftovers(new Database(database.runner())).delete(5)).isEqualTo(5);
+        assertThat(new DeferredDeletes(new Database(database.runner())).delete(5)).isEqualTo(5);
         assertThat(database.number("SELECT count(*) FROM apidrive.chunk_data")).isZero();
         assertThat(database.number("SELECT sum(used) FROM apidrive.slot_shard")).isZero();
     }
@@ -71,12 +70,12 @@ class PostgresInventoryTest extends InventoryContract {
         store.put(puts(chunk("hurt"), chunk("sound")), MONTH.from(NOON));
         database.execute("UPDATE apidrive.chunk SET damaged_at = now() WHERE id = '" + chunk("hurt").id() + "'");
         List<IdPrefix> all = List.of(IdPrefix.ALL);
-        Held sound = new Held(chunk("sound").id(), 3, NOON.plus(MONTH.lifetime()));
+        InventoryEntry sound = new InventoryEntry(chunk("sound").id(), 3, NOON.plus(MONTH.lifetime()));
 
         assertThat(inventory().list(all, new ChunkId(new UUID(0, 0)), 10, NOON)).containsExactly(sound);
         assertThat(inventory().held(List.of(chunk("hurt").id(), sound.id()), NOON)).containsExactly(sound);
         assertThat(inventory().summaries(all, 0, NOON, NOON.plusSeconds(1))).extracting(Summary::count).containsExactly(1L);
-        assertThat(inventory().release(List.of(new Held(chunk("hurt").id(), 3, sound.leasedUntil())))).isEqualTo(1);
+        assertThat(inventory().release(List.of(new InventoryEntry(chunk("hurt").id(), 3, sound.leasedUntil())))).isEqualTo(1);
     }
 
     @Test

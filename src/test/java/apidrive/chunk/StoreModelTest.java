@@ -61,7 +61,7 @@ class StoreModelTest {
             PostgresChunkStore store = new PostgresChunkStore(runner, SLOTS, MONTH);
             Inventory inventory = new PostgresInventory(runner);
             Releases releases = new PostgresReleases(runner);
-            Leftovers leftovers = new Leftovers(runner);
+            DeferredDeletes leftovers = new DeferredDeletes(runner);
             Instant now = NOON;
             for (int step = 0; step < STEPS; step++) {
                 store.openAhead(now);
@@ -81,7 +81,7 @@ class StoreModelTest {
         }
     }
 
-    private void step(ChunkStore store, Inventory inventory, Leftovers leftovers, Instant now, String step) {
+    private void step(ChunkStore store, Inventory inventory, DeferredDeletes leftovers, Instant now, String step) {
         Lease.Term term = MONTH.from(now);
         switch (random.nextInt(9)) {
             case 0, 1, 2, 3 -> {
@@ -93,13 +93,13 @@ class StoreModelTest {
                 assertThat(store.renew(ids, term, false)).as(step).isEqualTo(model.renew(ids, term, false));
             }
             case 5 -> {
-                List<Held> leases = someIds().stream().map(id -> new Held(id, copies(), lease(now))).toList();
+                List<InventoryEntry> leases = someIds().stream().map(id -> new InventoryEntry(id, copies(), lease(now))).toList();
                 inventory.merge(leases, now);
                 model.merge(leases, now);
             }
             case 6 -> {
-                List<Held> some = model.held(someIds(), now).stream().map(held -> random.nextInt(4) > 0 ? held
-                        : new Held(held.id(), copies(), held.leasedUntil().plusMillis(random.nextInt(2)))).toList();
+                List<InventoryEntry> some = model.held(someIds(), now).stream().map(held -> random.nextInt(4) > 0 ? held
+                        : new InventoryEntry(held.id(), copies(), held.leasedUntil().plusMillis(random.nextInt(2)))).toList();
                 assertThat(inventory.release(some)).as(step).isEqualTo(model.release(some));
             }
             case 7 -> leftovers.delete(1 + random.nextInt(9));

@@ -11,13 +11,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
+import apidrive.wire.Document;
+import apidrive.wire.Format;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import apidrive.wire.Document;
-import apidrive.wire.Format;
 
 /** The small parts that need neither server nor file. */
 class PartsTest {
@@ -63,10 +62,10 @@ class PartsTest {
     @ValueSource(ints = {0, 1, 65_536})
     void a_store_contract_is_what_the_format_writes(int size) {
         byte[] data = Cli.bytes(size, 5);
-        byte[] contract = StoreContract.of(size, null, null);
-        byte[] withWishes = StoreContract.of(size, 4, 2);
-        System.arraycopy(data, 0, contract, StoreContract.OFFSET, size);
-        System.arraycopy(data, 0, withWishes, StoreContract.OFFSET, size);
+        byte[] contract = StoreRequestBody.of(size, null, null);
+        byte[] withWishes = StoreRequestBody.of(size, 4, 2);
+        System.arraycopy(data, 0, contract, StoreRequestBody.OFFSET, size);
+        System.arraycopy(data, 0, withWishes, StoreRequestBody.OFFSET, size);
 
         assertThat(contract).isEqualTo(Format.BSON.write(new Document().with("Data", data)));
         assertThat(withWishes).isEqualTo(Format.BSON.write(

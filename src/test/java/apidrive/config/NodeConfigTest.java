@@ -51,7 +51,7 @@ class NodeConfigTest {
         assertThat(config.read().readers()).isBetween(2, 7);
         assertThat(config.objects()).isEqualTo(new NodeConfig.Objects(1L << 40, 16, 32, 64, Duration.ofDays(1)));
         assertThat(config.doors()).isEqualTo(new NodeConfig.Doors(
-                Set.of(DoorName.values()), Map.of(), true,
+                Set.of(ProtocolName.values()), Map.of(), true,
                 new NodeConfig.Dtfc(false, false, 32, List.of(), Optional.empty(), Optional.empty())));
         assertThat(config.access())
                 .isEqualTo(new NodeConfig.Access(PublicAccess.WRITE, false, Optional.empty(), Optional.empty()));
@@ -128,8 +128,8 @@ class NodeConfigTest {
     void doors_are_open_on_all_ports_or_all_there_is_on_one_and_none_that_does_not_exist() {
         NodeConfig config = NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_DOORS", "sos-blob", "APIDRIVE_PORT_DOORS",
                 "9991=sos-upload, 9992 = sos-download,3001=sos-blob,9991=sos-blob", "APIDRIVE_SOS_STRICT", "false")));
-        assertThat(config.doors()).isEqualTo(new NodeConfig.Doors(Set.of(DoorName.SOS_BLOB), Map.of(3001, Set.of(DoorName.SOS_BLOB),
-                9991, Set.of(DoorName.SOS_UPLOAD, DoorName.SOS_BLOB), 9992, Set.of(DoorName.SOS_DOWNLOAD)), false,
+        assertThat(config.doors()).isEqualTo(new NodeConfig.Doors(Set.of(ProtocolName.SOS_BLOB), Map.of(3001, Set.of(ProtocolName.SOS_BLOB),
+                9991, Set.of(ProtocolName.SOS_UPLOAD, ProtocolName.SOS_BLOB), 9992, Set.of(ProtocolName.SOS_DOWNLOAD)), false,
                 new NodeConfig.Dtfc(false, false, 32, List.of(), Optional.empty(), Optional.empty())));
         assertThat(NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_DOORS", "none"))).doors().open()).isEmpty();
 

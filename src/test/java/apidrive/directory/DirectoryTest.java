@@ -17,9 +17,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-
 import apidrive.TestDatabase;
 import apidrive.manifest.Label;
 import apidrive.manifest.ObjectDigests;
@@ -28,6 +25,8 @@ import apidrive.problem.Problem;
 import apidrive.problem.ProblemException;
 import apidrive.sql.Database;
 import apidrive.wire.Digest;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 /** Random operations leave the same files as they leave in a map of paths. */
 class DirectoryTest {
@@ -42,7 +41,7 @@ class DirectoryTest {
     private final Directory directory = new Directory(runner, () -> NOON, Duration.ZERO, () -> { });
     private final Listing listing = new Listing(runner);
     private final Trash trash = new Trash(directory, runner);
-    private final Cleaning cleaning = new Cleaning(runner, Duration.ZERO);
+    private final TrashCleanupJob cleaning = new TrashCleanupJob(runner, Duration.ZERO);
 
     @AfterEach
     void close() {
@@ -218,7 +217,7 @@ class DirectoryTest {
             StoredObject object = new StoredObject(digest, content.length(),
                     new ObjectDigests("0".repeat(40), digest.toString(), "0".repeat(128)), Label.of(null, null));
             directory.put(file(path), CALLER, Precondition.NONE,
-                    new Draft(UUID.randomUUID(), object, Optional.empty(), Map.of("content", content)));
+                    new VersionDraft(UUID.randomUUID(), object, Optional.empty(), Map.of("content", content)));
         }
     }
 

@@ -17,7 +17,7 @@ import apidrive.manifest.ObjectDigests;
 import apidrive.manifest.StoredObject;
 import apidrive.problem.Problem;
 import apidrive.problem.ProblemException;
-import apidrive.repair.Wish;
+import apidrive.repair.WriteConcern;
 import apidrive.sql.Database;
 import apidrive.wire.Digest;
 import org.junit.jupiter.api.AfterEach;
@@ -85,20 +85,20 @@ class UploadTableTest {
 
         UploadTable.Claim second = uploads.claim(digest(1), 0, NOON.plusSeconds(30), NOON.plusSeconds(40));
         Upload further = upload(7, NOON.plus(HOUR)).upload();
-        assertThat(problem(() -> uploads.save(first, further, Intake.State.EMPTY, NOON))).isEqualTo(Problem.UPLOAD_LOCKED);
+        assertThat(problem(() -> uploads.save(first, further, ObjectChunker.State.EMPTY, NOON))).isEqualTo(Problem.UPLOAD_LOCKED);
         assertThat(problem(() -> uploads.hold(first, NOON.plus(HOUR)))).isEqualTo(Problem.UPLOAD_LOCKED);
         assertThat(problem(() -> uploads.finish(first, further, object(1, LABEL), NOON))).isEqualTo(Problem.UPLOAD_LOCKED);
         assertThat(database.number("SELECT count(*) FROM apidrive.object_pin")).as("objects").isZero();
         uploads.release(first);
         assertThat(problem(() -> uploads.claim(digest(1), 0, NOON.plusSeconds(31), NOON.plusSeconds(40)))).isEqualTo(Problem.UPLOAD_LOCKED);
-        uploads.save(second, further, new Intake.State(new byte[] {1}, new byte[] {2, 3}), NOON.plusSeconds(40));
+        uploads.save(second, further, new ObjectChunker.State(new byte[] {1}, new byte[] {2, 3}), NOON.plusSeconds(40));
         uploads.release(second);
 
         assertThat(problem(() -> uploads.claim(digest(1), 0, NOON, NOON))).isEqualTo(Problem.OFFSET_MISMATCH);
         UploadTable.Row row = uploads.claim(digest(1), 7, NOON, NOON).row();
         assertThat(row.state().tree()).containsExactly(1);
         assertThat(row.state().tail()).containsExactly(2, 3);
-        assertThat(row.wish()).isEqualTo(new Wish(4, 2));
+        assertThat(row.wish()).isEqualTo(new WriteConcern(4, 2));
         assertThat(row.label()).isEqualTo(LABEL);
     }
 
@@ -109,8 +109,8 @@ class UploadTableTest {
     }
 
     private static UploadTable.Row upload(long received, Instant expiresAt) {
-        return new UploadTable.Row(new Upload(received, OptionalLong.of(10), "", expiresAt, Optional.empty()), LABEL, new Wish(4, 2),
-                Intake.State.EMPTY, NOON, Optional.empty(), Uploader.unknown());
+        return new UploadTable.Row(new Upload(received, OptionalLong.of(10), "", expiresAt, Optional.empty()), LABEL, new WriteConcern(4, 2),
+                ObjectChunker.State.EMPTY, NOON, Optional.empty(), Uploader.unknown());
     }
 
     private static UploadTable.Row pinned(UUID pin, Instant expiresAt) {

@@ -3,10 +3,11 @@ package apidrive.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import apidrive.problem.Problem;
-import apidrive.problem.ProblemException;
 import java.net.URI;
 import java.util.Arrays;
+
+import apidrive.problem.Problem;
+import apidrive.problem.ProblemException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AnnouncementTest {
     private static final NodeKey KEY = SimKeys.get(0);
     private static final Profile PROFILE = new Profile(URI.create("https://a.example:8443/drive"), "zürich", "friends",
-            123_456, 99, true, Declared.READ_ONLY, "1.2.3");
+            123_456, 99, true, AnnouncedState.READ_ONLY, "1.2.3");
     private static final Announcement SAID = Announcement.sign(KEY, "net", PROFILE, 7);
 
     @Test
@@ -74,7 +75,7 @@ class AnnouncementTest {
     @ValueSource(strings = {"ftp://a.example/", "file:///etc/passwd", "http:///drive", "http://user@a.example/",
         "http://a.example/?q", "http://a.example/#f", "a.example", "//a.example/"})
     void a_url_that_peers_do_not_call_is_refused(String url) {
-        assertThatThrownBy(() -> new Profile(URI.create(url), "", "", 1, 1, false, Declared.ACTIVE, ""))
+        assertThatThrownBy(() -> new Profile(URI.create(url), "", "", 1, 1, false, AnnouncedState.ACTIVE, ""))
                 .isInstanceOfSatisfying(ProblemException.class, e -> assertThat(e.problem())
                         .isEqualTo(Problem.MALFORMED));
     }
@@ -82,20 +83,20 @@ class AnnouncementTest {
     @Test
     void names_have_bounds() {
         URI url = URI.create("http://a.example/");
-        assertThatThrownBy(() -> new Profile(url, "z".repeat(65), "", 1, 1, false, Declared.ACTIVE, ""))
+        assertThatThrownBy(() -> new Profile(url, "z".repeat(65), "", 1, 1, false, AnnouncedState.ACTIVE, ""))
                 .isInstanceOf(ProblemException.class);
-        assertThatThrownBy(() -> new Profile(url, "a\nb", "", 1, 1, false, Declared.ACTIVE, ""))
+        assertThatThrownBy(() -> new Profile(url, "a\nb", "", 1, 1, false, AnnouncedState.ACTIVE, ""))
                 .isInstanceOf(ProblemException.class);
-        assertThatThrownBy(() -> new Profile(url, "", "", -1, 1, false, Declared.ACTIVE, ""))
+        assertThatThrownBy(() -> new Profile(url, "", "", -1, 1, false, AnnouncedState.ACTIVE, ""))
                 .isInstanceOf(ProblemException.class);
         assertThatThrownBy(() -> new Profile(URI.create("http://a.example/" + "x".repeat(250)), "", "", 1, 1, false,
-                Declared.ACTIVE, "")).isInstanceOf(ProblemException.class);
+                AnnouncedState.ACTIVE, "")).isInstanceOf(ProblemException.class);
     }
 
     @Test
     void the_largest_profile_fits() {
         Profile largest = new Profile(URI.create("http://a.example/" + "x".repeat(239)), "ü".repeat(32),
-                "ü".repeat(32), Long.MAX_VALUE, Long.MAX_VALUE, true, Declared.LEFT, "v".repeat(32));
+                "ü".repeat(32), Long.MAX_VALUE, Long.MAX_VALUE, true, AnnouncedState.LEFT, "v".repeat(32));
 
         assertThat(Announcement.of(Announcement.sign(KEY, "net", largest, Long.MAX_VALUE).toBytes()).profile())
                 .isEqualTo(largest);

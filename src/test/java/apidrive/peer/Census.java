@@ -35,7 +35,7 @@ final class Census {
     private Profile profile() {
         long slots = (random.nextInt(4) == 0 ? 1 + random.nextInt(1_000_000) : 1L << 10 + random.nextInt(12));
         return new Profile(url(), "zone-" + random.nextInt(60), random.nextInt(5) == 0 ? word(4) : "", slots,
-                slots, random.nextInt(20) == 0, random.nextInt(30) == 0 ? Declared.READ_ONLY : Declared.ACTIVE,
+                slots, random.nextInt(20) == 0, random.nextInt(30) == 0 ? AnnouncedState.READ_ONLY : AnnouncedState.ACTIVE,
                 VERSIONS[random.nextInt(VERSIONS.length)]);
     }
 

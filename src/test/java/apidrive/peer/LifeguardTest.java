@@ -46,7 +46,7 @@ class LifeguardTest {
 
     @Test
     void time_stands_still_while_the_process_does_and_never_goes_back() {
-        Elapsed elapsed = new Elapsed(5_000, 100);
+        MonotonicTime elapsed = new MonotonicTime(5_000, 100);
         assertThat(elapsed.advance(5_060)).isEqualTo(60);
         assertThat(elapsed.advance(900_000)).isEqualTo(160);
         assertThat(elapsed.advance(-900_000)).isEqualTo(160);

@@ -2,7 +2,6 @@ package apidrive.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import apidrive.wire.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+
+import apidrive.wire.NodeId;
 import org.junit.jupiter.api.Test;
 
 class MemberTableTest {
@@ -26,7 +27,7 @@ class MemberTableTest {
 
         Member member = table.find(A).orElseThrow();
         assertThat(member.announcement()).isEqualTo(said(0, 5));
-        assertThat(member.observed()).isEqualTo(Observed.ALIVE);
+        assertThat(member.observed()).isEqualTo(ObservedState.ALIVE);
         assertThat(member.placed()).isTrue();
         assertThat(table.find(SimKeys.get(1).id())).isEmpty();
     }
@@ -46,33 +47,33 @@ class MemberTableTest {
     void tells_how_long_ago_by_its_own_clock() {
         table.announced(said(0, 1));
         after(Duration.ofSeconds(90));
-        table.told(A, new Vitals(17, 0.5f, 0));
+        table.told(A, new LoadReport(17, 0.5f, 0));
         after(Duration.ofSeconds(100));
 
         Member member = table.find(A).orElseThrow();
         assertThat(member.since()).isEqualTo(Duration.ofSeconds(100));
         assertThat(member.heard()).contains(Duration.ofSeconds(10));
-        assertThat(member.vitals()).contains(new Vitals(17, 0.5f, 0));
+        assertThat(member.vitals()).contains(new LoadReport(17, 0.5f, 0));
     }
 
     @Test
     void adds_up_what_the_nodes_that_can_be_reached_count() {
         for (int i = 0; i < 3; i++) {
             table.announced(said(i, 1));
-            table.told(SimKeys.get(i).id(), new Vitals(0, 0, 1.5f));
+            table.told(SimKeys.get(i).id(), new LoadReport(0, 0, 1.5f));
         }
         assertThat(table.lacking()).isEqualTo(4.5);
 
         assertThat(table.isToldSinceDeath(SECOND)).isTrue();
 
-        table.observe(A, Observed.DEAD);
+        table.observe(A, ObservedState.DEAD);
         assertThat(table.lacking()).isEqualTo(3);
         assertThat(table.isToldSinceDeath(SECOND)).isFalse();
 
         after(SECOND);
-        table.told(SimKeys.get(1).id(), new Vitals(0, 0, 2));
+        table.told(SimKeys.get(1).id(), new LoadReport(0, 0, 2));
         assertThat(table.isToldSinceDeath(SECOND)).as("one of two").isFalse();
-        table.told(SimKeys.get(2).id(), new Vitals(0, 0, 2));
+        table.told(SimKeys.get(2).id(), new LoadReport(0, 0, 2));
         assertThat(table.isToldSinceDeath(SECOND)).isTrue();
     }
 
@@ -80,8 +81,8 @@ class MemberTableTest {
     void the_dead_stay_placed_for_the_heal_delay_and_the_version_tells_when_they_go() {
         table.announced(said(0, 1));
         long version = table.version();
-        table.observe(A, Observed.SUSPECT);
-        table.observe(A, Observed.DEAD);
+        table.observe(A, ObservedState.SUSPECT);
+        table.observe(A, ObservedState.DEAD);
         assertThat(table.untilReplaced()).contains(HEAL);
         after(HEAL);
         assertThat(table.untilReplaced()).contains(Duration.ZERO);
@@ -101,7 +102,7 @@ class MemberTableTest {
 
     @Test
     void who_is_read_only_draining_left_or_weightless_is_not_placed() {
-        for (Declared declared : List.of(Declared.READ_ONLY, Declared.DRAINING, Declared.LEFT)) {
+        for (AnnouncedState declared : List.of(AnnouncedState.READ_ONLY, AnnouncedState.DRAINING, AnnouncedState.LEFT)) {
             MemberTable one = new MemberTable(HEAL, FORGET);
             one.announced(said(0, 1));
             long version = one.version();
@@ -112,7 +113,7 @@ class MemberTableTest {
         }
         Profile told = SimNode.profile(1);
         table.announced(Announcement.sign(SimKeys.get(1), "net", new Profile(told.url(), "", "", 9, 0, false,
-                Declared.ACTIVE, ""), 1));
+                AnnouncedState.ACTIVE, ""), 1));
         assertThat(table.find(SimKeys.get(1).id()).orElseThrow().placed()).isFalse();
     }
 
@@ -130,7 +131,7 @@ class MemberTableTest {
     @Test
     void the_long_dead_are_forgotten_and_only_a_higher_sequence_brings_them_back() {
         table.announced(said(0, 3));
-        table.observe(A, Observed.DEAD);
+        table.observe(A, ObservedState.DEAD);
         after(FORGET.plusSeconds(1));
 
         assertThat(table.find(A)).isEmpty();
@@ -146,7 +147,7 @@ class MemberTableTest {
         List<String> kept = new ArrayList<>();
         table.onChange((id, member) -> kept.add(member.map(m -> m.observed().name()).orElse("none")));
         table.announced(said(0, 3));
-        table.observe(A, Observed.DEAD);
+        table.observe(A, ObservedState.DEAD);
         assertThat(table.forget(A)).isTrue();
         assertThat(table.forget(A)).isFalse();
         after(FORGET.plusSeconds(1));
@@ -158,7 +159,7 @@ class MemberTableTest {
     @Test
     void only_the_dead_and_the_left_can_be_forgotten_by_hand() {
         table.announced(said(0, 1));
-        table.announced(Announcement.sign(SimKeys.get(1), "net", SimNode.profile(1).declaring(Declared.LEFT), 1));
+        table.announced(Announcement.sign(SimKeys.get(1), "net", SimNode.profile(1).declaring(AnnouncedState.LEFT), 1));
 
         assertThat(table.forget(A)).isFalse();
         assertThat(table.forget(SimKeys.get(2).id())).isFalse();
@@ -168,20 +169,20 @@ class MemberTableTest {
 
     @Test
     void what_was_kept_over_a_restart_is_as_old_as_it_was() {
-        table.restore(said(0, 1).toBytes(), Observed.DEAD, HEAL.minusSeconds(1));
-        table.restore(said(1, 1).toBytes(), Observed.SUSPECT, Duration.ZERO);
+        table.restore(said(0, 1).toBytes(), ObservedState.DEAD, HEAL.minusSeconds(1));
+        table.restore(said(1, 1).toBytes(), ObservedState.SUSPECT, Duration.ZERO);
         assertThat(table.find(A).orElseThrow().placed()).isTrue();
         after(Duration.ofSeconds(2));
 
         assertThat(table.find(A).orElseThrow().placed()).isFalse();
-        assertThat(table.find(SimKeys.get(1).id()).orElseThrow().observed()).isEqualTo(Observed.ALIVE);
+        assertThat(table.find(SimKeys.get(1).id()).orElseThrow().observed()).isEqualTo(ObservedState.ALIVE);
     }
 
     @Test
     void agrees_with_a_sorted_map_after_thousands_of_changes() {
         SplittableRandom random = new SplittableRandom(1);
         Census census = new Census(1);
-        TreeMap<NodeId, Observed> model = new TreeMap<>();
+        TreeMap<NodeId, ObservedState> model = new TreeMap<>();
         Map<NodeId, Announcement> announcements = new HashMap<>();
         List<NodeId> ids = new ArrayList<>();
         for (int i = 0; i < 6_000; i++) {
@@ -190,10 +191,10 @@ class MemberTableTest {
                 table.announced(announcement);
                 ids.add(announcement.id());
                 announcements.put(announcement.id(), announcement);
-                model.put(announcement.id(), Observed.ALIVE);
+                model.put(announcement.id(), ObservedState.ALIVE);
             } else {
                 NodeId id = ids.get(random.nextInt(ids.size()));
-                Observed next = Observed.values()[random.nextInt(3)];
+                ObservedState next = ObservedState.values()[random.nextInt(3)];
                 table.observe(id, next);
                 model.put(id, next);
             }
@@ -209,7 +210,7 @@ class MemberTableTest {
             assertThat(table.find(id).map(Member::observed)).contains(observed);
             assertThat(table.find(id).map(Member::announcement)).contains(announcements.get(id));
         });
-        for (Observed observed : Observed.values()) {
+        for (ObservedState observed : ObservedState.values()) {
             assertThat((long) table.count(observed))
                     .isEqualTo(model.values().stream().filter(observed::equals).count());
         }
@@ -222,7 +223,7 @@ class MemberTableTest {
             List<NodeId> ids = new ArrayList<>();
             for (int i = 0; i < 500; i++) {
                 Announcement announcement = census.next();
-                table.put(announcement, Observed.DEAD, FORGET);
+                table.put(announcement, ObservedState.DEAD, FORGET);
                 ids.add(announcement.id());
             }
             assertThat(ids).allSatisfy(id -> assertThat(table.find(id)).isPresent());
@@ -242,10 +243,10 @@ class MemberTableTest {
         }
         assertThat(table.digests()).isEqualTo(other.digests());
 
-        table.observe(A, Observed.DEAD);
+        table.observe(A, ObservedState.DEAD);
         assertThat(table.digests()).isNotEqualTo(other.digests());
-        other.observe(A, Observed.SUSPECT);
-        other.observe(A, Observed.DEAD);
+        other.observe(A, ObservedState.SUSPECT);
+        other.observe(A, ObservedState.DEAD);
         assertThat(table.digests()).isEqualTo(other.digests());
 
         table.forget(A);

@@ -3,13 +3,14 @@ package apidrive.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import apidrive.problem.Problem;
-import apidrive.problem.ProblemException;
-import apidrive.wire.NodeId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+
+import apidrive.problem.Problem;
+import apidrive.problem.ProblemException;
+import apidrive.wire.NodeId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,7 +23,7 @@ class MessageCodecTest {
 
     static Stream<Message> messages() {
         return Stream.of(new Message.Ping(A, 1, B, Long.MAX_VALUE, RUMOURS), new Message.Ping(A, 1, B, 0, List.of()),
-                new Message.Ack(B, 127, new Vitals(1L << 33, 0.75f, 12.5f), RUMOURS),
+                new Message.Ack(B, 127, new LoadReport(1L << 33, 0.75f, 12.5f), RUMOURS),
                 new Message.PingRequest(A, B, 128, 880, RUMOURS), new Message.Nack(A, B, RUMOURS));
     }
 

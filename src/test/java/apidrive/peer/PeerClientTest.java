@@ -23,21 +23,19 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-
-import apidrive.Ports;
 import apidrive.LogRecorder;
+import apidrive.Ports;
 import apidrive.problem.Problem;
 import apidrive.problem.ProblemException;
 import apidrive.wire.NodeId;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Against real sockets on loopback that answer as no good node would. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -216,7 +214,7 @@ class PeerClientTest {
     @Test
     void in_a_closed_network_an_answer_without_the_keys_proof_is_none() {
         URI peer = server((request, out) -> out.write((OK + "Content-Length: 2\r\n\r\nhi").getBytes(US_ASCII)));
-        Envelope closed = new Envelope("test", 10, Optional.of("0123456789abcdef".getBytes(US_ASCII)), SELF,
+        RequestSigner closed = new RequestSigner("test", 10, Optional.of("0123456789abcdef".getBytes(US_ASCII)), SELF,
                 InstantSource.system());
 
         assertThat(failure(client(closed), peer, LIMIT, 10)).isEqualTo(PeerFailure.Kind.NOT_A_PEER);
@@ -321,11 +319,11 @@ class PeerClientTest {
         return ((PeerFailure) thrown).kind();
     }
 
-    private static Envelope open() {
-        return new Envelope("test", 10, Optional.empty(), SELF, InstantSource.system());
+    private static RequestSigner open() {
+        return new RequestSigner("test", 10, Optional.empty(), SELF, InstantSource.system());
     }
 
-    private PeerClient client(Envelope envelope) {
+    private PeerClient client(RequestSigner envelope) {
         try {
             return client(envelope, new PeerAddress(true, InetAddress::getAllByName), SSLContext.getDefault());
         } catch (java.security.NoSuchAlgorithmException e) {
@@ -333,7 +331,7 @@ class PeerClientTest {
         }
     }
 
-    private PeerClient client(Envelope envelope, PeerAddress addresses, SSLContext tls) {
+    private PeerClient client(RequestSigner envelope, PeerAddress addresses, SSLContext tls) {
         PeerClient client = new PeerClient(envelope, addresses, tls, new SimpleMeterRegistry());
         opened.add(client);
         return client;

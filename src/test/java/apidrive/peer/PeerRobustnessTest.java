@@ -17,10 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-
 import javax.net.ssl.SSLContext;
-
-import org.junit.jupiter.api.Test;
 
 import apidrive.Rounds;
 import apidrive.TestNode;
@@ -29,6 +26,7 @@ import apidrive.sql.Database;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import org.junit.jupiter.api.Test;
 
 /** Whatever a peer sends, the node answers with a clear error and goes on. The system property {@code apidrive.seed} replays a run. */
 class PeerRobustnessTest {
@@ -40,13 +38,13 @@ class PeerRobustnessTest {
     void a_stranger_deletes_no_object_on_a_lone_node_by_the_id_of_that_node() throws Exception {
         try (TestNode node = TestNode.start()) {
             NodeKey own = new PeerStore(new Database(node.database().runner())).own().key();
-            Envelope stranger = envelope(NodeKey.generate(new SecureRandom()));
-            Envelope thief = envelope(own);
+            RequestSigner stranger = envelope(NodeKey.generate(new SecureRandom()));
+            RequestSigner thief = envelope(own);
             byte[] body = Format.BSON.write(new Document());
-            for (Envelope sender : List.of(stranger, thief)) {
+            for (RequestSigner sender : List.of(stranger, thief)) {
                 Map<String, String> fields = sender.seal("/api/peer/delete-object", Optional.of(own.id()),
-                        sender.time(), Envelope.digest(List.of(ByteBuffer.wrap(body))));
-                fields.put(Envelope.SENDER, thief.seal("", Optional.empty(), 0, "").get(Envelope.SENDER));
+                        sender.time(), RequestSigner.digest(List.of(ByteBuffer.wrap(body))));
+                fields.put(RequestSigner.SENDER, thief.seal("", Optional.empty(), 0, "").get(RequestSigner.SENDER));
                 HttpRequest.Builder call = HttpRequest.newBuilder(node.uri("/api/peer/delete-object"))
                         .POST(BodyPublishers.ofByteArray(body));
                 fields.forEach(call::header);
@@ -61,7 +59,7 @@ class PeerRobustnessTest {
     void random_bodies_bring_an_answer_or_a_refusal_and_never_a_server_error() throws Exception {
         long seed = Long.getLong("apidrive.seed", System.nanoTime());
         Random random = new Random(seed);
-        Envelope envelope = envelope(NodeKey.generate(new SecureRandom()));
+        RequestSigner envelope = envelope(NodeKey.generate(new SecureRandom()));
         try (TestNode node = TestNode.start(Map.of("allow-private-peers", "true"));
              PeerClient client = new PeerClient(envelope, new PeerAddress(true, InetAddress::getAllByName),
                      SSLContext.getDefault(), new SimpleMeterRegistry())) {
@@ -83,7 +81,7 @@ class PeerRobustnessTest {
         }
     }
 
-    private static Envelope envelope(NodeKey sender) {
-        return new Envelope("default", 10, Optional.empty(), sender, InstantSource.system());
+    private static RequestSigner envelope(NodeKey sender) {
+        return new RequestSigner("default", 10, Optional.empty(), sender, InstantSource.system());
     }
 }

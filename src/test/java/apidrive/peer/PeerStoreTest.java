@@ -12,18 +12,17 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-
 import apidrive.TestDatabase;
 import apidrive.sql.Database;
 import apidrive.wire.NodeId;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 class PeerStoreTest {
     private final TestDatabase database = TestDatabase.migrated();
     private final PeerStore store = new PeerStore(new Database(database.runner()));
 
-    private record Saved(byte[] announcement, Observed observed, Duration since) {
+    private record Saved(byte[] announcement, ObservedState observed, Duration since) {
     }
 
     @AfterEach
@@ -47,24 +46,24 @@ class PeerStoreTest {
         store.own();
         store.announced(7);
         store.announced(3);
-        store.declare(Declared.READ_ONLY);
+        store.declare(AnnouncedState.READ_ONLY);
 
         assertThat(store.own().sequence()).isEqualTo(7);
-        assertThat(store.own().declared()).isEqualTo(Declared.READ_ONLY);
-        assertThat(store.declared()).isEqualTo(Declared.READ_ONLY);
+        assertThat(store.own().declared()).isEqualTo(AnnouncedState.READ_ONLY);
+        assertThat(store.declared()).isEqualTo(AnnouncedState.READ_ONLY);
     }
 
     @Test
     void members_come_back_as_saved_and_older_the_longer_the_node_was_away() {
-        Member alive = member(1, Observed.ALIVE, Declared.ACTIVE);
-        Member dead = member(2, Observed.DEAD, Declared.DRAINING);
+        Member alive = member(1, ObservedState.ALIVE, AnnouncedState.ACTIVE);
+        Member dead = member(2, ObservedState.DEAD, AnnouncedState.DRAINING);
         store.save("net", List.of(alive, dead), List.of());
         database.execute("UPDATE apidrive.peer SET since = since - interval '1 hour' WHERE observed = 'dead'");
 
         Map<NodeId, Saved> read = read("net");
         assertThat(read).containsOnlyKeys(alive.id(), dead.id());
         assertThat(read.get(alive.id()).announcement()).isEqualTo(alive.announcement().toBytes());
-        assertThat(read.get(alive.id()).observed()).isEqualTo(Observed.ALIVE);
+        assertThat(read.get(alive.id()).observed()).isEqualTo(ObservedState.ALIVE);
         assertThat(read.get(alive.id()).since()).isBetween(Duration.ofSeconds(60), Duration.ofSeconds(120));
         assertThat(read.get(dead.id()).since()).isBetween(Duration.ofSeconds(3_660), Duration.ofSeconds(3_720));
         assertThat(store.someUrls("net", 5)).startsWith(alive.profile().url()).contains(dead.profile().url());
@@ -72,12 +71,12 @@ class PeerStoreTest {
 
     @Test
     void what_is_gone_is_deleted_an_older_word_changes_nothing_and_another_networks_list_is_left_behind() {
-        Member first = member(1, Observed.ALIVE, Declared.ACTIVE);
+        Member first = member(1, ObservedState.ALIVE, AnnouncedState.ACTIVE);
         store.save("net", List.of(first), List.of());
-        Member older = new Member(first.announcement(), Observed.DEAD, Duration.ZERO, Optional.empty(), Optional.empty(), false);
+        Member older = new Member(first.announcement(), ObservedState.DEAD, Duration.ZERO, Optional.empty(), Optional.empty(), false);
         database.execute("UPDATE apidrive.peer SET sequence = 99");
         store.save("net", List.of(older), List.of());
-        assertThat(read("net").get(first.id()).observed()).isEqualTo(Observed.ALIVE);
+        assertThat(read("net").get(first.id()).observed()).isEqualTo(ObservedState.ALIVE);
 
         store.save("net", List.of(), List.of(first.id()));
         assertThat(read("net")).isEmpty();
@@ -92,7 +91,7 @@ class PeerStoreTest {
         return read;
     }
 
-    private static Member member(int number, Observed observed, Declared declared) {
+    private static Member member(int number, ObservedState observed, AnnouncedState declared) {
         Profile profile = new Profile(URI.create("http://server" + number + ".example"), "zone", "group", 10, 10, true, declared,
                 "1.0");
         return new Member(Announcement.sign(NodeKey.generate(new SecureRandom()), "net", profile, 5), observed,

@@ -2,11 +2,12 @@ package apidrive.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import apidrive.wire.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+
+import apidrive.wire.NodeId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,10 +40,10 @@ class ProbeOrderTest {
     void the_dead_are_passed_over_and_a_node_alone_has_nobody() {
         List<NodeId> ids = fill(3);
         ProbeOrder order = new ProbeOrder(table, new SplittableRandom(1));
-        table.observe(ids.get(1), Observed.DEAD);
+        table.observe(ids.get(1), ObservedState.DEAD);
         assertThat(draw(order, ids.get(0), 4)).containsOnly(ids.get(2));
 
-        table.observe(ids.get(2), Observed.DEAD);
+        table.observe(ids.get(2), ObservedState.DEAD);
         assertThat(order.next(ids.get(0))).isEmpty();
     }
 

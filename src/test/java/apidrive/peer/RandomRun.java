@@ -1,13 +1,14 @@
 package apidrive.peer;
 
-import apidrive.problem.ProblemException;
-import apidrive.wire.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+
+import apidrive.problem.ProblemException;
+import apidrive.wire.NodeId;
 
 /**
  * A network that lives through whatever its seed brings, then is left in peace, and has to agree on the truth: what
@@ -56,7 +57,7 @@ final class RandomRun {
 
     /** Two who never heard of each other, nor of anybody that the other knows, meet by a URL only. */
     private void introduceStrangers(SimNode first) {
-        network.nodes.stream().filter(node -> node.running() && node.sees(first) == Observed.FORGOTTEN)
+        network.nodes.stream().filter(node -> node.running() && node.sees(first) == ObservedState.FORGOTTEN)
                 .forEach(node -> node.exchangeWith(first.url()));
     }
 
@@ -70,7 +71,7 @@ final class RandomRun {
             case 6 -> split();
             case 7 -> network.connected = (from, to) -> true;
             case 8 -> node.swim.announce(SimNode.profile(node.number).declaring(
-                    Declared.values()[random.nextInt(3)]));
+                    AnnouncedState.values()[random.nextInt(3)]));
             default -> lie(node);
         }
     }
@@ -143,7 +144,7 @@ final class RandomRun {
             faults.add(node.number + " sees the running " + other.number + " as " + node.sees(other) + " with "
                     + node.table.entry(other.key.id()) + ", it said " + network.truth.get(other.key.id()));
         }
-        if (!other.running() && node.sees(other).compareTo(Observed.DEAD) < 0) {
+        if (!other.running() && node.sees(other).compareTo(ObservedState.DEAD) < 0) {
             faults.add(node.number + " sees the stopped " + other.number + " as " + node.sees(other));
         }
     }

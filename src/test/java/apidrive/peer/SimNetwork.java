@@ -1,6 +1,5 @@
 package apidrive.peer;
 
-import apidrive.wire.NodeId;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +12,8 @@ import java.util.SplittableRandom;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+
+import apidrive.wire.NodeId;
 
 /**
  * A network of real nodes in simulated time: what one sends is lost, late, doubled, overtaken or held up as set, and
@@ -85,7 +86,7 @@ final class SimNetwork {
     }
 
     /** Whether every running node sees this one so. */
-    boolean allSee(SimNode node, Observed observed) {
+    boolean allSee(SimNode node, ObservedState observed) {
         return nodes.stream().allMatch(other -> other == node || !other.running() || other.sees(node) == observed);
     }
 
@@ -160,8 +161,8 @@ final class SimNetwork {
 
     /** What a real gate decides, asked once: a verified signature costs as much as hundreds of simulated messages. */
     Optional<Announcement> admitted(Announcement announcement) {
-        return admitted.computeIfAbsent(announcement, asked -> new SignedAdmission(NAME,
-                url -> !url.getHost().startsWith("10."), new Refusals()).admit(asked));
+        return admitted.computeIfAbsent(announcement, asked -> new SignedAnnouncementPolicy(NAME,
+                url -> !url.getHost().startsWith("10."), new RejectionCounts()).admit(asked));
     }
 
     private long delay() {

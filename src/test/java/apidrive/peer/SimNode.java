@@ -1,7 +1,5 @@
 package apidrive.peer;
 
-import apidrive.problem.ProblemException;
-import apidrive.wire.NodeId;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,15 +8,18 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
+import apidrive.problem.ProblemException;
+import apidrive.wire.NodeId;
+
 /** A node of the simulation: the real classes, driven as a transport would drive them. */
 final class SimNode {
-    final Refusals refusals = new Refusals();
+    final RejectionCounts refusals = new RejectionCounts();
     final Traffic traffic = new Traffic();
     final int number;
     final NodeKey key;
     MemberTable table;
     Swim swim;
-    Exchange exchange;
+    MemberExchange exchange;
     /** What its clock shows beyond the simulated time. */
     long clockAhead;
     private final SimNetwork network;
@@ -37,7 +38,7 @@ final class SimNode {
 
     static Profile profile(int number) {
         return new Profile(URI.create("http://n" + number + ".example:8080/drive"), "zone-" + number % 3, "", 1_000,
-                1_000, false, Declared.ACTIVE, "1.0");
+                1_000, false, AnnouncedState.ACTIVE, "1.0");
     }
 
     URI url() {
@@ -56,7 +57,7 @@ final class SimNode {
     /** Starts with these members known. */
     void start(List<Announcement> known) {
         table = new MemberTable(Duration.ofMinutes(10), Duration.ofDays(7));
-        known.forEach(announcement -> table.put(announcement, Observed.ALIVE, Duration.ZERO));
+        known.forEach(announcement -> table.put(announcement, ObservedState.ALIVE, Duration.ZERO));
         begin();
     }
 
@@ -64,7 +65,7 @@ final class SimNode {
     void restart() {
         MemberTable before = table;
         table = new MemberTable(Duration.ofMinutes(10), Duration.ofDays(7));
-        before.entries(NodeId.LOWEST, new Span(1, 255).last(), Integer.MAX_VALUE).forEach(entry ->
+        before.entries(NodeId.LOWEST, new NodeIdRange(1, 255).last(), Integer.MAX_VALUE).forEach(entry ->
                 table.restore(entry.announcement().toBytes(), entry.observed(), entry.since()));
         begin();
     }
@@ -82,8 +83,8 @@ final class SimNode {
         life++;
         swim = new Swim(network.settings, key, SimNetwork.NAME, profile(number), lastSequence, table,
                 announcement -> admit(announcement), refusals, new SplittableRandom(network.random.nextLong()),
-                this::said, () -> new Vitals(number, 0.5f, 0), clock());
-        exchange = new Exchange(swim, table, this::admit, refusals);
+                this::said, () -> new LoadReport(number, 0.5f, 0), clock());
+        exchange = new MemberExchange(swim, table, this::admit, refusals);
         int of = life;
         tick(of);
         long interval = network.settings.exchange().toNanos();
@@ -121,20 +122,20 @@ final class SimNode {
         converse(exchange.begin(), url, life);
     }
 
-    Observed sees(SimNode other) {
-        return table.find(other.key.id()).map(Member::observed).orElse(Observed.FORGOTTEN);
+    ObservedState sees(SimNode other) {
+        return table.find(other.key.id()).map(Member::observed).orElse(ObservedState.FORGOTTEN);
     }
 
     /** Whether it knows the newest that the other said, and holds it for alive. */
     boolean knows(SimNode other) {
-        return sees(other) == Observed.ALIVE && table.entry(other.key.id()).orElseThrow().announcement()
+        return sees(other) == ObservedState.ALIVE && table.entry(other.key.id()).orElseThrow().announcement()
                 .equals(network.truth.get(other.key.id()));
     }
 
     private Optional<Announcement> admit(Announcement announcement) {
         Optional<Announcement> admitted = network.admitted(announcement);
         if (admitted.isEmpty()) {
-            refusals.count(Refusal.WRONG_SIGNATURE);
+            refusals.count(RejectionReason.WRONG_SIGNATURE);
         }
         return admitted;
     }
@@ -220,7 +221,7 @@ final class SimNode {
         }
     }
 
-    private void converse(Exchange.Conversation conversation, URI url, int of) {
+    private void converse(MemberExchange.Conversation conversation, URI url, int of) {
         conversation.request().ifPresent(request -> network.post(this, url, request, Duration.ofSeconds(10),
                 SimNode::serveExchange, answer -> {
                     if (of == life && answer != null) {
@@ -228,7 +229,7 @@ final class SimNode {
                             conversation.take(answer, clock());
                             converse(conversation, url, of);
                         } catch (ProblemException e) {
-                            refusals.count(Refusal.FOREIGN_NETWORK);
+                            refusals.count(RejectionReason.FOREIGN_NETWORK);
                         }
                     }
                 }));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,7 +22,7 @@ class SimulationTest {
         victim.crash(true);
 
         double allowed = 3 * Math.log(size) / Math.log(2);
-        assertThat(network.until(() -> network.allSee(victim, Observed.DEAD), 2 * allowed)).isLessThan(allowed);
+        assertThat(network.until(() -> network.allSee(victim, ObservedState.DEAD), 2 * allowed)).isLessThan(allowed);
     }
 
     @Test
@@ -32,7 +33,7 @@ class SimulationTest {
         network.loss = 0.05;
         for (int period = 0; period < 200; period++) {
             network.run(1);
-            network.nodes.forEach(node -> suspicions.addAndGet(node.table.count(Observed.SUSPECT)));
+            network.nodes.forEach(node -> suspicions.addAndGet(node.table.count(ObservedState.SUSPECT)));
         }
 
         long probes = network.nodes.stream().mapToLong(node -> node.traffic.probes).sum();
@@ -71,7 +72,7 @@ class SimulationTest {
         SimNetwork network = SimNetwork.settled(60, 1, SETTINGS);
         network.connected = (from, to) -> from.number % 2 == to.number % 2;
         network.run(120);
-        assertThat(network.nodes).allSatisfy(node -> assertThat(node.table.count(Observed.DEAD)).isEqualTo(30));
+        assertThat(network.nodes).allSatisfy(node -> assertThat(node.table.count(ObservedState.DEAD)).isEqualTo(30));
 
         network.connected = (from, to) -> true;
         assertThat(network.until(network::agreed, 200)).isLessThan(80);
@@ -83,7 +84,7 @@ class SimulationTest {
         SimNode alone = network.nodes.get(7);
         network.connected = (from, to) -> (from == alone) == (to == alone);
         network.run(60);
-        assertThat(network.allSee(alone, Observed.DEAD)).isTrue();
+        assertThat(network.allSee(alone, ObservedState.DEAD)).isTrue();
 
         network.connected = (from, to) -> true;
         assertThat(network.until(network::agreed, 200)).isLessThan(80);
@@ -96,7 +97,7 @@ class SimulationTest {
         network.run(2.5);
         stopped.pause();
         network.run(120);
-        assertThat(network.allSee(stopped, Observed.DEAD)).isTrue();
+        assertThat(network.allSee(stopped, ObservedState.DEAD)).isTrue();
 
         AtomicInteger blamed = countDeaths(network.nodes);
         stopped.resume();
@@ -142,7 +143,7 @@ class SimulationTest {
         List<SimNode> victims = network.nodes.subList(0, 30);
         victims.forEach(victim -> victim.crash(true));
 
-        assertThat(network.until(() -> victims.stream().allMatch(victim -> network.allSee(victim, Observed.DEAD)), 200))
+        assertThat(network.until(() -> victims.stream().allMatch(victim -> network.allSee(victim, ObservedState.DEAD)), 200))
                 .isLessThan(60);
         assertThat(network.agreed()).isTrue();
     }
@@ -152,7 +153,7 @@ class SimulationTest {
         SimNetwork network = SimNetwork.settled(20, 1, SETTINGS);
         SimNode restored = network.nodes.get(5);
         for (int i = 0; i < 5; i++) {
-            restored.swim.announce(SimNode.profile(5).declaring(i % 2 == 0 ? Declared.READ_ONLY : Declared.ACTIVE));
+            restored.swim.announce(SimNode.profile(5).declaring(i % 2 == 0 ? AnnouncedState.READ_ONLY : AnnouncedState.ACTIVE));
         }
         long said = restored.swim.self().sequence();
         network.run(20);
@@ -170,7 +171,7 @@ class SimulationTest {
         SimNetwork network = SimNetwork.settled(20, 1, SETTINGS);
         AtomicInteger deaths = countDeaths(network.nodes);
         SimNode leaving = network.nodes.get(5);
-        leaving.swim.announce(SimNode.profile(5).declaring(Declared.LEFT));
+        leaving.swim.announce(SimNode.profile(5).declaring(AnnouncedState.LEFT));
         network.run(15);
         leaving.crash(true);
         network.run(60);
@@ -178,14 +179,14 @@ class SimulationTest {
         assertThat(deaths.get()).isZero();
         assertThat(network.nodes.stream().filter(SimNode::running)).allSatisfy(node ->
                 assertThat(node.table.find(leaving.key.id()).orElseThrow().profile().declared())
-                        .isEqualTo(Declared.LEFT));
+                        .isEqualTo(AnnouncedState.LEFT));
     }
 
     /** Counts how often one of these takes another for dead from now on. */
     private static AtomicInteger countDeaths(List<SimNode> observers) {
         AtomicInteger deaths = new AtomicInteger();
         observers.forEach(node -> node.table.onChange((id, member) -> member
-                .filter(changed -> changed.observed() == Observed.DEAD).ifPresent(dead -> deaths.incrementAndGet())));
+                .filter(changed -> changed.observed() == ObservedState.DEAD).ifPresent(dead -> deaths.incrementAndGet())));
         return deaths;
     }
 
@@ -193,7 +194,7 @@ class SimulationTest {
     private static AtomicInteger countDeaths(List<SimNode> observers, SimNode apartFrom) {
         AtomicInteger deaths = new AtomicInteger();
         observers.forEach(node -> node.table.onChange((id, member) -> member
-                .filter(changed -> changed.observed() == Observed.DEAD && !id.equals(apartFrom.key.id()))
+                .filter(changed -> changed.observed() == ObservedState.DEAD && !id.equals(apartFrom.key.id()))
                 .ifPresent(dead -> deaths.incrementAndGet())));
         return deaths;
     }

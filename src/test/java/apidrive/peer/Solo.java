@@ -1,6 +1,5 @@
 package apidrive.peer;
 
-import apidrive.wire.NodeId;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,17 +8,19 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 
+import apidrive.wire.NodeId;
+
 /** One real node without a network: a test plays the rest of the world and holds the clock. */
 final class Solo {
     static final String NETWORK = "solo";
     static final long PERIOD = SwimSettings.DEFAULT.period().toNanos();
 
     final MemberTable table = new MemberTable(Duration.ofMinutes(10), Duration.ofDays(7));
-    final Refusals refusals = new Refusals();
+    final RejectionCounts refusals = new RejectionCounts();
     final List<Announcement> persisted = new ArrayList<>();
     final NodeKey key;
     final Swim swim;
-    final Exchange exchange;
+    final MemberExchange exchange;
     long now;
 
     /** Knows the nodes of these keys, at sequence 1. */
@@ -32,10 +33,10 @@ final class Solo {
         for (int other : known) {
             table.announced(said(other, 1));
         }
-        Admission admission = new SignedAdmission(NETWORK, mayBeCalled, refusals);
+        AnnouncementPolicy admission = new SignedAnnouncementPolicy(NETWORK, mayBeCalled, refusals);
         swim = new Swim(SwimSettings.DEFAULT, this.key, NETWORK, profile, lastSequence, table, admission, refusals,
-                new SplittableRandom(key), persisted::add, () -> new Vitals(key, 0.25f, 0), 0);
-        exchange = new Exchange(swim, table, admission, refusals);
+                new SplittableRandom(key), persisted::add, () -> new LoadReport(key, 0.25f, 0), 0);
+        exchange = new MemberExchange(swim, table, admission, refusals);
     }
 
     static Announcement said(int key, long sequence) {
@@ -50,7 +51,7 @@ final class Solo {
         return swim.self();
     }
 
-    Observed sees(int key) {
+    ObservedState sees(int key) {
         return table.observed(id(key));
     }
 
@@ -90,7 +91,7 @@ final class Solo {
     }
 
     List<Call> acked(Call call, NodeId by, Rumour... rumours) {
-        List<Call> calls = swim.replied(call, MessageCodec.encode(new Message.Ack(by, 1, new Vitals(5, 0.5f, 0),
+        List<Call> calls = swim.replied(call, MessageCodec.encode(new Message.Ack(by, 1, new LoadReport(5, 0.5f, 0),
                 List.of(rumours))), now);
         swim.settle(now);
         return calls;
@@ -98,7 +99,7 @@ final class Solo {
 
     /** Talks to the other until all is said; returns the bytes that travelled. */
     long converse(Solo other) {
-        Exchange.Conversation conversation = exchange.begin();
+        MemberExchange.Conversation conversation = exchange.begin();
         long bytes = 0;
         for (Optional<byte[]> request = conversation.request(); request.isPresent(); request = conversation.request()) {
             byte[] answer = other.exchange.answer(request.get(), other.now);

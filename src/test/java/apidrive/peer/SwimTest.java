@@ -5,12 +5,13 @@ import static apidrive.peer.Solo.said;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import apidrive.problem.Problem;
-import apidrive.problem.ProblemException;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+
+import apidrive.problem.Problem;
+import apidrive.problem.ProblemException;
 import org.junit.jupiter.api.Test;
 
 class SwimTest {
@@ -23,7 +24,7 @@ class SwimTest {
         assertThat(ack.rumours()).contains(new Rumour.Announced(node.self()));
         assertThat(node.self().sequence()).isEqualTo(2);
         assertThat(node.persisted).last().isEqualTo(node.self());
-        assertThat(node.sees(0)).isEqualTo(Observed.ALIVE);
+        assertThat(node.sees(0)).isEqualTo(ObservedState.ALIVE);
     }
 
     @Test
@@ -45,10 +46,10 @@ class SwimTest {
     void who_objects_is_alive_again_whatever_was_said() {
         Solo node = new Solo(0, 1, 2);
         node.pinged(1, new Rumour.Died(id(2), 1, id(1)));
-        assertThat(node.sees(2)).isEqualTo(Observed.DEAD);
+        assertThat(node.sees(2)).isEqualTo(ObservedState.DEAD);
 
         node.pinged(1, new Rumour.Announced(said(2, 2)), new Rumour.Died(id(2), 1, id(1)));
-        assertThat(node.sees(2)).isEqualTo(Observed.ALIVE);
+        assertThat(node.sees(2)).isEqualTo(ObservedState.ALIVE);
         assertThat(node.pinged(1).rumours()).contains(new Rumour.Announced(said(2, 2)));
     }
 
@@ -57,11 +58,11 @@ class SwimTest {
         Solo node = new Solo(0, 1);
         node.pinged(1, new Rumour.Announced(said(1, 5)));
         node.pinged(1, new Rumour.Died(id(1), 4, id(2)), new Rumour.Announced(said(1, 3)));
-        assertThat(node.refusals.of(Refusal.OLDER_SEQUENCE)).isEqualTo(2);
+        assertThat(node.refusals.of(RejectionReason.OLDER_SEQUENCE)).isEqualTo(2);
 
         node.pinged(1, new Rumour.Died(id(1), 6, id(2)), new Rumour.Suspected(id(7), 1, id(2)));
-        assertThat(node.refusals.of(Refusal.UNKNOWN_NODE)).isEqualTo(2);
-        assertThat(node.sees(1)).isEqualTo(Observed.ALIVE);
+        assertThat(node.refusals.of(RejectionReason.UNKNOWN_NODE)).isEqualTo(2);
+        assertThat(node.sees(1)).isEqualTo(ObservedState.ALIVE);
         assertThat(node.table.size()).isEqualTo(2);
     }
 
@@ -71,8 +72,8 @@ class SwimTest {
         node.pinged(1, new Rumour.Announced(Announcement.sign(SimKeys.get(2), "other", SimNode.profile(2), 9)),
                 new Rumour.Announced(said(3, 1)));
 
-        assertThat(node.refusals.of(Refusal.WRONG_SIGNATURE)).isEqualTo(1);
-        assertThat(node.refusals.of(Refusal.FORBIDDEN_ADDRESS)).isEqualTo(1);
+        assertThat(node.refusals.of(RejectionReason.WRONG_SIGNATURE)).isEqualTo(1);
+        assertThat(node.refusals.of(RejectionReason.FORBIDDEN_ADDRESS)).isEqualTo(1);
         assertThat(node.table.size()).isEqualTo(2);
     }
 
@@ -87,7 +88,7 @@ class SwimTest {
         assertProblem(Problem.MALFORMED, () -> node.swim.help(noPing, 0));
         assertProblem(Problem.MALFORMED, () -> node.swim.answer(new byte[] {1, 2, 3}, 0));
         assertProblem(Problem.MALFORMED, () -> node.swim.answer(new byte[Message.MAX_BYTES + 1], 0));
-        assertThat(node.refusals.of(Refusal.MALFORMED)).isEqualTo(4);
+        assertThat(node.refusals.of(RejectionReason.MALFORMED)).isEqualTo(4);
     }
 
     @Test
@@ -99,11 +100,11 @@ class SwimTest {
         assertThat(node.swim.failed(ping, node.now)).isEmpty();
 
         node.pass(0.9);
-        assertThat(node.sees(1)).isEqualTo(Observed.ALIVE);
+        assertThat(node.sees(1)).isEqualTo(ObservedState.ALIVE);
         node.pass(0.2);
-        assertThat(node.sees(1)).isEqualTo(Observed.SUSPECT);
+        assertThat(node.sees(1)).isEqualTo(ObservedState.SUSPECT);
         node.pass(6);
-        assertThat(node.sees(1)).isEqualTo(Observed.DEAD);
+        assertThat(node.sees(1)).isEqualTo(ObservedState.DEAD);
     }
 
     @Test
@@ -113,7 +114,7 @@ class SwimTest {
         node.pinged(1, new Rumour.Suspected(id(2), 1, id(1)));
         node.swim.tick(node.now + 86_400_000_000_000L);
 
-        assertThat(node.sees(2)).isEqualTo(Observed.SUSPECT);
+        assertThat(node.sees(2)).isEqualTo(ObservedState.SUSPECT);
     }
 
     @Test
@@ -124,8 +125,8 @@ class SwimTest {
         node.acked(ping);
         node.pass(0.05);
 
-        assertThat(node.sees(1)).isEqualTo(Observed.ALIVE);
-        assertThat(node.table.find(id(1)).orElseThrow().vitals()).contains(new Vitals(5, 0.5f, 0));
+        assertThat(node.sees(1)).isEqualTo(ObservedState.ALIVE);
+        assertThat(node.table.find(id(1)).orElseThrow().vitals()).contains(new LoadReport(5, 0.5f, 0));
     }
 
     @Test
@@ -138,7 +139,7 @@ class SwimTest {
         assertThat(asked).extracting(Call::to).doesNotHaveDuplicates().doesNotContain(ping.to(), node.key.id());
         node.acked(asked.get(1), ping.to());
         node.pass(1.1);
-        assertThat(node.table.observed(ping.to())).isEqualTo(Observed.ALIVE);
+        assertThat(node.table.observed(ping.to())).isEqualTo(ObservedState.ALIVE);
         assertThat(node.table.find(ping.to()).orElseThrow().vitals()).isEmpty();
     }
 
@@ -165,7 +166,7 @@ class SwimTest {
         Call ping = node.nextCalls().get(0);
 
         assertThat(node.swim.replied(ping, new byte[] {1, 9, 9}, node.now)).hasSize(2);
-        assertThat(node.refusals.of(Refusal.MALFORMED)).isEqualTo(1);
+        assertThat(node.refusals.of(RejectionReason.MALFORMED)).isEqualTo(1);
     }
 
     @Test
@@ -181,10 +182,10 @@ class SwimTest {
         Relay relay = helper.swim.help(request, 0);
         assertThat(relay.call().orElseThrow().to()).isEqualTo(id(2));
 
-        byte[] ack = MessageCodec.encode(new Message.Ack(id(2), 1, Vitals.NONE, List.of()));
+        byte[] ack = MessageCodec.encode(new Message.Ack(id(2), 1, LoadReport.NONE, List.of()));
         assertThat(MessageCodec.decode(helper.swim.helped(relay, Optional.of(ack), 0)))
                 .isInstanceOfSatisfying(Message.Ack.class, told -> assertThat(told.from()).isEqualTo(id(2)));
-        byte[] another = MessageCodec.encode(new Message.Ack(id(1), 1, Vitals.NONE, List.of()));
+        byte[] another = MessageCodec.encode(new Message.Ack(id(1), 1, LoadReport.NONE, List.of()));
         assertThat(MessageCodec.decode(helper.swim.helped(relay, Optional.of(another), 0)))
                 .isInstanceOf(Message.Nack.class);
         assertThat(MessageCodec.decode(helper.swim.helped(relay, Optional.empty(), 0)))
@@ -217,7 +218,7 @@ class SwimTest {
     void who_knows_an_older_announcement_is_given_the_newer() {
         Solo node = new Solo(0, 1);
         node.pinged(1, new Rumour.Announced(said(1, 5)));
-        node.swim.announce(SimNode.profile(0).declaring(Declared.DRAINING));
+        node.swim.announce(SimNode.profile(0).declaring(AnnouncedState.DRAINING));
         byte[] ping = MessageCodec.encode(new Message.Ping(id(1), 4, node.key.id(), 1, List.of()));
         for (int i = 0; i < 20; i++) {
             Message ack = MessageCodec.decode(node.swim.answer(ping, 0));
@@ -241,16 +242,16 @@ class SwimTest {
         node.swim.announce(SimNode.profile(0));
         assertThat(node.self().sequence()).isEqualTo(1);
 
-        node.swim.announce(SimNode.profile(0).declaring(Declared.READ_ONLY));
+        node.swim.announce(SimNode.profile(0).declaring(AnnouncedState.READ_ONLY));
         assertThat(node.self().sequence()).isEqualTo(2);
-        assertThat(node.table.find(node.key.id()).orElseThrow().profile().declared()).isEqualTo(Declared.READ_ONLY);
+        assertThat(node.table.find(node.key.id()).orElseThrow().profile().declared()).isEqualTo(AnnouncedState.READ_ONLY);
     }
 
     @Test
     void a_restart_is_no_news_unless_something_changed() {
         assertThat(new Solo(0, SimNode.profile(0), 1, url -> true, 0).self()).isEqualTo(said(0, 1));
         assertThat(new Solo(0, SimNode.profile(0), 8, url -> true, 0).self().sequence()).isEqualTo(9);
-        assertThat(new Solo(0, SimNode.profile(0).declaring(Declared.READ_ONLY), 1, url -> true, 0).self().sequence())
+        assertThat(new Solo(0, SimNode.profile(0).declaring(AnnouncedState.READ_ONLY), 1, url -> true, 0).self().sequence())
                 .isEqualTo(2);
     }
 
@@ -261,7 +262,7 @@ class SwimTest {
         assertThat(same.self()).isEqualTo(said(0, 50));
         assertThat(same.persisted).last().isEqualTo(said(0, 50));
 
-        Profile moved = new Profile(URI.create("http://elsewhere.example/"), "", "", 1, 1, false, Declared.ACTIVE, "");
+        Profile moved = new Profile(URI.create("http://elsewhere.example/"), "", "", 1, 1, false, AnnouncedState.ACTIVE, "");
         Solo other = new Solo(0, moved, 0, url -> true, 1);
         other.pinged(1, new Rumour.Announced(said(0, 50)));
         assertThat(other.self().sequence()).isEqualTo(51);
@@ -280,7 +281,7 @@ class SwimTest {
             }
         }
         node.pass(1.05);
-        assertThat(node.table.observed(ping.to())).isEqualTo(Observed.SUSPECT);
+        assertThat(node.table.observed(ping.to())).isEqualTo(ObservedState.SUSPECT);
         return node.swim.localHealth();
     }
 

@@ -13,20 +13,20 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
+import apidrive.peer.AnnouncedState;
 import apidrive.peer.Announcement;
 import apidrive.peer.Call;
-import apidrive.peer.Declared;
-import apidrive.peer.Exchange;
+import apidrive.peer.LoadReport;
 import apidrive.peer.Member;
+import apidrive.peer.MemberExchange;
 import apidrive.peer.MemberTable;
 import apidrive.peer.NodeKey;
 import apidrive.peer.Profile;
-import apidrive.peer.Refusals;
+import apidrive.peer.RejectionCounts;
 import apidrive.peer.Relay;
-import apidrive.peer.SignedAdmission;
+import apidrive.peer.SignedAnnouncementPolicy;
 import apidrive.peer.Swim;
 import apidrive.peer.SwimSettings;
-import apidrive.peer.Vitals;
 import apidrive.placement.Placement;
 import apidrive.problem.ProblemException;
 import apidrive.wire.NodeId;
@@ -53,19 +53,19 @@ final class GossipView implements View {
     private final World world;
     private final MemberTable table = new MemberTable(HEAL_DELAY, FORGET_AFTER);
     private final Swim swim;
-    private final Exchange exchange;
-    private final Network network;
+    private final MemberExchange exchange;
+    private final ClusterView network;
 
     GossipView(SimulatedNode node, Life life, World world) {
         this.node = node;
         this.life = life;
         this.world = world;
         node.known.forEach(member -> table.restore(member.announcement().toBytes(), member.observed(), member.since()));
-        Refusals refusals = new Refusals();
+        RejectionCounts refusals = new RejectionCounts();
         this.swim = new Swim(SETTINGS, node.key, NAME, profile(), node.sequence, table, GossipView::checked, refusals,
-                new SplittableRandom(world.timeline.random.nextLong()), own -> node.sequence = own.sequence(), () -> Vitals.NONE, nanos());
-        this.exchange = new Exchange(swim, table, GossipView::checked, refusals);
-        this.network = new MembersNetwork(node.id, table, world.bits(), world.isClosed(),
+                new SplittableRandom(world.timeline.random.nextLong()), own -> node.sequence = own.sequence(), () -> LoadReport.NONE, nanos());
+        this.exchange = new MemberExchange(swim, table, GossipView::checked, refusals);
+        this.network = new MemberClusterView(node.id, table, world.bits(), world.isClosed(),
                 () -> swim.self().profile().declared(), () -> false);
     }
 
@@ -167,7 +167,7 @@ final class GossipView implements View {
     private Profile profile() {
         long weight = (long) node.server.weight();
         return new Profile(url(node), node.server.zone(), "", weight, weight, false,
-                node.isDraining ? Declared.DRAINING : Declared.ACTIVE, "1.0");
+                node.isDraining ? AnnouncedState.DRAINING : AnnouncedState.ACTIVE, "1.0");
     }
 
     private static URI url(SimulatedNode node) {
@@ -175,7 +175,7 @@ final class GossipView implements View {
     }
 
     private static Optional<Announcement> checked(Announcement announcement) {
-        return CHECKED.computeIfAbsent(announcement, one -> new SignedAdmission(NAME, url -> true, new Refusals()).admit(one));
+        return CHECKED.computeIfAbsent(announcement, one -> new SignedAnnouncementPolicy(NAME, url -> true, new RejectionCounts()).admit(one));
     }
 
     private long nanos() {
@@ -229,7 +229,7 @@ final class GossipView implements View {
         life.later(world.timeline.between(SETTINGS.exchange().toMillis() * 4 / 5, SETTINGS.exchange().toMillis() * 6 / 5), this::exchange);
     }
 
-    private void converse(Exchange.Conversation conversation, NodeId other) {
+    private void converse(MemberExchange.Conversation conversation, NodeId other) {
         conversation.request().ifPresent(request -> post(other, EXCHANGE_LIMIT,
                 (view, answer) -> answer.accept(view.exchange.answer(request, view.nanos())), answer -> {
                     if (answer != null) {

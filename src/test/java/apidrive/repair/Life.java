@@ -33,21 +33,21 @@ final class Life {
     private static final long LONGEST_DELAY = 5_000;
 
     final SimulatedNode node;
-    final Handover handover;
-    final Sync sync;
-    final Scrub scrub;
+    final HandoffJob handover;
+    final SyncJob sync;
+    final ScrubJob scrub;
     private final World world;
     private final SimulatedDisk disk;
     private final LiveDisk own;
     private final View view;
     private final Lease lease;
-    private final Spreading spreading;
-    private final Fetching fetching;
-    private final OtherHolders others;
-    private final Blocking blocking;
-    private final LocalShelf shelf;
+    private final ReplicatedWriter spreading;
+    private final HedgedReader fetching;
+    private final OtherReplicas others;
+    private final ChunkBlocker blocking;
+    private final LocalReplicaStore shelf;
     private final Releases releases;
-    private final Releasing releasing;
+    private final PinReleaseJob releasing;
     private final HealQueue queue;
     private final List<Job> jobs;
     private boolean isOver;
@@ -62,24 +62,24 @@ final class Life {
         SimulatedPeers peers = new SimulatedPeers(this, world);
         this.queue = mortal(HealQueue.class, disk.heals);
         Random random = new Random(world.timeline.random.nextLong());
-        Budget budget = new Budget(world.bytesPerSecond(), () -> Double.NaN);
+        RepairThrottle budget = new RepairThrottle(world.bytesPerSecond(), () -> Double.NaN);
         this.releases = mortal(Releases.class, disk.chunks.releases());
-        this.releasing = new Releasing(releases, view, peers, disk::forget, () -> false, node, node, Runnable::run);
-        this.shelf = new LocalShelf(own, view, queue, releasing, lease, node);
-        this.spreading = new Spreading(view, own, peers, queue, lease, node, this::soon,
-                task -> later(Spreading.LEISURE.toMillis(), task), task -> later(Spreading.HURRY.toMillis(), task));
-        this.fetching = new Fetching(view, peers, world.copies(), this::soon, task -> later(Fetching.HEDGE.toMillis(), task), random);
-        this.others = new OtherHolders(view, peers, node, world.copies());
-        this.blocking = new Blocking(view, peers, own.blocks(), node);
-        this.sync = new Sync(view, peers, own, queue, lease, random);
-        this.handover = new Handover(view, peers, own, queue);
-        this.scrub = new Scrub(view, own, (ids, now) -> disk.get(ids, now), queue, budget, mortal(Scrub.Bookmark.class, disk));
-        Heal heal = new Heal(view, peers, own, queue, lease, budget);
+        this.releasing = new PinReleaseJob(releases, view, peers, disk::forget, () -> false, node, node, Runnable::run);
+        this.shelf = new LocalReplicaStore(own, view, queue, releasing, lease, node);
+        this.spreading = new ReplicatedWriter(view, own, peers, queue, lease, node, this::soon,
+                task -> later(ReplicatedWriter.LEISURE.toMillis(), task), task -> later(ReplicatedWriter.HURRY.toMillis(), task));
+        this.fetching = new HedgedReader(view, peers, world.copies(), this::soon, task -> later(HedgedReader.HEDGE.toMillis(), task), random);
+        this.others = new OtherReplicas(view, peers, node, world.copies());
+        this.blocking = new ChunkBlocker(view, peers, own.blocks(), node);
+        this.sync = new SyncJob(view, peers, own, queue, lease, random);
+        this.handover = new HandoffJob(view, peers, own, queue);
+        this.scrub = new ScrubJob(view, own, (ids, now) -> disk.get(ids, now), queue, budget, mortal(ScrubJob.Bookmark.class, disk));
+        HealJob heal = new HealJob(view, peers, own, queue, lease, budget);
         this.jobs = new ArrayList<>(List.of(sync, heal, handover, scrub, spreading.receipts(),
                 new Expiry()));
         if (world.hasObjects()) {
             jobs.add(releasing);
-            jobs.add(new Collector(view, peers, mortal(PinOwners.class, disk.chunks.owners()), releasing,
+            jobs.add(new PinCollectorJob(view, peers, mortal(PinOwners.class, disk.chunks.owners()), releasing,
                     heal::takeMissedRelease));
         }
     }
@@ -117,8 +117,8 @@ final class Life {
         }
     }
 
-    Shelf shelf() {
-        return node.isLying ? new LyingShelf(shelf, world.timeline) : shelf;
+    ReplicaStore shelf() {
+        return node.isLying ? new LyingReplicaStore(shelf, world.timeline) : shelf;
     }
 
     View view() {
@@ -131,7 +131,7 @@ final class Life {
     }
 
     /** As a client's store here, for the object with this pin where there is one. */
-    CompletableFuture<Stored> store(Chunk chunk, Wish wish, Optional<UUID> pin) {
+    CompletableFuture<WriteResult> store(Chunk chunk, WriteConcern wish, Optional<UUID> pin) {
         try {
             return spreading.store(chunk, wish, pin, Optional.empty());
         } catch (ProblemException e) {

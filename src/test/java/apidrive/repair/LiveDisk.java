@@ -14,10 +14,10 @@ import java.util.concurrent.CompletableFuture;
 
 import apidrive.chunk.BlockList;
 import apidrive.chunk.GetResult;
-import apidrive.chunk.Held;
 import apidrive.chunk.Inventory;
+import apidrive.chunk.InventoryEntry;
 import apidrive.chunk.Lease;
-import apidrive.chunk.OwnChunks;
+import apidrive.chunk.LocalChunks;
 import apidrive.chunk.Put;
 import apidrive.chunk.PutResult;
 import apidrive.chunk.Summary;
@@ -26,7 +26,7 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.IdPrefix;
 
 /** A node's disk as one life of the node sees it: gone with that life, which may end at any of these. */
-final class LiveDisk implements OwnChunks {
+final class LiveDisk implements LocalChunks {
     private final Life life;
     private final SimulatedDisk disk;
     private final Lease lease;
@@ -81,14 +81,14 @@ final class LiveDisk implements OwnChunks {
     }
 
     @Override
-    public void merge(Collection<Held> leases) {
+    public void merge(Collection<InventoryEntry> leases) {
         inventory().merge(leases, life.node.instant());
     }
 
     @Override
-    public int release(Collection<Held> copies) {
+    public int release(Collection<InventoryEntry> copies) {
         life.mayDie();
-        for (Held copy : copies) {
+        for (InventoryEntry copy : copies) {
             if (disk.chunks.held(List.of(copy.id()), life.node.instant()).contains(copy)) {
                 world.oracle.released(life.node, copy.id());
                 disk.forget(List.of(copy.id()));
@@ -120,13 +120,13 @@ final class LiveDisk implements OwnChunks {
         }
 
         @Override
-        public List<Held> list(Collection<IdPrefix> within, ChunkId after, int limit, Instant now) {
+        public List<InventoryEntry> list(Collection<IdPrefix> within, ChunkId after, int limit, Instant now) {
             life.check();
             return disk.sound(disk.chunks.list(within, after, limit, now));
         }
 
         @Override
-        public List<Held> held(Collection<ChunkId> ids, Instant now) {
+        public List<InventoryEntry> held(Collection<ChunkId> ids, Instant now) {
             life.check();
             return disk.sound(disk.chunks.held(ids, now));
         }
@@ -156,14 +156,14 @@ final class LiveDisk implements OwnChunks {
         }
 
         @Override
-        public void merge(Collection<Held> leases, Instant now) {
+        public void merge(Collection<InventoryEntry> leases, Instant now) {
             life.check();
             disk.chunks.merge(disk.sound(List.copyOf(leases)), now);
             life.mayDie();
         }
 
         @Override
-        public int release(Collection<Held> copies) {
+        public int release(Collection<InventoryEntry> copies) {
             throw new UnsupportedOperationException("what a node keeps in step with its cache goes by OwnChunks");
         }
     }

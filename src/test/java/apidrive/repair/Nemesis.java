@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-import apidrive.chunk.Held;
+import apidrive.chunk.InventoryEntry;
 
 /** What befalls nodes, disks, clocks and the network between them, drawn from the seed; in the end it makes all good again. */
 final class Nemesis {
@@ -181,7 +181,7 @@ final class Nemesis {
 
     private void damage(SimulatedNode node) {
         if (!node.isGone) {
-            for (Held held : node.disk.sound(node.instant())) {
+            for (InventoryEntry held : node.disk.sound(node.instant())) {
                 if (timeline.chance(0.3)) {
                     timeline.tell(Oracle.name(held.id()) + " is damaged on " + node);
                     world.oracle.damaging(node, held.id());

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 import apidrive.chunk.BlockList;
-import apidrive.chunk.Held;
+import apidrive.chunk.InventoryEntry;
 import apidrive.chunk.MemoryBlockList;
 import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
@@ -130,7 +130,7 @@ final class Oracle {
      * The store that {@code begun} tells of was acknowledged: invariant 1 is checked here. Its lease is promised from then on, for
      * days may pass before the answer does, and clocks jump.
      */
-    void acknowledged(Chunk chunk, Wish wish, int promised, Stored stored, Begun begun) {
+    void acknowledged(Chunk chunk, WriteConcern wish, int promised, WriteResult stored, Begun begun) {
         long at = begun.at();
         count("acknowledged");
         Book book = book(chunk);
@@ -240,7 +240,7 @@ final class Oracle {
         int copies = 1;
         for (SimulatedNode other : world.members()) {
             if (other != node && keeps(other, id)) {
-                Held row = other.disk.chunks.held(List.of(id), other.instant()).get(0);
+                InventoryEntry row = other.disk.chunks.held(List.of(id), other.instant()).get(0);
                 Duration there = Duration.between(other.instant(), row.leasedUntil());
                 left = left.compareTo(there) > 0 ? left : there;
                 copies = Math.max(copies, row.copies());
@@ -264,7 +264,7 @@ final class Oracle {
             world.pins.lettingGo(node, id, "let go");
             return;
         }
-        List<Held> row = node.disk.chunks.held(List.of(id), node.instant());
+        List<InventoryEntry> row = node.disk.chunks.held(List.of(id), node.instant());
         if (!row.isEmpty()) {
             books.get(id).released = world.timeline.millis();
             if (!isOutdated()) {
@@ -278,7 +278,7 @@ final class Oracle {
     void switchedOff(SimulatedNode node) {
         count("drained");
         world.pins.switchedOff(node);
-        for (Held held : node.disk.sound(node.instant())) {
+        for (InventoryEntry held : node.disk.sound(node.instant())) {
             if (world.pins.has(held.id())) {
                 continue;
             }
@@ -295,7 +295,7 @@ final class Oracle {
     }
 
     /** Fewer copies than there were are enough where no more are wanted, or where a liar confirmed the others. */
-    private void excuseLies(SimulatedNode node, Held held) {
+    private void excuseLies(SimulatedNode node, InventoryEntry held) {
         Book book = books.get(held.id());
         if (wasLiedTo) {  // a liar may be the only one who was told how many copies are wanted
             int wanted = world.members().stream().filter(other -> other != node && keeps(other, held.id()))
@@ -308,7 +308,7 @@ final class Oracle {
         }
     }
 
-    private void enoughElsewhere(SimulatedNode node, Held held, String what) {
+    private void enoughElsewhere(SimulatedNode node, InventoryEntry held, String what) {
         long liars = world.nodes.stream().filter(other -> other.isLying || other.lied).count();
         int takers = (int) world.members().stream().filter(other -> other.offersRoom() && other != node
                 && other.joined + AT_ONCE_MILLIS < world.timeline.millis()).count();
@@ -348,7 +348,7 @@ final class Oracle {
         if (isBlockedAnywhere(id) || !world.isClosed() && book.blocked >= 0) {
             return;  // in an open network each node has a list of its own
         }
-        Map<SimulatedNode, Held> rows = new HashMap<>();
+        Map<SimulatedNode, InventoryEntry> rows = new HashMap<>();
         for (SimulatedNode node : world.members()) {
             node.disk.chunks.held(List.of(id), node.instant()).stream().filter(held -> !node.disk.damaged.contains(id))
                     .forEach(held -> rows.put(node, held));
@@ -359,7 +359,7 @@ final class Oracle {
         if (!isPromised && left.compareTo(SOON) < 0) {
             return;
         }
-        int wanted = rows.values().stream().mapToInt(Held::copies).max().orElse(0);
+        int wanted = rows.values().stream().mapToInt(InventoryEntry::copies).max().orElse(0);
         boolean isWished = book.copiesUntil.minus(faster(book)).isAfter(world.timeline.time().plus(SOON));
         if (isPromised && isWished && wanted < book.copies) {
             open.add(name(id) + " is wanted " + wanted + " times only, not " + book.copies);

@@ -55,7 +55,7 @@ final class Owners {
         world.pins.storing(pin, at, some);
         boolean[] isRefused = {false};
         int[] left = {some.size()};
-        Wish wish = new Wish(world.copies(), 2);
+        WriteConcern wish = new WriteConcern(world.copies(), 2);
         some.forEach(chunk -> life.store(chunk, wish, Optional.of(pin)).whenComplete((answer, thrown) -> {
             if (thrown == null) {
                 world.pins.acknowledged(pin, chunk, answer);

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import apidrive.chunk.Held;
+import apidrive.chunk.InventoryEntry;
 import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 import apidrive.wire.NodeId;
@@ -65,7 +65,7 @@ final class PinOracle {
     }
 
     /** Invariant 1: an acknowledged chunk is on as many disks as the answer says, with its pin. */
-    void acknowledged(UUID pin, Chunk chunk, Stored stored) {
+    void acknowledged(UUID pin, Chunk chunk, WriteResult stored) {
         Book book = books.get(pin);
         long sound = world.members().stream().filter(node -> node.disk.hasPin(chunk.id(), pin)).count();
         if (!isExcused(book) && sound < stored.holders().size()) {
@@ -198,7 +198,7 @@ final class PinOracle {
         List<SimulatedNode> keeping = world.members().stream()
                 .filter(node -> node.disk.keeps(id, node.instant())).toList();
         int wanted = keeping.stream().flatMap(node -> node.disk.chunks.held(List.of(id), node.instant()).stream())
-                .mapToInt(Held::copies).max().orElse(world.copies());
+                .mapToInt(InventoryEntry::copies).max().orElse(world.copies());
         List<NodeId> holders = world.placement().holders(id, wanted);
         Set<String> lacking = names(node -> holders.contains(node.id) && !node.disk.hasPin(id, book.pin));
         if (!lacking.isEmpty()) {

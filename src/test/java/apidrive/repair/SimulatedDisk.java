@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 import apidrive.chunk.GetResult;
-import apidrive.chunk.Held;
+import apidrive.chunk.InventoryEntry;
 import apidrive.chunk.Lease;
 import apidrive.chunk.MemoryBlockList;
 import apidrive.chunk.MemoryChunkStore;
@@ -24,7 +24,7 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.IdPrefix;
 
 /** What outlives a crash: chunks, some of them damaged, the block list, released pins, the heal queue, and where a scrub stands. */
-final class SimulatedDisk implements Scrub.Bookmark {
+final class SimulatedDisk implements ScrubJob.Bookmark {
     private static final int ALL = 10_000;
     private static final ChunkId BEFORE_ALL = new ChunkId(new UUID(0, 0));
 
@@ -33,7 +33,7 @@ final class SimulatedDisk implements Scrub.Bookmark {
     final MemoryBlockList blocks;
     final Set<ChunkId> damaged = new TreeSet<>();
     boolean isFull;
-    private Optional<Scrub.Place> place = Optional.empty();
+    private Optional<ScrubJob.Place> place = Optional.empty();
 
     SimulatedDisk() {
         this.heals = new MemoryHealQueue();
@@ -82,7 +82,7 @@ final class SimulatedDisk implements Scrub.Bookmark {
     }
 
     /** Everything that is alive and sound. */
-    List<Held> sound(Instant now) {
+    List<InventoryEntry> sound(Instant now) {
         return sound(chunks.list(List.of(IdPrefix.ALL), BEFORE_ALL, ALL, now));
     }
 
@@ -114,17 +114,17 @@ final class SimulatedDisk implements Scrub.Bookmark {
         return !damaged.contains(id) && !chunks.held(List.of(id), now).isEmpty();
     }
 
-    List<Held> sound(List<Held> held) {
+    List<InventoryEntry> sound(List<InventoryEntry> held) {
         return damaged.isEmpty() ? held : held.stream().filter(one -> !damaged.contains(one.id())).toList();
     }
 
     @Override
-    public Optional<Scrub.Place> read() {
+    public Optional<ScrubJob.Place> read() {
         return place;
     }
 
     @Override
-    public void write(Scrub.Place reached) {
+    public void write(ScrubJob.Place reached) {
         place = Optional.of(reached);
     }
 }

@@ -13,7 +13,7 @@ import apidrive.problem.ProblemException;
 import apidrive.wire.NodeId;
 
 /** Calls from one life of a node to others: the bodies that HTTP would carry, and everything that may happen to them. */
-final class SimulatedPeers implements Peers {
+final class SimulatedPeers implements ReplicaStores {
     private static final long LATEST = 60_000;  // milliseconds after which a request that hung is done all the same
     private static final long SLOWEST = 4_000;
 
@@ -34,8 +34,8 @@ final class SimulatedPeers implements Peers {
     }
 
     @Override
-    public Shelf shelf(NodeId node) {
-        return new RemoteShelf((route, body, mostBytes) -> {
+    public ReplicaStore shelf(NodeId node) {
+        return new RemoteReplicaStore((route, body, mostBytes) -> {
             byte[] joined = Parts.joined(body);
             return post(world.node(node),
                     new Request(route.name(), life -> route.answer(life.shelf(), caller.node.id, joined)), mostBytes);
@@ -82,7 +82,7 @@ final class SimulatedPeers implements Peers {
         if (answer.length > mostBytes) {
             world.oracle.fail(target + " answered " + route + " with more bytes than it may");
         }
-        boolean isProven = route.toString().equals(ShelfRoute.BLOCKS.name());  // only closed networks exchange these
+        boolean isProven = route.toString().equals(ReplicaRpc.BLOCKS.name());  // only closed networks exchange these
         return timeline.chance(faults.garbled()) && !isProven ? garbled(answer) : answer;
     }
 

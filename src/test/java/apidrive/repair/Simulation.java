@@ -94,7 +94,7 @@ final class Simulation {
     /** Until leases have ended and nodes have asked often enough which pins are released. */
     private void passMonths() {
         for (int month = 0; month < 2 || month < MOST_MONTHS && !world.pins.unreleased().isEmpty(); month++) {
-            timeline.sleep(Collector.INTERVAL.plusDays(1));
+            timeline.sleep(PinCollectorJob.INTERVAL.plusDays(1));
             timeline.run(timeline.millis() + ASKING_MILLIS);
         }
         settle(() -> Stream.concat(world.pins.unsettled().stream(), world.pins.unreleased().stream()).toList());

@@ -15,7 +15,7 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.NodeId;
 
 /** Five servers that take chunks, and a sixth that looks at them and takes none. */
-final class SmallNetwork implements Network {
+final class SmallNetwork implements ClusterView {
     static final NodeId SELF = node(9);
 
     final Set<NodeId> away = new TreeSet<>();

@@ -74,7 +74,7 @@ final class Users {
 
     private void store(SimulatedNode at, Chunk chunk) {
         int copies = timeline.chance(0.7) ? world.copies() : 1 + timeline.random.nextInt(5);
-        Wish wish = new Wish(copies, timeline.chance(0.7) ? 2 : 1 + timeline.random.nextInt(copies));
+        WriteConcern wish = new WriteConcern(copies, timeline.chance(0.7) ? 2 : 1 + timeline.random.nextInt(copies));
         int promised = Math.min(wish.ack(), at.life.size());
         timeline.tell(Oracle.name(chunk.id()) + " is stored at " + at + ", " + wish);
         Oracle.Begun begun = world.oracle.storing(chunk);

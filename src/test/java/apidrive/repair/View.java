@@ -1,7 +1,7 @@
 package apidrive.repair;
 
 /** How a simulated node comes to know the others. */
-interface View extends Network {
+interface View extends ClusterView {
     /** It starts: from now on it learns by itself. */
     void begin();
 

@@ -6,8 +6,8 @@ import java.util.Set;
 
 import apidrive.config.PublicAccess;
 import apidrive.door.api.ProblemAnswers;
+import apidrive.door.api.RequestMetrics;
 import apidrive.door.api.RequestPath;
-import apidrive.door.api.Traffic;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpFilter;
@@ -32,9 +32,9 @@ public final class AccessFilter extends HttpFilter {
             "/api/drive/batch/renew");
 
     private final transient Authenticator authenticator;
-    private final transient Traffic traffic;
+    private final transient RequestMetrics traffic;
 
-    public AccessFilter(Authenticator authenticator, Traffic traffic) {
+    public AccessFilter(Authenticator authenticator, RequestMetrics traffic) {
         this.authenticator = authenticator;
         this.traffic = traffic;
     }

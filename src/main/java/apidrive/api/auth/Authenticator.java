@@ -9,15 +9,15 @@ import java.util.Optional;
 
 import apidrive.access.Audit;
 import apidrive.access.ClientAddresses;
+import apidrive.access.LoginThrottle;
 import apidrive.access.Secret;
-import apidrive.access.SignInLock;
 import apidrive.access.TokenText;
 import apidrive.config.PublicAccess;
 import apidrive.directory.Caller;
 import apidrive.directory.Subjects;
 import apidrive.directory.account.Identity;
 import apidrive.directory.account.Sessions;
-import apidrive.door.api.Senders;
+import apidrive.door.api.ClientAddressResolver;
 import apidrive.problem.ProblemException;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
@@ -33,13 +33,13 @@ public final class Authenticator {
 
     private final IdentitySource source;
     private final PublicAccess publicAccess;
-    private final SignInLock lock;
+    private final LoginThrottle lock;
     private final ClientAddresses addresses;
     /** By the SHA-256 of the token or cookie. A query for each request would cost as much as storing a chunk. */
     private final Cache<String, Identity> recent = Caffeine.newBuilder().maximumSize(MAX_CACHED)
             .expireAfterWrite(CACHED_FOR).executor(Runnable::run).build();
 
-    public Authenticator(IdentitySource source, PublicAccess publicAccess, SignInLock lock, ClientAddresses addresses) {
+    public Authenticator(IdentitySource source, PublicAccess publicAccess, LoginThrottle lock, ClientAddresses addresses) {
         this.source = source;
         this.publicAccess = publicAccess;
         this.lock = lock;
@@ -109,7 +109,7 @@ public final class Authenticator {
 
     /** The address of the client, as {@link ClientAddresses#client} writes it. */
     public String client(HttpServletRequest request) {
-        return Senders.client(addresses, request);
+        return ClientAddressResolver.client(addresses, request);
     }
 
     public Audit.Actor actor(Identity identity, HttpServletRequest request) {
@@ -134,7 +134,7 @@ public final class Authenticator {
     private String cookie(HttpServletRequest request, String name, String value, String path, String flags) {
         return name + "=" + value + "; Path=" + request.getContextPath() + path + "; Max-Age="
                 + (value.isEmpty() ? 0 : Sessions.BROWSER_LIFETIME.toSeconds()) + flags + "; SameSite=Strict"
-                + (Senders.isSecure(addresses, request) ? "; Secure" : "");
+                + (ClientAddressResolver.isSecure(addresses, request) ? "; Secure" : "");
     }
 
     /** Returns a client that has been authenticated already, with the subjects whose rights it has. */

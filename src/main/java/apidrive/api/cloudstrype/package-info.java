@@ -1,7 +1,7 @@
 /**
  * The parts that all routes of Cloudstrype share.
  *
- * <p>{@link apidrive.api.cloudstrype.CloudstrypeDoor} finds the {@link apidrive.api.cloudstrype.Route} of a request,
+ * <p>{@link apidrive.api.cloudstrype.CloudstrypeProtocol} finds the {@link apidrive.api.cloudstrype.Route} of a request,
  * authenticates the client, and writes errors as Django REST framework does. Cloudstrype had two generations. The first
  * ({@code /api/v1}, {@code /api/rest-auth}) answers with a page unless the client asks for JSON, and with 403 if the
  * client is not signed in. The second answers with JSON and 401. Both accept all credentials of an account.

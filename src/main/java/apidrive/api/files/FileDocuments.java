@@ -8,7 +8,7 @@ import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Spaces;
 import apidrive.directory.Trash;
-import apidrive.door.object.NameFields;
+import apidrive.door.object.MetadataHeaders;
 import apidrive.wire.Document;
 
 /** Writes files and folders as documents, such as JSON, and as header fields. */
@@ -57,7 +57,7 @@ public final class FileDocuments {
     }
 
     static Map<String, String> fields(FileVersion version) {
-        Map<String, String> fields = new HashMap<>(NameFields.fields(version.metadata()));
+        Map<String, String> fields = new HashMap<>(MetadataHeaders.fields(version.metadata()));
         fields.put("Apidrive-Version", Integer.toString(version.number()));
         return fields;
     }

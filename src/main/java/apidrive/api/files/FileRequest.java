@@ -5,15 +5,14 @@ import static apidrive.problem.Problem.MALFORMED;
 import java.util.Map;
 import java.util.Optional;
 
-import jakarta.servlet.http.HttpServletRequest;
-
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Precondition;
 import apidrive.door.api.Answer;
 import apidrive.door.api.Conditions;
-import apidrive.door.api.Negotiation;
+import apidrive.door.api.ContentNegotiation;
 import apidrive.wire.Document;
+import jakarta.servlet.http.HttpServletRequest;
 
 /** A request for a file or folder: its path, parameters and header fields. */
 final class FileRequest {
@@ -84,7 +83,7 @@ final class FileRequest {
     }
 
     Answer answer(int status, Document document) {
-        return Answer.of(status, document, Negotiation.type(http));
+        return Answer.of(status, document, ContentNegotiation.type(http));
     }
 
     private long number(String parameter, long most) {

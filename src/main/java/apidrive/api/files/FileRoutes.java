@@ -12,18 +12,18 @@ import apidrive.directory.Directory;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Listing;
 import apidrive.directory.Trash;
-import apidrive.door.api.Admission;
 import apidrive.door.api.Answer;
 import apidrive.door.api.ApiServlet;
-import apidrive.door.api.Traffic;
-import apidrive.door.object.Handout;
-import apidrive.door.object.NameFields;
+import apidrive.door.api.RequestMetrics;
+import apidrive.door.api.StoreRateLimit;
+import apidrive.door.object.MetadataHeaders;
+import apidrive.door.object.ObjectResponder;
 import apidrive.door.object.StoreRequest;
 import apidrive.drive.Files;
 import apidrive.manifest.Label;
-import apidrive.object.Condition;
-import apidrive.repair.NetworkChunks;
-import apidrive.repair.Wish;
+import apidrive.object.StorePreconditions;
+import apidrive.repair.ReplicatedChunks;
+import apidrive.repair.WriteConcern;
 import apidrive.wire.Disposition;
 import apidrive.wire.Document;
 import apidrive.wire.DriveRequest;
@@ -35,13 +35,13 @@ public abstract class FileRoutes extends ApiServlet {
     private static final String CACHE_CONTROL = "no-cache, no-transform";  // a new version has the same URL
 
     /** The objects that the servlets call. */
-    public record Parts(Files files, Directory directory, Listing listing, Trash trash, Handout handout,
-            NetworkChunks chunks, Authenticator authenticator) {
+    public record Parts(Files files, Directory directory, Listing listing, Trash trash, ObjectResponder handout,
+            ReplicatedChunks chunks, Authenticator authenticator) {
     }
 
     final transient Parts parts;
 
-    FileRoutes(Parts parts, Traffic traffic, Admission admission) {
+    FileRoutes(Parts parts, RequestMetrics traffic, StoreRateLimit admission) {
         super(traffic, admission);
         this.parts = parts;
     }
@@ -76,12 +76,12 @@ public abstract class FileRoutes extends ApiServlet {
         HttpServletRequest http = request.http();
         StoreRequest sent = StoreRequest.of(http, null);
         return new Files.Upload(new LazyBody(http), sent.length(),
-                new Label(sent.label().mediaType(), Optional.of(request.path().name())), NameFields.read(http),
-                Condition.ofSha256(sent.condition().expected()), wish(request), () -> admit(http));
+                new Label(sent.label().mediaType(), Optional.of(request.path().name())), MetadataHeaders.read(http),
+                StorePreconditions.ofSha256(sent.condition().expected()), wish(request), () -> admit(http));
     }
 
     /** The write concern that the client asks for with the parameters {@code copies} and {@code ack}. */
-    final Wish wish(FileRequest request) {
+    final WriteConcern wish(FileRequest request) {
         return parts.chunks().wish(request.has("copies") ? DriveRequest.copies(request.text("copies")) : null,
                 request.has("ack") ? DriveRequest.ack(request.text("ack")) : null);
     }

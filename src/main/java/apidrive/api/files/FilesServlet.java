@@ -16,11 +16,11 @@ import apidrive.directory.FilePath;
 import apidrive.directory.Precondition;
 import apidrive.directory.Spaces;
 import apidrive.directory.Trash;
-import apidrive.directory.Written;
-import apidrive.door.api.Admission;
+import apidrive.directory.WrittenVersion;
 import apidrive.door.api.Answer;
 import apidrive.door.api.Conditions;
-import apidrive.door.api.Traffic;
+import apidrive.door.api.RequestMetrics;
+import apidrive.door.api.StoreRateLimit;
 import apidrive.door.object.UploadResource;
 import apidrive.drive.Files;
 import apidrive.drive.SpaceTransfer;
@@ -36,7 +36,7 @@ public final class FilesServlet extends FileRoutes {
     /** Stands for the entity tag that folders lack, so that {@code If-None-Match: *} fails if the folder exists. */
     private static final String FOLDER_TAG = "\"folder\"";
 
-    public FilesServlet(Parts parts, Traffic traffic, Admission admission) {
+    public FilesServlet(Parts parts, RequestMetrics traffic, StoreRateLimit admission) {
         super(parts, traffic, admission);
     }
 
@@ -116,7 +116,7 @@ public final class FilesServlet extends FileRoutes {
             }
             return Answer.of(204);
         }
-        Written written = request.has("root") ? putFromObject(request, caller)
+        WrittenVersion written = request.has("root") ? putFromObject(request, caller)
                 : parts.files().put(path, caller, request.condition(), upload(request));
         return request.answer(written.isNew() ? 201 : 200, FileDocuments.file(path.name(), written.version())
                 .with("Path", path.toString()).with("Secret", written.isNew() ? secret : null))
@@ -124,7 +124,7 @@ public final class FilesServlet extends FileRoutes {
     }
 
     /** Writes a file whose bytes are an object in the network already, for example from a resumable upload. */
-    private Written putFromObject(FileRequest request, Caller caller) throws IOException {
+    private WrittenVersion putFromObject(FileRequest request, Caller caller) throws IOException {
         Files.Source source = new Files.Source(
                 ChunkId.parse(request.text("root")).orElseThrow(() -> MALFORMED.because("root is not a GUID")),
                 Optional.ofNullable(request.http().getHeader(UploadResource.KEY)).map(ContentKey::parse));

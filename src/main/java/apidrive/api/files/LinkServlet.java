@@ -15,10 +15,10 @@ import apidrive.directory.FilePath;
 import apidrive.directory.Links;
 import apidrive.directory.Right;
 import apidrive.directory.Share;
-import apidrive.directory.Written;
-import apidrive.door.api.Admission;
+import apidrive.directory.WrittenVersion;
 import apidrive.door.api.Answer;
-import apidrive.door.api.Traffic;
+import apidrive.door.api.RequestMetrics;
+import apidrive.door.api.StoreRateLimit;
 import apidrive.drive.Files;
 import apidrive.problem.ProblemException;
 import apidrive.wire.Document;
@@ -38,7 +38,7 @@ public final class LinkServlet extends FileRoutes {
 
     private final transient Links links;
 
-    public LinkServlet(Parts parts, Links links, Traffic traffic, Admission admission) {
+    public LinkServlet(Parts parts, Links links, RequestMetrics traffic, StoreRateLimit admission) {
         super(parts, traffic, admission);
         this.links = links;
     }
@@ -160,7 +160,7 @@ public final class LinkServlet extends FileRoutes {
             return request.answer(parts.directory().createFolder(path, caller) ? 201 : 200,
                     new Document().with("Name", path.name()).with("Kind", "folder"));
         }
-        Written written = parts.files().put(path, caller, request.condition(), upload(request));
+        WrittenVersion written = parts.files().put(path, caller, request.condition(), upload(request));
         return request.answer(written.isNew() ? 201 : 200, FileDocuments.file(path.name(), written.version()));
     }
 

@@ -25,8 +25,8 @@ import apidrive.api.auth.Forwarded;
 import apidrive.api.auth.IdentitySource;
 import apidrive.directory.account.Identity;
 import apidrive.door.api.Answer;
-import apidrive.door.object.CutOff;
-import apidrive.object.Places;
+import apidrive.door.object.AbortedResponseFilter;
+import apidrive.object.TransferLimit;
 import apidrive.problem.Problem;
 import apidrive.problem.ProblemException;
 import apidrive.wire.Chunk;
@@ -67,7 +67,7 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
     private final Supplier<URI> url;
     private final Function<HttpServletRequest, Forwarded> forwarded;
     private final JwtSigner signer;
-    private final Places places = new Places("forwarded requests", MAX_CONNECTIONS);
+    private final TransferLimit places = new TransferLimit("forwarded requests", MAX_CONNECTIONS);
     private final CloseableHttpClient http = HttpClients.custom().disableAutomaticRetries().disableRedirectHandling()
             .disableContentCompression().disableCookieManagement().disableDefaultUserAgent()
             .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create().useSystemProperties()
@@ -92,7 +92,7 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
     public Optional<Identity> find(HttpServletRequest request) {
         HttpUriRequestBase sent = prepare(request, "GET", "/api/drive/session");
         copyFields(request, sent, List.of("Authorization", "Cookie"));
-        Places.Place place = places.take();
+        TransferLimit.Place place = places.take();
         try (place; ClassicHttpResponse answer = http.executeOpen(null, sent, null)) {
             if (List.of(Problem.UNAUTHENTICATED.status(), Problem.LOCKED_OUT.status()).contains(answer.getCode())) {
                 return Optional.empty();
@@ -117,7 +117,7 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
             sent.removeHeaders("Origin");  // the other node would compare it with its own host
         }
         addBody(request, sent);
-        Places.Place place = places.take();
+        TransferLimit.Place place = places.take();
         try {
             return answer(request, http.executeOpen(null, sent, null)).afterwards(() -> {
                 place.close();
@@ -188,7 +188,7 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
             }
         }
         HttpEntity body = received.getEntity();
-        return body == null ? answer : answer.body(out -> CutOff.guard(request, "answer of another server", () -> {
+        return body == null ? answer : answer.body(out -> AbortedResponseFilter.guard(request, "answer of another server", () -> {
             InputStream in = body.getContent();
             byte[] buffer = new byte[Chunk.MAX_BYTES];
             for (int read = read(in, buffer); read >= 0; read = read(in, buffer)) {

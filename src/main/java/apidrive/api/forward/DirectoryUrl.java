@@ -6,7 +6,7 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import apidrive.repair.Network;
+import apidrive.repair.ClusterView;
 import apidrive.sql.Database;
 import apidrive.sql.Sql;
 import apidrive.wire.NodeId;
@@ -20,12 +20,12 @@ public final class DirectoryUrl implements Supplier<URI> {
     private static final String SAVE = "UPDATE apidrive.node SET directory = ?";
 
     private final URI configured;
-    private final Network network;
+    private final ClusterView network;
     private final Database database;
     private volatile Optional<NodeId> node = Optional.empty();
 
     /** {@code configured} has no slash at its end. */
-    public DirectoryUrl(URI configured, Network network, Database database) {
+    public DirectoryUrl(URI configured, ClusterView network, Database database) {
         this.configured = configured;
         this.network = network;
         this.database = database;

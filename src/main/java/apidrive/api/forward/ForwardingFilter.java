@@ -7,10 +7,10 @@ import java.util.stream.Stream;
 
 import apidrive.api.auth.AccessFilter;
 import apidrive.door.api.Answer;
-import apidrive.door.api.Drain;
 import apidrive.door.api.ProblemAnswers;
+import apidrive.door.api.RequestDrainer;
+import apidrive.door.api.RequestMetrics;
 import apidrive.door.api.RequestPath;
-import apidrive.door.api.Traffic;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -20,7 +20,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
 /** Forwards the routes of the native API that need the directory. */
-public record ForwardingFilter(DirectoryProxy proxy, Traffic traffic) implements Filter {
+public record ForwardingFilter(DirectoryProxy proxy, RequestMetrics traffic) implements Filter {
     private static final Set<String> ADMIN = Set.of("/api/admin/accounts", "/api/admin/spaces", "/api/admin/files",
             "/api/admin/sos", "/api/admin/dtfc", "/api/admin/hifadhi", "/api/admin/network/release");
 
@@ -40,7 +40,7 @@ public record ForwardingFilter(DirectoryProxy proxy, Traffic traffic) implements
         try {
             Answer answer = proxy.forward(request, "");
             if (answer.status() >= HttpServletResponse.SC_BAD_REQUEST) {
-                Drain.drain(request);
+                RequestDrainer.drain(request);
             }
             return answer;
         } catch (RuntimeException e) {

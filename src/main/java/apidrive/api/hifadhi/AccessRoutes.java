@@ -60,7 +60,7 @@ record AccessRoutes(LocalFiles files, HifadhiSpace space, Shard shard) {
                 .stream().flatMap(result -> result.members().values().stream())
                 .allMatch(reply -> ((Document) reply).number("status").orElse(0) == 200);
         if (!isRevoked) {
-            throw new Refusal(502, "An instance did not answer; revoke the signature at the owner of the file");
+            throw new HifadhiError(502, "An instance did not answer; revoke the signature at the owner of the file");
         }
     }
 
@@ -94,7 +94,7 @@ record AccessRoutes(LocalFiles files, HifadhiSpace space, Shard shard) {
             return Optional.empty();
         }
         return shard.find(file.instance()).map(owner -> shard.send(owner, Message.of(method, target, ShardClient.SHORT))
-                .orElseThrow(() -> Refusal.unreachable(file)).require()).map(Answers::ok);
+                .orElseThrow(() -> HifadhiError.unreachable(file)).require()).map(Answers::ok);
     }
 
     private boolean isReadableByAll(QueryString file, HifadhiRequest request) {

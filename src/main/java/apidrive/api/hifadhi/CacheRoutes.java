@@ -39,7 +39,7 @@ record CacheRoutes(LocalFiles local, RemoteFiles remote, FileCache cache, Shard 
             return Answers.ok("Owns the file");
         }
         Instance owner = shard.find(file.instance()).orElseThrow(() ->
-                shard.isMember() ? Refusal.unknownInstance(file) : new Refusal(500, "Shard Retrival Failure"));
+                shard.isMember() ? HifadhiError.unknownInstance(file) : new HifadhiError(500, "Shard Retrival Failure"));
         Files.Open copy = remote.copy(owner, file, request);
         if (priority != SAME_PRIORITY) {
             cache.setPriority(file, priority);
@@ -56,9 +56,9 @@ record CacheRoutes(LocalFiles local, RemoteFiles remote, FileCache cache, Shard 
         if (local.owns(file, request)) {
             local.require(file);
         } else {
-            Instance owner = shard.find(file.instance()).orElseThrow(() -> Refusal.unknownInstance(file));
+            Instance owner = shard.find(file.instance()).orElseThrow(() -> HifadhiError.unknownInstance(file));
             shard.send(owner, Message.of("GET", "shard_download/" + file.encoded() + "?check=true", ShardClient.SHORT))
-                    .orElseThrow(() -> new Refusal(500, "Network error finding instance")).require();
+                    .orElseThrow(() -> new HifadhiError(500, "Network error finding instance")).require();
         }
         return Answers.json(shard.broadcast(cacheMessage(file, priority, request.isTrue(IN_MEMORY))));
     }

@@ -13,9 +13,9 @@ import java.util.function.Supplier;
 import apidrive.directory.Caller;
 import apidrive.directory.FilePath;
 import apidrive.directory.HifadhiSpace;
-import apidrive.directory.Written;
+import apidrive.directory.WrittenVersion;
 import apidrive.drive.Files;
-import apidrive.object.Condition;
+import apidrive.object.StorePreconditions;
 
 /**
  * Copies of the files of other instances. They are files without shares in the folder {@code @cache}. A full cache
@@ -80,12 +80,12 @@ final class FileCache {
         if (copying.putIfAbsent(file, true) != null) {
             return Optional.empty();
         }
-        Written written;
+        WrittenVersion written;
         try {
             Map<String, String> metadata = Map.of(VALIDATOR, download.validator().orElse(""),
                     PUBLIC, Boolean.toString(download.isPublic()),
                     PRIORITY, space.find(path(file)).map(FileCache::priority).orElse(0L).toString());
-            written = files.write(request, download.bytes(), Condition.ofSha256(download.sha256()), metadata,
+            written = files.write(request, download.bytes(), StorePreconditions.ofSha256(download.sha256()), metadata,
                     () -> new HifadhiSpace.Target(path(file), file.label(), false, true));
         } finally {
             if (!copying.remove(file)) {

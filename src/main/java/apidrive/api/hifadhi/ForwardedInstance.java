@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Optional;
 
 import apidrive.api.auth.Forwarded;
-import apidrive.api.forward.ForwardedDoor;
-import apidrive.config.DoorName;
+import apidrive.api.forward.ForwardedProtocol;
 import apidrive.config.HifadhiConfig;
+import apidrive.config.ProtocolName;
 import apidrive.door.api.Answer;
 import apidrive.door.api.RequestPath;
-import apidrive.door.route.Door;
+import apidrive.door.route.Protocol;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
 
@@ -25,7 +25,7 @@ import jakarta.servlet.http.HttpServletRequestWrapper;
  *
  * @param instance empty to use the instance of the node with the directory
  */
-record ForwardedInstance(ForwardedDoor door, Optional<String> instance) implements Door {
+record ForwardedInstance(ForwardedProtocol door, Optional<String> instance) implements Protocol {
     private static final String HEADER = "Apidrive-Instance";  // INSTANCE@ADDRESS, percent-encoded
 
     /** Returns the instance of the node that forwarded the request. */
@@ -41,7 +41,7 @@ record ForwardedInstance(ForwardedDoor door, Optional<String> instance) implemen
     }
 
     @Override
-    public DoorName name() {
+    public ProtocolName name() {
         return door.name();
     }
 

@@ -1,73 +1,152 @@
 package apidrive.api.hifadhi;
 
-import java.time.InstantSource;
+import static apidrive.problem.Problem.MALFORMED;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.security.MessageDigest;
+import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import apidrive.api.auth.Authenticator;
-import apidrive.api.forward.DirectoryProxy;
-import apidrive.api.forward.ForwardedDoor;
 import apidrive.config.HifadhiConfig;
-import apidrive.directory.Directory;
-import apidrive.directory.HifadhiInstances;
-import apidrive.directory.HifadhiSpace;
-import apidrive.door.api.Admission;
-import apidrive.door.object.Handout;
-import apidrive.door.route.Door;
-import apidrive.drive.Files;
-import apidrive.job.Job;
-import apidrive.object.Places;
-import apidrive.repair.Wish;
+import apidrive.config.NodeConfig;
+import apidrive.config.ProtocolName;
+import apidrive.door.api.Answer;
+import apidrive.door.api.ProblemAnswers;
+import apidrive.door.route.Protocol;
+import apidrive.problem.ProblemException;
+import apidrive.wire.Document;
+import apidrive.wire.Format;
+import jakarta.servlet.http.HttpServletRequest;
 
-/** Creates the parts of the protocol, and owns their threads and connections. */
-public final class HifadhiProtocol implements AutoCloseable {
-    /** What the protocol needs of the drive. */
-    public record Parts(Files files, Directory directory, HifadhiSpace space, HifadhiInstances instances,
-            Handout handout, Places downloads, Wish wish, Admission admission, Authenticator authenticator,
-            Supplier<Capacity> capacity) {
-    }
+/** Finds the route of a request, checks the key, and writes errors and CORS headers as Hifadhi does. */
+final class HifadhiProtocol implements Protocol {
+    private static final Pattern PATH = Pattern.compile("/api/v1/([^/]+)(/.*)?", Pattern.DOTALL);
+    private static final Route LANDING_PAGE = new Route("GET", "", Route.Guard.PUBLIC, StatusRoutes::landingPage);
 
-    private final Shard shard;
-    private final Door door;
-    private final List<Job> jobs;
+    private final Map<String, List<Route>> routes;
+    private final HifadhiConfig config;
+    private final Authenticator authenticator;
+    private final RequestLog log;
 
-    /** {@code proxy} is present if another node has the directory; that node then answers all requests. */
-    public HifadhiProtocol(HifadhiConfig config, Parts parts, Optional<DirectoryProxy> proxy, InstantSource clock) {
-        LocalFiles local = new LocalFiles(parts, config.ownName());
-        FileCache cache = new FileCache(local, parts.space(), parts.capacity(), config.cacheBytes());
-        ShardClient client = new ShardClient(config.key());
-        Figures figures = new Figures(parts.space(), parts.capacity());
-        Registration registration = new Registration(config, client, parts.instances(), local, figures);
-        RemoteFiles remote = new RemoteFiles(client, cache, parts.handout(), parts.downloads());
-        RequestLog log = new RequestLog(clock);
-        this.shard = new Shard(parts.instances(), registration, client, local);
-        List<Route> routes = Stream.of(
-                new ReadRoutes(local, remote, shard, parts.handout()).routes(),
-                new WriteRoutes(local, cache, shard, parts.capacity()).routes(),
-                new AccessRoutes(local, parts.space(), shard).routes(),
-                new CacheRoutes(local, remote, cache, shard).routes(),
-                new ShardRoutes(shard, registration, parts.instances(), local, figures).routes(),
-                new StatusRoutes(parts.space(), registration, figures, parts.capacity(), log).routes())
-                .flatMap(List::stream).toList();
-        Door own = new HifadhiDoor(routes, config, parts.authenticator(), log);
-        this.door = proxy.<Door>map(to -> new ForwardedInstance(new ForwardedDoor(own, to), config.instance()))
-                .orElse(own);
-        this.jobs = proxy.isPresent() || config.key().isEmpty() ? List.of()
-                : List.of(new ShardJob(registration, shard), new CleanupJob(parts.space(), cache));
-    }
-
-    public Door door() {
-        return door;
-    }
-
-    public List<Job> jobs() {
-        return jobs;
+    HifadhiProtocol(List<Route> routes, HifadhiConfig config, Authenticator authenticator, RequestLog log) {
+        this.routes = routes.stream().collect(Collectors.groupingBy(Route::path));
+        this.config = config;
+        this.authenticator = authenticator;
+        this.log = log;
     }
 
     @Override
-    public void close() {
-        shard.close();
+    public ProtocolName name() {
+        return ProtocolName.HIFADHI;
+    }
+
+    @Override
+    public boolean authenticatesItself() {
+        return true;
+    }
+
+    @Override
+    public boolean claims(String verb, String path) {
+        Matcher parts = PATH.matcher(path);
+        return parts.matches() ? routes.containsKey(parts.group(1)) || routes.containsKey(parts.group(1) + "/")
+                : config.isHomePage() && path.equals("/");
+    }
+
+    @Override
+    public Answer answer(HttpServletRequest http, String path) {
+        Answer answer;
+        try {
+            answer = withCors(dispatch(http, path));
+        } catch (IOException e) {
+            answer = refusal(MALFORMED.because("the body is incomplete", e), http);
+        } catch (RuntimeException e) {
+            answer = refusal(e, http);
+        }
+        log.add(http.getMethod(), path, answer.status());
+        return answer;
+    }
+
+    @Override
+    public Answer refusal(RuntimeException why, HttpServletRequest http) {
+        Answer answer = why instanceof HifadhiError refusal ? Answer.of(refusal.status()) : ProblemAnswers.of(why, http);
+        boolean isForClient = why instanceof HifadhiError || why instanceof ProblemException;
+        return withCors(Answers.withText(answer, isForClient ? Answers.escape(why.getMessage()) : "Not available now"));
+    }
+
+    private Answer dispatch(HttpServletRequest http, String path) throws IOException {
+        // An original instance adds the key to a client's file name. With "%2F..", that could select another route.
+        boolean hasEncodedSlash = http.getRequestURI().toUpperCase(Locale.ROOT).contains("%2F");
+        List<Route> candidates = find(path).filter(found -> !hasEncodedSlash)
+                .orElseThrow(() -> new HifadhiError(404, "Not Found"));
+        String method = http.getMethod().equals("HEAD") ? "GET" : http.getMethod();
+        for (Route route : candidates) {
+            if (route.method().equals(method)) {
+                HifadhiRequest request = new HifadhiRequest(http, path, config.ownName(), authenticator);
+                authorize(route, request);
+                return route.handler().answer(request);
+            }
+        }
+        Answer answer = method.equals("OPTIONS") ? preflight() : Answer.of(405).body(Format.JSON_TYPE,
+                Format.JSON.write(new Document().with("detail", "Method \"" + method + "\" not allowed.")));
+        return answer.with("Allow", candidates.stream().map(Route::method)
+                .collect(Collectors.joining(", ", "", ", OPTIONS")));
+    }
+
+    private Optional<List<Route>> find(String path) {
+        if (path.equals("/")) {
+            return Optional.of(List.of(LANDING_PAGE));
+        }
+        Matcher parts = PATH.matcher(path);
+        if (!parts.matches() || parts.group(2) != null && !parts.group(2).matches("/[^/]+")) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(routes.get(parts.group(1) + (parts.group(2) == null ? "" : "/")));
+    }
+
+    private void authorize(Route route, HifadhiRequest request) {
+        boolean hasKey = matches(config.key(), request)
+                || route.guard() != Route.Guard.KEY && matches(config.password(), request);
+        if (hasKey || route.guard() == Route.Guard.FILE) {
+            return;
+        }
+        if (route.guard() == Route.Guard.PUBLIC) {
+            authenticator.requireSignInUnlessPublic(request.http());
+            return;
+        }
+        if (config.key().isEmpty()) {
+            throw new HifadhiError(500, "SHARD_KEY is not defined in the enviroment variables");
+        }
+        if (request.header(ShardClient.KEY).isEmpty()) {
+            throw MALFORMED.because("Missing Header SHARD-KEY ");
+        }
+        if (route.path().equals(ShardRoutes.LOOKUP)) {
+            ShardRoutes.requireInstanceName(request);  // Hifadhi checks this parameter before it compares the key
+        }
+        throw new HifadhiError(401, "Denied");
+    }
+
+    private static boolean matches(Optional<NodeConfig.Key> secret, HifadhiRequest request) {
+        return secret.flatMap(key -> request.header(ShardClient.KEY)
+                .filter(sent -> MessageDigest.isEqual(sent.getBytes(UTF_8), key.bytes()))).isPresent();
+    }
+
+    private static Answer preflight() {
+        return Answers.ok("").with("Access-Control-Allow-Methods", "DELETE, GET, OPTIONS, PATCH, POST, PUT")
+                .with("Access-Control-Allow-Headers",
+                        "accept, authorization, content-type, range, shard-key, x-csrftoken, x-requested-with")
+                .with("Access-Control-Max-Age", Duration.ofDays(1).toSeconds());
+    }
+
+    private static Answer withCors(Answer answer) {
+        return answer.with("Access-Control-Allow-Origin", "*")
+                .with("Access-Control-Expose-Headers", "Accept-Ranges, Content-Disposition, Content-Range, ETag");
     }
 }

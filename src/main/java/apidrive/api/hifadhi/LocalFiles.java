@@ -18,19 +18,19 @@ import apidrive.directory.Caller;
 import apidrive.directory.FilePath;
 import apidrive.directory.HifadhiSpace;
 import apidrive.directory.Precondition;
-import apidrive.directory.Written;
+import apidrive.directory.WrittenVersion;
 import apidrive.drive.Files;
 import apidrive.manifest.Label;
-import apidrive.object.Condition;
+import apidrive.object.StorePreconditions;
 import apidrive.problem.ProblemException;
 
 /** The files of the instances in this directory. Thread-safe. */
 final class LocalFiles {
-    private final HifadhiProtocol.Parts parts;
+    private final HifadhiModule.Parts parts;
     private final HifadhiSpace space;
     private final String ownName;
 
-    LocalFiles(HifadhiProtocol.Parts parts, String ownName) {
+    LocalFiles(HifadhiModule.Parts parts, String ownName) {
         this.parts = parts;
         this.space = parts.space();
         this.ownName = ownName;
@@ -48,11 +48,11 @@ final class LocalFiles {
     }
 
     HifadhiSpace.FileInfo require(QueryString file) {
-        return space.find(file.path()).orElseThrow(() -> Refusal.notFound(file));
+        return space.find(file.path()).orElseThrow(() -> HifadhiError.notFound(file));
     }
 
     /**
-     * Opens a file, or throws {@link Refusal}. A concurrent override hides the file for a moment, so access is denied
+     * Opens a file, or throws {@link HifadhiError}. A concurrent override hides the file for a moment, so access is denied
      * only if the same entry existed before and after an attempt.
      */
     Files.Open open(QueryString file, Caller caller) {
@@ -63,7 +63,7 @@ final class LocalFiles {
                 return open.get();
             }
         } while (entries.add(require(file).entry()));
-        throw Refusal.denied(file);
+        throw HifadhiError.denied(file);
     }
 
     /** Opens a file; empty if there is none that the caller may read. */
@@ -79,7 +79,7 @@ final class LocalFiles {
     }
 
     /** Stores the bytes, and then asks {@code target} for their path. The chunks count for the client's rate limit. */
-    Written write(HifadhiRequest request, InputStream bytes, Condition condition, Map<String, String> metadata,
+    WrittenVersion write(HifadhiRequest request, InputStream bytes, StorePreconditions condition, Map<String, String> metadata,
             Supplier<HifadhiSpace.Target> target) throws IOException {
         space.create();
         Files.Upload upload = new Files.Upload(bytes, -1, Label.NONE, metadata, condition, parts.wish(),

@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import apidrive.door.api.Answer;
+import apidrive.door.object.AbortedResponseFilter;
 import apidrive.door.object.ByteRanges;
-import apidrive.door.object.CutOff;
-import apidrive.door.object.Presentation;
+import apidrive.door.object.ContentHeaders;
 import apidrive.manifest.Label;
 import apidrive.wire.Chunk;
 import apidrive.wire.Digest;
@@ -61,10 +61,10 @@ record OwnerDownload(ShardClient.OpenReply reply, boolean isPublic) implements A
                 : ByteRanges.parse(request.getHeader("Range"), size());
         ByteRanges.Span span = ranges.size() == 1 ? ranges.get(0) : new ByteRanges.Span(0, size() - 1);
         Answer answer = ranges.size() == 1 ? Answer.of(206).with("Content-Range", span.of(size())) : Answer.of(200);
-        Presentation.fields(label, false, Optional.empty()).forEach(answer::with);
+        ContentHeaders.fields(label, false, Optional.empty()).forEach(answer::with);
         answer.with("Accept-Ranges", "bytes").with("Content-Length", span.length());
         return isHead ? answer
-                : answer.body(out -> CutOff.guard(request, "file of another instance", () -> copy(span, out)));
+                : answer.body(out -> AbortedResponseFilter.guard(request, "file of another instance", () -> copy(span, out)));
     }
 
     @Override

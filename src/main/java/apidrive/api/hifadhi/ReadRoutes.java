@@ -7,11 +7,11 @@ import java.util.Optional;
 import apidrive.directory.Caller;
 import apidrive.directory.HifadhiInstances.Instance;
 import apidrive.door.api.Answer;
-import apidrive.door.object.Handout;
-import apidrive.door.object.Presentation;
+import apidrive.door.object.ContentHeaders;
+import apidrive.door.object.ObjectResponder;
 import apidrive.drive.Files;
 import apidrive.manifest.Label;
-import apidrive.object.Places;
+import apidrive.object.TransferLimit;
 import apidrive.wire.Disposition;
 
 /** Sends files to clients and to other instances. */
@@ -24,11 +24,11 @@ final class ReadRoutes {
     private final LocalFiles local;
     private final RemoteFiles remote;
     private final Shard shard;
-    private final Handout handout;
+    private final ObjectResponder handout;
     private final HotFiles hotFiles;
-    private final Places remoteReads = new Places("reads from other instances", MAX_REMOTE_READS);
+    private final TransferLimit remoteReads = new TransferLimit("reads from other instances", MAX_REMOTE_READS);
 
-    ReadRoutes(LocalFiles local, RemoteFiles remote, Shard shard, Handout handout) {
+    ReadRoutes(LocalFiles local, RemoteFiles remote, Shard shard, ObjectResponder handout) {
         this.local = local;
         this.remote = remote;
         this.shard = shard;
@@ -48,8 +48,8 @@ final class ReadRoutes {
             Answer answer =
                     local.owns(file, request) ? readLocal(file, request, isDownload) : readRemote(file, request);
             return answer.with("Cache-Control", CACHE_CONTROL);
-        } catch (Refusal e) {
-            throw request.mayReadPublic() ? e : Refusal.denied(file);  // a closed node does not reveal what exists
+        } catch (HifadhiError e) {
+            throw request.mayReadPublic() ? e : HifadhiError.denied(file);  // a closed node does not reveal what exists
         }
     }
 
@@ -61,10 +61,10 @@ final class ReadRoutes {
     }
 
     private Answer readRemote(QueryString file, HifadhiRequest request) {
-        Places.Place place = remoteReads.take();
+        TransferLimit.Place place = remoteReads.take();
         try (place) {
             Instance owner = shard.find(file.instance())
-                    .orElseThrow(() -> new Refusal(shard.isAlone() ? 500 : 404, "Instance Not In Shard"));
+                    .orElseThrow(() -> new HifadhiError(shard.isAlone() ? 500 : 404, "Instance Not In Shard"));
             return asStream(file, remote.read(owner, file, request));
         }
     }
@@ -96,6 +96,6 @@ final class ReadRoutes {
     /** A stream has no disposition, unless a browser could run scripts in it. */
     private static Answer asStream(QueryString file, Answer answer) {
         String type = file.label().plainType();
-        return Presentation.isShown(type) || type.equals(Label.OCTETS) ? answer.without(DISPOSITION) : answer;
+        return ContentHeaders.isShown(type) || type.equals(Label.OCTETS) ? answer.without(DISPOSITION) : answer;
     }
 }

@@ -32,14 +32,14 @@ final class Registration {
     private final ShardClient client;
     private final HifadhiInstances instances;
     private final LocalFiles files;
-    private final Figures figures;
+    private final InstanceStatistics figures;
     private volatile Optional<String> gossip;
     private volatile Optional<Status> status = Optional.empty();
     private volatile Optional<Document> knownInstances = Optional.empty();
     private volatile long attempts;
 
     Registration(HifadhiConfig config, ShardClient client, HifadhiInstances instances, LocalFiles files,
-            Figures figures) {
+            InstanceStatistics figures) {
         this.config = config;
         this.client = client;
         this.instances = instances;
@@ -129,7 +129,7 @@ final class Registration {
                 // The gossip instance lists itself without a scheme, also if it needs https.
                 listed.text("ipv4").filter(HifadhiConfig::isAddress)
                         .map(address -> gossipUrl.equals("https://" + address) ? gossipUrl : address)
-                        .ifPresent(address -> Figures.parse(listed)
+                        .ifPresent(address -> InstanceStatistics.parse(listed)
                                 .ifPresent(parsed -> instances.save(name, address, parsed)));
             }
         });

@@ -10,9 +10,9 @@ import apidrive.api.auth.AuthHeaders;
 import apidrive.api.hifadhi.ShardClient.Message;
 import apidrive.directory.HifadhiInstances.Instance;
 import apidrive.door.api.Answer;
-import apidrive.door.object.Handout;
+import apidrive.door.object.ObjectResponder;
 import apidrive.drive.Files;
-import apidrive.object.Places;
+import apidrive.object.TransferLimit;
 import apidrive.problem.ProblemException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,10 +39,10 @@ final class RemoteFiles {
 
     private final ShardClient client;
     private final FileCache cache;
-    private final Handout handout;
-    private final Places downloads;
+    private final ObjectResponder handout;
+    private final TransferLimit downloads;
 
-    RemoteFiles(ShardClient client, FileCache cache, Handout handout, Places downloads) {
+    RemoteFiles(ShardClient client, FileCache cache, ObjectResponder handout, TransferLimit downloads) {
         this.client = client;
         this.cache = cache;
         this.handout = handout;
@@ -63,7 +63,7 @@ final class RemoteFiles {
             copy = cache.open(file)
                     .filter(open -> FileCache.isPublic(open.version().metadata()) && request.mayReadPublic());
         }
-        Files.Open open = copy.orElseThrow(() -> Refusal.unreachable(file));
+        Files.Open open = copy.orElseThrow(() -> HifadhiError.unreachable(file));
         cache.countRead(file);
         return handout.of(open.object(), file.label(), open.version().modifiedAt(), Map.of(), request.http());
     }
@@ -72,9 +72,9 @@ final class RemoteFiles {
     Files.Open copy(Instance owner, QueryString file, HifadhiRequest request) {
         try (OwnerDownload download = download(owner, file, Entitlement.INTERNAL)) {
             return freshCopy(file, download, request)
-                    .orElseThrow(() -> new Refusal(409, "The cache has no room for the file, or is copying it now"));
+                    .orElseThrow(() -> new HifadhiError(409, "The cache has no room for the file, or is copying it now"));
         } catch (IOException e) {
-            throw Refusal.unreachable(file);
+            throw HifadhiError.unreachable(file);
         }
     }
 
@@ -96,7 +96,7 @@ final class RemoteFiles {
         OwnerDownload download = downloadForClient(owner, file, request);
         try {
             Answer answer = download.passOn(request.http(), file.label());
-            Places.Place place = downloads.take();
+            TransferLimit.Place place = downloads.take();
             return answer.afterwards(() -> {
                 place.close();
                 download.close();
@@ -113,7 +113,7 @@ final class RemoteFiles {
         OwnerDownload download = download(owner, file, Entitlement.of(request));
         if (download.isPublic() && !mayReadPublic) {
             download.close();
-            throw Refusal.denied(file);
+            throw HifadhiError.denied(file);
         }
         return download;
     }

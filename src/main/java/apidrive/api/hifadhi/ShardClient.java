@@ -68,7 +68,7 @@ final class ShardClient implements AutoCloseable {
 
     /** A complete answer. */
     record Reply(int status, String text) {
-        /** Returns the text; throws the instance's error as a {@link Refusal}. */
+        /** Returns the text; throws the instance's error as a {@link HifadhiError}. */
         String require() {
             if (status != 200) {
                 throw refusal();
@@ -76,8 +76,8 @@ final class ShardClient implements AutoCloseable {
             return text;
         }
 
-        Refusal refusal() {
-            return new Refusal(status < 400 ? 502 : status, text);
+        HifadhiError refusal() {
+            return new HifadhiError(status < 400 ? 502 : status, text);
         }
     }
 

@@ -19,13 +19,13 @@ import apidrive.wire.Format;
 
 /** Registers and lists instances, and changes the gossip instance. */
 record ShardRoutes(Shard shard, Registration registration, HifadhiInstances instances, LocalFiles files,
-        Figures figures) {
+        InstanceStatistics figures) {
     static final String LOOKUP = "shard_instance";
 
     private static final int MAX_REGISTRATION_BYTES = 16_384;
 
     static String requireInstanceName(HifadhiRequest request) {
-        return request.form().text(Figures.NAME).or(() -> request.query(Figures.NAME))
+        return request.form().text(InstanceStatistics.NAME).or(() -> request.query(InstanceStatistics.NAME))
                 .orElseThrow(() -> MALFORMED.because("Missing instance_name parameter"));
     }
 
@@ -41,14 +41,14 @@ record ShardRoutes(Shard shard, Registration registration, HifadhiInstances inst
     /** Trusts X-Forwarded-For, because the sender has the key, and has no other way to name its port. */
     private Answer register(HifadhiRequest request) throws IOException {
         byte[] body = request.http().getInputStream().readNBytes(MAX_REGISTRATION_BYTES);
-        Document sent = Figures.parse(Format.JSON.readDocument(body))
+        Document sent = InstanceStatistics.parse(Format.JSON.readDocument(body))
                 .orElseThrow(() -> MALFORMED.because("Missing Parameters"));
         String address = request.header("X-Forwarded-For").map(hops -> hops.split(",", 2)[0].strip())
                 .orElseGet(request::clientIp);
         if (!HifadhiConfig.isAddress(address)) {
             throw MALFORMED.because("Invalid address; send host:port in X-Forwarded-For");
         }
-        String name = sent.text(Figures.NAME).orElseThrow();
+        String name = sent.text(InstanceStatistics.NAME).orElseThrow();
         instances.save(name, address, sent);
         instances.setHealth(name, true);
         return list(request);
@@ -81,11 +81,11 @@ record ShardRoutes(Shard shard, Registration registration, HifadhiInstances inst
 
     /** Makes this instance the gossip instance, or registers with the one that the request names. */
     private Answer failOver(HifadhiRequest request) {
-        String name = request.form().text(Figures.NAME).orElse(request.instance());
+        String name = request.form().text(InstanceStatistics.NAME).orElse(request.instance());
         if (!localNames(request).contains(name)) {
             registration.switchTo(Optional.of(requireOther(name).address()));
             if (registration.hasFailed()) {
-                throw new Refusal(502, "Connection Failed");
+                throw new HifadhiError(502, "Connection Failed");
             }
             return Answers.ok(name);
         }
@@ -94,14 +94,14 @@ record ShardRoutes(Shard shard, Registration registration, HifadhiInstances inst
             return Answers.ok(name);
         }
         Message alert =
-                Message.form("fail-over", Figures.NAME + "=" + URLEncoder.encode(name, UTF_8), ShardClient.MEDIUM);
+                Message.form("fail-over", InstanceStatistics.NAME + "=" + URLEncoder.encode(name, UTF_8), ShardClient.MEDIUM);
         // An instance with an old list may not know this one yet, so this one registers there first.
         return Answers.json(shard.callAll(other ->
                 registration.announce(name, other.address()).flatMap(reply -> shard.send(other, alert))));
     }
 
     private Instance requireOther(String name) {
-        return shard.findKnown(name).orElseThrow(() -> new Refusal(404, "Instance " + name + " not found"));
+        return shard.findKnown(name).orElseThrow(() -> new HifadhiError(404, "Instance " + name + " not found"));
     }
 
     private List<String> localNames(HifadhiRequest request) {

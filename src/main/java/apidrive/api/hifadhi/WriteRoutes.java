@@ -14,10 +14,10 @@ import apidrive.api.form.Form;
 import apidrive.api.hifadhi.ShardClient.Message;
 import apidrive.directory.HifadhiInstances.Instance;
 import apidrive.directory.HifadhiSpace;
-import apidrive.directory.Written;
+import apidrive.directory.WrittenVersion;
 import apidrive.door.api.Answer;
-import apidrive.door.api.Drain;
-import apidrive.object.Condition;
+import apidrive.door.api.RequestDrainer;
+import apidrive.object.StorePreconditions;
 import apidrive.problem.ProblemException;
 import apidrive.wire.Document;
 
@@ -36,7 +36,7 @@ record WriteRoutes(LocalFiles files, FileCache cache, Shard shard, Supplier<Capa
         long left = capacity.get().free() - size;
         if (left < cache.limit() && left < cache.unusedReserve()) {  // the first test usually saves a query
             return redirect(request, size)
-                    .orElseThrow(() -> new Refusal(409, left < 0 ? FULL : "Will consume the cache "));
+                    .orElseThrow(() -> new HifadhiError(409, left < 0 ? FULL : "Will consume the cache "));
         }
         if (!write(request).isNew()) {
             deleteCopies(newFile(request));
@@ -44,14 +44,14 @@ record WriteRoutes(LocalFiles files, FileCache cache, Shard shard, Supplier<Capa
         return Answers.ok(newFile(request));
     }
 
-    private Written write(HifadhiRequest request) throws IOException {
+    private WrittenVersion write(HifadhiRequest request) throws IOException {
         Form.FilePart part = request.form().file().orElseThrow(() -> MALFORMED.because(MISSING));
         try {
-            return files.write(request, part.bytes(), Condition.NONE, Map.of(), () -> target(request));
+            return files.write(request, part.bytes(), StorePreconditions.NONE, Map.of(), () -> target(request));
         } catch (ProblemException e) {
             throw switch (e.problem()) {
-                case FILE_EXISTS -> new Refusal(409, "Filename Taken");
-                case NO_FREE_SLOT, QUOTA_EXCEEDED -> new Refusal(409, FULL);
+                case FILE_EXISTS -> new HifadhiError(409, "Filename Taken");
+                case NO_FREE_SLOT, QUOTA_EXCEEDED -> new HifadhiError(409, FULL);
                 default -> e;
             };
         }
@@ -62,9 +62,9 @@ record WriteRoutes(LocalFiles files, FileCache cache, Shard shard, Supplier<Capa
         if (request.query(REDIRECTED).isPresent()) {
             return Optional.empty();
         }
-        Drain.drain(request.http());
-        return shard.others().stream().filter(other -> other.isHealthy() && Figures.freeBytes(other.figures()) > size)
-                .max(Comparator.comparingDouble(other -> Figures.freeBytes(other.figures())))
+        RequestDrainer.drain(request.http());
+        return shard.others().stream().filter(other -> other.isHealthy() && InstanceStatistics.freeBytes(other.figures()) > size)
+                .max(Comparator.comparingDouble(other -> InstanceStatistics.freeBytes(other.figures())))
                 .map(other -> Answers.withText(Answer.of(307), FULL)
                         .with("Location", ShardClient.url(other.address()) + "/api/v1/store?" + REDIRECTED));
     }
@@ -73,15 +73,15 @@ record WriteRoutes(LocalFiles files, FileCache cache, Shard shard, Supplier<Capa
         QueryString file = request.fileInForm();
         if (files.owns(file, request)) {
             if (!files.delete(file.path(), request.owner())) {
-                throw Refusal.notFound(file);
+                throw HifadhiError.notFound(file);
             }
             return shard.isAlone() ? Answers.ok(file) : Answers.json(deleteCopies(file));
         }
         Instance owner = shard.find(file.instance()).filter(found -> !request.isRelayed())
-                .orElseThrow(() -> Refusal.unknownInstance(file));
+                .orElseThrow(() -> HifadhiError.unknownInstance(file));
         cache.delete(file);
         Message delete = Message.form("delete", "query_string=" + file.encoded(), ShardClient.MEDIUM);
-        return Answers.ok(shard.send(owner, delete).orElseThrow(() -> new Refusal(500, "Connection Failed")).require());
+        return Answers.ok(shard.send(owner, delete).orElseThrow(() -> new HifadhiError(500, "Connection Failed")).require());
     }
 
     private List<Document> deleteCopies(QueryString file) {

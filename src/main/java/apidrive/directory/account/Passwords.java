@@ -15,7 +15,7 @@ import java.util.UUID;
 
 import apidrive.access.Argon2Hash;
 import apidrive.access.Audit;
-import apidrive.access.SignInLock;
+import apidrive.access.LoginThrottle;
 import apidrive.access.TokenText;
 import apidrive.directory.Subjects;
 import apidrive.sql.Database;
@@ -52,12 +52,12 @@ public final class Passwords {
     }
 
     private final Database database;
-    private final SignInLock lock;
+    private final LoginThrottle lock;
     private final InstantSource clock;
 
     public Passwords(Database database, InstantSource clock) {
         this.database = database;
-        this.lock = new SignInLock(database, clock);
+        this.lock = new LoginThrottle(database, clock);
         this.clock = clock;
     }
 

@@ -3,7 +3,7 @@ package apidrive.directory.account;
 import java.time.Duration;
 import java.time.Instant;
 
-import apidrive.access.SignInLock;
+import apidrive.access.LoginThrottle;
 import apidrive.job.Job;
 import apidrive.sql.Database;
 
@@ -12,9 +12,9 @@ public final class SessionExpiry implements Job {
     private static final Duration INTERVAL = Duration.ofMinutes(10);
 
     private final Database database;
-    private final SignInLock lock;
+    private final LoginThrottle lock;
 
-    public SessionExpiry(Database database, SignInLock lock) {
+    public SessionExpiry(Database database, LoginThrottle lock) {
         this.database = database;
         this.lock = lock;
     }

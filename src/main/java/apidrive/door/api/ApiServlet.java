@@ -13,10 +13,10 @@ import jakarta.servlet.http.HttpServletResponse;
 public abstract class ApiServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
-    private final transient Traffic traffic;
-    private final transient Admission admission;
+    private final transient RequestMetrics traffic;
+    private final transient StoreRateLimit admission;
 
-    protected ApiServlet(Traffic traffic, Admission admission) {
+    protected ApiServlet(RequestMetrics traffic, StoreRateLimit admission) {
         this.traffic = traffic;
         this.admission = admission;
     }
@@ -46,7 +46,7 @@ public abstract class ApiServlet extends HttpServlet {
     private Answer answered(HttpServletRequest request) {
         Answer answer;
         try {
-            Negotiation.settle(request);
+            ContentNegotiation.settle(request);
             Set<String> verbs = verbs(request.getServletPath(), request.getPathInfo());
             if (verbs.isEmpty()) {
                 throw ProblemAnswers.noRoute(request);
@@ -59,10 +59,10 @@ public abstract class ApiServlet extends HttpServlet {
                 throw ProblemAnswers.wrongVerb(request, list(verbs));
             }
         } catch (Exception | Error e) {
-            Drain.drain(request);
+            RequestDrainer.drain(request);
             answer = ProblemAnswers.of(e, request);
         }
-        Admission.fields(request).forEach(answer::with);
+        StoreRateLimit.fields(request).forEach(answer::with);
         return answer;
     }
 

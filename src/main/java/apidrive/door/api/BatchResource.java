@@ -20,23 +20,12 @@ import java.util.concurrent.CompletionException;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.ws.rs.Consumes;
-import jakarta.ws.rs.POST;
-import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.StreamingOutput;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
+import apidrive.chunk.ChunkProblems;
 import apidrive.chunk.ChunkStore;
 import apidrive.chunk.GetResult;
-import apidrive.chunk.Refusals;
 import apidrive.problem.ProblemException;
-import apidrive.repair.NetworkChunks;
-import apidrive.repair.Stored;
+import apidrive.repair.ReplicatedChunks;
+import apidrive.repair.WriteResult;
 import apidrive.sql.SqlFailure;
 import apidrive.wire.BsonSequence;
 import apidrive.wire.Chunk;
@@ -44,6 +33,15 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.Document;
 import apidrive.wire.DriveRequest;
 import apidrive.wire.Format;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.StreamingOutput;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Many chunks in one exchange: contracts in BSON, one after another, answered by as many results in the same order, each
@@ -63,10 +61,10 @@ public final class BatchResource {
     private static final int UNDER_WAY = 128;  // chunks of one exchange that wait to be stored: 8 MiB
     private static final int RENEWED_TOGETHER = 1_000;
 
-    private final NetworkChunks chunks;
-    private final Admission admission;
+    private final ReplicatedChunks chunks;
+    private final StoreRateLimit admission;
 
-    public BatchResource(NetworkChunks chunks, Admission admission) {
+    public BatchResource(ReplicatedChunks chunks, StoreRateLimit admission) {
         this.chunks = chunks;
         this.admission = admission;
     }
@@ -130,30 +128,30 @@ public final class BatchResource {
                             .handle((stored, thrown) -> result(chunk.id(), stored, thrown));
                 } catch (ProblemException failure) {
                     if (failure.problem() != BUSY || underWay.isEmpty()) {
-                        return CompletableFuture.completedFuture(Replies.failed(chunk.id(), failure));
+                        return CompletableFuture.completedFuture(ChunkDocuments.failed(chunk.id(), failure));
                     }
                     results.add(underWay.remove().join());
                 }
             }
         } catch (ProblemException failure) {
-            return CompletableFuture.completedFuture(Replies.failed(null, failure));
+            return CompletableFuture.completedFuture(ChunkDocuments.failed(null, failure));
         }
     }
 
-    private Document result(ChunkId id, Stored stored, Throwable thrown) {
-        return thrown == null ? Replies.stored(stored.info()).with("Holders", Holders.texts(chunks, stored)) : failed(id, thrown);
+    private Document result(ChunkId id, WriteResult stored, Throwable thrown) {
+        return thrown == null ? ChunkDocuments.stored(stored.info()).with("Holders", ReplicaHeader.texts(chunks, stored)) : failed(id, thrown);
     }
 
     private static Document failed(ChunkId id, Throwable thrown) {
         Throwable cause = thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
         if (cause instanceof ProblemException failure) {
-            return Replies.failed(id, failure);
+            return ChunkDocuments.failed(id, failure);
         }
         if (SqlFailure.within(cause).filter(SqlFailure::isOutage).isPresent()) {
-            return Replies.failed(id, NOT_READY.because("the database cannot be used now"));
+            return ChunkDocuments.failed(id, NOT_READY.because("the database cannot be used now"));
         }
         LOG.error("A chunk of a batch failed.", cause);
-        return Replies.failed(id, INTERNAL.because("An error has occurred."));
+        return ChunkDocuments.failed(id, INTERNAL.because("An error has occurred."));
     }
 
     private void retrieve(List<Object> wanted, OutputStream out) throws IOException {
@@ -161,12 +159,12 @@ public final class BatchResource {
     }
 
     private static Document retrieved(ChunkId id, GetResult result) {
-        return result.failure(id).map(failure -> Replies.failed(id, failure)).orElseGet(() -> Replies.retrieved(id, result.stored().chunk().data()));
+        return result.failure(id).map(failure -> ChunkDocuments.failed(id, failure)).orElseGet(() -> ChunkDocuments.retrieved(id, result.stored().chunk().data()));
     }
 
     private void renew(List<Object> wanted, OutputStream out) throws IOException {
         answerEach(wanted, chunks::renew, (id, until) -> until == null
-                ? Replies.failed(id, Refusals.of(CHUNK_NOT_FOUND, id)) : Replies.renewed(id, until), out);
+                ? ChunkDocuments.failed(id, ChunkProblems.of(CHUNK_NOT_FOUND, id)) : ChunkDocuments.renewed(id, until), out);
     }
 
     /** Makes one call for all valid ids, and writes one document for each of {@code wanted}. */
@@ -200,7 +198,7 @@ public final class BatchResource {
             DriveRequest request = Format.BSON.readRequest(contract);
             return request.requireId();
         } catch (ProblemException failure) {
-            return Replies.failed(null, failure);
+            return ChunkDocuments.failed(null, failure);
         }
     }
 

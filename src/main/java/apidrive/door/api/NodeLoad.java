@@ -7,9 +7,9 @@ public final class NodeLoad {
     private static final int FULL = 200;  // requests under way at which a node counts as full: a container's usual threads
 
     private final ChunkService chunks;
-    private final Traffic traffic;
+    private final RequestMetrics traffic;
 
-    public NodeLoad(ChunkService chunks, Traffic traffic) {
+    public NodeLoad(ChunkService chunks, RequestMetrics traffic) {
         this.chunks = chunks;
         this.traffic = traffic;
     }

@@ -31,10 +31,10 @@ public final class NodeResource {
 
     private final ChunkService chunks;
     private final NodeLoad load;
-    private final Traffic traffic;
+    private final RequestMetrics traffic;
     private final MeterRegistry metrics;
 
-    public NodeResource(ChunkService chunks, NodeLoad load, Traffic traffic, MeterRegistry metrics) {
+    public NodeResource(ChunkService chunks, NodeLoad load, RequestMetrics traffic, MeterRegistry metrics) {
         this.chunks = chunks;
         this.load = load;
         this.traffic = traffic;

@@ -14,9 +14,6 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import apidrive.problem.Problem;
 import apidrive.problem.ProblemException;
 import apidrive.sql.Outage;
@@ -24,6 +21,8 @@ import apidrive.sql.SqlFailure;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 import jakarta.servlet.http.HttpServletRequest;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Answers every failure with an RFC 9457 document in the caller's format. The texts for an unknown route, a wrong verb
@@ -63,14 +62,14 @@ public final class ProblemAnswers {
         Matcher route = ROUTE.matcher(request.getRequestURI());
         LOG.error("request failed instance={} method={} route={}", instance, request.getMethod(),
                 route.find() ? route.group() : "other", thrown);
-        return answer(INTERNAL, Replies.problem(INTERNAL, "An error has occurred.")
+        return answer(INTERNAL, ChunkDocuments.problem(INTERNAL, "An error has occurred.")
                 .with("instance", "urn:uuid:" + instance), request);
     }
 
     /** Answers a request that a filter refuses, before a route has read its body. */
     public static Answer refusal(RuntimeException thrown, HttpServletRequest request) {
-        Negotiation.settle(request);
-        Drain.drain(request);
+        ContentNegotiation.settle(request);
+        RequestDrainer.drain(request);
         return of(thrown, request);
     }
 
@@ -96,13 +95,13 @@ public final class ProblemAnswers {
 
     private static Answer answer(Problem problem, String detail, Optional<Duration> retryAfter,
             HttpServletRequest request) {
-        Answer answer = answer(problem, Replies.problem(problem, detail), request);
+        Answer answer = answer(problem, ChunkDocuments.problem(problem, detail), request);
         retryAfter.ifPresent(wait -> answer.with("Retry-After", Math.max(1, wait.toSeconds())));
         return answer;
     }
 
     private static Answer answer(Problem problem, Document document, HttpServletRequest request) {
-        Format format = Negotiation.of(request);
+        Format format = ContentNegotiation.of(request);
         return Answer.of(problem.status()).body(format == Format.BSON ? Format.BSON_TYPE + Answer.CHARSET : PROBLEM_JSON,
                 format.encode(document));
     }

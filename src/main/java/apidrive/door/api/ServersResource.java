@@ -13,19 +13,18 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
-
 import apidrive.chunk.ChunkService;
+import apidrive.peer.LoadReport;
 import apidrive.peer.Member;
 import apidrive.peer.MemberTable;
 import apidrive.peer.Membership;
 import apidrive.peer.Neighbourhood;
 import apidrive.peer.ServerState;
-import apidrive.peer.Vitals;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 import apidrive.wire.NodeId;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -143,11 +142,11 @@ public final class ServersResource {
 
     private Document described(Member member) {
         boolean isSelf = member.id().equals(membership.id());
-        Optional<Vitals> vitals = isSelf
-                ? Optional.of(new Vitals(chunks.slots().used(), (float) load.score(), membership.vitals().lacking()))
+        Optional<LoadReport> vitals = isSelf
+                ? Optional.of(new LoadReport(chunks.slots().used(), (float) load.score(), membership.vitals().lacking()))
                 : member.vitals();
         long total = member.profile().slots();
-        Long used = vitals.map(Vitals::slotsUsed).orElse(null);
+        Long used = vitals.map(LoadReport::slotsUsed).orElse(null);
         Long heard = isSelf ? Long.valueOf(0) : member.heard().map(Duration::toSeconds).orElse(null);
         return new Document().with("Id", member.id().toString()).with("Url", member.profile().url().toString())
                 .with("Zone", member.profile().zone()).with("Group", member.profile().group())

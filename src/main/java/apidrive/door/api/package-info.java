@@ -2,9 +2,9 @@
  * The native API: {@code /api/drive/*}, {@code /health/*} and {@code /metrics}. It translates HTTP into calls of
  * {@link apidrive.chunk.ChunkService} and decides nothing.
  *
- * <p>{@link apidrive.door.api.ContractServlet} speaks the original's two contracts, {@link apidrive.door.api.RawServlet}
+ * <p>{@link apidrive.door.api.StoreRetrieveServlet} speaks the original's two contracts, {@link apidrive.door.api.RawChunkServlet}
  * plain bytes, {@link apidrive.door.api.BatchResource} many chunks in one exchange, {@link apidrive.door.api.NodeResource}
- * what the node says of itself. {@link apidrive.door.api.Negotiation} settles once, before a request is served, in which
+ * what the node says of itself. {@link apidrive.door.api.ContentNegotiation} settles once, before a request is served, in which
  * format its answer or error is; {@link apidrive.door.api.ProblemAnswers} alone turns failures into answers.
  *
  * <p>The routes of single chunks, which a busy node serves thousands of times a second, are servlets

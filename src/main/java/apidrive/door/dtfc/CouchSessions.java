@@ -10,9 +10,6 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import apidrive.problem.ProblemException;
 import apidrive.wire.Digest;
 import apidrive.wire.Document;
@@ -21,6 +18,8 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds the user of a request by the session cookie of a CouchDB. It sends the cookie to that CouchDB ({@code GET
@@ -40,7 +39,7 @@ final class CouchSessions {
     private static final Duration LIMIT = Duration.ofSeconds(2);
 
     private final Optional<URI> session;
-    private final Crowd asking = new Crowd(ASKED_AT_ONCE);
+    private final ConcurrencyLimit asking = new ConcurrencyLimit(ASKED_AT_ONCE);
     /** The users by the SHA-256 of their cookies: a cookie is as secret as a password. */
     private final Cache<Digest, Optional<String>> known =
             Caffeine.newBuilder().maximumSize(MOST_KNOWN).expireAfterWrite(KNOWN).executor(Runnable::run).build();
@@ -92,7 +91,7 @@ final class CouchSessions {
         request.setInstanceFollowRedirects(false);
         request.setRequestProperty("Accept", Format.JSON_TYPE);
         request.setRequestProperty("Cookie", COOKIE + "=" + cookie);
-        try (Alarm alarm = new Alarm(LIMIT, request::disconnect)) {
+        try (DelayedAction alarm = new DelayedAction(LIMIT, request::disconnect)) {
             int status = request.getResponseCode();
             if (status == 401) {
                 return Optional.empty();

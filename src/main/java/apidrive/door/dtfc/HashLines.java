@@ -49,7 +49,7 @@ final class HashLines {
     }
 
     private String checked(String line) {
-        if (Address.of("/" + line).flatMap(Address::sha512).isEmpty()) {
+        if (DtfcPath.of("/" + line).flatMap(DtfcPath::sha512).isEmpty()) {
             throw MALFORMED.because("'" + line + "' is not a SHA-512 of 128 hexadecimal digits");
         }
         if (line.compareTo(last) < 0) {

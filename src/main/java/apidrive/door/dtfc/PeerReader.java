@@ -7,6 +7,8 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Optional;
 
+import apidrive.peer.PeerAddress;
+import apidrive.peer.PeerFailure;
 import org.apache.hc.client5.http.DnsResolver;
 import org.apache.hc.client5.http.classic.methods.HttpGet;
 import org.apache.hc.client5.http.config.ConnectionConfig;
@@ -20,9 +22,6 @@ import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.util.Timeout;
-
-import apidrive.peer.PeerAddress;
-import apidrive.peer.PeerFailure;
 
 /**
  * Requests files from dtfc servers. It calls only addresses that {@link PeerAddress} allows, follows no redirects, and
@@ -79,10 +78,10 @@ public final class PeerReader implements AutoCloseable {
      * Returns the file with this hash, which the caller closes; empty if the server does not have it. Throws
      * IOException if the server does not answer.
      */
-    Optional<Download> open(URI peer, String sha512) throws IOException {
+    Optional<PeerDownload> open(URI peer, String sha512) throws IOException {
         Optional<Reply> reply = ask(peer, sha512, 0);
         return reply.isEmpty() ? Optional.empty()
-                : Optional.of(new Download(reply.get(), from -> ask(peer, sha512, from), patience, peer.toString()));
+                : Optional.of(new PeerDownload(reply.get(), from -> ask(peer, sha512, from), patience, peer.toString()));
     }
 
     @Override
@@ -96,7 +95,7 @@ public final class PeerReader implements AutoCloseable {
             get.setHeader("Range", "bytes=" + from + "-");
         }
         ClassicHttpResponse answer;
-        try (Alarm alarm = new Alarm(patience.silence(), get::cancel)) {
+        try (DelayedAction alarm = new DelayedAction(patience.silence(), get::cancel)) {
             answer = http.executeOpen(HttpHost.create(get.getUri()), get, null);
         } catch (java.net.URISyntaxException e) {
             throw new IOException(e);

@@ -37,10 +37,10 @@ public final class Purge {
     public record Outcome(long tracked, long untracked, long removed, List<String> first) {
     }
 
-    private final Contents contents;
+    private final DtfcFiles contents;
     private final InstantSource clock;
 
-    public Purge(Contents contents, InstantSource clock) {
+    public Purge(DtfcFiles contents, InstantSource clock) {
         this.contents = contents;
         this.clock = clock;
     }

@@ -2,20 +2,20 @@
  * The protocol of dtfc (groupstore). For its clients and servers, a node is a dtfc server: it stores files, and returns
  * them by the SHA-512 of their bytes.
  *
- * <p>{@link apidrive.door.dtfc.DtfcDoor} has the routes, {@link apidrive.door.dtfc.Storing} stores files, and {@link
- * apidrive.door.dtfc.Giving} returns them. {@link apidrive.door.dtfc.Stub} and {@link apidrive.door.dtfc.Refused}
- * create the answers. {@link apidrive.door.dtfc.Contents} keeps the files in the space {@code dtfc}, where their names
+ * <p>{@link apidrive.door.dtfc.DtfcProtocol} has the routes, {@link apidrive.door.dtfc.UploadHandler} stores files, and {@link
+ * apidrive.door.dtfc.DownloadHandler} returns them. {@link apidrive.door.dtfc.AttachmentStub} and {@link apidrive.door.dtfc.DtfcErrors}
+ * create the answers. {@link apidrive.door.dtfc.DtfcFiles} keeps the files in the space {@code dtfc}, where their names
  * are the hashes. All other public objects are found by their hash as well.
  *
  * <p>If a client deletes bytes, no client of dtfc can read them any more, on any node; other files with the same bytes
- * stay. So the hash gets a mark ({@link apidrive.door.dtfc.Marks}), as if an administrator had hidden it.
+ * stay. So the hash gets a mark ({@link apidrive.door.dtfc.Tombstones}), as if an administrator had hidden it.
  *
- * <p>If no node has a file, {@link apidrive.door.dtfc.Loading} requests it from the dtfc servers in a list ({@link
- * apidrive.door.dtfc.PeerList}). A {@link apidrive.door.dtfc.Download} is stored like an upload, and refused if its
+ * <p>If no node has a file, {@link apidrive.door.dtfc.PeerFetch} requests it from the dtfc servers in a list ({@link
+ * apidrive.door.dtfc.PeerList}). A {@link apidrive.door.dtfc.PeerDownload} is stored like an upload, and refused if its
  * SHA-512 is wrong. dtfc writes it to a file first; here this would write all bytes twice. {@link
  * apidrive.door.dtfc.Purge} deletes files whose hashes are not in an administrator's list.
  *
- * <p>{@link apidrive.door.dtfc.Crowd} limits the requests of an address, or of a user if {@link
+ * <p>{@link apidrive.door.dtfc.ConcurrencyLimit} limits the requests of an address, or of a user if {@link
  * apidrive.door.dtfc.CouchSessions} knows the session. The node asks CouchDB about each session. It could check
  * sessions itself with the secret of CouchDB, but it would also need the salt of each user, and would accept sessions
  * that have ended.
@@ -24,8 +24,8 @@
  * a whole file verifies its hash before the last chunk is sent. A part of a file is not verified in this way, because
  * that would need all of its bytes.
  *
- * <p>Metadata is read from files in a separate process ({@link apidrive.door.dtfc.MediaFacts}, {@link
- * apidrive.door.dtfc.MediaProgram}). In the process of the node, parsers could use any amount of memory, because they
+ * <p>Metadata is read from files in a separate process ({@link apidrive.door.dtfc.MediaMetadata}, {@link
+ * apidrive.door.dtfc.MediaProbe}). In the process of the node, parsers could use any amount of memory, because they
  * decompress data, and a thread that hangs could not be stopped. Tika's ForkParser cannot stop a process that hangs,
  * and uses Java serialization. FFmpeg would have to be installed.
  */

@@ -6,7 +6,7 @@ import java.util.List;
 
 import apidrive.manifest.ManifestWriter;
 import apidrive.object.OpenObject;
-import apidrive.object.Places;
+import apidrive.object.TransferLimit;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.core.StreamingOutput;
 
@@ -15,14 +15,14 @@ final class ManifestExport implements StreamingOutput {
     private final String name;
     private final OpenObject object;
     private final URI retrieve;
-    private final Places.Place place;
+    private final TransferLimit.Place place;
     private final HttpServletRequest asked;
 
     /**
      * {@code base} is the address of a server that gives the chunks; the answer to {@code asked} is cut off where the
      * tree cannot be read to its end.
      */
-    ManifestExport(String name, OpenObject object, String base, Places.Place place, HttpServletRequest asked) {
+    ManifestExport(String name, OpenObject object, String base, TransferLimit.Place place, HttpServletRequest asked) {
         this.name = name;
         this.object = object;
         this.retrieve = URI.create(base + "/api/drive/retrieve");
@@ -32,7 +32,7 @@ final class ManifestExport implements StreamingOutput {
 
     @Override
     public void write(OutputStream out) {
-        CutOff.guard(asked, "manifest of an object", () -> {
+        AbortedResponseFilter.guard(asked, "manifest of an object", () -> {
             try (place) {
                 ManifestWriter.write(name, object.leaves(), List.of(retrieve), out);
             }

@@ -11,8 +11,8 @@ import apidrive.access.ClientAddresses;
 import apidrive.api.auth.AuthHeaders;
 import apidrive.api.auth.Authenticator;
 import apidrive.directory.Caller;
-import apidrive.door.api.Admission;
-import apidrive.door.api.Senders;
+import apidrive.door.api.ClientAddressResolver;
+import apidrive.door.api.StoreRateLimit;
 import apidrive.manifest.StoredObject;
 import apidrive.object.ObjectDocument;
 import apidrive.object.ObjectPeers;
@@ -20,10 +20,10 @@ import apidrive.object.ObjectPins;
 import apidrive.object.ObjectReader;
 import apidrive.object.ObjectWriter;
 import apidrive.object.OpenObject;
-import apidrive.object.Places;
+import apidrive.object.TransferLimit;
 import apidrive.object.Uploader;
-import apidrive.repair.NetworkChunks;
-import apidrive.repair.Wish;
+import apidrive.repair.ReplicatedChunks;
+import apidrive.repair.WriteConcern;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Disposition;
 import apidrive.wire.DriveRequest;
@@ -54,16 +54,16 @@ public final class ObjectResource {
     private final ObjectReader reader;
     private final ObjectPins pins;
     private final ObjectPeers peers;
-    private final NetworkChunks chunks;
-    private final Serving serving;
-    private final Places places;
-    private final Admission admission;
+    private final ReplicatedChunks chunks;
+    private final ObjectDownload serving;
+    private final TransferLimit places;
+    private final StoreRateLimit admission;
     private final ClientAddresses addresses;
     private final Authenticator authenticator;
 
     /** {@code places} bound downloads at once. */
     public ObjectResource(ObjectWriter writer, ObjectReader reader, ObjectPins pins, ObjectPeers peers,
-            NetworkChunks chunks, Serving serving, Places places, Admission admission, ClientAddresses addresses,
+            ReplicatedChunks chunks, ObjectDownload serving, TransferLimit places, StoreRateLimit admission, ClientAddresses addresses,
             Authenticator authenticator) {
         this.writer = writer;
         this.reader = reader;
@@ -101,7 +101,7 @@ public final class ObjectResource {
     @Produces(MediaType.WILDCARD)
     public Response get(@PathParam("root") String root, @QueryParam("download") String download, @QueryParam("name") String name,
             @Context HttpServletRequest asked, @Context Request conditions) {
-        return serving.get(reader.open(root), new Serving.Manner(download, name), asked, conditions).build();
+        return serving.get(reader.open(root), new ObjectDownload.Manner(download, name), asked, conditions).build();
     }
 
     /** Returns the header of the answer to a GET without ranges. */
@@ -110,7 +110,7 @@ public final class ObjectResource {
     @Produces(MediaType.WILDCARD)
     public Response head(@PathParam("root") String root, @QueryParam("download") String download, @QueryParam("name") String name,
             @Context Request conditions) {
-        return serving.head(reader.open(root).object(), new Serving.Manner(download, name), conditions).build();
+        return serving.head(reader.open(root).object(), new ObjectDownload.Manner(download, name), conditions).build();
     }
 
     /** Deletes the caller's object on all servers that answer. Files, and uploads of the same bytes by others, stay. */
@@ -143,7 +143,7 @@ public final class ObjectResource {
     }
 
     /** Returns the write concern that a client asks for; null stands for the default. */
-    static Wish wish(NetworkChunks chunks, String copies, String ack) {
+    static WriteConcern wish(ReplicatedChunks chunks, String copies, String ack) {
         return chunks.wish(copies == null ? null : DriveRequest.copies(copies), ack == null ? null : DriveRequest.ack(ack));
     }
 
@@ -157,7 +157,7 @@ public final class ObjectResource {
         return asked.getContextPath() + PATH + root;
     }
 
-    private Response store(InputStream body, String name, Wish wish, Optional<Duration> lifetime, HttpServletRequest sender)
+    private Response store(InputStream body, String name, WriteConcern wish, Optional<Duration> lifetime, HttpServletRequest sender)
             throws IOException {
         StoreRequest request = StoreRequest.of(sender, name);
         writer.requireAllowed(request.length(), request.condition());
@@ -167,7 +167,7 @@ public final class ObjectResource {
                 () -> admission.admit(sender), pins.keeper(lifetime, client.uploader()));
         StoredObject object = stored.object();
         return Response.status(Response.Status.CREATED)
-                .entity(ObjectDocument.of(object).with("EndsAt", stored.endsAt().orElse(null))).tag(Serving.tag(object))
+                .entity(ObjectDocument.of(object).with("EndsAt", stored.endsAt().orElse(null))).tag(ObjectDownload.tag(object))
                 .header(AuthHeaders.SECRET, client.newSecret())
                 .header(HttpHeaders.LOCATION, location(sender, object.id())).build();
     }
@@ -175,7 +175,7 @@ public final class ObjectResource {
     /** Returns the URL at which the client reached this node. */
     private String base(HttpServletRequest asked) {
         String url = asked.getRequestURL().toString();
-        String scheme = Senders.isSecure(addresses, asked) ? "https" : asked.getScheme();
+        String scheme = ClientAddressResolver.isSecure(addresses, asked) ? "https" : asked.getScheme();
         return scheme + url.substring(url.indexOf(':'), url.length() - asked.getRequestURI().length()) + asked.getContextPath();
     }
 }

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import apidrive.manifest.Label;
-import apidrive.object.Condition;
+import apidrive.object.StorePreconditions;
 import apidrive.wire.Digest;
 import apidrive.wire.Disposition;
 import jakarta.servlet.http.HttpServletRequest;
@@ -24,7 +24,7 @@ import jakarta.ws.rs.core.MediaType;
  *
  * @param length bytes that are to come, -1 where that is not told
  */
-public record StoreRequest(Label label, Condition condition, long length) {
+public record StoreRequest(Label label, StorePreconditions condition, long length) {
     static final String REPR_DIGEST = "Repr-Digest";
     private static final List<String> DIGESTS = List.of(REPR_DIGEST, "Content-Digest");
     private static final Pattern SHA256 = Pattern.compile("sha-256=:([A-Za-z0-9+/=]+):");
@@ -54,11 +54,11 @@ public record StoreRequest(Label label, Condition condition, long length) {
         }
     }
 
-    private static Condition condition(HttpServletRequest request) {
+    private static StorePreconditions condition(HttpServletRequest request) {
         Optional<Digest> expected = DIGESTS.stream().map(request::getHeader).filter(Objects::nonNull)
                 .flatMap(field -> matches(SHA256, field)).map(found -> sha256(found.group(1))).findFirst();
         String ifNoneMatch = Optional.ofNullable(request.getHeader(HttpHeaders.IF_NONE_MATCH)).orElse("");
-        return new Condition(expected, Optional.empty(), Optional.empty(), ifNoneMatch.strip().equals("*"),
+        return new StorePreconditions(expected, Optional.empty(), Optional.empty(), ifNoneMatch.strip().equals("*"),
                 matches(TAG, ifNoneMatch).flatMap(tag -> Digest.parse(tag.group(1)).stream()).toList());
     }
 

@@ -10,14 +10,14 @@ import java.util.OptionalLong;
 
 import apidrive.api.auth.AuthHeaders;
 import apidrive.api.auth.Authenticator;
-import apidrive.door.api.Admission;
 import apidrive.door.api.HttpDate;
+import apidrive.door.api.StoreRateLimit;
 import apidrive.object.Checksum;
 import apidrive.object.ObjectWriter;
 import apidrive.object.Upload;
 import apidrive.object.UploadMetadata;
 import apidrive.object.Uploads;
-import apidrive.repair.NetworkChunks;
+import apidrive.repair.ReplicatedChunks;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
@@ -36,7 +36,7 @@ import jakarta.ws.rs.core.Response;
  * Uploads that go on where they were interrupted, by the tus protocol 1.0 with its extensions creation, creation-with-upload,
  * creation-defer-length, expiration, checksum and termination. Whoever has a finished upload's URL learns the object's from it.
  */
-@Path(Tus.PATH)
+@Path(TusFilter.PATH)
 public final class UploadResource {
     /** The header with the key of a private upload, which the client needs to make a file of it. */
     public static final String KEY = "Apidrive-Key";
@@ -51,11 +51,11 @@ public final class UploadResource {
     private static final String OBJECT = "Object-Location";
 
     private final Uploads uploads;
-    private final NetworkChunks chunks;
-    private final Admission admission;
+    private final ReplicatedChunks chunks;
+    private final StoreRateLimit admission;
     private final Authenticator authenticator;
 
-    public UploadResource(Uploads uploads, NetworkChunks chunks, Admission admission, Authenticator authenticator) {
+    public UploadResource(Uploads uploads, ReplicatedChunks chunks, StoreRateLimit admission, Authenticator authenticator) {
         this.uploads = uploads;
         this.chunks = chunks;
         this.admission = admission;
@@ -96,7 +96,7 @@ public final class UploadResource {
                 : uploads.find(id);
         return described(id, upload, Response.status(Response.Status.CREATED), sender)
                 .header(AuthHeaders.SECRET, client.newSecret())
-                .header(HttpHeaders.LOCATION, sender.getContextPath() + Tus.PATH + "/" + id).build();
+                .header(HttpHeaders.LOCATION, sender.getContextPath() + TusFilter.PATH + "/" + id).build();
     }
 
     /** Where the upload stands. */
@@ -135,7 +135,7 @@ public final class UploadResource {
     }
 
     private Response abilities() {
-        return Response.noContent().header(Tus.VERSIONS, Tus.VERSION).header("Tus-Extension", EXTENSIONS)
+        return Response.noContent().header(TusFilter.VERSIONS, TusFilter.VERSION).header("Tus-Extension", EXTENSIONS)
                 .header("Tus-Max-Size", uploads.most()).header("Tus-Checksum-Algorithm", String.join(",", Checksum.NAMES)).build();
     }
 

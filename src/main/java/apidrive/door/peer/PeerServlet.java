@@ -6,24 +6,24 @@ import static apidrive.problem.Problem.WRONG_RECEIVER;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Optional;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-import apidrive.door.api.Admission;
 import apidrive.door.api.Answer;
 import apidrive.door.api.ApiServlet;
 import apidrive.door.api.Bodies;
-import apidrive.door.api.Traffic;
-import apidrive.peer.Envelope;
+import apidrive.door.api.RequestMetrics;
+import apidrive.door.api.StoreRateLimit;
 import apidrive.peer.PeerRoute;
-import apidrive.peer.Refusal;
-import apidrive.peer.Refusals;
+import apidrive.peer.RejectionCounts;
+import apidrive.peer.RejectionReason;
+import apidrive.peer.RequestSigner;
 import apidrive.problem.Problem;
 import apidrive.problem.ProblemException;
 import apidrive.wire.NodeId;
@@ -34,14 +34,14 @@ public final class PeerServlet extends ApiServlet {
     private static final long serialVersionUID = 1L;
     private static final String TYPE = "application/octet-stream";
 
-    private final transient Envelope envelope;
+    private final transient RequestSigner envelope;
     private final transient Map<String, PeerRoute> routes;
     private final transient Predicate<NodeId> members;
-    private final transient Refusals refusals;
+    private final transient RejectionCounts refusals;
 
     /** {@code members} tells who is on the list. */
-    public PeerServlet(Envelope envelope, Collection<PeerRoute> routes, Predicate<NodeId> members, Refusals refusals,
-            Traffic traffic, Admission admission) {
+    public PeerServlet(RequestSigner envelope, Collection<PeerRoute> routes, Predicate<NodeId> members, RejectionCounts refusals,
+            RequestMetrics traffic, StoreRateLimit admission) {
         super(traffic, admission);
         this.envelope = envelope;
         this.routes = routes.stream().collect(Collectors.toUnmodifiableMap(PeerRoute::path, Function.identity()));
@@ -71,15 +71,15 @@ public final class PeerServlet extends ApiServlet {
         });
         PeerRoute route = routes.get(request.getServletPath());
         byte[] body;
-        Envelope.Opened call;
+        RequestSigner.Opened call;
         try {
-            check(route, envelope.sender(request::getHeader), request.getHeader(Envelope.RECEIVER) != null);
+            check(route, envelope.sender(request::getHeader), request.getHeader(RequestSigner.RECEIVER) != null);
             call = envelope.open(route.path(), request::getHeader);
             body = Bodies.read(request.getInputStream(), Bodies.declared(request), route.mostBytes());
             call.check(body);
         } catch (ProblemException refused) {
             if (refused.problem() == Problem.OTHER_PARTITIONS) {
-                refusals.count(Refusal.OTHER_PARTITIONS, refused.detail());
+                refusals.count(RejectionReason.OTHER_PARTITIONS, refused.detail());
             } else {
                 refusals.count(reason(refused.problem()));
             }
@@ -87,7 +87,7 @@ public final class PeerServlet extends ApiServlet {
         }
         List<ByteBuffer> answer = route.handle(call.sender(), body);
         Answer proven = Answer.of(200).body(TYPE, answer);
-        envelope.answerProof(call.proof(), answer).ifPresent(proof -> proven.with(Envelope.PROOF, proof));
+        envelope.answerProof(call.proof(), answer).ifPresent(proof -> proven.with(RequestSigner.PROOF, proof));
         return proven;
     }
 
@@ -103,14 +103,14 @@ public final class PeerServlet extends ApiServlet {
         }
     }
 
-    private static Refusal reason(Problem problem) {
+    private static RejectionReason reason(Problem problem) {
         return switch (problem) {
-            case FOREIGN_NETWORK -> Refusal.FOREIGN_NETWORK;
-            case WRONG_NETWORK_KEY -> Refusal.WRONG_KEY;
-            case PEER_UNKNOWN -> Refusal.UNKNOWN_NODE;
-            case WRONG_RECEIVER -> Refusal.WRONG_RECEIVER;
-            case REPEATED_CALL -> Refusal.REPEATED_CALL;
-            default -> Refusal.MALFORMED;
+            case FOREIGN_NETWORK -> RejectionReason.FOREIGN_NETWORK;
+            case WRONG_NETWORK_KEY -> RejectionReason.WRONG_KEY;
+            case PEER_UNKNOWN -> RejectionReason.UNKNOWN_NODE;
+            case WRONG_RECEIVER -> RejectionReason.WRONG_RECEIVER;
+            case REPEATED_CALL -> RejectionReason.REPEATED_CALL;
+            default -> RejectionReason.MALFORMED;
         };
     }
 }

@@ -1,8 +1,8 @@
 /**
  * What the doors of other systems share: the root of one address, whose paths were each system's own.
  *
- * <p>A {@link apidrive.door.route.Door} claims requests by verb and shape of the path, so that each is at most one door's;
- * {@link apidrive.door.route.DoorFilter} asks them in turn before anything of ours sees the request. Below a folder that is named
+ * <p>A {@link apidrive.door.route.Protocol} claims requests by verb and shape of the path, so that each is at most one door's;
+ * {@link apidrive.door.route.ProtocolFilter} asks them in turn before anything of ours sees the request. Below a folder that is named
  * after its system, as {@code /sos}, a door is by itself, and what it does not claim it refuses in its own words: clients that
  * take an address with a path work there. On a port that the settings give to doors there is nothing else, so that a firewall can
  * tell uploads from downloads as it could with the originals.

@@ -15,21 +15,21 @@ import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Listing;
 import apidrive.directory.Precondition;
-import apidrive.directory.Written;
-import apidrive.door.api.Admission;
+import apidrive.directory.WrittenVersion;
 import apidrive.door.api.Answer;
-import apidrive.door.api.Senders;
-import apidrive.door.object.Handout;
+import apidrive.door.api.ClientAddressResolver;
+import apidrive.door.api.StoreRateLimit;
+import apidrive.door.object.ObjectResponder;
 import apidrive.drive.Files;
 import apidrive.manifest.Label;
 import apidrive.manifest.StoredObject;
-import apidrive.object.Condition;
 import apidrive.object.ObjectReader;
 import apidrive.object.ObjectWriter;
 import apidrive.object.OpenObject;
-import apidrive.object.Places;
+import apidrive.object.StorePreconditions;
+import apidrive.object.TransferLimit;
 import apidrive.problem.ProblemException;
-import apidrive.repair.NetworkChunks;
+import apidrive.repair.ReplicatedChunks;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
@@ -44,7 +44,7 @@ public final class Blobs {
 
     /** The objects that blobs are written and read with. */
     public record Parts(Files files, Directory directory, Listing listing, ObjectWriter writer, ObjectReader reader,
-            Handout handout, NetworkChunks chunks, ClientAddresses addresses) {
+            ObjectResponder handout, ReplicatedChunks chunks, ClientAddresses addresses) {
     }
 
     /** A blob that was stored. */
@@ -52,15 +52,15 @@ public final class Blobs {
     }
 
     private final Parts parts;
-    private final Places places;
-    private final Admission admission;
+    private final TransferLimit places;
+    private final StoreRateLimit admission;
     private final boolean isStrict;
 
     /**
      * {@code places} limits how many downloads run at the same time. If {@code isStrict}, an id that looks like a SHA-1
      * must be the SHA-1 of the bytes.
      */
-    public Blobs(Parts parts, Places places, Admission admission, boolean isStrict) {
+    public Blobs(Parts parts, TransferLimit places, StoreRateLimit admission, boolean isStrict) {
         this.parts = parts;
         this.places = places;
         this.admission = admission;
@@ -77,10 +77,10 @@ public final class Blobs {
      */
     Stored put(Optional<String> id, HttpServletRequest request) throws IOException {
         Map<String, String> metadata = Metadata.of(request);
-        Condition condition = isStrict ? id.filter(Blobs::isSha1).map(Condition::ofSha1).orElse(Condition.NONE) : Condition.NONE;
+        StorePreconditions condition = isStrict ? id.filter(Blobs::isSha1).map(StorePreconditions::ofSha1).orElse(StorePreconditions.NONE) : StorePreconditions.NONE;
         parts.writer().requireAllowed(request.getContentLengthLong(), condition);
         admission.foresee(request, ObjectWriter.chunks(Math.max(0, request.getContentLengthLong())));
-        Written written = parts.files()
+        WrittenVersion written = parts.files()
                 .put(object -> path(id.orElse(object.digests().sha1())), caller(request), Precondition.NONE,
                 new Files.Upload(request.getInputStream(), request.getContentLengthLong(), Metadata.label(metadata),
                         metadata, condition,
@@ -89,7 +89,7 @@ public final class Blobs {
         return new Stored(id.orElse(object.digests().sha1()), object.size());
     }
 
-    /** Returns the answer to a GET or HEAD; empty if there is no such blob. Throws what {@link Handout#of} throws. */
+    /** Returns the answer to a GET or HEAD; empty if there is no such blob. Throws what {@link ObjectResponder#of} throws. */
     Optional<Answer> get(String id, HttpServletRequest request) {
         Optional<FileVersion> found = parts.files().find(path(id), caller(request))
                 .filter(file -> !isStrict || !isSha1(id) || file.object().digests().sha1().equals(id));
@@ -126,7 +126,7 @@ public final class Blobs {
     }
 
     private Caller caller(HttpServletRequest request) {
-        return Caller.ofProtocol(SPACE, Senders.client(parts.addresses(), request));
+        return Caller.ofProtocol(SPACE, ClientAddressResolver.client(parts.addresses(), request));
     }
 
     private static FilePath path(String id) {

@@ -7,7 +7,7 @@ import java.util.function.Function;
 
 import apidrive.directory.Entry;
 import apidrive.directory.Listing;
-import apidrive.object.Places;
+import apidrive.object.TransferLimit;
 
 /** Writes ids as a JSON array. It reads them page by page, so there may be any number of them. */
 final class IdList {
@@ -15,14 +15,14 @@ final class IdList {
     static final int PAGE = 1_000;
 
     private final Function<String, Listing.Page> pages;
-    private final Places.Place place;
+    private final TransferLimit.Place place;
     private final Listing.Page first;
 
     /**
      * Reads the first page, so that a failure still gets an error status. {@code pages} returns the page after an id;
      * {@code place} is closed after the last page.
      */
-    IdList(Function<String, Listing.Page> pages, Places.Place place) {
+    IdList(Function<String, Listing.Page> pages, TransferLimit.Place place) {
         this.pages = pages;
         this.place = place;
         try {

@@ -2,11 +2,11 @@
  * The protocol of Simple Object Storage (SOS). For its clients, API servers and replication jobs, a node is a blob
  * server and an API server, in both versions of the protocol.
  *
- * <p>SOS has three servers with a port each: {@link apidrive.door.sos.UploadDoor}, {@link
- * apidrive.door.sos.DownloadDoor} and {@link apidrive.door.sos.BlobDoor}. All of them use {@link
+ * <p>SOS has three servers with a port each: {@link apidrive.door.sos.UploadProtocol}, {@link
+ * apidrive.door.sos.DownloadProtocol} and {@link apidrive.door.sos.BlobProtocol}. All of them use {@link
  * apidrive.door.sos.Blobs}: an id is the name of a file in the space {@code sos}, and a SHA-1 is also the id of any
  * public object with these bytes. {@link apidrive.door.sos.Metadata} selects the header fields that are stored with a
- * blob, {@link apidrive.door.sos.Plain} creates answers, and {@link apidrive.door.sos.IdList} streams the list of ids.
+ * blob, {@link apidrive.door.sos.SosAnswers} creates answers, and {@link apidrive.door.sos.IdList} streams the list of ids.
  *
  * <p>The network copies blobs between nodes, so the server lists and replication jobs of SOS are not needed. A node can
  * read {@code sos.conf} to find a network that it joins.

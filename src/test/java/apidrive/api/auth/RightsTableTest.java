@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import apidrive.OpenApi;
 import apidrive.TestNode;
 import apidrive.api.account.Person;
-import apidrive.config.DoorName;
+import apidrive.config.ProtocolName;
 import apidrive.config.PublicAccess;
 import apidrive.directory.Right;
 import apidrive.directory.Rights;
@@ -72,8 +72,8 @@ class RightsTableTest {
             account | GET account/spaces/{name}, PUT account/spaces/{name}
             session | PUT account/password, GET account/sessions, DELETE account/sessions/{id}
             session | GET account/credentials, POST account/credentials, DELETE account/credentials/{id}""");
-    private static final Map<DoorName, List<Row>> PROTOCOLS = Map.of(
-            DoorName.CLOUDSTRYPE_AUTH, rows("""
+    private static final Map<ProtocolName, List<Row>> PROTOCOLS = Map.of(
+            ProtocolName.CLOUDSTRYPE_AUTH, rows("""
                     nothing | GET /oauth2/authorize/
                     secret  | POST /api/auth/login, POST /api/auth/refresh, POST /api/auth/logout
                     secret  | POST /api/rest-auth/login/, POST /api/rest-auth/logout/
@@ -91,10 +91,10 @@ class RightsTableTest {
                     admin   | PATCH /api/auth/user/owner, DELETE /api/auth/user/owner
                     admin   | PUT /api/auth/group/, DELETE /api/auth/group/{id}
                     admin   | PUT /api/auth/group/{id}/user/guest, DELETE /api/auth/group/{id}/user/guest"""),
-            DoorName.SOS_UPLOAD, rows("write | POST /upload, POST /sos/upload"),
-            DoorName.SOS_DOWNLOAD, rows("read | GET /fetch/a, HEAD /fetch/a"),
-            DoorName.SOS_BLOB, rows("read | GET /blob/a, HEAD /blob/a, GET /blobs, GET /alive\nwrite | POST /blob/a"),
-            DoorName.CLOUDSTRYPE_FILES, rows("""
+            ProtocolName.SOS_UPLOAD, rows("write | POST /upload, POST /sos/upload"),
+            ProtocolName.SOS_DOWNLOAD, rows("read | GET /fetch/a, HEAD /fetch/a"),
+            ProtocolName.SOS_BLOB, rows("read | GET /blob/a, HEAD /blob/a, GET /blobs, GET /alive\nwrite | POST /blob/a"),
+            ProtocolName.CLOUDSTRYPE_FILES, rows("""
                     nothing | GET /app/
                     read    | GET /api/v1/clouds/
                     account | POST /api/chunk/, PUT /api/chunk/chunk/, GET /api/chunk/{id}, DELETE /api/chunk/{id}
@@ -109,7 +109,7 @@ class RightsTableTest {
                     account | GET ~shares/, GET ~shares/received/, DELETE ~shares/{id}/
                     account | GET ~trash/, POST ~trash/1/restore/, DELETE ~trash/1/
                     account | GET ~options/, POST ~options/, GET ~clouds/""".replace("~", "/api/v1/me/")),
-            DoorName.HIFADHI, rows("""
+            ProtocolName.HIFADHI, rows("""
                     read | GET /hifadhi/, GET /api/v1/health, GET /api/v1/download/K@a, GET /api/v1/stream/K@a
                     key  | POST /api/v1/store, POST /api/v1/delete, GET /api/v1/shard_download/K@a
                     key  | GET /api/v1/presign/K@a, DELETE /api/v1/presign, GET /api/v1/information
@@ -118,7 +118,7 @@ class RightsTableTest {
                     key  | POST /api/v1/cache, POST /api/v1/shard_cache, POST /api/v1/delete_cache
                     key  | POST /api/v1/register, GET /api/v1/registered_instances, GET /api/v1/get_registered_instances
                     key  | GET /api/v1/shard_instance?instance_name=K, POST /api/v1/shard_instance?instance_name=K"""),
-            DoorName.DTFC, rows("""
+            ProtocolName.DTFC, rows("""
                     read  | GET /{sha512}, HEAD /{sha512}, GET /dtfc/a.txt/sha512, GET /{sha512}/ffmetadata
                     write | PUT /a.txt, DELETE /{sha512}, PUT /refreshpeers.html"""));
 
@@ -150,7 +150,7 @@ class RightsTableTest {
     void every_route_and_protocol_has_a_row() {
         assertThat(routes().map(row -> row.method() + " " + row.route()))
                 .containsExactlyInAnyOrderElementsOf(OpenApi.routes());
-        assertThat(PROTOCOLS).containsOnlyKeys(DoorName.values());
+        assertThat(PROTOCOLS).containsOnlyKeys(ProtocolName.values());
     }
 
     /** Routes whose request contains its own secret are attacked in AccountsTest, LinksTest and SignInTest. */

@@ -11,23 +11,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
-
 import apidrive.OpenApi;
 import apidrive.TestDatabase;
 import apidrive.TestNode;
+import apidrive.peer.AnnouncedState;
 import apidrive.peer.Announcement;
-import apidrive.peer.Declared;
 import apidrive.peer.Member;
 import apidrive.peer.NodeKey;
-import apidrive.peer.Observed;
+import apidrive.peer.ObservedState;
 import apidrive.peer.PeerStore;
 import apidrive.peer.Profile;
 import apidrive.sql.Database;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 
 /** The list of a network of 251 servers, of which this node read 250 from its database. */
 class ServersTest {
@@ -42,9 +41,9 @@ class ServersTest {
         List<Member> saved = new ArrayList<>();
         for (int i = 0; i < OTHERS; i++) {
             Profile profile = new Profile(URI.create("http://server" + i + ".example"), "zone" + i % 5, "group", 100, i, i == 0,
-                    Declared.values()[i % 4], "1.0");
+                    AnnouncedState.values()[i % 4], "1.0");
             Announcement announcement = Announcement.sign(NodeKey.generate(new SecureRandom()), "default", profile, i + 1);
-            saved.add(new Member(announcement, i % 10 == 0 ? Observed.DEAD : Observed.ALIVE, Duration.ofSeconds(5),
+            saved.add(new Member(announcement, i % 10 == 0 ? ObservedState.DEAD : ObservedState.ALIVE, Duration.ofSeconds(5),
                     Optional.empty(), Optional.empty(), true));
         }
         new PeerStore(new Database(database.runner())).save("default", saved, List.of());

@@ -19,6 +19,12 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 
+import apidrive.TestNode;
+import apidrive.admin.AdminCaller;
+import apidrive.door.dtfc.OriginalServer.Manner;
+import apidrive.door.object.Web;
+import apidrive.peer.PeerAddress;
+import apidrive.wire.Document;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -27,13 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import apidrive.TestNode;
-import apidrive.admin.AdminCaller;
-import apidrive.door.dtfc.OriginalServer.Manner;
-import apidrive.door.object.Web;
-import apidrive.peer.PeerAddress;
-import apidrive.wire.Document;
 
 /** What no node keeps is loaded from servers of the original that a list names. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -159,7 +158,7 @@ class PeerLoadTest {
         PeerReader.Patience patience = new PeerReader.Patience(Duration.ofMillis(500), Duration.ofSeconds(1), 10_000);
         try (PeerReader reader = new PeerReader(addresses(), patience, 1 << 20)) {
             long began = System.nanoTime();
-            Download download = reader.open(URI.create("http://127.0.0.1:" + original.port()), hash).orElseThrow();
+            PeerDownload download = reader.open(URI.create("http://127.0.0.1:" + original.port()), hash).orElseThrow();
             assertThatThrownBy(download::readAllBytes).isInstanceOf(IOException.class);
             assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(15));
             download.close();

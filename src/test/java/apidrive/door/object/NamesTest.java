@@ -6,15 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.Optional;
 import java.util.Random;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import apidrive.manifest.Label;
 import apidrive.object.UploadMetadata;
 import apidrive.problem.ProblemException;
 import apidrive.wire.Disposition;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What objects are called, on the way in and out. */
 class NamesTest {
@@ -90,7 +89,7 @@ class NamesTest {
     @CsvSource({"image/png,true", "video/mp4,true", "audio/ogg,true", "text/plain,true", "application/pdf,true", "text/html,false",
         "image/svg+xml,false", "application/xhtml+xml,false", "text/xml,false", "text/javascript,false", "application/octet-stream,false"})
     void only_what_cannot_run_is_shown(String type, boolean isShown) {
-        assertThat(Presentation.isShown(type)).isEqualTo(isShown);
+        assertThat(ContentHeaders.isShown(type)).isEqualTo(isShown);
     }
 
     @Test

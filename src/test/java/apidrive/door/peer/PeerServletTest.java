@@ -24,9 +24,21 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-
 import javax.net.ssl.SSLContext;
 
+import apidrive.door.api.RequestMetrics;
+import apidrive.peer.NodeKey;
+import apidrive.peer.PeerAddress;
+import apidrive.peer.PeerClient;
+import apidrive.peer.PeerFailure;
+import apidrive.peer.PeerRoute;
+import apidrive.peer.RejectionCounts;
+import apidrive.peer.RejectionReason;
+import apidrive.peer.RequestSigner;
+import apidrive.problem.Problem;
+import apidrive.problem.ProblemException;
+import apidrive.wire.NodeId;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.eclipse.jetty.ee10.servlet.ServletContextHandler;
 import org.eclipse.jetty.ee10.servlet.ServletHolder;
 import org.eclipse.jetty.server.Server;
@@ -35,20 +47,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-
-import apidrive.door.api.Traffic;
-import apidrive.peer.Envelope;
-import apidrive.peer.NodeKey;
-import apidrive.peer.PeerAddress;
-import apidrive.peer.PeerClient;
-import apidrive.peer.PeerFailure;
-import apidrive.peer.PeerRoute;
-import apidrive.peer.Refusal;
-import apidrive.peer.Refusals;
-import apidrive.problem.Problem;
-import apidrive.problem.ProblemException;
-import apidrive.wire.NodeId;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
 /** The door and the client on the two ends of a real connection. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -75,7 +73,7 @@ class PeerServletTest {
         }
     }
 
-    private final Refusals refusals = new Refusals();
+    private final RejectionCounts refusals = new RejectionCounts();
     private final List<PeerClient> clients = new ArrayList<>();
     private Server server;
     private URI peer;
@@ -88,9 +86,9 @@ class PeerServletTest {
                 }), new Route("/api/peer/broken", true, body -> {
                     throw new IllegalStateException("a secret of the node");
                 }));
-        PeerServlet door = new PeerServlet(new Envelope("net", 10, KEY, SERVER, InstantSource.system()), routes,
+        PeerServlet door = new PeerServlet(new RequestSigner("net", 10, KEY, SERVER, InstantSource.system()), routes,
                 id -> id.equals(SERVER.id()) || id.equals(MEMBER.id()), refusals,
-                new Traffic(new SimpleMeterRegistry()), null);  // nothing is admitted to storing here
+                new RequestMetrics(new SimpleMeterRegistry()), null);  // nothing is admitted to storing here
         server = new Server();
         ServerConnector connector = new ServerConnector(server);
         connector.setHost("127.0.0.1");
@@ -129,7 +127,7 @@ class PeerServletTest {
 
         assertThat(stranger.call(peer, "/api/peer/open", new byte[] {1}, LIMIT, MOST)).containsExactly(1);
         assertThat(problem(stranger, "/api/peer/members", 1)).isEqualTo(Problem.PEER_UNKNOWN);
-        assertThat(refusals.of(Refusal.UNKNOWN_NODE)).isEqualTo(1);
+        assertThat(refusals.of(RejectionReason.UNKNOWN_NODE)).isEqualTo(1);
     }
 
     @Test
@@ -151,7 +149,7 @@ class PeerServletTest {
 
         assertThat(answer(call)).startsWith("HTTP/1.1 200").endsWith("hello");
         assertThat(answer(call)).startsWith("HTTP/1.1 425").contains("repeated-call");
-        assertThat(refusals.of(Refusal.REPEATED_CALL)).isEqualTo(1);
+        assertThat(refusals.of(RejectionReason.REPEATED_CALL)).isEqualTo(1);
         assertThat(answer(recorded(client, STRANGER.id()))).startsWith("HTTP/1.1 421").contains("wrong-receiver");
         assertThat(answer(recorded(client, SERVER.id()).replace("hello", "jello"))).startsWith("HTTP/1.1 400");
         assertThat(catchThrowable(() -> client.call(peer, "/api/peer/members", new byte[0], LIMIT, MOST)))
@@ -163,11 +161,11 @@ class PeerServletTest {
     void a_peer_whose_clock_is_days_off_is_refused_once_and_then_answered() {
         for (Duration off : List.of(Duration.ofDays(9), Duration.ofDays(-9))) {
             PeerClient client = client("net", KEY, MEMBER, InstantSource.offset(InstantSource.system(), off));
-            long refused = refusals.of(Refusal.REPEATED_CALL);
+            long refused = refusals.of(RejectionReason.REPEATED_CALL);
             for (int i = 0; i < 3; i++) {
                 assertThat(client.call(SERVER.id(), peer, "/api/peer/members", NOTHING, LIMIT, MOST)).isEmpty();
             }
-            assertThat(refusals.of(Refusal.REPEATED_CALL)).isEqualTo(refused + 1);
+            assertThat(refusals.of(RejectionReason.REPEATED_CALL)).isEqualTo(refused + 1);
         }
     }
 
@@ -177,8 +175,8 @@ class PeerServletTest {
         assertThat(problem(client("net", Optional.empty(), MEMBER), "/api/peer/open", 1)).isEqualTo(Problem.WRONG_NETWORK_KEY);
         assertThat(problem(client("net", Optional.of("fedcba9876543210".getBytes(US_ASCII)), MEMBER), "/api/peer/open", 1))
                 .isEqualTo(Problem.WRONG_NETWORK_KEY);
-        assertThat(refusals.of(Refusal.FOREIGN_NETWORK)).isEqualTo(1);
-        assertThat(refusals.of(Refusal.WRONG_KEY)).isEqualTo(2);
+        assertThat(refusals.of(RejectionReason.FOREIGN_NETWORK)).isEqualTo(1);
+        assertThat(refusals.of(RejectionReason.WRONG_KEY)).isEqualTo(2);
     }
 
     @Test
@@ -258,7 +256,7 @@ class PeerServletTest {
 
     private PeerClient client(String network, Optional<byte[]> key, NodeKey node, InstantSource clock) {
         try {
-            PeerClient client = new PeerClient(new Envelope(network, 10, key, node, clock),
+            PeerClient client = new PeerClient(new RequestSigner(network, 10, key, node, clock),
                     new PeerAddress(true, InetAddress::getAllByName), SSLContext.getDefault(), new SimpleMeterRegistry());
             clients.add(client);
             return client;

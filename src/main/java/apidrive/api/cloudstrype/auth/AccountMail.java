@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 
 import apidrive.access.Audit;
-import apidrive.access.SignInLock;
+import apidrive.access.LoginThrottle;
 import apidrive.api.cloudstrype.Template;
 import apidrive.directory.Subjects;
 import apidrive.directory.account.Account;
@@ -22,7 +22,7 @@ import apidrive.directory.account.Passwords;
  * @param mailer empty if the node has no mail server
  * @param url    the beginning of links; not taken from a request, whose header Host an attacker chooses
  */
-public record AccountMail(Optional<Mailer> mailer, Accounts accounts, Passwords passwords, SignInLock lock, URI url) {
+public record AccountMail(Optional<Mailer> mailer, Accounts accounts, Passwords passwords, LoginThrottle lock, URI url) {
 
     /** Confirms a new account, if it has an address and the node has a mail server. */
     void sendWelcome(Account account) {

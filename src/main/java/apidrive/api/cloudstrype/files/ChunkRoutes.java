@@ -12,7 +12,7 @@ import apidrive.door.api.Answer;
 import apidrive.wire.Document;
 
 /** The chunk service: stores bytes under a new random id. */
-record ChunkRoutes(FilesDoor.Parts parts, Transfers transfers) {
+record ChunkRoutes(FilesProtocol.Parts parts, Transfers transfers) {
     /** Cloudstrype's introduction has the chunks at the root of the service, its code below {@code /chunk}. */
     private static final String SERVICE = "/api/chunk(?:/chunk)?";
     private static final String CHUNK = SERVICE + "/([0-9a-f-]{36})";

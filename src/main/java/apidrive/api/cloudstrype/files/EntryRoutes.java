@@ -18,7 +18,7 @@ import apidrive.door.api.Answer;
 import apidrive.wire.Document;
 
 /** The first generation's directories and files, by path or uid. */
-record EntryRoutes(FilesDoor.Parts parts, Locator locator, Transfers transfers) {
+record EntryRoutes(FilesProtocol.Parts parts, Locator locator, Transfers transfers) {
     List<Route> routes() {
         return List.of(
                 Route.of("GET", Locator.FOLDER, this::list),

@@ -19,7 +19,7 @@ import apidrive.door.api.Answer;
 import apidrive.wire.Document;
 
 /** The filesystem service: the hierarchy, and the metadata and bytes of files by id. */
-record FilesystemRoutes(FilesDoor.Parts parts, Locator locator, Transfers transfers) {
+record FilesystemRoutes(FilesProtocol.Parts parts, Locator locator, Transfers transfers) {
     private static final String INFO = "/api/filesystem/info";
     private static final String ID = "/([^/]+)";
     /** {@code file} is the spelling of the first generation's command {@code fs}. */

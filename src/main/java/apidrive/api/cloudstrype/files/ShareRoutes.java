@@ -23,7 +23,7 @@ import apidrive.door.api.Answer;
 import apidrive.wire.Document;
 
 /** Shares files and folders with users and groups, who reach them by uid. */
-record ShareRoutes(FilesDoor.Parts parts, Locator locator) {
+record ShareRoutes(FilesProtocol.Parts parts, Locator locator) {
     private static final String SHARES = "/api/v1/me/shares";
     private static final String ID = "/(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})";
 

@@ -16,7 +16,7 @@ import apidrive.wire.Document;
 import apidrive.wire.DriveRequest;
 
 /** A user's RAID options, and statistics in which the whole network is one cloud. */
-record StorageRoutes(FilesDoor.Parts parts) {
+record StorageRoutes(FilesProtocol.Parts parts) {
     private static final String OPTIONS = "/api/v1/me/options";
     private static final String LEVEL = "raid_level";
     private static final List<Integer> LEVELS = List.of(0, 1, 3);

@@ -9,15 +9,15 @@ import apidrive.api.cloudstrype.Call;
 import apidrive.directory.EntryDetails;
 import apidrive.directory.FilePath;
 import apidrive.door.api.Answer;
-import apidrive.door.object.Presentation;
+import apidrive.door.object.ContentHeaders;
 import apidrive.drive.Files;
 import apidrive.manifest.Label;
-import apidrive.object.Condition;
-import apidrive.repair.Wish;
+import apidrive.object.StorePreconditions;
+import apidrive.repair.WriteConcern;
 import apidrive.wire.Disposition;
 
 /** Uploads and downloads the bytes of files and chunks. */
-record Transfers(FilesDoor.Parts parts) {
+record Transfers(FilesProtocol.Parts parts) {
     /** Writes a file, or a new version of it. */
     EntryDetails upload(Call call, FilePath path, UploadBody body) throws IOException {
         // The precondition runs again at the commit, when the fields after the bytes are known.
@@ -45,7 +45,7 @@ record Transfers(FilesDoor.Parts parts) {
     }
 
     private Answer send(Call call, Files.Open file, Label label) {
-        boolean isHarmless = Presentation.isShown(label.plainType()) || label.plainType().equals(Label.OCTETS);
+        boolean isHarmless = ContentHeaders.isShown(label.plainType()) || label.plainType().equals(Label.OCTETS);
         String disposition = Disposition.of(call.query("download").isPresent() || !isHarmless, label.fileName());
         Map<String, String> fields = Map.of("Cache-Control", "private, no-cache, no-transform",
                 "Content-Disposition", disposition.replaceFirst("^inline; ", ""));  // Cloudstrype omits the word
@@ -53,8 +53,8 @@ record Transfers(FilesDoor.Parts parts) {
     }
 
     private Files.Upload content(Call call, UploadBody body, String name) {
-        Wish wish = parts.chunks().wish(body.durability().copies().orElse(null), null);
+        WriteConcern wish = parts.chunks().wish(body.durability().copies().orElse(null), null);
         return new Files.Upload(body.bytes(), -1, new Label(body.mediaType(name), Optional.empty()), Map.of(),
-                Condition.NONE, wish, () -> parts.admission().admit(call.request()));
+                StorePreconditions.NONE, wish, () -> parts.admission().admit(call.request()));
     }
 }

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 import apidrive.api.auth.AuthHeaders;
 import apidrive.api.auth.IdentitySource;
-import apidrive.api.cloudstrype.CloudstrypeDoor;
+import apidrive.api.cloudstrype.CloudstrypeProtocol;
 import apidrive.directory.account.Grants;
 import apidrive.directory.account.Identity;
 import jakarta.servlet.http.HttpServletRequest;
@@ -28,7 +28,7 @@ public record ApplicationTokens(Grants grants) implements IdentitySource {
 
     @Override
     public Optional<Identity> find(HttpServletRequest request) {
-        return CloudstrypeDoor.matchedPath(request).flatMap(path -> AuthHeaders.token(request)
+        return CloudstrypeProtocol.matchedPath(request).flatMap(path -> AuthHeaders.token(request)
                 .flatMap(grants::findAccessToken).map(token -> admit(token.grant(), request, path)));
     }
 

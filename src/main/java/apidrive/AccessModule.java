@@ -1,0 +1,170 @@
+package apidrive;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+import apidrive.access.ClientAddresses;
+import apidrive.access.JwtSigner;
+import apidrive.access.LoginThrottle;
+import apidrive.access.MasterKey;
+import apidrive.access.Secret;
+import apidrive.admin.AccountAdminResource;
+import apidrive.api.account.AccountResource;
+import apidrive.api.account.ShareResource;
+import apidrive.api.account.SignInResource;
+import apidrive.api.auth.Authenticator;
+import apidrive.api.auth.Forwarded;
+import apidrive.api.auth.IdentitySource;
+import apidrive.api.cloudstrype.CloudstrypeProtocol;
+import apidrive.api.cloudstrype.Route;
+import apidrive.api.cloudstrype.auth.AccountMail;
+import apidrive.api.cloudstrype.auth.AuthParts;
+import apidrive.api.cloudstrype.auth.Mailer;
+import apidrive.api.cloudstrype.oauth.ApplicationRoutes;
+import apidrive.api.cloudstrype.oauth.ApplicationTokens;
+import apidrive.api.cloudstrype.oauth.ClientRoutes;
+import apidrive.api.cloudstrype.oauth.ConsentRoutes;
+import apidrive.api.forward.DirectoryProxy;
+import apidrive.api.forward.DirectoryUrl;
+import apidrive.config.NodeConfig;
+import apidrive.config.ProtocolName;
+import apidrive.config.PublicAccess;
+import apidrive.directory.Directory;
+import apidrive.directory.Listing;
+import apidrive.directory.Shares;
+import apidrive.directory.Spaces;
+import apidrive.directory.account.AccessTokens;
+import apidrive.directory.account.Accounts;
+import apidrive.directory.account.Applications;
+import apidrive.directory.account.Credentials;
+import apidrive.directory.account.Grants;
+import apidrive.directory.account.Passwords;
+import apidrive.directory.account.Sessions;
+import apidrive.door.api.ClientAddressResolver;
+import apidrive.door.route.Protocol;
+import apidrive.repair.MemberClusterView;
+import apidrive.sql.Database;
+import jakarta.servlet.Filter;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The part of a node that authenticates clients, and forwards their requests if another node has the directory. */
+final class AccessModule implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(AccessModule.class);
+    private static final Pattern CLOUDSTRYPE_PATHS =
+            Pattern.compile("/api/auth/|/api/rest-auth/|/oauth2/|/api/v1/me/?(\\.\\w+)?\\z");
+
+    private final NodeConfig config;
+    private final InstantSource clock;
+    private final MasterKey masterKey;
+    private final JwtSigner jwts;
+    private final Optional<JwtSigner> forwarding;
+    private final Optional<DirectoryProxy> proxy;
+    private final Authenticator authenticator;
+    private final Grants grants;
+    private final Optional<Mailer> mailer;
+
+    /** {@code own} is the database of this node, {@code directory} the one that has the directory. */
+    AccessModule(NodeConfig config, Database own, Database directory, MemberClusterView network, ClientAddresses addresses,
+            InstantSource clock) {
+        this.config = config;
+        this.clock = clock;
+        this.masterKey = masterKey(config);
+        this.jwts = masterKey.signer("access tokens", clock);
+        this.grants = new Grants(directory, masterKey.signer("application tokens", clock));
+        this.mailer = config.access().smtp().map(Mailer::new);
+        this.forwarding = config.network().key().map(key -> Forwarded.signer(key.bytes(), clock));
+        PublicAccess publicAccess = config.access().publicAccess();
+        IdentitySource ofNode = IdentitySource.of(own, jwts).withoutAccounts();
+        this.proxy = config.directory().node().map(url -> new DirectoryProxy(new DirectoryUrl(url, network, own),
+                request -> new Forwarded(ClientAddressResolver.client(addresses, request), ClientAddressResolver.isSecure(addresses, request),
+                        publicAccess, ofNode.find(request)), forwarding.orElseThrow()));
+        IdentitySource ofDirectory = proxy.isPresent() ? proxy.get()
+                : IdentitySource.of(directory, jwts).or(new ApplicationTokens(grants));
+        boolean isDirectoryHere = proxy.isEmpty() && config.directory().jdbc().isEmpty();
+        this.authenticator = new Authenticator(isDirectoryHere ? ofDirectory : ofNode.or(ofDirectory), publicAccess,
+                new LoginThrottle(own, clock), addresses);
+    }
+
+    Shares shares(Directory directory, Database database) {
+        return new Shares(directory, database, masterKey);
+    }
+
+    Authenticator authenticator() {
+        return authenticator;
+    }
+
+    /** Present if another node has the directory. */
+    Optional<DirectoryProxy> proxy() {
+        return proxy;
+    }
+
+    /** The filter that must see each request before the address or identity of its client is used. */
+    Filter forwardedVerifier() {
+        return Forwarded.verifier(forwarding);
+    }
+
+    /** The resources of accounts and shares. {@code database} has the directory. */
+    List<Object> resources(Database database, Directory directory) {
+        Accounts accounts = new Accounts(database);
+        Passwords passwords = new Passwords(database, clock);
+        Sessions sessions = new Sessions(database);
+        Credentials credentials = new Credentials(database);
+        Spaces spaces = new Spaces(database);
+        Shares shares = shares(directory, database);
+        return List.of(
+                new SignInResource(authenticator, accounts, passwords, sessions, credentials,
+                        new AccessTokens(jwts, sessions), config.access().isRegistrationOpen()),
+                new AccountResource(authenticator, accounts, passwords, sessions, credentials, spaces, clock),
+                new ShareResource(authenticator, shares, accounts, config.url(), clock),
+                new AccountAdminResource(accounts, passwords, spaces, config.url()));
+    }
+
+    /** The routes of Cloudstrype for accounts and applications. {@code database} has the directory. */
+    Protocol cloudstrype(Database database) {
+        Accounts accounts = new Accounts(database);
+        Passwords passwords = new Passwords(database, clock);
+        Sessions sessions = new Sessions(database);
+        Credentials credentials = new Credentials(database);
+        Applications applications = new Applications(database);
+        AccountMail mail = new AccountMail(mailer, accounts, passwords, new LoginThrottle(database, clock), config.url());
+        AuthParts auth = new AuthParts(authenticator, accounts, passwords, sessions, credentials,
+                new AccessTokens(jwts, sessions), new Listing(database), mail, config.access().isRegistrationOpen());
+        List<Route> routes = new ArrayList<>(auth.routes());
+        routes.addAll(new ApplicationRoutes(applications, credentials).routes());
+        routes.addAll(new ConsentRoutes(applications, grants).routes());
+        routes.addAll(new ClientRoutes(applications, grants, credentials, authenticator).routes());
+        return new CloudstrypeProtocol(ProtocolName.CLOUDSTRYPE_AUTH, CLOUDSTRYPE_PATHS, routes, authenticator);
+    }
+
+    @Override
+    public void close() {
+        mailer.ifPresent(Mailer::close);
+        proxy.ifPresent(DirectoryProxy::close);
+    }
+
+    /** Containers often have no folder to write to. The node then still starts, because no file depends on this key. */
+    private static MasterKey masterKey(NodeConfig config) {
+        Optional<Path> named = config.access().masterKeyFile();
+        if (named.isEmpty() && config.network().key().isPresent()) {
+            return new MasterKey(config.network().key().get().bytes());
+        }
+        try {
+            return MasterKey.load(named.orElse(config.data().resolve("master.key")));
+        } catch (IOException e) {
+            if (named.isPresent()) {
+                throw new IllegalStateException("APIDRIVE_MASTER_KEY_FILE cannot be read or created: " + e, e);
+            }
+            LOG.warn("The master key cannot be saved. After a restart, shared links still work, but their owners "
+                    + "cannot look them up. Set APIDRIVE_MASTER_KEY_FILE. cause={}", e.toString());
+            return new MasterKey(Secret.random().getBytes(UTF_8));
+        }
+    }
+}

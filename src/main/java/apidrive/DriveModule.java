@@ -1,0 +1,154 @@
+package apidrive;
+
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+import apidrive.access.ClientAddresses;
+import apidrive.api.cloudstrype.files.FilesProtocol;
+import apidrive.api.files.FileRoutes;
+import apidrive.api.files.FilesServlet;
+import apidrive.api.files.LinkServlet;
+import apidrive.api.forward.DirectoryProxy;
+import apidrive.api.forward.ForwardedProtocol;
+import apidrive.api.hifadhi.HifadhiModule;
+import apidrive.config.NodeConfig;
+import apidrive.directory.Annotations;
+import apidrive.directory.Catalog;
+import apidrive.directory.Contents;
+import apidrive.directory.Directory;
+import apidrive.directory.DumpJob;
+import apidrive.directory.DumpList;
+import apidrive.directory.HifadhiInstances;
+import apidrive.directory.HifadhiSpace;
+import apidrive.directory.Links;
+import apidrive.directory.Listing;
+import apidrive.directory.Spaces;
+import apidrive.directory.Trash;
+import apidrive.directory.TrashCleanupJob;
+import apidrive.directory.account.Accounts;
+import apidrive.door.api.ApiServlet;
+import apidrive.door.api.RequestMetrics;
+import apidrive.door.api.StoreRateLimit;
+import apidrive.door.dtfc.Tombstones;
+import apidrive.door.route.Protocol;
+import apidrive.door.sos.BlobProtocol;
+import apidrive.door.sos.Blobs;
+import apidrive.door.sos.DownloadProtocol;
+import apidrive.door.sos.UploadProtocol;
+import apidrive.drive.Files;
+import apidrive.job.Job;
+import apidrive.job.JobRunner;
+import apidrive.object.LocalObjects;
+import apidrive.repair.ReplicatedChunks;
+import apidrive.sql.Database;
+
+/**
+ * The part of a node that serves files and folders, and the protocols that store files. The directory is in a database
+ * that this node uses, or on another node that answers the requests.
+ */
+final class DriveModule implements AutoCloseable {
+    private final Directory directory;
+    private final Listing listing;
+    private final Files files;
+    private final Contents contents;
+    private final List<ApiServlet> servlets;
+    private final Blobs blobs;
+    private final DtfcModule dtfc;
+    private final HifadhiModule hifadhi;
+    private final List<Protocol> doors;
+    private final List<Job> jobs = new ArrayList<>();
+
+    /**
+     * {@code database} has the directory, {@code own} the other tables of this node.
+     * {@code isReady} tells whether the node can do its work.
+     */
+    DriveModule(NodeConfig config, Database database, Database own, InstantSource clock, ObjectModule objects,
+            ReplicatedChunks chunks, LocalObjects ownObjects, AccessModule access, ClientAddresses addresses, RequestMetrics traffic,
+            StoreRateLimit admission, MembershipModule network, BooleanSupplier isReady, DumpList dumps,
+            NetworkCapacity capacity) {
+        Optional<DirectoryProxy> proxy = access.proxy();
+        this.directory = new Directory(database, clock, config.directory().restoreWindow(), network::requireOnlyOne);
+        this.listing = new Listing(database);
+        this.files = new Files(directory, listing, objects.writer(), objects.claim(), objects.reader());
+        this.contents = new Contents(database);
+        FileRoutes.Parts parts = new FileRoutes.Parts(files, directory, listing, new Trash(directory, database),
+                objects.handout(), chunks, access.authenticator());
+        this.servlets = List.of(new FilesServlet(parts, traffic, admission),
+                new LinkServlet(parts, new Links(database, clock), traffic, admission));
+        this.blobs = new Blobs(new Blobs.Parts(files, directory, listing, objects.writer(), objects.reader(),
+                objects.handout(), chunks, addresses), objects.downloading(), admission, config.doors().sosStrict());
+        this.dtfc = new DtfcModule(config, own, new Tombstones(database), this, objects, chunks, ownObjects, network.addresses(),
+                admission, addresses, isReady);
+        Protocol cloudstrypeFiles = FilesProtocol.of(new FilesProtocol.Parts(files, directory, new Catalog(database),
+                new Annotations(directory, database), parts.trash(), access.shares(directory, database),
+                new Spaces(database), new Accounts(database), chunks, network::slots, objects.handout(), admission,
+                access.authenticator()));
+        this.doors = Stream.of(new UploadProtocol(blobs), new DownloadProtocol(blobs), new BlobProtocol(blobs), dtfc.door(),
+                        access.cloudstrype(database), cloudstrypeFiles)
+                .map(door -> proxy.<Protocol>map(to -> new ForwardedProtocol(door, to)).orElse(door)).toList();
+        jobs.add(new TrashCleanupJob(database, config.directory().restoreWindow()));
+        this.hifadhi = new HifadhiModule(config.hifadhi(), new HifadhiModule.Parts(files, directory,
+                new HifadhiSpace(directory, database, access.shares(directory, database)),
+                new HifadhiInstances(database), objects.handout(), objects.downloading(), chunks.wish(null, null),
+                admission, access.authenticator(), capacity), proxy, clock);
+        jobs.addAll(hifadhi.jobs());
+        if (proxy.isEmpty() && config.directory().jdbc().isEmpty()) {
+            config.network().key().ifPresent(key ->
+                    jobs.add(new DumpJob(database, objects.writer(), objects.pins(), chunks.wish(null, null),
+                            key.bytes(), dumps, config.url())));
+        }
+        if (proxy.isPresent() && !listing.isEmpty()) {
+            throw new IllegalStateException("This node has files, but APIDRIVE_DIRECTORY_NODE or a "
+                    + "join token says that another node has the files. Start this node without it, download the "
+                    + "files with 'apidrive cp -r drive:/ FOLDER', and delete them here. Then "
+                    + "start the node with it again, and upload them with 'apidrive cp -r FOLDER/. drive:/'.");
+        }
+    }
+
+    Directory directory() {
+        return directory;
+    }
+
+    Listing listing() {
+        return listing;
+    }
+
+    Files files() {
+        return files;
+    }
+
+    Contents contents() {
+        return contents;
+    }
+
+    List<ApiServlet> servlets() {
+        return servlets;
+    }
+
+    Blobs blobs() {
+        return blobs;
+    }
+
+    DtfcModule dtfc() {
+        return dtfc;
+    }
+
+    /** The protocols of other systems. */
+    List<Protocol> doors() {
+        return Stream.concat(doors.stream(), Stream.of(hifadhi.door())).toList();
+    }
+
+    void start(JobRunner runner) {
+        jobs.forEach(runner::start);
+    }
+
+    @Override
+    public void close() {
+        dtfc.close();
+        hifadhi.close();
+    }
+}

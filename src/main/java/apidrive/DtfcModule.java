@@ -1,0 +1,72 @@
+package apidrive;
+
+import java.util.function.BooleanSupplier;
+
+import apidrive.access.ClientAddresses;
+import apidrive.config.NodeConfig;
+import apidrive.door.api.StoreRateLimit;
+import apidrive.door.dtfc.CopyRules;
+import apidrive.door.dtfc.DownloadHandler;
+import apidrive.door.dtfc.DtfcFiles;
+import apidrive.door.dtfc.DtfcProtocol;
+import apidrive.door.dtfc.MethodSwitches;
+import apidrive.door.dtfc.PeerFetch;
+import apidrive.door.dtfc.PeerList;
+import apidrive.door.dtfc.PeerReader;
+import apidrive.door.dtfc.Tombstones;
+import apidrive.door.dtfc.UploadHandler;
+import apidrive.door.route.Protocol;
+import apidrive.object.LocalObjects;
+import apidrive.peer.PeerAddress;
+import apidrive.repair.ReplicatedChunks;
+import apidrive.sql.Database;
+
+/** The part of a node that serves clients of dtfc. */
+final class DtfcModule implements AutoCloseable {
+    private final MethodSwitches switches;
+    private final Tombstones marks;
+    private final DtfcFiles contents;
+    private final PeerReader peers;
+    private final Protocol door;
+
+    /**
+     * {@code own} finds objects whose chunks are all on this node. {@code peers} decides which addresses this node may
+     * call; {@code isReady} tells whether the node can do its work.
+     */
+    DtfcModule(NodeConfig config, Database database, Tombstones marks, DriveModule drive, ObjectModule objects, ReplicatedChunks chunks,
+            LocalObjects own, PeerAddress peers, StoreRateLimit admission, ClientAddresses addresses,
+            BooleanSupplier isReady) {
+        NodeConfig.Dtfc settings = config.doors().dtfc();
+        this.switches = new MethodSwitches(database);
+        this.marks = marks;
+        this.contents = new DtfcFiles(drive.files(), drive.directory(), drive.listing(), objects.reader(), marks,
+                settings.deletedStays());
+        UploadHandler storing = new UploadHandler(objects.writer(), chunks, contents, admission, new CopyRules(settings.copies()),
+                addresses);
+        DownloadHandler giving = new DownloadHandler(objects.reader(), own, objects.handout());
+        this.peers = new PeerReader(peers, PeerReader.Patience.USUAL, config.objects().most());
+        PeerFetch loading = new PeerFetch(new PeerList(settings.peerFile(), config.url(), peers), this.peers, storing, contents);
+        this.door = new DtfcProtocol(storing, giving, loading, contents, switches, isReady, settings, addresses);
+    }
+
+    Tombstones marks() {
+        return marks;
+    }
+
+    MethodSwitches switches() {
+        return switches;
+    }
+
+    DtfcFiles contents() {
+        return contents;
+    }
+
+    Protocol door() {
+        return door;
+    }
+
+    @Override
+    public void close() {
+        peers.close();
+    }
+}

@@ -1,0 +1,170 @@
+package apidrive;
+
+import static apidrive.problem.Problem.NOT_READY;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.InetAddress;
+import java.security.NoSuchAlgorithmException;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+
+import apidrive.access.Secret;
+import apidrive.api.cloudstrype.files.NetworkSlots;
+import apidrive.config.NodeConfig;
+import apidrive.config.PublicAccess;
+import apidrive.directory.DumpList;
+import apidrive.door.api.RequestMetrics;
+import apidrive.door.api.StoreRateLimit;
+import apidrive.door.peer.PeerServlet;
+import apidrive.peer.AnnouncedState;
+import apidrive.peer.LoadReport;
+import apidrive.peer.Member;
+import apidrive.peer.MemberTable;
+import apidrive.peer.Membership;
+import apidrive.peer.ObservedState;
+import apidrive.peer.PeerAddress;
+import apidrive.peer.PeerClient;
+import apidrive.peer.PeerRoute;
+import apidrive.peer.PeerStore;
+import apidrive.peer.Profile;
+import apidrive.peer.RejectionReason;
+import apidrive.peer.RequestSigner;
+import apidrive.sql.Database;
+import apidrive.sql.Sql;
+import apidrive.wire.NodeId;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import org.slf4j.LoggerFactory;
+
+/** The part of a node that knows others: who it is to them, how it calls them, and what they may ask of it. */
+final class MembershipModule implements AutoCloseable {
+    private static final String REPLACED = "The directory of this node was restored on another server, which has taken "
+            + "its place. Stop this node";
+    private static final String ANY_PEER = """
+            SELECT id FROM apidrive.peer WHERE declared <> 'left' AND id <> (SELECT id FROM apidrive.node) LIMIT 1""";
+
+    private final PeerAddress addresses;
+    private final RequestSigner envelope;
+    private final PeerClient client;
+    private final Membership membership;
+
+    /** {@code clock} is the same on all servers of this node; {@code vitals} measures how it fares. */
+    MembershipModule(NodeConfig config, Database database, String version, InstantSource clock, Supplier<LoadReport> vitals,
+            MeterRegistry metrics) {
+        NodeConfig.Network network = config.network();
+        PeerStore store = new PeerStore(database);
+        PeerStore.Own own = store.own();
+        this.addresses = new PeerAddress(network.allowPrivatePeers(), InetAddress::getAllByName);
+        Optional<byte[]> key = network.key().map(NodeConfig.Key::bytes);
+        if (key.isEmpty() && config.access().publicAccess() == PublicAccess.NONE) {
+            if (database.autocommit(connection -> Sql.first(connection, ANY_PEER, row -> true)).isPresent()) {
+                throw new IllegalStateException("APIDRIVE_PUBLIC_ACCESS=none would cut this node off from its open "
+                        + "network, which has some of its chunks. Give all nodes APIDRIVE_NETWORK_KEY_FILE first.");
+            }
+            key = Optional.of(Secret.random().getBytes(UTF_8));  // otherwise any node could join and read all chunks
+        }
+        this.envelope = new RequestSigner(network.name(), network.partitionBits(), key, own.key(), clock);
+        this.client = new PeerClient(envelope, addresses, tls(), metrics);
+        Profile profile = new Profile(config.url(), config.zone(), network.group(), config.slots(), network.weight(),
+                network.preferred(), AnnouncedState.ACTIVE, version);
+        this.membership = new Membership(network, store, own, profile, addresses, client, vitals);
+        measure(metrics);
+    }
+
+    Membership membership() {
+        return membership;
+    }
+
+    /** Returns the slots of all servers that answer, as they reported them some seconds ago. */
+    NetworkSlots slots() {
+        long total = 0;
+        long used = 0;
+        List<Member> page = membership.table().page(NodeId.LOWEST, MemberTable.MAX_PAGE);
+        while (!page.isEmpty()) {
+            for (Member member : page.stream().filter(Member::reachable).toList()) {
+                boolean isSelf = member.id().equals(membership.id());
+                total += member.profile().slots();
+                used += (isSelf ? membership.vitals() : member.vitals().orElse(LoadReport.NONE)).slotsUsed();
+            }
+            page = membership.table().page(page.get(page.size() - 1).id(), MemberTable.MAX_PAGE);
+        }
+        return new NetworkSlots(total, used);
+    }
+
+    PeerClient client() {
+        return client;
+    }
+
+    /** Whom this node may speak to. */
+    PeerAddress addresses() {
+        return addresses;
+    }
+
+    boolean isClosed() {
+        return envelope.isClosed();
+    }
+
+    /** Whether no other database is known to run with this node's key. */
+    boolean isOnlyOne() {
+        return envelope.fence().isEmpty();
+    }
+
+    /** Throws NOT_READY if another database has taken the place of this node, so that changes here would be lost. */
+    void requireOnlyOne() {
+        envelope.fence().ifPresent(reason -> {
+            throw NOT_READY.because(reason);
+        });
+    }
+
+    /** Asks a peer for a higher epoch, in case this node cannot reach its successor. Throws if there is one. */
+    void requireNoSuccessor(DumpList dumps, NodeId peer) {
+        if (isClosed() && dumps.knowsSuccessor(peer)) {
+            envelope.fence(REPLACED);
+            LoggerFactory.getLogger(MembershipModule.class).error(REPLACED);
+        }
+        requireOnlyOne();
+    }
+
+    /** The door of peers: the routes of membership, and {@code others}. */
+    PeerServlet door(List<PeerRoute> others, RequestMetrics traffic, StoreRateLimit admission) {
+        List<PeerRoute> routes = new ArrayList<>(membership.routes());
+        routes.addAll(others);
+        return new PeerServlet(envelope, routes, membership::isMember, membership.refusals(), traffic, admission);
+    }
+
+    @Override
+    public void close() {
+        membership.close();
+        client.close();
+    }
+
+    /** Whom this Java trusts. */
+    private static SSLContext tls() {
+        try {
+            return SSLContext.getDefault();
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("this Java has no usable default for TLS: " + e.getMessage(), e);
+        }
+    }
+
+    private void measure(MeterRegistry metrics) {
+        for (ObservedState observed : List.of(ObservedState.ALIVE, ObservedState.SUSPECT, ObservedState.DEAD)) {
+            Gauge.builder("apidrive.peers", membership, all -> all.table().count(observed))
+                    .tag("observed", observed.name().toLowerCase(Locale.ROOT))
+                    .description("Servers of the network, this one among them").register(metrics);
+        }
+        Gauge.builder("apidrive.peer.health", membership, Membership::localHealth)
+                .description("0 while others answer as they should, to 8: probes are slower by so many periods").register(metrics);
+        for (RejectionReason reason : RejectionReason.values()) {
+            FunctionCounter.builder("apidrive.peer.refused", membership, all -> all.refusals().of(reason))
+                    .tag("reason", reason.name().toLowerCase(Locale.ROOT))
+                    .description("Calls and announcements of peers that were refused").register(metrics);
+        }
+    }
+}

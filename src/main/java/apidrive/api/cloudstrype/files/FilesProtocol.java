@@ -1,0 +1,56 @@
+package apidrive.api.cloudstrype.files;
+
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import apidrive.api.auth.Authenticator;
+import apidrive.api.cloudstrype.CloudstrypeProtocol;
+import apidrive.api.cloudstrype.Route;
+import apidrive.config.ProtocolName;
+import apidrive.directory.Annotations;
+import apidrive.directory.Catalog;
+import apidrive.directory.Directory;
+import apidrive.directory.Shares;
+import apidrive.directory.Spaces;
+import apidrive.directory.Trash;
+import apidrive.directory.account.Accounts;
+import apidrive.door.api.Answer;
+import apidrive.door.api.StoreRateLimit;
+import apidrive.door.object.ObjectResponder;
+import apidrive.door.route.Protocol;
+import apidrive.drive.Files;
+import apidrive.repair.ReplicatedChunks;
+
+/** Creates the protocol {@code cloudstrype-files}. */
+public final class FilesProtocol {
+    private static final Pattern PREFIXES = Pattern.compile(
+            "/app/$|/api/(filesystem|chunk|v1/clouds|v1/me/(dirs|files|tags|options|clouds|shares|trash))([/.]|$)");
+
+    /** The objects that the routes call. */
+    public record Parts(Files files, Directory directory, Catalog catalog, Annotations annotations, Trash trash,
+            Shares shares, Spaces spaces, Accounts accounts, ReplicatedChunks chunks, Supplier<NetworkSlots> slots,
+            ObjectResponder handout, StoreRateLimit admission, Authenticator authenticator) {
+    }
+
+    private FilesProtocol() {
+    }
+
+    public static Protocol of(Parts parts) {
+        Locator locator = new Locator(parts.catalog());
+        Transfers transfers = new Transfers(parts);
+        Route app = Route.open("GET", "/app",
+                call -> Answer.of(302).with("Location", call.request().getContextPath() + "/"));
+        List<Route> routes = Stream.of(
+                new ChunkRoutes(parts, transfers).routes(),
+                new FilesystemRoutes(parts, locator, transfers).routes(),
+                new EntryRoutes(parts, locator, transfers).routes(),
+                new TagRoutes(parts.annotations(), parts.catalog(), locator).routes(),
+                new ShareRoutes(parts, locator).routes(),
+                new TrashRoutes(parts.trash(), parts.catalog(), locator).routes(),
+                new StorageRoutes(parts).routes(),
+                List.of(app)).flatMap(List::stream).toList();
+        return new CloudstrypeProtocol(ProtocolName.CLOUDSTRYPE_FILES, PREFIXES, routes, parts.authenticator());
+    }
+}

@@ -1,0 +1,41 @@
+package apidrive.api.forward;
+
+import apidrive.config.ProtocolName;
+import apidrive.door.api.Answer;
+import apidrive.door.api.RequestPath;
+import apidrive.door.route.Protocol;
+import jakarta.servlet.http.HttpServletRequest;
+
+/** Forwards the requests of another protocol. {@code door} decides which these are, and words the errors. */
+public record ForwardedProtocol(Protocol door, DirectoryProxy proxy) implements Protocol {
+    @Override
+    public ProtocolName name() {
+        return door.name();
+    }
+
+    @Override
+    public boolean authenticatesItself() {
+        return door.authenticatesItself();
+    }
+
+    @Override
+    public boolean claims(String verb, String path) {
+        return door.claims(verb, path);
+    }
+
+    @Override
+    public Answer refusal(RuntimeException why, HttpServletRequest request) {
+        return door.refusal(why, request);
+    }
+
+    /** Adds the prefix of the protocol, such as {@code /sos}: no other protocol uses paths that begin with it. */
+    @Override
+    public Answer answer(HttpServletRequest request, String path) {
+        String prefix = "/" + door.name().system();
+        try {
+            return proxy.forward(request, RequestPath.of(request).startsWith(prefix + "/") ? "" : prefix);
+        } catch (RuntimeException e) {
+            return refusal(e, request);
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package apidrive.api.hifadhi;
+
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import apidrive.api.auth.Authenticator;
+import apidrive.api.forward.DirectoryProxy;
+import apidrive.api.forward.ForwardedProtocol;
+import apidrive.config.HifadhiConfig;
+import apidrive.directory.Directory;
+import apidrive.directory.HifadhiInstances;
+import apidrive.directory.HifadhiSpace;
+import apidrive.door.api.StoreRateLimit;
+import apidrive.door.object.ObjectResponder;
+import apidrive.door.route.Protocol;
+import apidrive.drive.Files;
+import apidrive.job.Job;
+import apidrive.object.TransferLimit;
+import apidrive.repair.WriteConcern;
+
+/** Creates the parts of the protocol, and owns their threads and connections. */
+public final class HifadhiModule implements AutoCloseable {
+    /** What the protocol needs of the drive. */
+    public record Parts(Files files, Directory directory, HifadhiSpace space, HifadhiInstances instances,
+            ObjectResponder handout, TransferLimit downloads, WriteConcern wish, StoreRateLimit admission, Authenticator authenticator,
+            Supplier<Capacity> capacity) {
+    }
+
+    private final Shard shard;
+    private final Protocol door;
+    private final List<Job> jobs;
+
+    /** {@code proxy} is present if another node has the directory; that node then answers all requests. */
+    public HifadhiModule(HifadhiConfig config, Parts parts, Optional<DirectoryProxy> proxy, InstantSource clock) {
+        LocalFiles local = new LocalFiles(parts, config.ownName());
+        FileCache cache = new FileCache(local, parts.space(), parts.capacity(), config.cacheBytes());
+        ShardClient client = new ShardClient(config.key());
+        InstanceStatistics figures = new InstanceStatistics(parts.space(), parts.capacity());
+        Registration registration = new Registration(config, client, parts.instances(), local, figures);
+        RemoteFiles remote = new RemoteFiles(client, cache, parts.handout(), parts.downloads());
+        RequestLog log = new RequestLog(clock);
+        this.shard = new Shard(parts.instances(), registration, client, local);
+        List<Route> routes = Stream.of(
+                new ReadRoutes(local, remote, shard, parts.handout()).routes(),
+                new WriteRoutes(local, cache, shard, parts.capacity()).routes(),
+                new AccessRoutes(local, parts.space(), shard).routes(),
+                new CacheRoutes(local, remote, cache, shard).routes(),
+                new ShardRoutes(shard, registration, parts.instances(), local, figures).routes(),
+                new StatusRoutes(parts.space(), registration, figures, parts.capacity(), log).routes())
+                .flatMap(List::stream).toList();
+        Protocol own = new HifadhiProtocol(routes, config, parts.authenticator(), log);
+        this.door = proxy.<Protocol>map(to -> new ForwardedInstance(new ForwardedProtocol(own, to), config.instance()))
+                .orElse(own);
+        this.jobs = proxy.isPresent() || config.key().isEmpty() ? List.of()
+                : List.of(new ShardJob(registration, shard), new CleanupJob(parts.space(), cache));
+    }
+
+    public Protocol door() {
+        return door;
+    }
+
+    public List<Job> jobs() {
+        return jobs;
+    }
+
+    @Override
+    public void close() {
+        shard.close();
+    }
+}

@@ -1,0 +1,31 @@
+package apidrive.chunk;
+
+import static apidrive.problem.Problem.CHUNK_BLOCKED;
+import static apidrive.problem.Problem.CHUNK_DAMAGED;
+import static apidrive.problem.Problem.CHUNK_NOT_FOUND;
+import static apidrive.problem.Problem.ID_TAKEN;
+import static apidrive.problem.Problem.NO_FREE_SLOT;
+import static apidrive.problem.Problem.OBJECT_DELETED;
+
+import apidrive.problem.Problem;
+import apidrive.problem.ProblemException;
+import apidrive.wire.ChunkId;
+
+/** Creates exceptions for chunks that were refused. */
+public final class ChunkProblems {
+    private ChunkProblems() {
+    }
+
+    public static ProblemException of(Problem problem, ChunkId id) {
+        return problem.because(switch (problem) {
+            case CHUNK_NOT_FOUND -> "chunk " + id + " is not kept here";
+            case CHUNK_DAMAGED -> "this node's bytes of chunk " + id + " fail their digest; fetch it from another holder, "
+                    + "or store it again to repair it";
+            case ID_TAKEN -> "other bytes are kept under the id " + id;
+            case CHUNK_BLOCKED -> "an administrator blocked chunk " + id;
+            case OBJECT_DELETED -> "the object that chunk " + id + " is stored for was deleted";
+            case NO_FREE_SLOT -> "every slot of this node is taken; see /api/drive/servers for others";
+            default -> "chunk " + id + " was refused";
+        });
+    }
+}

@@ -1,0 +1,102 @@
+package apidrive.chunk;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import apidrive.job.Job;
+import apidrive.wire.ChunkId;
+
+/**
+ * Writes the leases that retrievals renew, many in one transaction, so that no retrieval waits for this. A crash loses
+ * the renewals of the last second; the next retrieval of the chunk renews its lease again.
+ */
+final class LeaseRenewals implements Job {
+    static final Duration INTERVAL = Duration.ofSeconds(1);
+    private static final int BATCH = 1_000;  // small rows a transaction
+    private static final int MOST = 65_536;  // ids held: about 6 MiB of heap
+
+    private final ChunkStore store;
+    private final Lease lease;
+    private final InstantSource clock;
+    private final Map<ChunkId, Boolean> pending = new ConcurrentHashMap<>();
+    private final Set<ChunkId> late = ConcurrentHashMap.newKeySet();
+
+    LeaseRenewals(ChunkStore store, Lease lease, InstantSource clock) {
+        this.store = store;
+        this.lease = lease;
+        this.clock = clock;
+    }
+
+    /**
+     * Notes that a retrieval renews the lease of this chunk. {@code isLate}: other nodes must be told. Returns false if
+     * too many renewals wait, for example while the database does not answer; the next retrieval then tries again.
+     */
+    boolean add(ChunkId id, boolean isLate) {
+        if (pending.size() >= MOST && !pending.containsKey(id)) {
+            return false;
+        }
+        pending.merge(id, isLate, Boolean::logicalOr);
+        return true;
+    }
+
+    /**
+     * Notes that other nodes must be told of these renewals. If there is no room for some, {@code sync} tells them
+     * later.
+     */
+    void addLate(Collection<ChunkId> ids) {
+        if (late.size() < MOST) {
+            late.addAll(ids);
+        }
+    }
+
+    /** Returns at most {@code most} chunks whose renewal other nodes must be told, and forgets them. */
+    List<ChunkId> takeLate(int most) {
+        List<ChunkId> some = late.stream().limit(most).toList();
+        some.forEach(late::remove);
+        return some;
+    }
+
+    /** Forgets a chunk that was deleted. */
+    void forget(ChunkId id) {
+        pending.remove(id);
+        late.remove(id);
+    }
+
+    /** Returns how many leases wait to be written. */
+    int waiting() {
+        return pending.size();
+    }
+
+    @Override
+    public String name() {
+        return "renewal";
+    }
+
+    @Override
+    public String duty() {
+        return "Writes the leases that retrievals renewed";
+    }
+
+    @Override
+    public Duration step(Instant now) {
+        List<ChunkId> batch = pending.keySet().stream().limit(BATCH).toList();
+        if (!batch.isEmpty()) {
+            store.renew(batch, lease.from(now), true);
+            addLate(batch.stream().filter(id -> Boolean.TRUE.equals(pending.remove(id))).toList());
+        }
+        return pending.size() >= BATCH ? Duration.ZERO : INTERVAL;
+    }
+
+    /** Writes all waiting leases, before the node stops. */
+    void flush() {
+        while (!pending.isEmpty()) {
+            step(clock.instant());
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package apidrive.chunk;
+
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+import apidrive.wire.ChunkId;
+
+/** The chunks of this node, for the jobs that repair copies. Thread-safe. */
+public interface LocalChunks {
+    /**
+     * Stores several chunks; returns one future for each, in order. It completes after the commit was flushed, and
+     * fails with BUSY or a failure of the database. A blocked chunk is refused as CHUNK_BLOCKED.
+     */
+    List<CompletableFuture<PutResult>> keep(List<Put> puts);
+
+    /** Stores one chunk. */
+    default CompletableFuture<PutResult> keep(Put put) {
+        return keep(List.of(put)).get(0);
+    }
+
+    /**
+     * Returns those of at most {@link ChunkStore#MAX_GET} chunks that are kept, after verifying their bytes. Renews no
+     * leases.
+     */
+    Map<ChunkId, GetResult> copies(Collection<ChunkId> ids);
+
+    /**
+     * Notes that retrievals renewed the leases of these chunks shortly before their end, so that other nodes must be
+     * told.
+     */
+    void renewedLate(Collection<ChunkId> ids);
+
+    /** Returns at most {@code most} chunks whose late renewal other nodes must be told, and forgets them. */
+    List<ChunkId> takeRenewedLate(int most);
+
+    /** Extends leases like {@link Inventory#merge}. */
+    void merge(Collection<InventoryEntry> leases);
+
+    /** Deletes copies like {@link Inventory#release}. */
+    int release(Collection<InventoryEntry> copies);
+
+    /** Returns the time by which leases end. */
+    Instant now();
+
+    /** Returns the list of blocked chunks. */
+    BlockList blocks();
+
+    /** Returns the inventory, for reading. To change chunks, use the methods above. */
+    Inventory inventory();
+}

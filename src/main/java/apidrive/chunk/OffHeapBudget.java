@@ -1,0 +1,40 @@
+package apidrive.chunk;
+
+import java.lang.ref.Cleaner;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Allocates memory outside of the heap, up to a limit. Memory counts until the garbage collector frees it: if it were
+ * freed earlier, it could be overwritten while the system sends it. Thread-safe.
+ */
+final class OffHeapBudget {
+    private static final Cleaner FREED = Cleaner.create();
+    private static final long NONE_LEFT = Long.MAX_VALUE / 2;
+
+    private final AtomicLong taken = new AtomicLong();
+    private final long most;
+
+    /** {@code most} is the limit in bytes. */
+    OffHeapBudget(long most) {
+        this.most = most;
+    }
+
+    /** Returns a buffer, which is freed when nothing refers to it any more; empty if the limit is reached. */
+    Optional<ByteBuffer> take(int bytes) {
+        AtomicLong count = taken;
+        if (count.addAndGet(bytes) > most) {
+            count.addAndGet(-bytes);
+            return Optional.empty();
+        }
+        try {
+            ByteBuffer buffer = ByteBuffer.allocateDirect(bytes);
+            FREED.register(buffer, () -> count.addAndGet(-bytes));
+            return Optional.of(buffer);
+        } catch (OutOfMemoryError e) {
+            count.set(NONE_LEFT);  // -XX:MaxDirectMemorySize is lower, and Java collects garbage before each refusal
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package apidrive.chunk;
+
+import java.nio.ByteBuffer;
+import java.util.Optional;
+
+import apidrive.wire.Chunk;
+import apidrive.wire.Document;
+import apidrive.wire.Format;
+
+/**
+ * The BSON answer to a retrieve request, with the bytes of the chunk, in memory outside of the heap: the system can
+ * send it without copying it first. Immutable.
+ */
+public final class OffHeapResponse {
+    private static final int AROUND_DATA = Format.BSON.encode(document(new byte[0])).limit();
+    private static final int BEHIND_DATA = 1;  // last byte of the document
+
+    private final ByteBuffer bson;
+    private final int size;
+
+    private OffHeapResponse(ByteBuffer bson, int size) {
+        this.bson = bson;
+        this.size = size;
+    }
+
+    /** Creates the document of the answer: {@code Id} is null, and the data is the last member. */
+    public static Document document(byte[] data) {
+        return new Document().with("Id", null).with("Data", data);
+    }
+
+    /** Creates the answer for a chunk in memory from {@code room}; empty if there is too little. */
+    static Optional<OffHeapResponse> of(Chunk chunk, OffHeapBudget room) {
+        return room.take(AROUND_DATA + chunk.size()).map(taken -> new OffHeapResponse(
+                taken.put(Format.BSON.encode(document(chunk.data()))).flip().asReadOnlyBuffer(), chunk.size()));
+    }
+
+    /** Returns the whole document. */
+    public ByteBuffer bson() {
+        return bson.duplicate();
+    }
+
+    /** Returns only the bytes of the chunk. */
+    public ByteBuffer bytes() {
+        return bson.slice(bson.limit() - BEHIND_DATA - size, size);
+    }
+}

@@ -1,0 +1,48 @@
+package apidrive.directory;
+
+import static apidrive.problem.Problem.FILE_NOT_FOUND;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+
+import apidrive.directory.PathLookup.Found;
+import apidrive.sql.Sql;
+
+/** Reads a file, and checks that the caller may. The calling method owns the transaction. */
+final class FileLookup {
+    private static final String CURRENT = """
+            SELECT %s
+              FROM apidrive.entry JOIN apidrive.version USING (space, entry, version)
+                                  JOIN apidrive.content USING (space, content)
+             WHERE space = ? AND entry = ?""".formatted(FileRows.COLUMNS);
+
+    private FileLookup() {
+    }
+
+    /** Finds a file or folder that the caller may read. Throws FILE_NOT_FOUND and FORBIDDEN. */
+    static Found requireRead(Connection connection, FilePath path, Caller caller) throws SQLException {
+        Found found = PathLookup.require(connection, path, caller);
+        found.require(Right.READ);
+        return found;
+    }
+
+    /** Returns the current version of a file. Throws FILE_NOT_FOUND if the file has just been deleted. */
+    static FileRows.Stored current(Connection connection, Found file) throws SQLException {
+        return Sql.first(connection, CURRENT, row -> FileRows.version(row, 1, file.path().name()), file.space(),
+                file.last())
+                .orElseThrow(() -> PathLookup.notFound(file.path()));
+    }
+
+    /**
+     * Returns a version of a file; the current one if {@code number} is empty. Throws FILE_NOT_FOUND if the file does
+     * not have this version.
+     */
+    static FileRows.Stored version(Connection connection, Found file, Optional<Integer> number) throws SQLException {
+        if (number.isEmpty()) {
+            return current(connection, file);
+        }
+        return FileRows.find(connection, file.space(), file.last(), number.get(), file.path().name())
+                .orElseThrow(() -> FILE_NOT_FOUND.because("'" + file.path() + "' has no version " + number.get()));
+    }
+}

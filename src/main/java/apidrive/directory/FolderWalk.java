@@ -1,0 +1,108 @@
+package apidrive.directory;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+import apidrive.sql.Instants;
+import apidrive.sql.Sql;
+
+/** Reads the entries of one page of a listing, and if it is recursive also those in subfolders. */
+final class FolderWalk {
+    /**
+     * LATERAL with its own LIMIT makes PostgreSQL look up each version by index, even if its statistics are old.
+     */
+    private static final String CHILDREN = """
+            SELECT page.entry, page.key, page.modified_at, current.*
+              FROM (SELECT * FROM apidrive.entry
+                     WHERE space = ? AND parent = ? AND key > ? AND key >= ? AND key < ? ORDER BY key LIMIT ?) AS page
+              LEFT JOIN LATERAL (
+                   SELECT %s FROM apidrive.version JOIN apidrive.content USING (space, content)
+                    WHERE version.space = page.space AND version.entry = page.entry AND version.version = page.version
+                    LIMIT 1) AS current ON true
+             ORDER BY page.key""".formatted(FileRows.COLUMNS);
+
+    private record Child(long entry, String key, Entry listed) {
+    }
+
+    private final Connection connection;
+    private final int space;
+    private final int limit;
+    private final boolean isRecursive;
+    private final List<Entry> entries = new ArrayList<>();
+    private String last = "";
+
+    FolderWalk(Connection connection, int space, int limit, boolean isRecursive) {
+        this.connection = connection;
+        this.space = space;
+        this.limit = limit;
+        this.isRecursive = isRecursive;
+    }
+
+    Listing.Page page() {
+        boolean isFull = entries.size() > limit;
+        return new Listing.Page(isFull ? entries.subList(0, limit) : entries, isFull ? Optional.of(last)
+                : Optional.empty());
+    }
+
+    /**
+     * Reads a folder until it ends, or until there is one entry more than the limit: then another page follows.
+     *
+     * @param above  path of the folder, relative to the folder that is listed
+     * @param prefix reads only keys in this folder that begin with it
+     * @param after  path of the last entry on the previous page, relative to this folder; empty to read from the start
+     */
+    void read(long folder, String above, String prefix, List<String> after) throws SQLException {
+        String key = after.isEmpty() ? "" : after.get(0);
+        if (isRecursive && key.endsWith("/") && key.startsWith(prefix)) {
+            Optional<Long> subfolder = EntryRows.find(connection, space, folder, key);
+            if (subfolder.isPresent()) {
+                read(subfolder.get(), above + key, "", after.subList(1, after.size()));
+            }
+        }
+        while (entries.size() <= limit) {
+            int wanted = limit + 1 - entries.size();
+            List<Child> children = children(folder, above, prefix, key, wanted);
+            for (Child child : children) {
+                if (entries.size() > limit) {
+                    return;
+                }
+                add(child, above);
+                if (isRecursive && child.listed().isFolder()) {
+                    read(child.entry(), above + child.key(), "", List.of());
+                }
+            }
+            if (children.size() < wanted) {
+                return;
+            }
+            key = children.get(wanted - 1).key();
+        }
+    }
+
+    private void add(Child child, String above) {
+        if (entries.size() < limit) {
+            last = above + child.key();
+        }
+        entries.add(child.listed());
+    }
+
+    private List<Child> children(long folder, String above, String prefix, String after,
+            int limit) throws SQLException {
+        return Sql.rows(connection, CHILDREN, row -> {
+            String key = row.getString(2);
+            boolean isFolder = key.endsWith("/");
+            String name = isFolder ? key.substring(0, key.length() - 1) : key;
+            return new Child(row.getLong(1), key, new Entry(above + name, Instants.instant(row, 3),
+                    isFolder ? Optional.empty() : Optional.of(FileRows.version(row, 4, name).version())));
+        }, space, folder, after, prefix, upperBound(prefix), limit);
+    }
+
+    /**
+     * The upper bound of all keys that begin with {@code prefix}. No name contains U+10FFFF, the highest character.
+     */
+    private static String upperBound(String prefix) {
+        return prefix + Character.toString(Character.MAX_CODE_POINT);
+    }
+}

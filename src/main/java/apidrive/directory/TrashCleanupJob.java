@@ -1,0 +1,99 @@
+package apidrive.directory;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+import apidrive.job.Job;
+import apidrive.sql.Database;
+import apidrive.sql.Sql;
+
+/**
+ * Deletes what has been in the trash for 30 days, and folders that a client deleted with everything in them. One step
+ * deletes at most 1,000 files. Once an hour it also deletes old rows from the log of changes.
+ */
+public final class TrashCleanupJob implements Job {
+    private static final int BATCH = 1_000;
+    private static final Duration IDLE = Duration.ofSeconds(1);  // until the next search for deleted folders
+    private static final Duration PAUSE = Duration.ofMillis(5);  // between batches, so that clients do not wait
+    private static final Duration LOG_INTERVAL = Duration.ofHours(1);
+
+    private static final String DUE = """
+            SELECT space, name, entry FROM apidrive.trash JOIN apidrive.space USING (space)
+             WHERE ends_at <= ? ORDER BY ends_at LIMIT 1 FOR UPDATE OF trash SKIP LOCKED""";
+    private static final String CHILDREN = """
+            SELECT entry, version IS NULL FROM apidrive.entry WHERE space = ? AND parent = ? LIMIT ?""";
+
+    private record Due(int space, String name, long entry) {
+    }
+
+    private record Child(long entry, boolean isFolder) {
+    }
+
+    private final Database database;
+    private final Duration restoreWindow;
+    private Instant logCleanedAt = Instant.MIN;
+
+    /** {@code restoreWindow} is that of {@link Directory}. */
+    public TrashCleanupJob(Database database, Duration restoreWindow) {
+        this.database = database;
+        this.restoreWindow = restoreWindow;
+    }
+
+    @Override
+    public String name() {
+        return "trash";
+    }
+
+    @Override
+    public String duty() {
+        return "Deletes files and folders that have been in the trash for 30 days";
+    }
+
+    @Override
+    public Duration step(Instant now) {
+        if (!now.isBefore(logCleanedAt.plus(LOG_INTERVAL))) {
+            database.inTransaction(connection -> {
+                ChangeTable.deleteOld(connection, now);
+                return null;
+            });
+            logCleanedAt = now;
+        }
+        return database.inTransactionByIndex(connection -> deleteBatch(connection, now)) ? PAUSE : IDLE;
+    }
+
+    /** Returns false if nothing is due. */
+    private boolean deleteBatch(Connection connection, Instant now) throws SQLException {
+        Optional<Due> due = Sql.first(connection, DUE,
+                row -> new Due(row.getInt(1), row.getString(2), row.getLong(3)), now);
+        if (due.isPresent() && Spaces.tryLock(connection, due.get().name())) {  // waiting could deadlock with a restore
+            long freed = deleteBatch(connection, due.get().space(), due.get().entry(), now.plus(restoreWindow));
+            Spaces.addUsed(connection, due.get().name(), -freed);
+        }
+        return due.isPresent();
+    }
+
+    /** Deletes files in the first folder that has no subfolders, and the folder once it is empty; returns the bytes. */
+    private static long deleteBatch(Connection connection, int space, long top, Instant releaseAt) throws SQLException {
+        long entry = top;
+        while (true) {
+            List<Child> children = Sql.rows(connection, CHILDREN, row -> new Child(row.getLong(1), row.getBoolean(2)),
+                    space, entry, BATCH);
+            Optional<Child> folder = children.stream().filter(Child::isFolder).findFirst();
+            if (folder.isEmpty()) {
+                List<Long> deleted = new ArrayList<>(children.stream().map(Child::entry).toList());
+                if (children.size() < BATCH) {
+                    deleted.add(entry);
+                }
+                long freed = FileRows.deleteAll(connection, space, deleted, releaseAt);
+                EntryRows.delete(connection, space, deleted);
+                return freed;
+            }
+            entry = folder.get().entry();
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package apidrive.directory;
+
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.manifest.StoredObject;
+
+/**
+ * A version that is to be written.
+ *
+ * @param content   the pin that all chunks of the object have already
+ * @param object    the root of the stored bytes, and the size and hashes of the plain bytes
+ * @param encrypted empty in a public space
+ */
+public record VersionDraft(UUID content, StoredObject object, Optional<PrivateContent> encrypted,
+        Map<String, String> metadata) {
+    static VersionDraft of(FileRows.Stored stored) {
+        FileVersion version = stored.version();
+        return new VersionDraft(stored.content(), version.object(), version.encrypted(), version.metadata());
+    }
+
+    FileVersion version(int number, Instant now) {
+        return new FileVersion(number, object, encrypted, metadata, now);
+    }
+}

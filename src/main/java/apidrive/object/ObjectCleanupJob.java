@@ -1,0 +1,36 @@
+package apidrive.object;
+
+import java.time.Duration;
+import java.time.Instant;
+
+import apidrive.job.Job;
+
+/** Deletes uploads that have expired, and objects whose lifetime has ended, with their chunks. */
+public final class ObjectCleanupJob implements Job {
+    private static final int BATCH = 200;  // rows a transaction
+    private static final Duration INTERVAL = Duration.ofMinutes(1);
+
+    private final Uploads uploads;
+    private final ObjectPins objects;
+
+    public ObjectCleanupJob(Uploads uploads, ObjectPins objects) {
+        this.uploads = uploads;
+        this.objects = objects;
+    }
+
+    @Override
+    public String name() {
+        return "objects";
+    }
+
+    @Override
+    public String duty() {
+        return "Deletes uploads that have expired, and objects whose lifetime has ended";
+    }
+
+    @Override
+    public Duration step(Instant now) {
+        boolean isMore = uploads.deleteExpired(now, BATCH) == BATCH | objects.deleteDue(now, BATCH) == BATCH;
+        return isMore ? Duration.ZERO : INTERVAL;
+    }
+}

@@ -1,0 +1,123 @@
+package apidrive.object;
+
+import static apidrive.problem.Problem.MALFORMED;
+
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletionException;
+
+import apidrive.job.Job;
+import apidrive.peer.PeerClient;
+import apidrive.peer.PeerFailure;
+import apidrive.peer.PeerRoute;
+import apidrive.problem.ProblemException;
+import apidrive.repair.ClusterView;
+import apidrive.wire.ChunkId;
+import apidrive.wire.Digest;
+import apidrive.wire.Document;
+import apidrive.wire.Format;
+import apidrive.wire.NodeId;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * While this node is drained, moves the objects that clients stored through it to other nodes. Otherwise nobody could
+ * delete them after this node has left.
+ */
+public final class ObjectHandoffJob implements Job, PeerRoute {
+    private static final Logger LOG = LoggerFactory.getLogger(ObjectHandoffJob.class);
+    private static final Duration IDLE = Duration.ofSeconds(10);
+    private static final Duration LIMIT = Duration.ofMinutes(10);  // to pin all chunks of a large object
+    private static final int BATCH = 20;
+    private static final UUID FIRST = new UUID(0, 0);
+    private static final int MOST_BYTES = 1_024;
+
+    private final ObjectPins pins;
+    private final ObjectReader reader;
+    private final ObjectPinner claim;
+    private final ClusterView network;
+    private final PeerClient client;
+    private UUID after = FIRST;
+
+    public ObjectHandoffJob(ObjectPins pins, ObjectReader reader, ObjectPinner claim, ClusterView network, PeerClient client) {
+        this.pins = pins;
+        this.reader = reader;
+        this.claim = claim;
+        this.network = network;
+        this.client = client;
+    }
+
+    @Override
+    public String name() {
+        return "object-handover";
+    }
+
+    @Override
+    public String duty() {
+        return "While this server is drained, moves the objects that clients stored through it to other servers";
+    }
+
+    @Override
+    public Duration step(Instant now) {
+        List<ObjectPins.Owned> some = network.isDraining() ? pins.owned(after, BATCH) : List.of();
+        if (some.isEmpty()) {
+            after = FIRST;
+            return IDLE;
+        }
+        for (ObjectPins.Owned object : some) {
+            if (isTaken(object, now)) {
+                pins.delete(object.pin());
+            }
+        }
+        after = some.get(some.size() - 1).pin();
+        return Duration.ZERO;
+    }
+
+    /** Whether another node keeps the object now. A blocked or damaged one stays until it is usable or deleted. */
+    private boolean isTaken(ObjectPins.Owned object, Instant now) {
+        Optional<NodeId> node = network.placement().ranking(network.placement().part(object.root())).stream()
+                .filter(one -> !one.equals(network.self()) && network.isReachable(one)).findFirst();
+        if (node.isEmpty()) {
+            return false;
+        }
+        Document body = new Document().with("Root", object.root()).with("Uploader", object.proof())
+                .with("Seconds",
+                        object.endsAt().map(end -> Math.max(1, Duration.between(now, end).toSeconds())).orElse(null));
+        try {
+            client.call(node.get(), network.url(node.get()).orElseThrow(), path(),
+                    List.of(ByteBuffer.wrap(Format.BSON.write(body))), LIMIT,
+                    MOST_BYTES);
+            return true;
+        } catch (ProblemException | PeerFailure | CompletionException e) {
+            LOG.info("object not moved yet from this drained node root={} cause={}", object.root(), e.getMessage());
+            return false;
+        }
+    }
+
+    @Override
+    public String path() {
+        return "/api/peer/keep-object";
+    }
+
+    @Override
+    public int mostBytes() {
+        return MOST_BYTES;
+    }
+
+    /** Takes over an object from a node that is drained. */
+    @Override
+    public List<ByteBuffer> handle(NodeId sender, byte[] body) {
+        Document asked = Format.BSON.readDocument(body);
+        ChunkId root = asked.id("Root").orElseThrow(() -> MALFORMED.because("Root is missing"));
+        Optional<Duration> lifetime = asked.number("Seconds").stream().mapToObj(Duration::ofSeconds).findFirst();
+        String proof = asked.text("Uploader").flatMap(Digest::parse).map(Digest::toString)
+                .orElseThrow(() -> MALFORMED.because("Uploader is missing"));
+        OpenObject object = reader.open(root);
+        claim.claim(object, object.object().label(), pins.keeper(lifetime, same -> proof));
+        return List.of(ByteBuffer.wrap(Format.BSON.write(new Document())));
+    }
+}

@@ -1,0 +1,59 @@
+package apidrive.object;
+
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+
+import apidrive.manifest.ObjectDigests;
+
+/** Computes the SHA-1, SHA-256 and SHA-512 of an object in one pass. */
+final class ObjectHasher {
+    private final MessageDigest sha1;
+    private final MessageDigest sha256;
+    private final MessageDigest sha512;
+    private long bytes;
+
+    ObjectHasher() {
+        this(made("SHA-1"), made("SHA-256"), made("SHA-512"), 0);
+    }
+
+    private ObjectHasher(MessageDigest sha1, MessageDigest sha256, MessageDigest sha512, long bytes) {
+        this.sha1 = sha1;
+        this.sha256 = sha256;
+        this.sha512 = sha512;
+        this.bytes = bytes;
+    }
+
+    void update(byte[] data) {
+        sha1.update(data);
+        sha256.update(data);
+        sha512.update(data);
+        bytes += data.length;
+    }
+
+    /** Returns the number of bytes so far. */
+    long bytes() {
+        return bytes;
+    }
+
+    /** Returns an independent copy of the current state. */
+    ObjectHasher copy() {
+        try {
+            return new ObjectHasher((MessageDigest) sha1.clone(), (MessageDigest) sha256.clone(), (MessageDigest) sha512.clone(), bytes);
+        } catch (CloneNotSupportedException e) {
+            throw new IllegalStateException("Java cannot copy its digests", e);
+        }
+    }
+
+    /** Returns the digests of all bytes. The object cannot be used afterwards. */
+    ObjectDigests digests() {
+        return ObjectDigests.of(sha1.digest(), sha256.digest(), sha512.digest());
+    }
+
+    static MessageDigest made(String algorithm) {
+        try {
+            return MessageDigest.getInstance(algorithm);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("Java lacks " + algorithm, e);
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package apidrive.object;
+
+import static apidrive.problem.Problem.BUSY;
+
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+
+/**
+ * Limits how many transfers run at the same time, because each needs a thread until its client has finished.
+ * Thread-safe.
+ */
+public final class TransferLimit {
+    private static final Duration RETRY = Duration.ofSeconds(5);
+
+    private final String what;
+    private final int most;
+    private final Semaphore free;
+
+    /** Allows {@code most} transfers; {@code what} names them in errors, in the plural. */
+    public TransferLimit(String what, int most) {
+        this.what = what;
+        this.most = most;
+        this.free = new Semaphore(most);
+    }
+
+    /** The place of one transfer. */
+    public final class Place implements AutoCloseable {
+        private boolean isTaken = true;
+
+        private Place() {
+        }
+
+        /** Ends the transfer; does nothing the second time. */
+        @Override
+        public synchronized void close() {
+            if (isTaken) {
+                isTaken = false;
+                free.release();
+            }
+        }
+    }
+
+    /** Begins a transfer. Throws BUSY if there are as many as allowed. */
+    public Place take() {
+        if (!free.tryAcquire()) {
+            throw BUSY.because("this node serves at most " + most + " " + what + " at the same time", RETRY);
+        }
+        return new Place();
+    }
+
+    /** Returns how many transfers run now. */
+    public int taken() {
+        return most - free.availablePermits();
+    }
+}
