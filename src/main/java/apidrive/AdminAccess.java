@@ -1,6 +1,6 @@
 package apidrive;
 
-import apidrive.admin.AdminLink;
+import apidrive.admin.auth.AdminLink;
 import apidrive.config.NodeConfig;
 import apidrive.sql.Database;
 import apidrive.sql.DatabaseClock;

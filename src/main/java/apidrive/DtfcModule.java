@@ -3,22 +3,22 @@ package apidrive;
 import java.util.function.BooleanSupplier;
 
 import apidrive.access.ClientAddresses;
+import apidrive.api.dtfc.CopyRules;
+import apidrive.api.dtfc.DownloadHandler;
+import apidrive.api.dtfc.DtfcFiles;
+import apidrive.api.dtfc.DtfcProtocol;
+import apidrive.api.dtfc.MethodSwitches;
+import apidrive.api.dtfc.PeerFetch;
+import apidrive.api.dtfc.PeerList;
+import apidrive.api.dtfc.PeerReader;
+import apidrive.api.dtfc.Tombstones;
+import apidrive.api.dtfc.UploadHandler;
+import apidrive.api.http.StoreRateLimit;
+import apidrive.api.route.Protocol;
 import apidrive.config.NodeConfig;
-import apidrive.door.api.StoreRateLimit;
-import apidrive.door.dtfc.CopyRules;
-import apidrive.door.dtfc.DownloadHandler;
-import apidrive.door.dtfc.DtfcFiles;
-import apidrive.door.dtfc.DtfcProtocol;
-import apidrive.door.dtfc.MethodSwitches;
-import apidrive.door.dtfc.PeerFetch;
-import apidrive.door.dtfc.PeerList;
-import apidrive.door.dtfc.PeerReader;
-import apidrive.door.dtfc.Tombstones;
-import apidrive.door.dtfc.UploadHandler;
-import apidrive.door.route.Protocol;
-import apidrive.object.LocalObjects;
-import apidrive.peer.PeerAddress;
-import apidrive.repair.ReplicatedChunks;
+import apidrive.object.read.LocalObjects;
+import apidrive.peer.transport.PeerAddress;
+import apidrive.replication.ReplicatedChunks;
 import apidrive.sql.Database;
 
 /** The part of a node that serves clients of dtfc. */

@@ -7,9 +7,9 @@ import java.util.stream.Stream;
 import apidrive.api.hifadhi.Capacity;
 import apidrive.chunk.ChunkService;
 import apidrive.chunk.Slots;
-import apidrive.peer.LoadReport;
-import apidrive.peer.MemberTable;
 import apidrive.peer.Membership;
+import apidrive.peer.member.LoadReport;
+import apidrive.peer.member.MemberTable;
 import apidrive.wire.Chunk;
 import apidrive.wire.NodeId;
 

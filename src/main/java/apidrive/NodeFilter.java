@@ -10,11 +10,11 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
-import apidrive.door.api.ApiServlet;
-import apidrive.door.api.ContentNegotiation;
-import apidrive.door.api.ProblemAnswers;
-import apidrive.door.api.RequestPath;
-import apidrive.door.web.PageFilter;
+import apidrive.api.http.ApiServlet;
+import apidrive.api.http.ContentNegotiation;
+import apidrive.api.http.ProblemAnswers;
+import apidrive.api.http.RequestPath;
+import apidrive.api.web.PageFilter;
 import apidrive.wire.Format;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-import apidrive.repair.ReplicationStatus;
-import apidrive.repair.SyncJob;
+import apidrive.replication.repair.SyncJob;
+import apidrive.replication.status.ReplicationStatus;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;

@@ -16,10 +16,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 import apidrive.admin.AdminCaller;
+import apidrive.api.object.Web;
 import apidrive.config.JoinToken;
 import apidrive.config.NodeConfig;
 import apidrive.config.Settings;
-import apidrive.door.object.Web;
 import apidrive.launch.WarProcess;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;

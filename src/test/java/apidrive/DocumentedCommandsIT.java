@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 
 import apidrive.admin.AdminCaller;
 import apidrive.api.account.Person;
-import apidrive.door.object.Web;
+import apidrive.api.object.Web;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 import org.awaitility.Awaitility;

@@ -8,11 +8,10 @@ import java.sql.Statement;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
+import apidrive.api.object.Web;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-
-import apidrive.door.object.Web;
 
 /** What a node logs when its database fails. */
 @Timeout(60)

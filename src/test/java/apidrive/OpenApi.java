@@ -128,7 +128,7 @@ public final class OpenApi {
     }
 
     private static JsonNode read() {
-        try (InputStream document = OpenApi.class.getResourceAsStream("/apidrive/door/api/openapi.json")) {
+        try (InputStream document = OpenApi.class.getResourceAsStream("/apidrive/api/drive/openapi.json")) {
             return tree(document.readAllBytes());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -23,18 +23,19 @@ class PackagesTest {
             .layer("launch").definedBy("apidrive.launch..")
             .layer("node").definedBy("apidrive")
             .layer("admin").definedBy("apidrive.admin..")
-            .layer("door").definedBy("apidrive.door..")
             .layer("api").definedBy("apidrive.api..")
             .layer("drive").definedBy("apidrive.drive..")
             .layer("directory").definedBy("apidrive.directory..")
             .layer("object").definedBy("apidrive.object..")
-            .layer("repair").definedBy("apidrive.repair..")
+            .layer("replication").definedBy("apidrive.replication..")
             .layer("peer").definedBy("apidrive.peer..")
             .layer("chunk").definedBy("apidrive.chunk..")
             .layer("access").definedBy("apidrive.access..")
             .layer("client").definedBy("apidrive.client..")
             .layer("manifest").definedBy("apidrive.manifest..")
             .layer("placement").definedBy("apidrive.placement..")
+            .layer("batch").definedBy("apidrive.batch..")
+            .layer("fsck").definedBy("apidrive.fsck..")
             .layer("wire").definedBy("apidrive.wire..")
             .layer("problem").definedBy("apidrive.problem..")
             .layer("job").definedBy("apidrive.job..")
@@ -43,23 +44,22 @@ class PackagesTest {
             .whereLayer("launch").mayNotBeAccessedByAnyLayer()
             .whereLayer("node").mayOnlyBeAccessedByLayers("launch")
             .whereLayer("admin").mayOnlyBeAccessedByLayers("node")
-            .whereLayer("api").mayOnlyBeAccessedByLayers("node", "admin", "door")
-            .whereLayer("door").mayOnlyBeAccessedByLayers("node", "admin", "api")
-            .whereLayer("drive").mayOnlyBeAccessedByLayers("node", "api", "door")
-            .whereLayer("directory").mayOnlyBeAccessedByLayers("node", "admin", "api", "door", "drive")
-            .whereLayer("object").mayOnlyBeAccessedByLayers("node", "admin", "api", "door", "drive", "directory")
-            .whereLayer("repair")
-            .mayOnlyBeAccessedByLayers("node", "admin", "api", "door", "drive", "directory", "object")
-            .whereLayer("peer").mayOnlyBeAccessedByLayers("node", "admin", "door", "directory", "object", "repair")
-            .whereLayer("chunk").mayOnlyBeAccessedByLayers("node", "admin", "door", "directory", "object", "repair")
-            .whereLayer("access").mayOnlyBeAccessedByLayers("node", "admin", "api", "door", "directory", "chunk")
+            .whereLayer("api").mayOnlyBeAccessedByLayers("node", "admin")
+            .whereLayer("drive").mayOnlyBeAccessedByLayers("node", "api")
+            .whereLayer("directory").mayOnlyBeAccessedByLayers("node", "admin", "api", "drive")
+            .whereLayer("object").mayOnlyBeAccessedByLayers("node", "admin", "api", "drive", "directory")
+            .whereLayer("replication")
+            .mayOnlyBeAccessedByLayers("node", "admin", "api", "drive", "directory", "object")
+            .whereLayer("peer").mayOnlyBeAccessedByLayers("node", "admin", "api", "directory", "object", "replication")
+            .whereLayer("chunk").mayOnlyBeAccessedByLayers("node", "admin", "api", "directory", "object", "replication")
+            .whereLayer("access").mayOnlyBeAccessedByLayers("node", "admin", "api", "directory", "chunk")
             .whereLayer("client").mayOnlyBeAccessedByLayers("launch")
-            .whereLayer("manifest").mayOnlyBeAccessedByLayers("admin", "api", "client", "door", "drive", "directory", "object",
-                    "repair", "chunk")
+            .whereLayer("manifest").mayOnlyBeAccessedByLayers("admin", "api", "client", "drive", "directory", "object",
+                    "replication", "chunk")
             .whereLayer("placement")
-            .mayOnlyBeAccessedByLayers("node", "admin", "door", "object", "repair", "peer", "client")
-            .whereLayer("wire").mayOnlyBeAccessedByLayers("node", "admin", "api", "door", "drive", "directory",
-                    "object", "repair", "peer", "chunk", "access", "client", "manifest", "placement");
+            .mayOnlyBeAccessedByLayers("node", "admin", "api", "object", "replication", "peer", "client")
+            .whereLayer("wire").mayOnlyBeAccessedByLayers("node", "admin", "api", "drive", "directory",
+                    "object", "replication", "peer", "chunk", "access", "client", "manifest", "placement");
 
     @ArchTest
     static final ArchRule THE_LOWEST_IMPORT_NONE_OF_OURS = noClasses()
@@ -77,8 +77,8 @@ class PackagesTest {
     @ArchTest
     static final ArchRule THE_LAUNCHER_IMPORTS_LITTLE_OF_A_NODE = noClasses()
             .that().resideInAPackage("apidrive.launch..")
-            .should().dependOnClassesThat(resideInAnyPackage("apidrive", "apidrive.admin..", "apidrive.door..",
-                    "apidrive.repair..", "apidrive.peer..", "apidrive.chunk..", "apidrive.access..", "apidrive.sql..")
+            .should().dependOnClassesThat(resideInAnyPackage("apidrive", "apidrive.admin..", "apidrive.api..",
+                    "apidrive.replication..", "apidrive.peer..", "apidrive.chunk..", "apidrive.access..", "apidrive.sql..")
                     .and(not(type(AdminAccess.class))).and(not(type(EmbeddedDatabase.class)))
                     .and(not(type(Tenant.class)))
                     .and(not(type(DirectoryRestore.class))));

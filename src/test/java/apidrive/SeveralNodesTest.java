@@ -13,11 +13,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
+import apidrive.api.object.Web;
+import apidrive.wire.Chunk;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-
-import apidrive.door.object.Web;
-import apidrive.wire.Chunk;
 
 /** Several WARs on one database are one node. */
 class SeveralNodesTest {

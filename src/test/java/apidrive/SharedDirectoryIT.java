@@ -20,11 +20,11 @@ import java.util.concurrent.Executors;
 
 import apidrive.api.account.Person;
 import apidrive.api.auth.Forwarded;
+import apidrive.api.object.Web;
 import apidrive.config.JoinToken;
 import apidrive.config.NodeConfig;
 import apidrive.config.PublicAccess;
 import apidrive.directory.account.Identity;
-import apidrive.door.object.Web;
 import apidrive.wire.Chunk;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;

@@ -16,20 +16,17 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-
 import javax.sql.DataSource;
 
-import org.postgresql.ds.PGSimpleDataSource;
-
-import com.zaxxer.hikari.HikariConfig;
-import com.zaxxer.hikari.HikariDataSource;
-
 import apidrive.chunk.Lease;
-import apidrive.chunk.PostgresChunkStore;
+import apidrive.chunk.postgres.PostgresChunkStore;
 import apidrive.sql.Database;
 import apidrive.sql.Schema;
 import apidrive.wire.ChunkId;
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /**
  * A real PostgreSQL for the tests of this JVM: each asks for a database of its own, migrated, with an owner and a runner

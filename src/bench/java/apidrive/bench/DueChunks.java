@@ -5,11 +5,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 
-import com.zaxxer.hikari.HikariDataSource;
-
 import apidrive.chunk.Lease;
-import apidrive.chunk.PostgresChunkStore;
+import apidrive.chunk.postgres.PostgresChunkStore;
 import apidrive.sql.Database;
+import com.zaxxer.hikari.HikariDataSource;
 
 /** Many chunks of one database whose leases run out at once, and a plain table with the same bytes. */
 final class DueChunks implements AutoCloseable {

@@ -11,15 +11,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-import com.zaxxer.hikari.HikariDataSource;
-
 import apidrive.chunk.Lease;
-import apidrive.chunk.PostgresChunkStore;
-import apidrive.chunk.PostgresInventory;
 import apidrive.chunk.Put;
+import apidrive.chunk.postgres.PostgresChunkStore;
+import apidrive.chunk.postgres.PostgresInventory;
 import apidrive.sql.Database;
 import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
+import com.zaxxer.hikari.HikariDataSource;
 
 /** What it costs a node to keep objects: the WAL of a month, in which the scrub reads all bytes once, and the disk space of pins. */
 final class KeptObjects implements Section {

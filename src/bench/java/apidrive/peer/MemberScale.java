@@ -7,13 +7,21 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
+import apidrive.peer.exchange.MemberExchange;
+import apidrive.peer.member.Announcement;
+import apidrive.peer.member.LoadReport;
+import apidrive.peer.member.MemberTable;
+import apidrive.peer.member.ObservedState;
+import apidrive.peer.member.RejectionCounts;
+import apidrive.peer.swim.Swim;
+import apidrive.peer.swim.SwimSettings;
 import apidrive.wire.NodeId;
 
 /**
  * What a list of many members costs: heap, look-up, and the transfer by which a node joins. Run with the number of
  * members, 1,000,000 by default, and 2 GiB of heap.
  */
-final class MemberScale {
+public final class MemberScale {
     private static final int LOOKUPS = 1_000_000;
     private static final int SIGNATURES = 500;
 
@@ -36,7 +44,7 @@ final class MemberScale {
     }
 
     /** Fills the table with members of a census and returns a thousandth of their ids. */
-    static List<NodeId> fill(MemberTable table, int members, long seed) {
+    public static List<NodeId> fill(MemberTable table, int members, long seed) {
         Census census = new Census(seed);
         List<NodeId> some = new ArrayList<>();
         for (int i = 0; i < members; i++) {
@@ -51,7 +59,7 @@ final class MemberScale {
     }
 
     /** Bytes that travel while a new node joins through one that knows all of the table, both ways, without HTTP. */
-    static long transfer(MemberTable full) {
+    public static long transfer(MemberTable full) {
         SimNetwork network = new SimNetwork(1, SwimSettings.DEFAULT);
         MemberExchange told = exchange(network, full, 0);
         MemberTable empty = new MemberTable(Duration.ofMinutes(10), Duration.ofDays(7));
@@ -69,7 +77,7 @@ final class MemberScale {
     }
 
     /** Bytes in use once the garbage is gone. */
-    static long heap() {
+    public static long heap() {
         for (int i = 0; i < 3; i++) {
             System.gc();
         }
@@ -94,7 +102,7 @@ final class MemberScale {
         return nanos / 1e3 / LOOKUPS;
     }
 
-    static MemberExchange exchange(SimNetwork network, MemberTable table, int key) {
+    public static MemberExchange exchange(SimNetwork network, MemberTable table, int key) {
         RejectionCounts refusals = new RejectionCounts();
         Swim swim = new Swim(network.settings, SimKeys.get(key), SimNetwork.NAME, SimNode.profile(key), 0, table,
                 Optional::of, refusals, new SplittableRandom(key), announcement -> { }, () -> LoadReport.NONE, 0);

@@ -6,6 +6,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
+import apidrive.peer.member.Announcement;
+import apidrive.peer.member.ObservedState;
+import apidrive.peer.swim.SwimSettings;
+
 /**
  * How membership scales: the real classes in simulated time at 10 to 10,000 nodes, as a Markdown table, and the law
  * that the rows follow up to 1,000,000. Run it with 8 GiB of heap; other sizes may be given as arguments. The largest

@@ -6,6 +6,8 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 
+import apidrive.admin.auth.AdminAuthFilter;
+import apidrive.admin.auth.AdminOnly;
 import apidrive.api.account.Fields;
 import apidrive.api.files.FileDocuments;
 import apidrive.directory.Spaces;

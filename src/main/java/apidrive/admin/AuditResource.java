@@ -3,6 +3,7 @@ package apidrive.admin;
 import java.util.List;
 
 import apidrive.access.Audit;
+import apidrive.admin.auth.AdminOnly;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 import jakarta.ws.rs.DefaultValue;

@@ -3,7 +3,9 @@ package apidrive.admin;
 import java.util.List;
 
 import apidrive.access.Audit;
-import apidrive.repair.ChunkBlocker;
+import apidrive.admin.auth.AdminAuthFilter;
+import apidrive.admin.auth.AdminOnly;
+import apidrive.replication.ChunkBlocker;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Document;
 import apidrive.wire.Format;

@@ -9,8 +9,10 @@ import java.util.Map;
 import java.util.UUID;
 
 import apidrive.access.Audit;
+import apidrive.admin.auth.AdminAuthFilter;
+import apidrive.admin.auth.AdminOnly;
 import apidrive.chunk.ChunkProblems;
-import apidrive.repair.ReplicatedChunks;
+import apidrive.replication.ReplicatedChunks;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Document;
 import apidrive.wire.Format;

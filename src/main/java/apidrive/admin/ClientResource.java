@@ -12,6 +12,8 @@ import apidrive.access.ClientAddresses;
 import apidrive.access.ClientLimits;
 import apidrive.access.StoreQuota;
 import apidrive.access.UsageReport;
+import apidrive.admin.auth.AdminAuthFilter;
+import apidrive.admin.auth.AdminOnly;
 import apidrive.sql.Database;
 import apidrive.wire.Document;
 import apidrive.wire.Format;

@@ -1,5 +1,6 @@
 package apidrive.admin;
 
+import apidrive.admin.auth.AdminOnly;
 import apidrive.sql.Database;
 import apidrive.wire.Document;
 import apidrive.wire.Format;

@@ -9,7 +9,9 @@ import java.time.Duration;
 import java.time.format.DateTimeParseException;
 
 import apidrive.access.Audit;
-import apidrive.door.dtfc.Purge;
+import apidrive.admin.auth.AdminAuthFilter;
+import apidrive.admin.auth.AdminOnly;
+import apidrive.api.dtfc.Purge;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 import jakarta.servlet.http.HttpServletRequest;

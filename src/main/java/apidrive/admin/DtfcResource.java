@@ -8,10 +8,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 import apidrive.access.Audit;
-import apidrive.door.dtfc.DtfcMethod;
-import apidrive.door.dtfc.MethodSwitches;
-import apidrive.door.dtfc.Tombstone;
-import apidrive.door.dtfc.Tombstones;
+import apidrive.admin.auth.AdminAuthFilter;
+import apidrive.admin.auth.AdminOnly;
+import apidrive.api.dtfc.DtfcMethod;
+import apidrive.api.dtfc.MethodSwitches;
+import apidrive.api.dtfc.Tombstone;
+import apidrive.api.dtfc.Tombstones;
 import apidrive.sql.Database;
 import apidrive.wire.Document;
 import apidrive.wire.Format;

@@ -3,6 +3,8 @@ package apidrive.admin;
 import java.util.List;
 
 import apidrive.access.Audit;
+import apidrive.admin.auth.AdminAuthFilter;
+import apidrive.admin.auth.AdminOnly;
 import apidrive.api.files.FileDocuments;
 import apidrive.directory.Directory;
 import apidrive.directory.FilePath;

@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Map;
 
 import apidrive.access.Audit;
-import apidrive.chunk.Check;
-import apidrive.chunk.Finding;
+import apidrive.admin.auth.AdminAuthFilter;
+import apidrive.admin.auth.AdminOnly;
+import apidrive.fsck.Check;
+import apidrive.fsck.Finding;
 import apidrive.problem.ProblemException;
 import apidrive.wire.Document;
 import apidrive.wire.Format;

@@ -8,8 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.repair.ReplicationStatus;
-import apidrive.repair.ReplicationStatusCollector;
+import apidrive.admin.auth.AdminOnly;
+import apidrive.replication.status.ReplicationStatus;
+import apidrive.replication.status.ReplicationStatusCollector;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Document;
 import apidrive.wire.Format;

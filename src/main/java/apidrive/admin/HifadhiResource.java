@@ -2,6 +2,7 @@ package apidrive.admin;
 
 import java.util.List;
 
+import apidrive.admin.auth.AdminOnly;
 import apidrive.directory.HifadhiInstances;
 import apidrive.sql.Database;
 import apidrive.sql.Instants;

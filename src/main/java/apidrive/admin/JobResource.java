@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.List;
 
 import apidrive.access.Audit;
+import apidrive.admin.auth.AdminAuthFilter;
+import apidrive.admin.auth.AdminOnly;
 import apidrive.job.JobRunner;
 import apidrive.job.Progress;
 import apidrive.wire.Document;

@@ -10,11 +10,13 @@ import java.util.Locale;
 import java.util.function.BooleanSupplier;
 
 import apidrive.access.Audit;
-import apidrive.peer.AnnouncedState;
+import apidrive.admin.auth.AdminAuthFilter;
+import apidrive.admin.auth.AdminOnly;
 import apidrive.peer.Membership;
-import apidrive.peer.ObservedState;
-import apidrive.peer.RejectionReason;
-import apidrive.peer.ServerState;
+import apidrive.peer.member.AnnouncedState;
+import apidrive.peer.member.ObservedState;
+import apidrive.peer.member.RejectionReason;
+import apidrive.peer.member.ServerState;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 import apidrive.wire.NodeId;

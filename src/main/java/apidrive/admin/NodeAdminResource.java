@@ -5,13 +5,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
+import apidrive.admin.auth.AdminOnly;
+import apidrive.api.drive.NodeResource;
 import apidrive.chunk.ChunkService;
 import apidrive.chunk.Slots;
 import apidrive.config.Setting;
 import apidrive.config.Settings;
-import apidrive.door.api.NodeResource;
 import apidrive.peer.Membership;
-import apidrive.peer.ServerState;
+import apidrive.peer.member.ServerState;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 import jakarta.ws.rs.GET;

@@ -4,6 +4,8 @@ import java.time.InstantSource;
 import java.util.List;
 
 import apidrive.access.Audit;
+import apidrive.admin.auth.AdminAuthFilter;
+import apidrive.admin.auth.AdminOnly;
 import apidrive.chunk.Releases;
 import apidrive.sql.Database;
 import apidrive.sql.Instants;

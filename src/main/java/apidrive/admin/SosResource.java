@@ -3,7 +3,9 @@ package apidrive.admin;
 import static apidrive.problem.Problem.FILE_NOT_FOUND;
 
 import apidrive.access.Audit;
-import apidrive.door.sos.Blobs;
+import apidrive.admin.auth.AdminAuthFilter;
+import apidrive.admin.auth.AdminOnly;
+import apidrive.api.sos.Blobs;
 import apidrive.wire.Format;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DELETE;

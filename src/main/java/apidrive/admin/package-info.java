@@ -2,8 +2,8 @@
  * The administration of a node: what is kept, who uses it, what each job is doing, and what an administrator may change.
  * {@code /api/admin/*}, in JSON; the page at {@code /admin/} shows it and does nothing that a program with a token cannot.
  *
- * <p>{@link apidrive.admin.AdminAuthFilter} admits administrators: accounts, and the node's own tokens and links, which
- * {@link apidrive.admin.TokenResource} creates. The other resources each show one
+ * <p>{@link apidrive.admin.auth.AdminAuthFilter} admits administrators: accounts, and the node's own tokens and links, which
+ * {@link apidrive.admin.auth.TokenResource} creates. The other resources each show one
  * thing: {@link apidrive.admin.NodeAdminResource} the node, its settings, slots and calendar, {@link apidrive.admin.ChunkTable},
  * {@link apidrive.admin.HealTable} and {@link apidrive.admin.DatabaseStatistics} what the database knows,
  * {@link apidrive.admin.FileAdminResource} the spaces with their files,

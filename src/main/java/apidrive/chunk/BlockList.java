@@ -21,7 +21,7 @@ public interface BlockList {
      */
     record Entry(ChunkId id, long version, boolean isBlocked) {
         /** Returns the entry with the higher version; if the versions are equal, the one that blocks. */
-        Entry newest(Entry other) {
+        public Entry newest(Entry other) {
             boolean isNewer = version == other.version ? isBlocked : version > other.version;
             return isNewer ? this : other;
         }

@@ -17,6 +17,9 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
+import apidrive.batch.Bulkhead;
+import apidrive.batch.GroupCommit;
+import apidrive.batch.ReadBatcher;
 import apidrive.wire.ChunkId;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;

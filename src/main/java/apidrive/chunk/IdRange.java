@@ -12,9 +12,9 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.IdPrefix;
 
 /** Ids from {@code first} to {@code last}, both inclusive, in PostgreSQL's order. */
-record IdRange(UUID first, UUID last) {
+public record IdRange(UUID first, UUID last) {
     /** Returns the ranges of prefixes of one length, ascending. Adjacent prefixes are one range. */
-    static List<IdRange> of(Collection<IdPrefix> within) {
+    public static List<IdRange> of(Collection<IdPrefix> within) {
         List<IdRange> ranges = new ArrayList<>();
         IdPrefix begin = null;
         IdPrefix end = null;
@@ -32,16 +32,16 @@ record IdRange(UUID first, UUID last) {
         return ranges;
     }
 
-    static Array firsts(Connection connection, List<IdRange> ranges) throws SQLException {
+    public static Array firsts(Connection connection, List<IdRange> ranges) throws SQLException {
         return connection.createArrayOf("uuid", ranges.stream().map(IdRange::first).toArray());
     }
 
-    static Array lasts(Connection connection, List<IdRange> ranges) throws SQLException {
+    public static Array lasts(Connection connection, List<IdRange> ranges) throws SQLException {
         return connection.createArrayOf("uuid", ranges.stream().map(IdRange::last).toArray());
     }
 
     /** Whether no id of the range is above {@code id}. */
-    boolean isBelow(ChunkId id) {
+    public boolean isBelow(ChunkId id) {
         return new ChunkId(last).compareTo(id) <= 0;
     }
 }

@@ -20,7 +20,7 @@ public record InventoryEntry(ChunkId id, int copies, Instant leasedUntil, long p
     }
 
     /** Returns the exclusive or of the last 8 bytes of each pin, which are random. */
-    static long checksum(Collection<UUID> pins) {
+    public static long checksum(Collection<UUID> pins) {
         return pins.stream().mapToLong(UUID::getLeastSignificantBits).reduce(0, (one, other) -> one ^ other);
     }
 }

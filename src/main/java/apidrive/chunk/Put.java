@@ -61,12 +61,12 @@ public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil,
     }
 
     /** Whether a lease or a pin keeps the chunk at {@code now}. */
-    boolean isAlive(Instant now) {
+    public boolean isAlive(Instant now) {
         return !pins.isEmpty() || leasedUntil.isAfter(now);
     }
 
     /** Returns the chunk without released pins; empty if nothing else keeps it. */
-    Optional<Put> without(Set<UUID> released, Instant now) {
+    public Optional<Put> without(Set<UUID> released, Instant now) {
         if (released.stream().noneMatch(pins::contains)) {
             return Optional.of(this);
         }
@@ -80,12 +80,12 @@ public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil,
      * Whether this put changes the row of a known chunk. A new lease of a client is written unless the last one began a
      * moment ago: a node that is about to delete its copy then sees that the chunk was stored again.
      */
-    boolean adds(int knownCopies, Instant knownUntil) {
+    public boolean adds(int knownCopies, Instant knownUntil) {
         return !pins.isEmpty() || copies > knownCopies
                 || knownUntil.isBefore(isFresh ? leasedUntil.minus(AT_ONCE) : leasedUntil);
     }
 
-    boolean isOfSameBytes(Put other) {
+    public boolean isOfSameBytes(Put other) {
         return chunk.digest().equals(other.chunk().digest());
     }
 
@@ -93,7 +93,7 @@ public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil,
      * Returns the puts that are alive when {@code term} begins, one for each chunk, ascending, with leases that end no
      * later than the term. Several puts of one chunk are merged; if their bytes differ, the first one counts.
      */
-    static SortedMap<ChunkId, Put> distinct(List<Put> puts, Lease.Term term) {
+    public static SortedMap<ChunkId, Put> distinct(List<Put> puts, Lease.Term term) {
         SortedMap<ChunkId, Put> distinct = new TreeMap<>();
         puts.stream().filter(put -> put.isAlive(term.now())).map(put -> put.within(term))
                 .forEach(put -> distinct.merge(put.chunk().id(), put, Put::and));

@@ -10,11 +10,11 @@ import apidrive.problem.Problem;
  * null.
  */
 public record PutResult(Instant leasedUntil, Optional<Problem> refusal) {
-    static PutResult kept(Instant leasedUntil) {
+    public static PutResult kept(Instant leasedUntil) {
         return new PutResult(leasedUntil, Optional.empty());
     }
 
-    static PutResult refused(Problem problem) {
+    public static PutResult refused(Problem problem) {
         return new PutResult(null, Optional.of(problem));
     }
 }

@@ -25,23 +25,23 @@
  * </ol>
  *
  * <p>{@link apidrive.chunk.ChunkService} is what the rest of the node calls. Concurrent stores share a transaction
- * ({@link apidrive.chunk.GroupCommit}), and each is answered after the commit was flushed. Retrievals are answered from
- * a {@link apidrive.chunk.ChunkCache}, or share statements ({@link apidrive.chunk.ReadBatcher}).
+ * ({@link apidrive.batch.GroupCommit}), and each is answered after the commit was flushed. Retrievals are answered from
+ * a {@link apidrive.chunk.ChunkCache}, or share statements ({@link apidrive.batch.ReadBatcher}).
  * {@link apidrive.chunk.LeaseRenewals} collects the leases that retrievals extend and writes them together.
  * {@link apidrive.chunk.Inventory} lists chunks for peers and jobs.
  *
  * <p>Bytes are in another table than the small rows, partitioned by the day on which leases end
- * ({@link apidrive.chunk.ExpiryPartitions}). Dropping a partition deletes a day's chunks with almost no WAL; deleting them one by
- * one would write as much WAL as they have bytes. {@link apidrive.chunk.PartitionSweepJob} moves the chunks that are still kept
+ * ({@link apidrive.chunk.postgres.ExpiryPartitions}). Dropping a partition deletes a day's chunks with almost no WAL; deleting them one by
+ * one would write as much WAL as they have bytes. {@link apidrive.chunk.postgres.PartitionSweepJob} moves the chunks that are still kept
  * out of a due partition first. Bytes of pinned chunks are in a partition of their own, which is never dropped.
  *
  * <p>Chunks that are deleted before their day free their slots at once. A job deletes their bytes later
- * ({@link apidrive.chunk.DeferredDeletes}), because both in one transaction took 5 s for 1 GiB.
- * {@link apidrive.chunk.SlotCounter} counts slots in the transaction that takes them, in several rows: a single one
+ * ({@link apidrive.chunk.postgres.DeferredDeletes}), because both in one transaction took 5 s for 1 GiB.
+ * {@link apidrive.chunk.postgres.SlotCounter} counts slots in the transaction that takes them, in several rows: a single one
  * would make each commit wait for the one before.
  *
- * <p>{@link apidrive.chunk.BlockList} lists the chunks that an administrator blocked. Each {@link apidrive.chunk.Check}
- * compares tables that must agree, page by page, and repairs each {@link apidrive.chunk.Finding} in its own transaction
+ * <p>{@link apidrive.chunk.BlockList} lists the chunks that an administrator blocked. Each {@link apidrive.fsck.Check}
+ * compares tables that must agree, page by page, and repairs each {@link apidrive.fsck.Finding} in its own transaction
  * after looking again.
  */
 package apidrive.chunk;

@@ -2,6 +2,7 @@ package apidrive.client;
 
 import java.util.concurrent.Callable;
 
+import apidrive.client.cli.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;

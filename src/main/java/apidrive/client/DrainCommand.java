@@ -2,6 +2,8 @@ package apidrive.client;
 
 import java.util.concurrent.Callable;
 
+import apidrive.client.cli.ExitCode;
+import apidrive.client.login.AdminOptions;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;

@@ -3,6 +3,7 @@ package apidrive.client;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 
+import apidrive.client.cli.ExitCode;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;

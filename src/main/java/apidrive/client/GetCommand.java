@@ -14,6 +14,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
+import apidrive.client.cli.CommandFailure;
+import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Progress;
+import apidrive.client.cli.Report;
+import apidrive.client.http.Http;
+import apidrive.client.http.ServerUrl;
+import apidrive.client.transfer.ManifestDownload;
+import apidrive.client.transfer.ObjectTree;
+import apidrive.client.transfer.TransferOptions;
 import apidrive.manifest.ChunkedFile;
 import apidrive.manifest.FileName;
 import apidrive.manifest.Manifest;

@@ -6,6 +6,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 
+import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Table;
+import apidrive.client.http.ServerUrl;
+import apidrive.client.login.AdminOptions;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 import picocli.CommandLine.Command;

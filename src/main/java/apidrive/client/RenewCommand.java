@@ -8,6 +8,12 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 
+import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Progress;
+import apidrive.client.cli.Report;
+import apidrive.client.http.Http;
+import apidrive.client.transfer.LeaseRenewer;
+import apidrive.client.transfer.TransferOptions;
 import apidrive.manifest.Manifest;
 import apidrive.manifest.ManifestReader;
 import apidrive.wire.Document;

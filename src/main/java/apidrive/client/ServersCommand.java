@@ -8,6 +8,11 @@ import java.net.URLEncoder;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
+import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Table;
+import apidrive.client.http.ServerPage;
+import apidrive.client.http.ServerUrl;
+import apidrive.client.login.ServerOptions;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 import picocli.CommandLine.Command;

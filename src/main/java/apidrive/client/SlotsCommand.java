@@ -3,6 +3,8 @@ package apidrive.client;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
 
+import apidrive.client.cli.ExitCode;
+import apidrive.client.login.ServerOptions;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 import picocli.CommandLine.Command;

@@ -5,6 +5,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.Callable;
 
+import apidrive.client.cli.CommandFailure;
+import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Table;
+import apidrive.client.login.AdminOptions;
 import apidrive.wire.Document;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -4,6 +4,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 
+import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Table;
+import apidrive.client.login.AdminOptions;
 import apidrive.wire.Document;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -2,6 +2,8 @@ package apidrive.client;
 
 import java.util.concurrent.Callable;
 
+import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Version;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;

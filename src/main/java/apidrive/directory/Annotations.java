@@ -12,6 +12,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
 import apidrive.sql.Database;
 import apidrive.sql.Sql;
 import apidrive.wire.Document;

@@ -12,6 +12,9 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
 import apidrive.directory.PathLookup.Found;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
+import apidrive.directory.right.Rights;
 
 /**
  * A transaction that changes files or folders for a caller. {@link Directory#change} has locked the space, so no other

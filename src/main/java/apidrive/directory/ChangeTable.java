@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 
+import apidrive.directory.right.Caller;
 import apidrive.sql.Sql;
 
 /** The log of changes: one row of {@code change} for each change of a file or folder. */

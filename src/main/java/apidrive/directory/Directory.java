@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.chunk.PostgresReleases;
+import apidrive.chunk.postgres.PostgresReleases;
 import apidrive.directory.PathLookup.Found;
-import apidrive.repair.PinId;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
+import apidrive.replication.release.PinId;
 import apidrive.sql.Database;
 import apidrive.sql.Sql;
 import apidrive.wire.NodeId;

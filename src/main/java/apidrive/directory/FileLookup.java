@@ -7,6 +7,8 @@ import java.sql.SQLException;
 import java.util.Optional;
 
 import apidrive.directory.PathLookup.Found;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
 import apidrive.sql.Sql;
 
 /** Reads a file, and checks that the caller may. The calling method owns the transaction. */

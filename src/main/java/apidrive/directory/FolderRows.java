@@ -8,6 +8,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 import apidrive.directory.PathLookup.Found;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
 import apidrive.sql.Sql;
 
 /** Checks and copies folders with everything in them. The calling method owns the transaction. */

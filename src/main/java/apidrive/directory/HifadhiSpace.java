@@ -13,6 +13,10 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
+import apidrive.directory.right.Rights;
+import apidrive.directory.right.Subjects;
 import apidrive.manifest.Label;
 import apidrive.manifest.StoredObject;
 import apidrive.sql.Database;

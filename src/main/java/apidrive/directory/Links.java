@@ -8,6 +8,8 @@ import java.util.Optional;
 import apidrive.access.Argon2Hash;
 import apidrive.access.LoginThrottle;
 import apidrive.access.Secret;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Subjects;
 import apidrive.sql.Database;
 import apidrive.sql.Sql;
 

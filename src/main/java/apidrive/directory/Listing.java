@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 import apidrive.directory.PathLookup.Found;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
 import apidrive.sql.Database;
 import apidrive.sql.Sql;
 

@@ -6,6 +6,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
+import apidrive.directory.right.Rights;
 import apidrive.sql.Sql;
 
 /** Finds the entries of a path, and the caller's rights to them. Each read and each change of a file begins here. */

@@ -6,13 +6,14 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.directory.right.Rights;
 import apidrive.sql.Instants;
 
 /**
  * A right that a person has given to a file, or to a folder and everything in it.
  *
  * @param path      the current path; in the trash, the last one
- * @param subject   one of {@link Subjects}
+ * @param subject   one of {@link apidrive.directory.right.Subjects}
  * @param with      name of the account or group, or the address; empty for a link and for everybody
  * @param creator   empty if an administrator's token created the share
  * @param createdBy display name of the creator

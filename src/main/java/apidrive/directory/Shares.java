@@ -15,6 +15,10 @@ import apidrive.access.Argon2Hash;
 import apidrive.access.MasterKey;
 import apidrive.access.Secret;
 import apidrive.directory.PathLookup.Found;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
+import apidrive.directory.right.Rights;
+import apidrive.directory.right.Subjects;
 import apidrive.sql.Database;
 import apidrive.sql.Sql;
 

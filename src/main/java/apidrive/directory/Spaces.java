@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.access.Audit;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Subjects;
 import apidrive.problem.ProblemException;
 import apidrive.sql.Database;
 import apidrive.sql.Sql;

@@ -9,6 +9,8 @@ import java.time.Instant;
 import java.util.List;
 
 import apidrive.directory.PathLookup.Found;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
 import apidrive.sql.Database;
 import apidrive.sql.Instants;
 import apidrive.sql.Sql;

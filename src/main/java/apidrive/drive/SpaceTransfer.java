@@ -5,19 +5,19 @@ import static apidrive.problem.Problem.FILE_EXISTS;
 import java.io.IOException;
 import java.util.Optional;
 
-import apidrive.directory.Caller;
 import apidrive.directory.Directory;
 import apidrive.directory.Entry;
 import apidrive.directory.FilePath;
 import apidrive.directory.Listing;
 import apidrive.directory.Precondition;
-import apidrive.directory.Right;
 import apidrive.directory.Trash;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
 import apidrive.manifest.Label;
 import apidrive.manifest.StoredObject;
-import apidrive.object.OpenObject;
-import apidrive.object.StorePreconditions;
-import apidrive.repair.WriteConcern;
+import apidrive.object.read.OpenObject;
+import apidrive.object.write.StorePreconditions;
+import apidrive.replication.write.WriteConcern;
 
 /**
  * One copy or move to another space. Each space has its own contents and keys, so the bytes are stored again, file by

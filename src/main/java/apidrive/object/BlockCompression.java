@@ -13,22 +13,24 @@ import java.util.stream.LongStream;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
+import apidrive.object.read.OpenObject;
+
 /**
  * The format of compressed contents. Each MiB is compressed by itself, so that a reader can begin anywhere. A block is
  * its length (4 bytes) and a zlib stream (RFC 1950). An index at the end has the offset of each block (8 bytes each).
  */
-final class BlockCompression {
+public final class BlockCompression {
     private static final int BLOCK_BYTES = 1 << 20;
 
     private BlockCompression() {
     }
 
-    static InputStream compress(InputStream plain) {
+    public static InputStream compress(InputStream plain) {
         return new BlockStream(new Compressor(plain));
     }
 
     /** Reads the plain bytes from {@code from}, inclusive, to {@code to}, exclusive, of {@code size} in all. */
-    static OpenObject.Passage read(OpenObject stored, long size, long from, long to) {
+    public static OpenObject.Passage read(OpenObject stored, long size, long from, long to) {
         OpenObject.Passage blocks = stored.passage(offset(stored, size, from / BLOCK_BYTES),
                 offset(stored, size, blocks(to)));
         InputStream in = blocks.stream();

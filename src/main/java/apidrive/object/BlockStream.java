@@ -9,9 +9,9 @@ import java.util.function.UnaryOperator;
 import apidrive.wire.Chunk;
 
 /** A stream of bytes that come in blocks. Closing it does nothing. */
-final class BlockStream extends InputStream {
+public final class BlockStream extends InputStream {
     @FunctionalInterface
-    interface Blocks {
+    public interface Blocks {
         /** Returns the next block; null at the end, also when it is called again. */
         byte[] next() throws IOException;
     }
@@ -19,12 +19,12 @@ final class BlockStream extends InputStream {
     private final Blocks blocks;
     private ByteBuffer block = ByteBuffer.allocate(0);
 
-    BlockStream(Blocks blocks) {
+    public BlockStream(Blocks blocks) {
         this.blocks = blocks;
     }
 
     /** Returns a stream that passes the bytes of {@code in} through {@code map}, in blocks that are not empty. */
-    static InputStream map(InputStream in, UnaryOperator<byte[]> map) {
+    public static InputStream map(InputStream in, UnaryOperator<byte[]> map) {
         return new BlockStream(() -> {
             byte[] buffer = new byte[Chunk.MAX_BYTES / 4];
             int read = in.read(buffer);

@@ -59,12 +59,12 @@ public final class ContentKey {
     }
 
     /** The label of a private upload's object. It has a hash of the key, because a wrong key would go unnoticed. */
-    Label label() {
+    public Label label() {
         return Label.of(ENCRYPTED + "; key-hash=" + Digest.of(bytes), null);
     }
 
     /** Throws MALFORMED unless the object was encrypted with this key, or is not encrypted and there is no key. */
-    static void requireMatch(Optional<ContentKey> key, StoredObject object) {
+    public static void requireMatch(Optional<ContentKey> key, StoredObject object) {
         boolean matches = key.map(one -> one.label().equals(object.label()))
                 .orElse(!object.label().plainType().equals(ENCRYPTED));
         if (!matches && object.size() >= BLOCK) {  // a few bytes can equal another object, and have its label
@@ -73,12 +73,12 @@ public final class ContentKey {
     }
 
     /** Decrypts the bytes that begin at {@code offset} in the content. */
-    byte[] decrypt(byte[] data, long offset) {
+    public byte[] decrypt(byte[] data, long offset) {
         return cipher(offset).update(data);
     }
 
     /** Encrypts a stream that begins at {@code offset} in the content. */
-    InputStream encrypt(InputStream in, long offset) {
+    public InputStream encrypt(InputStream in, long offset) {
         return BlockStream.map(in, cipher(offset)::update);
     }
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 import apidrive.job.Job;
+import apidrive.object.upload.Uploads;
 
 /** Deletes uploads that have expired, and objects whose lifetime has ended, with their chunks. */
 public final class ObjectCleanupJob implements Job {

@@ -11,11 +11,14 @@ import java.util.UUID;
 import java.util.concurrent.CompletionException;
 
 import apidrive.job.Job;
-import apidrive.peer.PeerClient;
-import apidrive.peer.PeerFailure;
-import apidrive.peer.PeerRoute;
+import apidrive.object.read.ObjectReader;
+import apidrive.object.read.OpenObject;
+import apidrive.object.write.ObjectPinner;
+import apidrive.peer.transport.PeerClient;
+import apidrive.peer.transport.PeerFailure;
+import apidrive.peer.transport.PeerRoute;
 import apidrive.problem.ProblemException;
-import apidrive.repair.ClusterView;
+import apidrive.replication.replica.ClusterView;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Digest;
 import apidrive.wire.Document;

@@ -6,13 +6,13 @@ import java.security.NoSuchAlgorithmException;
 import apidrive.manifest.ObjectDigests;
 
 /** Computes the SHA-1, SHA-256 and SHA-512 of an object in one pass. */
-final class ObjectHasher {
+public final class ObjectHasher {
     private final MessageDigest sha1;
     private final MessageDigest sha256;
     private final MessageDigest sha512;
     private long bytes;
 
-    ObjectHasher() {
+    public ObjectHasher() {
         this(made("SHA-1"), made("SHA-256"), made("SHA-512"), 0);
     }
 
@@ -23,7 +23,7 @@ final class ObjectHasher {
         this.bytes = bytes;
     }
 
-    void update(byte[] data) {
+    public void update(byte[] data) {
         sha1.update(data);
         sha256.update(data);
         sha512.update(data);
@@ -31,12 +31,12 @@ final class ObjectHasher {
     }
 
     /** Returns the number of bytes so far. */
-    long bytes() {
+    public long bytes() {
         return bytes;
     }
 
     /** Returns an independent copy of the current state. */
-    ObjectHasher copy() {
+    public ObjectHasher copy() {
         try {
             return new ObjectHasher((MessageDigest) sha1.clone(), (MessageDigest) sha256.clone(), (MessageDigest) sha512.clone(), bytes);
         } catch (CloneNotSupportedException e) {
@@ -45,11 +45,11 @@ final class ObjectHasher {
     }
 
     /** Returns the digests of all bytes. The object cannot be used afterwards. */
-    ObjectDigests digests() {
+    public ObjectDigests digests() {
         return ObjectDigests.of(sha1.digest(), sha256.digest(), sha512.digest());
     }
 
-    static MessageDigest made(String algorithm) {
+    public static MessageDigest made(String algorithm) {
         try {
             return MessageDigest.getInstance(algorithm);
         } catch (NoSuchAlgorithmException e) {

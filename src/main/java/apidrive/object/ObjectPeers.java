@@ -17,12 +17,13 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
-import apidrive.chunk.ObjectTable;
+import apidrive.chunk.postgres.ObjectTable;
 import apidrive.manifest.ObjectDigests;
 import apidrive.manifest.StoredObject;
-import apidrive.peer.PeerClient;
-import apidrive.peer.PeerRoute;
-import apidrive.repair.ClusterView;
+import apidrive.object.read.ObjectLookup;
+import apidrive.peer.transport.PeerClient;
+import apidrive.peer.transport.PeerRoute;
+import apidrive.replication.replica.ClusterView;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Digest;
 import apidrive.wire.Document;
@@ -79,7 +80,7 @@ public final class ObjectPeers {
      * Asks other nodes for the object with this hash or root. Throws CHUNK_AWAY if no node that answers knows it, and
      * so many do not answer that they may have all copies of the root.
      */
-    Optional<StoredObject> find(String text) {
+    public Optional<StoredObject> find(String text) {
         Collection<NodeId> asked = network.reachable();
         CompletableFuture<Optional<StoredObject>> first = new CompletableFuture<>();
         AtomicInteger left = new AtomicInteger(asked.size());
@@ -114,7 +115,7 @@ public final class ObjectPeers {
     }
 
     /** Whether this node can trust the answers of others: in a closed network, all nodes have its key. */
-    boolean areTrusted() {
+    public boolean areTrusted() {
         return network.isClosed();
     }
 

@@ -10,9 +10,10 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 
-import apidrive.chunk.PostgresReleases;
+import apidrive.chunk.postgres.PostgresReleases;
 import apidrive.manifest.StoredObject;
-import apidrive.repair.PinId;
+import apidrive.object.write.ObjectCommitter;
+import apidrive.replication.release.PinId;
 import apidrive.sql.Database;
 import apidrive.sql.Instants;
 import apidrive.sql.Sql;
@@ -88,7 +89,7 @@ public final class ObjectPins implements PinnedObjects {
     }
 
     /** Adds an object within the caller's transaction. */
-    static Stored add(Connection connection, StoredObject object, UUID pin, String proof, Optional<Duration> lifetime,
+    public static Stored add(Connection connection, StoredObject object, UUID pin, String proof, Optional<Duration> lifetime,
             Instant now) throws SQLException {
         Optional<Instant> endsAt = lifetime.map(now::plus);
         Sql.run(connection, INSERT, pin, object.id().uuid(), proof, now, endsAt.orElse(null));

@@ -19,7 +19,7 @@ public record Uploader(String subject) {
     }
 
     /** A hash of root and subject, which nodes store and send. It allows deleting only this object. */
-    String proof(ChunkId root) {
+    public String proof(ChunkId root) {
         return Digest.of((root + " " + subject).getBytes(UTF_8)).toString();
     }
 }

@@ -12,6 +12,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
+import apidrive.peer.member.NodeKey;
+import apidrive.peer.member.Packer;
+import apidrive.peer.member.RejectionCounts;
+import apidrive.peer.transport.PeerClient;
+import apidrive.peer.transport.PeerFailure;
+import apidrive.peer.transport.PeerRoute;
 import apidrive.problem.ProblemException;
 import apidrive.sql.SqlFailure;
 import apidrive.wire.NodeId;

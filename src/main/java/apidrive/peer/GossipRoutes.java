@@ -9,6 +9,14 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.UnaryOperator;
 
+import apidrive.peer.exchange.MemberExchange;
+import apidrive.peer.swim.Call;
+import apidrive.peer.swim.Message;
+import apidrive.peer.swim.Relay;
+import apidrive.peer.swim.Swim;
+import apidrive.peer.transport.PeerClient;
+import apidrive.peer.transport.PeerFailure;
+import apidrive.peer.transport.PeerRoute;
 import apidrive.problem.ProblemException;
 
 /** What peers ask about membership. Strangers may, for so one becomes a member. */

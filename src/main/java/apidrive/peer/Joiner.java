@@ -8,6 +8,11 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
+import apidrive.peer.exchange.MemberExchange;
+import apidrive.peer.member.Announcement;
+import apidrive.peer.member.RejectionCounts;
+import apidrive.peer.transport.PeerClient;
+import apidrive.peer.transport.PeerFailure;
 import apidrive.problem.Problem;
 import apidrive.problem.ProblemException;
 import apidrive.sql.Outage;

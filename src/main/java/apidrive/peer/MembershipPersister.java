@@ -10,6 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 import apidrive.job.Job;
+import apidrive.peer.member.Member;
+import apidrive.peer.member.MemberTable;
 import apidrive.wire.NodeId;
 
 /** Writes what changed in the list, and takes over what other WARs on this database wrote of this node. */

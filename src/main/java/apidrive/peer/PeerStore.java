@@ -12,6 +12,12 @@ import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
+import apidrive.peer.member.AnnouncedState;
+import apidrive.peer.member.Member;
+import apidrive.peer.member.NodeKey;
+import apidrive.peer.member.ObservedState;
+import apidrive.peer.member.Profile;
+import apidrive.peer.member.ServerState;
 import apidrive.sql.Database;
 import apidrive.sql.Sql;
 import apidrive.wire.NodeId;

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import apidrive.peer.transport.PeerAddress;
+import apidrive.peer.transport.PeerFailure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

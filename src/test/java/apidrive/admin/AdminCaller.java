@@ -16,6 +16,7 @@ import java.util.function.UnaryOperator;
 
 import apidrive.OpenApi;
 import apidrive.TestNode;
+import apidrive.admin.auth.AdminLink;
 import apidrive.sql.Database;
 import apidrive.wire.Document;
 import apidrive.wire.Format;

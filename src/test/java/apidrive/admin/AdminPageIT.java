@@ -11,6 +11,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
+import apidrive.TestNode;
+import apidrive.api.object.Web;
+import apidrive.wire.Chunk;
+import apidrive.wire.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,11 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
-
-import apidrive.TestNode;
-import apidrive.door.object.Web;
-import apidrive.wire.Chunk;
-import apidrive.wire.Document;
 
 /** The admin page in a real browser, on a real node. */
 class AdminPageIT {

@@ -15,13 +15,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What every {@link BlockList} does; each implementation runs it on an empty list. */
-abstract class BlockListContract {
+public abstract class BlockListContract {
     private static final ChunkId A = chunk("a").id();
     private static final ChunkId B = chunk("b").id();
 
     private BlockList blocks;
 
-    abstract BlockList emptyList();
+    public abstract BlockList emptyList();
 
     @BeforeEach
     void start() {

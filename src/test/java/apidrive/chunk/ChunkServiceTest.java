@@ -22,8 +22,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import apidrive.problem.ProblemException;
-import apidrive.repair.HealQueue;
-import apidrive.repair.MemoryHealQueue;
+import apidrive.replication.MemoryHealQueue;
+import apidrive.replication.replica.HealQueue;
 import apidrive.wire.ChunkId;
 import apidrive.wire.NodeId;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

@@ -16,21 +16,20 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 
+import apidrive.replication.replica.HealQueue;
+import apidrive.wire.Chunk;
+import apidrive.wire.ChunkId;
+import apidrive.wire.NodeId;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import apidrive.repair.HealQueue;
-import apidrive.wire.Chunk;
-import apidrive.wire.ChunkId;
-import apidrive.wire.NodeId;
-
 /** What every {@link ChunkStore} does; each implementation runs it on an empty store. */
-abstract class ChunkStoreContract {
-    static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
-    static final Lease MONTH = new Lease(Duration.ofDays(30));
-    static final int SLOTS = 2_000;
+public abstract class ChunkStoreContract {
+    public static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
+    public static final Lease MONTH = new Lease(Duration.ofDays(30));
+    public static final int SLOTS = 2_000;
     /** So few that nobody may add beside others. */
     private static final int FEW = 20;
     private static final NodeId NEAR = new NodeId(new UUID(1, 1));
@@ -39,29 +38,29 @@ abstract class ChunkStoreContract {
     private ChunkStore chunks;
 
     /** An empty store of so many slots that is ready for leases that begin at {@link #NOON} and later. */
-    abstract ChunkStore emptyStore(int slots);
+    public abstract ChunkStore emptyStore(int slots);
 
     /** What that store owes to other nodes. */
-    abstract HealQueue heals();
+    public abstract HealQueue heals();
 
     /** Keeps other bytes under the chunk's id, as only a clash of SHA-256 prefixes could. */
-    abstract void plantClash(Chunk chunk);
+    public abstract void plantClash(Chunk chunk);
 
-    static Chunk chunk(String text) {
+    public static Chunk chunk(String text) {
         return Chunk.of(text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** A user's store of each chunk. */
-    static List<Put> puts(Chunk... chunks) {
+    public static List<Put> puts(Chunk... chunks) {
         return puts(List.of(chunks));
     }
 
-    static List<Put> puts(List<Chunk> chunks) {
+    public static List<Put> puts(List<Chunk> chunks) {
         return chunks.stream().map(chunk -> Put.leased(chunk, 3, List.of())).toList();
     }
 
     /** One chunk; throws CHUNK_DAMAGED. */
-    static Optional<StoredChunk> get(ChunkStore store, ChunkId id, Instant now) {
+    public static Optional<StoredChunk> get(ChunkStore store, ChunkId id, Instant now) {
         return Optional.ofNullable(store.get(List.of(id), now).get(id)).map(result -> result.orThrow(id));
     }
 
@@ -348,7 +347,7 @@ abstract class ChunkStoreContract {
     }
 
     /** Stores that need partitions make them for leases that begin then. */
-    void openUntil(Instant now) {
+    public void openUntil(Instant now) {
         assertThat(now).isAfter(NOON);
     }
 }

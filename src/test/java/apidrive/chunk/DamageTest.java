@@ -16,19 +16,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
+import apidrive.TestDatabase;
+import apidrive.chunk.postgres.PostgresChunkStore;
+import apidrive.chunk.postgres.PostgresInventory;
+import apidrive.problem.ProblemException;
+import apidrive.sql.Database;
+import apidrive.wire.Chunk;
+import apidrive.wire.ChunkId;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-
-import apidrive.TestDatabase;
-import apidrive.problem.ProblemException;
-import apidrive.sql.Database;
-import apidrive.wire.Chunk;
-import apidrive.wire.ChunkId;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
 /** What PostgreSQL gives back other than it was given is never served. */
 class DamageTest {

@@ -13,19 +13,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
+import apidrive.TestDatabase;
+import apidrive.chunk.postgres.PostgresChunkStore;
+import apidrive.chunk.postgres.PostgresInventory;
+import apidrive.sql.Database;
+import apidrive.sql.SqlFailure;
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-
-import com.zaxxer.hikari.HikariConfig;
-import com.zaxxer.hikari.HikariDataSource;
-
-import apidrive.TestDatabase;
-import apidrive.sql.Database;
-import apidrive.sql.SqlFailure;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
 /** Stores and retrievals on a PostgreSQL that goes away and comes back. */
 @Timeout(60)

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import apidrive.wire.ChunkId;
 
 /** Another store whose writes a test counts, and lets through one by one while it is held. */
-final class HeldChunkStore implements ChunkStore {
+public final class HeldChunkStore implements ChunkStore {
     private static final int ALL = 1_000_000;
     private static final long PATIENCE_SECONDS = 20;
 
@@ -27,50 +27,50 @@ final class HeldChunkStore implements ChunkStore {
     private volatile boolean renewalsAreBroken;
     private volatile boolean readsAreBroken;
 
-    HeldChunkStore(ChunkStore store) {
+    public HeldChunkStore(ChunkStore store) {
         this.store = store;
     }
 
     /** From now on a put waits for {@link #letThrough}. */
-    void hold() {
+    public void hold() {
         leave.drainPermits();
         arrived.drainPermits();
     }
 
-    void letThrough(int count) {
+    public void letThrough(int count) {
         leave.release(count);
     }
 
-    void letAllThrough() {
+    public void letAllThrough() {
         leave.release(ALL);
     }
 
     /** Returns when one more put has come. */
-    void awaitPut() {
+    public void awaitPut() {
         acquire(arrived);
     }
 
     /** From now on a get waits for {@link #letReadThrough}. */
-    void holdReads() {
+    public void holdReads() {
         leaveReading.drainPermits();
     }
 
-    void letReadThrough(int count) {
+    public void letReadThrough(int count) {
         leaveReading.release(count);
     }
 
     /** Returns when one more get has come. */
-    void awaitRead() {
+    public void awaitRead() {
         acquire(arrivedToRead);
     }
 
     /** Whether a get throws. */
-    void breakReads(boolean broken) {
+    public void breakReads(boolean broken) {
         readsAreBroken = broken;
     }
 
     /** How many ids each get brought, in order. */
-    List<Integer> gets() {
+    public List<Integer> gets() {
         return gets;
     }
 
@@ -80,7 +80,7 @@ final class HeldChunkStore implements ChunkStore {
     }
 
     /** How many chunks each put brought, in order. */
-    List<Integer> puts() {
+    public List<Integer> puts() {
         return puts;
     }
 

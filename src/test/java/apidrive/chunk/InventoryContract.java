@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What every {@link Inventory} does; each implementation runs it on an empty store. */
-abstract class InventoryContract {
+public abstract class InventoryContract {
     private static final Instant END = NOON.plus(MONTH.lifetime());
     private static final Instant SETTLED = NOON.plusSeconds(1);
     private static final List<IdPrefix> ALL = List.of(IdPrefix.ALL);
@@ -33,10 +33,10 @@ abstract class InventoryContract {
     private Inventory inventory;
 
     /** An empty store that is ready for leases that begin at {@link ChunkStoreContract#NOON}. */
-    abstract ChunkStore emptyStore();
+    public abstract ChunkStore emptyStore();
 
     /** What that store keeps. */
-    abstract Inventory inventory();
+    public abstract Inventory inventory();
 
     @BeforeEach
     void start() {

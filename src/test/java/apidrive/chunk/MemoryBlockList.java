@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
 
+import apidrive.chunk.postgres.PostgresBlockList;
 import apidrive.wire.ChunkId;
 
 /** A block list on the heap: the model that the real one is compared with, and what a simulated node has. */

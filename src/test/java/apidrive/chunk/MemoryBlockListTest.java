@@ -2,7 +2,7 @@ package apidrive.chunk;
 
 class MemoryBlockListTest extends BlockListContract {
     @Override
-    BlockList emptyList() {
+    public BlockList emptyList() {
         return new MemoryBlockList();
     }
 }

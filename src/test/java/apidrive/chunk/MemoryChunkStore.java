@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import apidrive.manifest.StoredObject;
-import apidrive.repair.HealQueue;
-import apidrive.repair.MemoryHealQueue;
+import apidrive.replication.MemoryHealQueue;
+import apidrive.replication.replica.HealQueue;
 import apidrive.wire.ChunkId;
 import apidrive.wire.IdPrefix;
 
@@ -230,7 +230,7 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
     }
 
     /** Puts other bytes under an id, which no caller can. */
-    synchronized void plant(ChunkId id, StoredChunk other) {
+    public synchronized void plant(ChunkId id, StoredChunk other) {
         chunks.put(id, new MemoryRow(other.chunk(), other.copies(), Instant.EPOCH, other.leasedUntil(), Set.of()));
     }
 

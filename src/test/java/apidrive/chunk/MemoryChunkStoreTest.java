@@ -1,7 +1,7 @@
 package apidrive.chunk;
 
-import apidrive.repair.HealQueue;
-import apidrive.repair.MemoryHealQueue;
+import apidrive.replication.MemoryHealQueue;
+import apidrive.replication.replica.HealQueue;
 import apidrive.wire.Chunk;
 
 class MemoryChunkStoreTest extends ChunkStoreContract {
@@ -9,19 +9,19 @@ class MemoryChunkStoreTest extends ChunkStoreContract {
     private MemoryChunkStore store;
 
     @Override
-    ChunkStore emptyStore(int slots) {
+    public ChunkStore emptyStore(int slots) {
         heals = new MemoryHealQueue();
         store = new MemoryChunkStore(slots, heals);
         return store;
     }
 
     @Override
-    HealQueue heals() {
+    public HealQueue heals() {
         return heals;
     }
 
     @Override
-    void plantClash(Chunk chunk) {
+    public void plantClash(Chunk chunk) {
         store.plant(chunk.id(), new StoredChunk(chunk("other bytes"), 3, NOON.plus(MONTH.lifetime()), false));
     }
 }

@@ -4,13 +4,13 @@ class MemoryInventoryTest extends InventoryContract {
     private MemoryChunkStore store;
 
     @Override
-    ChunkStore emptyStore() {
+    public ChunkStore emptyStore() {
         store = new MemoryChunkStore(ChunkStoreContract.SLOTS);
         return store;
     }
 
     @Override
-    Inventory inventory() {
+    public Inventory inventory() {
         return store;
     }
 }

@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
+import apidrive.chunk.postgres.PostgresReleases;
 import apidrive.wire.ChunkId;
 
 /** The released pins of a {@link MemoryChunkStore}, whose lock it takes, and the objects that the node keeps itself. */

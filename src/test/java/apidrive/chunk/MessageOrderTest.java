@@ -19,6 +19,9 @@ import java.util.stream.IntStream;
 
 import apidrive.Rounds;
 import apidrive.TestDatabase;
+import apidrive.chunk.postgres.PostgresChunkStore;
+import apidrive.chunk.postgres.PostgresInventory;
+import apidrive.chunk.postgres.PostgresReleases;
 import apidrive.sql.Database;
 import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;

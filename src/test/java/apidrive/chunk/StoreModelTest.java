@@ -19,7 +19,11 @@ import java.util.stream.IntStream;
 
 import apidrive.Rounds;
 import apidrive.TestDatabase;
-import apidrive.repair.MemoryHealQueue;
+import apidrive.chunk.postgres.DeferredDeletes;
+import apidrive.chunk.postgres.PostgresChunkStore;
+import apidrive.chunk.postgres.PostgresInventory;
+import apidrive.chunk.postgres.PostgresReleases;
+import apidrive.replication.MemoryHealQueue;
 import apidrive.sql.Database;
 import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;

@@ -14,11 +14,11 @@ import apidrive.wire.Format;
 import picocli.CommandLine;
 
 /** Runs a command line in this JVM, or by {@link #main} in one of its own. */
-final class Cli {
+public final class Cli {
     /** How a command ended and what it printed. */
-    record Run(int code, String out, String err) {
+    public record Run(int code, String out, String err) {
         /** What {@code --json} printed about the one file. */
-        Document file() {
+        public Document file() {
             return (Document) ((List<?>) json().get("Files").orElseThrow()).get(0);
         }
 
@@ -30,7 +30,7 @@ final class Cli {
     private Cli() {
     }
 
-    static Run run(Object... arguments) {
+    public static Run run(Object... arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         CommandLine commands = ApiDriveCommand.commandLine();
@@ -53,7 +53,7 @@ final class Cli {
     }
 
     /** Bytes that are the same in every run. */
-    static byte[] bytes(int count, long seed) {
+    public static byte[] bytes(int count, long seed) {
         byte[] bytes = new byte[count];
         new Random(seed).nextBytes(bytes);
         return bytes;

@@ -18,19 +18,19 @@ import apidrive.wire.DriveRequest;
 import apidrive.wire.NodeId;
 
 /** Servers that do as those of a network: whoever gets a chunk brings it to its holders, whoever is asked fetches it. */
-final class FakeNetwork implements AutoCloseable {
+public final class FakeNetwork implements AutoCloseable {
     static final int COPIES = 3;
 
     /** In the order of the list. */
-    final List<FakeServer> servers = new ArrayList<>();
+    public final List<FakeServer> servers = new ArrayList<>();
     /** The members Copies and Ack of every store. */
-    final Queue<String> wishes = new ConcurrentLinkedQueue<>();
+    public final Queue<String> wishes = new ConcurrentLinkedQueue<>();
 
     private final Map<NodeId, FakeServer> byId = new LinkedHashMap<>();
     private final Set<FakeServer> dead = ConcurrentHashMap.newKeySet();
     private final String name;
 
-    FakeNetwork(String name, int size) {
+    public FakeNetwork(String name, int size) {
         this.name = name;
         for (int i = 0; i < size; i++) {
             FakeServer server = FakeServer.start().in(this);
@@ -40,7 +40,7 @@ final class FakeNetwork implements AutoCloseable {
     }
 
     /** Ends a server; the list tells so only where {@code isKnown}. */
-    void kill(FakeServer server, boolean isKnown) {
+    public void kill(FakeServer server, boolean isKnown) {
         server.close();
         server.chunks.clear();
         if (isKnown) {
@@ -49,14 +49,14 @@ final class FakeNetwork implements AutoCloseable {
     }
 
     /** Brings every chunk to those that are its holders now. */
-    void heal() {
+    public void heal() {
         for (FakeServer from : List.copyOf(servers)) {
             from.chunks.forEach((id, data) -> ranking(id).stream().limit(COPIES).forEach(to -> to.chunks.put(id, data)));
         }
     }
 
     /** As a client is to compute it. */
-    List<FakeServer> ranking(ChunkId id) {
+    public List<FakeServer> ranking(ChunkId id) {
         List<Placement.Server> alive = new ArrayList<>();
         byId.forEach((node, server) -> {
             if (!dead.contains(server)) {
@@ -89,7 +89,7 @@ final class FakeNetwork implements AutoCloseable {
     }
 
     /** Null where no server has it. */
-    byte[] find(ChunkId id) {
+    public byte[] find(ChunkId id) {
         return servers.stream().map(server -> server.chunks.get(id)).filter(data -> data != null).findAny().orElse(null);
     }
 

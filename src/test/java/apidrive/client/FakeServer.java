@@ -20,35 +20,34 @@ import java.util.concurrent.Executors;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
-
 import apidrive.problem.Problem;
 import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Document;
 import apidrive.wire.DriveRequest;
 import apidrive.wire.Format;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
 
 /** A server that speaks the contract over real HTTP, and misbehaves as a test tells it to. */
-final class FakeServer implements AutoCloseable {
+public final class FakeServer implements AutoCloseable {
     /** Answers a request in the server's place; returns false to leave it to the server. */
-    interface Mischief {
+    public interface Mischief {
         boolean on(String route, HttpExchange exchange) throws IOException, InterruptedException;
     }
 
     /** What it keeps; a test may change it. */
-    final Map<ChunkId, byte[]> chunks = new ConcurrentHashMap<>();
+    public final Map<ChunkId, byte[]> chunks = new ConcurrentHashMap<>();
     /** Chunks of which it says that a server is away that may keep them, and after how many seconds to ask again. */
-    final Map<ChunkId, Integer> away = new ConcurrentHashMap<>();
+    public final Map<ChunkId, Integer> away = new ConcurrentHashMap<>();
     /** The ids asked for by retrieve, in order. */
     final Queue<ChunkId> retrieved = new ConcurrentLinkedQueue<>();
     /** The ids of what was stored, in order. */
-    final Queue<ChunkId> stored = new ConcurrentLinkedQueue<>();
+    public final Queue<ChunkId> stored = new ConcurrentLinkedQueue<>();
     /** Every route asked for, such as "POST store". */
-    final Queue<String> requests = new ConcurrentLinkedQueue<>();
+    public final Queue<String> requests = new ConcurrentLinkedQueue<>();
     /** The other end of every connection that brought a request. */
-    final Set<InetSocketAddress> connections = ConcurrentHashMap.newKeySet();
+    public final Set<InetSocketAddress> connections = ConcurrentHashMap.newKeySet();
 
     /** It warns of every lawful answer to HEAD; held so that the level stays. */
     private static final Logger TALKER = Logger.getLogger("com.sun.net.httpserver");
@@ -75,7 +74,7 @@ final class FakeServer implements AutoCloseable {
         server.start();
     }
 
-    static FakeServer start() {
+    public static FakeServer start() {
         return new FakeServer("");
     }
 
@@ -83,7 +82,7 @@ final class FakeServer implements AutoCloseable {
         return new FakeServer(context);
     }
 
-    FakeServer with(Mischief own) {
+    public FakeServer with(Mischief own) {
         mischief = own;
         return this;
     }
@@ -101,7 +100,7 @@ final class FakeServer implements AutoCloseable {
     }
 
     /** The routes for many contracts are there too. */
-    FakeServer withBatches() {
+    public FakeServer withBatches() {
         hasBatches = true;
         return this;
     }
@@ -112,11 +111,11 @@ final class FakeServer implements AutoCloseable {
         return withBatches();
     }
 
-    String url() {
+    public String url() {
         return "http://127.0.0.1:" + server.getAddress().getPort() + context;
     }
 
-    URI retrieveUrl() {
+    public URI retrieveUrl() {
         return URI.create(url() + "/api/drive/retrieve");
     }
 
@@ -132,7 +131,7 @@ final class FakeServer implements AutoCloseable {
         threads.shutdownNow();
     }
 
-    static void answer(HttpExchange exchange, int status, byte[] body) throws IOException {
+    public static void answer(HttpExchange exchange, int status, byte[] body) throws IOException {
         exchange.getResponseHeaders().set("Content-Type", Format.BSON_TYPE);
         exchange.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
         exchange.getResponseBody().write(body);
@@ -143,7 +142,7 @@ final class FakeServer implements AutoCloseable {
         answer(exchange, 200, Format.BSON.write(document));
     }
 
-    static void refuse(HttpExchange exchange, int status, String why) throws IOException {
+    public static void refuse(HttpExchange exchange, int status, String why) throws IOException {
         answer(exchange, status, Format.BSON.write(new Document().with("status", status).with("detail", why)));
     }
 

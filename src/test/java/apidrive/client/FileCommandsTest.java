@@ -15,17 +15,19 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
+import apidrive.TestNode;
+import apidrive.admin.AdminCaller;
+import apidrive.api.object.Web;
+import apidrive.client.cli.UserFolders;
+import apidrive.client.drive.SecretFile;
+import apidrive.client.transfer.FileDigest;
+import apidrive.wire.Digest;
+import apidrive.wire.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-
-import apidrive.TestNode;
-import apidrive.admin.AdminCaller;
-import apidrive.door.object.Web;
-import apidrive.wire.Digest;
-import apidrive.wire.Document;
 
 /** {@code cp}, {@code ls}, {@code mv}, {@code rm}, {@code mkdir} and {@code cat} against a real node. */
 @Timeout(120)

@@ -25,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 
 import apidrive.TestDatabase;
 import apidrive.TestNetwork;
+import apidrive.client.cli.ExitCode;
 import apidrive.directory.account.Credential;
 import apidrive.directory.account.Credentials;
 import apidrive.manifest.ObjectDigests;

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 import apidrive.TestNode;
 import apidrive.admin.AdminCaller;
-import apidrive.door.object.Web;
+import apidrive.api.object.Web;
 import apidrive.wire.Chunk;
 import apidrive.wire.Digest;
 import org.junit.jupiter.api.AfterAll;

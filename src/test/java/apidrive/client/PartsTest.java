@@ -11,6 +11,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
+import apidrive.client.cli.Progress;
+import apidrive.client.http.RetryAfter;
+import apidrive.client.http.Server;
+import apidrive.client.http.ServerUrl;
+import apidrive.client.http.StoreRequestBody;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 import org.junit.jupiter.api.Test;

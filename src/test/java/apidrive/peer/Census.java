@@ -3,12 +3,17 @@ package apidrive.peer;
 import java.net.URI;
 import java.util.SplittableRandom;
 
+import apidrive.peer.member.AnnouncedState;
+import apidrive.peer.member.Announcement;
+import apidrive.peer.member.Packer;
+import apidrive.peer.member.Profile;
+
 /**
  * A made-up world of servers, told apart as real ones are: by hosts of providers, of universities and of people at
  * home, in zones, of many sizes, announced often or seldom. Keys and signatures are random bytes: as long as real ones,
  * as little compressible, and made a thousand times faster.
  */
-final class Census {
+public final class Census {
     private static final String[] PROVIDERS = {"eu-west-1.drive.cumulus.example", "us-east.nodes.stratus.example",
         "ap-south.store.nimbus.example", "fra.hosting.example", "ams.hosting.example", "sgp.hosting.example"};
     private static final String[] DYNAMIC = {"dyn.example.net", "home.example.org", "myhost.example.com"};
@@ -16,11 +21,11 @@ final class Census {
     private static final int LETTERS = 26;
     private final SplittableRandom random;
 
-    Census(long seed) {
+    public Census(long seed) {
         random = new SplittableRandom(seed);
     }
 
-    Announcement next() {
+    public Announcement next() {
         byte[] proof = new byte[Announcement.PROOF_BYTES];
         random.nextBytes(proof);
         Packer packed = new Packer().put8(1).putRaw(proof).put64(sequence());

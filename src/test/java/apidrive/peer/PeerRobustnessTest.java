@@ -21,6 +21,10 @@ import javax.net.ssl.SSLContext;
 
 import apidrive.Rounds;
 import apidrive.TestNode;
+import apidrive.peer.member.NodeKey;
+import apidrive.peer.transport.PeerAddress;
+import apidrive.peer.transport.PeerClient;
+import apidrive.peer.transport.RequestSigner;
 import apidrive.problem.ProblemException;
 import apidrive.sql.Database;
 import apidrive.wire.Document;

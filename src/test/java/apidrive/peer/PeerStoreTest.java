@@ -13,6 +13,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import apidrive.TestDatabase;
+import apidrive.peer.member.AnnouncedState;
+import apidrive.peer.member.Announcement;
+import apidrive.peer.member.Member;
+import apidrive.peer.member.NodeKey;
+import apidrive.peer.member.ObservedState;
+import apidrive.peer.member.Profile;
 import apidrive.sql.Database;
 import apidrive.wire.NodeId;
 import org.junit.jupiter.api.AfterEach;

@@ -7,6 +7,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 
+import apidrive.peer.member.AnnouncedState;
+import apidrive.peer.member.Announcement;
+import apidrive.peer.member.MemberTable;
+import apidrive.peer.member.ObservedState;
+import apidrive.peer.swim.Message;
+import apidrive.peer.swim.MessageCodec;
+import apidrive.peer.swim.Rumour;
+import apidrive.peer.swim.SwimSettings;
 import apidrive.problem.ProblemException;
 import apidrive.wire.NodeId;
 

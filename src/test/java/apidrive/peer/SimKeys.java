@@ -5,15 +5,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
+import apidrive.peer.member.NodeKey;
+
 /** Key pairs that are the same in every run, made once: making one takes longer than a second of simulated gossip. */
-final class SimKeys {
+public final class SimKeys {
     private static final List<NodeKey> KEYS = new ArrayList<>();
     private static final SecureRandom REPEATABLE = new Repeatable();
 
     private SimKeys() {
     }
 
-    static synchronized NodeKey get(int number) {
+    public static synchronized NodeKey get(int number) {
         while (KEYS.size() <= number) {
             KEYS.add(NodeKey.generate(REPEATABLE));
         }

@@ -13,13 +13,18 @@ import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
+import apidrive.peer.member.Announcement;
+import apidrive.peer.member.ObservedState;
+import apidrive.peer.member.RejectionCounts;
+import apidrive.peer.member.SignedAnnouncementPolicy;
+import apidrive.peer.swim.SwimSettings;
 import apidrive.wire.NodeId;
 
 /**
  * A network of real nodes in simulated time: what one sends is lost, late, doubled, overtaken or held up as set, and
  * every run with the same seed is the same run.
  */
-final class SimNetwork {
+public final class SimNetwork {
     static final String NAME = "simulated";
 
     final SplittableRandom random;
@@ -45,7 +50,7 @@ final class SimNetwork {
     private long now;
     private long serial;
 
-    SimNetwork(long seed, SwimSettings settings) {
+    public SimNetwork(long seed, SwimSettings settings) {
         this.random = new SplittableRandom(seed);
         this.settings = settings;
     }

@@ -8,11 +8,26 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
+import apidrive.peer.exchange.MemberExchange;
+import apidrive.peer.member.AnnouncedState;
+import apidrive.peer.member.Announcement;
+import apidrive.peer.member.LoadReport;
+import apidrive.peer.member.Member;
+import apidrive.peer.member.MemberTable;
+import apidrive.peer.member.NodeIdRange;
+import apidrive.peer.member.NodeKey;
+import apidrive.peer.member.ObservedState;
+import apidrive.peer.member.Profile;
+import apidrive.peer.member.RejectionCounts;
+import apidrive.peer.member.RejectionReason;
+import apidrive.peer.swim.Call;
+import apidrive.peer.swim.Relay;
+import apidrive.peer.swim.Swim;
 import apidrive.problem.ProblemException;
 import apidrive.wire.NodeId;
 
 /** A node of the simulation: the real classes, driven as a transport would drive them. */
-final class SimNode {
+public final class SimNode {
     final RejectionCounts refusals = new RejectionCounts();
     final Traffic traffic = new Traffic();
     final int number;
@@ -36,7 +51,7 @@ final class SimNode {
         this.key = key;
     }
 
-    static Profile profile(int number) {
+    public static Profile profile(int number) {
         return new Profile(URI.create("http://n" + number + ".example:8080/drive"), "zone-" + number % 3, "", 1_000,
                 1_000, false, AnnouncedState.ACTIVE, "1.0");
     }

@@ -11,14 +11,14 @@ import java.util.stream.Collectors;
 
 import apidrive.access.ClientAddresses;
 import apidrive.api.auth.Authenticator;
-import apidrive.directory.Caller;
 import apidrive.directory.FilePath;
-import apidrive.directory.Right;
-import apidrive.directory.Rights;
 import apidrive.directory.Share;
 import apidrive.directory.Shares;
-import apidrive.directory.Subjects;
 import apidrive.directory.account.Accounts;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
+import apidrive.directory.right.Rights;
+import apidrive.directory.right.Subjects;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 import jakarta.servlet.http.HttpServletRequest;

@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.util.Locale;
 import java.util.Set;
 
+import apidrive.api.http.ProblemAnswers;
+import apidrive.api.http.RequestMetrics;
+import apidrive.api.http.RequestPath;
 import apidrive.config.PublicAccess;
-import apidrive.door.api.ProblemAnswers;
-import apidrive.door.api.RequestMetrics;
-import apidrive.door.api.RequestPath;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpFilter;

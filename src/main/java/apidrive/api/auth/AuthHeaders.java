@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 import apidrive.access.Secret;
 import apidrive.access.TokenText;
-import apidrive.door.api.RequestPath;
+import apidrive.api.http.RequestPath;
 import apidrive.problem.ProblemException;
 import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;

@@ -8,9 +8,9 @@ import java.util.regex.Matcher;
 import apidrive.access.Audit;
 import apidrive.api.auth.AuthHeaders;
 import apidrive.api.auth.Authenticator;
-import apidrive.directory.Caller;
+import apidrive.api.http.Answer;
 import apidrive.directory.account.Identity;
-import apidrive.door.api.Answer;
+import apidrive.directory.right.Caller;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 

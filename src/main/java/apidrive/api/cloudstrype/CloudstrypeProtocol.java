@@ -13,10 +13,10 @@ import java.util.regex.Pattern;
 
 import apidrive.api.auth.AuthHeaders;
 import apidrive.api.auth.Authenticator;
+import apidrive.api.http.Answer;
+import apidrive.api.http.ProblemAnswers;
+import apidrive.api.route.Protocol;
 import apidrive.config.ProtocolName;
-import apidrive.door.api.Answer;
-import apidrive.door.api.ProblemAnswers;
-import apidrive.door.route.Protocol;
 import apidrive.problem.ProblemException;
 import apidrive.wire.Document;
 import jakarta.servlet.http.HttpServletRequest;

@@ -8,7 +8,7 @@ import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Set;
 
-import apidrive.door.api.Answer;
+import apidrive.api.http.Answer;
 import apidrive.wire.Format;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;

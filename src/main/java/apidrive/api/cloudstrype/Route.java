@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.regex.Pattern;
 
-import apidrive.door.api.Answer;
+import apidrive.api.http.Answer;
 
 /** Methods and a path, and the code that answers them. A route for GET also answers HEAD. */
 public record Route(List<String> methods, Pattern path, boolean needsSignIn, Handler handler) {

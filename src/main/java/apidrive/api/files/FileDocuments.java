@@ -3,12 +3,12 @@ package apidrive.api.files;
 import java.util.HashMap;
 import java.util.Map;
 
+import apidrive.api.object.MetadataHeaders;
 import apidrive.directory.Entry;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Spaces;
 import apidrive.directory.Trash;
-import apidrive.door.object.MetadataHeaders;
 import apidrive.wire.Document;
 
 /** Writes files and folders as documents, such as JSON, and as header fields. */

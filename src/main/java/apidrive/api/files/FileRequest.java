@@ -5,12 +5,12 @@ import static apidrive.problem.Problem.MALFORMED;
 import java.util.Map;
 import java.util.Optional;
 
+import apidrive.api.http.Answer;
+import apidrive.api.http.Conditions;
+import apidrive.api.http.ContentNegotiation;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Precondition;
-import apidrive.door.api.Answer;
-import apidrive.door.api.Conditions;
-import apidrive.door.api.ContentNegotiation;
 import apidrive.wire.Document;
 import jakarta.servlet.http.HttpServletRequest;
 

@@ -7,23 +7,23 @@ import java.util.Optional;
 import java.util.Set;
 
 import apidrive.api.auth.Authenticator;
-import apidrive.directory.Caller;
+import apidrive.api.http.Answer;
+import apidrive.api.http.ApiServlet;
+import apidrive.api.http.RequestMetrics;
+import apidrive.api.http.StoreRateLimit;
+import apidrive.api.object.MetadataHeaders;
+import apidrive.api.object.ObjectResponder;
+import apidrive.api.object.StoreRequest;
 import apidrive.directory.Directory;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Listing;
 import apidrive.directory.Trash;
-import apidrive.door.api.Answer;
-import apidrive.door.api.ApiServlet;
-import apidrive.door.api.RequestMetrics;
-import apidrive.door.api.StoreRateLimit;
-import apidrive.door.object.MetadataHeaders;
-import apidrive.door.object.ObjectResponder;
-import apidrive.door.object.StoreRequest;
+import apidrive.directory.right.Caller;
 import apidrive.drive.Files;
 import apidrive.manifest.Label;
-import apidrive.object.StorePreconditions;
-import apidrive.repair.ReplicatedChunks;
-import apidrive.repair.WriteConcern;
+import apidrive.object.write.StorePreconditions;
+import apidrive.replication.ReplicatedChunks;
+import apidrive.replication.write.WriteConcern;
 import apidrive.wire.Disposition;
 import apidrive.wire.Document;
 import apidrive.wire.DriveRequest;
@@ -47,7 +47,7 @@ public abstract class FileRoutes extends ApiServlet {
     }
 
     @Override
-    protected final Set<String> verbs(String path, String rest) {
+    public final Set<String> verbs(String path, String rest) {
         return rest == null ? Set.of() : Set.of("GET", "HEAD", "PUT", "POST", "DELETE");
     }
 

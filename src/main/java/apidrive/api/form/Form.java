@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import apidrive.door.api.Bodies;
+import apidrive.api.http.Bodies;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 import jakarta.servlet.http.HttpServletRequest;

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import apidrive.door.api.Bodies;
+import apidrive.api.http.Bodies;
 import apidrive.wire.Disposition;
 import apidrive.wire.Document;
 import org.apache.james.mime4j.MimeException;

@@ -6,7 +6,7 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import apidrive.repair.ClusterView;
+import apidrive.replication.replica.ClusterView;
 import apidrive.sql.Database;
 import apidrive.sql.Sql;
 import apidrive.wire.NodeId;

@@ -1,9 +1,9 @@
 package apidrive.api.forward;
 
+import apidrive.api.http.Answer;
+import apidrive.api.http.RequestPath;
+import apidrive.api.route.Protocol;
 import apidrive.config.ProtocolName;
-import apidrive.door.api.Answer;
-import apidrive.door.api.RequestPath;
-import apidrive.door.route.Protocol;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** Forwards the requests of another protocol. {@code door} decides which these are, and words the errors. */

@@ -6,11 +6,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import apidrive.api.auth.AccessFilter;
-import apidrive.door.api.Answer;
-import apidrive.door.api.ProblemAnswers;
-import apidrive.door.api.RequestDrainer;
-import apidrive.door.api.RequestMetrics;
-import apidrive.door.api.RequestPath;
+import apidrive.api.http.Answer;
+import apidrive.api.http.ProblemAnswers;
+import apidrive.api.http.RequestDrainer;
+import apidrive.api.http.RequestMetrics;
+import apidrive.api.http.RequestPath;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;

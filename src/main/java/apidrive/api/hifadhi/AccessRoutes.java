@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 
 import apidrive.access.ClientAddresses;
 import apidrive.api.hifadhi.ShardClient.Message;
+import apidrive.api.http.Answer;
 import apidrive.directory.HifadhiSpace;
-import apidrive.door.api.Answer;
 import apidrive.wire.Document;
 
 /** Creates and revokes signatures and grants. Calls for the file of another instance are passed on to it. */

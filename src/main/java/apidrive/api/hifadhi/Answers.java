@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import apidrive.door.api.Answer;
+import apidrive.api.http.Answer;
 import apidrive.wire.Document;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 

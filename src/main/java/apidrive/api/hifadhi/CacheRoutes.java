@@ -5,10 +5,10 @@ import java.io.OutputStream;
 import java.util.List;
 
 import apidrive.api.hifadhi.ShardClient.Message;
+import apidrive.api.http.Answer;
 import apidrive.directory.HifadhiInstances.Instance;
-import apidrive.door.api.Answer;
 import apidrive.drive.Files;
-import apidrive.object.OpenObject;
+import apidrive.object.read.OpenObject;
 
 /** Fills and empties the caches of this instance and of the shard. */
 record CacheRoutes(LocalFiles local, RemoteFiles remote, FileCache cache, Shard shard) {

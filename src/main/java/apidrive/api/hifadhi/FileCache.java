@@ -10,12 +10,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-import apidrive.directory.Caller;
 import apidrive.directory.FilePath;
 import apidrive.directory.HifadhiSpace;
 import apidrive.directory.WrittenVersion;
+import apidrive.directory.right.Caller;
 import apidrive.drive.Files;
-import apidrive.object.StorePreconditions;
+import apidrive.object.write.StorePreconditions;
 
 /**
  * Copies of the files of other instances. They are files without shares in the folder {@code @cache}. A full cache

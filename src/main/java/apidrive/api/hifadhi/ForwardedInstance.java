@@ -11,11 +11,11 @@ import java.util.Optional;
 
 import apidrive.api.auth.Forwarded;
 import apidrive.api.forward.ForwardedProtocol;
+import apidrive.api.http.Answer;
+import apidrive.api.http.RequestPath;
+import apidrive.api.route.Protocol;
 import apidrive.config.HifadhiConfig;
 import apidrive.config.ProtocolName;
-import apidrive.door.api.Answer;
-import apidrive.door.api.RequestPath;
-import apidrive.door.route.Protocol;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
 

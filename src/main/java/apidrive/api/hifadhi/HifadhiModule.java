@@ -9,17 +9,17 @@ import java.util.stream.Stream;
 import apidrive.api.auth.Authenticator;
 import apidrive.api.forward.DirectoryProxy;
 import apidrive.api.forward.ForwardedProtocol;
+import apidrive.api.http.StoreRateLimit;
+import apidrive.api.object.ObjectResponder;
+import apidrive.api.route.Protocol;
 import apidrive.config.HifadhiConfig;
 import apidrive.directory.Directory;
 import apidrive.directory.HifadhiInstances;
 import apidrive.directory.HifadhiSpace;
-import apidrive.door.api.StoreRateLimit;
-import apidrive.door.object.ObjectResponder;
-import apidrive.door.route.Protocol;
 import apidrive.drive.Files;
 import apidrive.job.Job;
 import apidrive.object.TransferLimit;
-import apidrive.repair.WriteConcern;
+import apidrive.replication.write.WriteConcern;
 
 /** Creates the parts of the protocol, and owns their threads and connections. */
 public final class HifadhiModule implements AutoCloseable {

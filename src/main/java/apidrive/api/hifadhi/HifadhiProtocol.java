@@ -15,12 +15,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import apidrive.api.auth.Authenticator;
+import apidrive.api.http.Answer;
+import apidrive.api.http.ProblemAnswers;
+import apidrive.api.route.Protocol;
 import apidrive.config.HifadhiConfig;
 import apidrive.config.NodeConfig;
 import apidrive.config.ProtocolName;
-import apidrive.door.api.Answer;
-import apidrive.door.api.ProblemAnswers;
-import apidrive.door.route.Protocol;
 import apidrive.problem.ProblemException;
 import apidrive.wire.Document;
 import apidrive.wire.Format;

@@ -12,9 +12,9 @@ import apidrive.api.auth.Authenticator;
 import apidrive.api.files.FileUrl;
 import apidrive.api.form.Form;
 import apidrive.config.PublicAccess;
-import apidrive.directory.Caller;
 import apidrive.directory.HifadhiSpace;
-import apidrive.directory.Subjects;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Subjects;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** A request to an instance. Methods throw MALFORMED. Not thread-safe. */

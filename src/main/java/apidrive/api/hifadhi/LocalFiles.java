@@ -14,14 +14,14 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import apidrive.config.HifadhiConfig;
-import apidrive.directory.Caller;
 import apidrive.directory.FilePath;
 import apidrive.directory.HifadhiSpace;
 import apidrive.directory.Precondition;
 import apidrive.directory.WrittenVersion;
+import apidrive.directory.right.Caller;
 import apidrive.drive.Files;
 import apidrive.manifest.Label;
-import apidrive.object.StorePreconditions;
+import apidrive.object.write.StorePreconditions;
 import apidrive.problem.ProblemException;
 
 /** The files of the instances in this directory. Thread-safe. */

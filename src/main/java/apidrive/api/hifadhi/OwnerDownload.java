@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import apidrive.door.api.Answer;
-import apidrive.door.object.AbortedResponseFilter;
-import apidrive.door.object.ByteRanges;
-import apidrive.door.object.ContentHeaders;
+import apidrive.api.http.AbortedResponseFilter;
+import apidrive.api.http.Answer;
+import apidrive.api.object.ByteRanges;
+import apidrive.api.object.ContentHeaders;
 import apidrive.manifest.Label;
 import apidrive.wire.Chunk;
 import apidrive.wire.Digest;

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-import apidrive.directory.Caller;
+import apidrive.api.http.Answer;
+import apidrive.api.object.ContentHeaders;
+import apidrive.api.object.ObjectResponder;
 import apidrive.directory.HifadhiInstances.Instance;
-import apidrive.door.api.Answer;
-import apidrive.door.object.ContentHeaders;
-import apidrive.door.object.ObjectResponder;
+import apidrive.directory.right.Caller;
 import apidrive.drive.Files;
 import apidrive.manifest.Label;
 import apidrive.object.TransferLimit;

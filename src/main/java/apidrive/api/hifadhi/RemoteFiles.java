@@ -8,9 +8,9 @@ import java.util.Optional;
 
 import apidrive.api.auth.AuthHeaders;
 import apidrive.api.hifadhi.ShardClient.Message;
+import apidrive.api.http.Answer;
+import apidrive.api.object.ObjectResponder;
 import apidrive.directory.HifadhiInstances.Instance;
-import apidrive.door.api.Answer;
-import apidrive.door.object.ObjectResponder;
 import apidrive.drive.Files;
 import apidrive.object.TransferLimit;
 import apidrive.problem.ProblemException;

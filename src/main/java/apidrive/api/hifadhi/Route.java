@@ -2,7 +2,7 @@ package apidrive.api.hifadhi;
 
 import java.io.IOException;
 
-import apidrive.door.api.Answer;
+import apidrive.api.http.Answer;
 
 /**
  * A call of the protocol.

@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import apidrive.api.hifadhi.ShardClient.Message;
+import apidrive.api.http.Answer;
 import apidrive.config.HifadhiConfig;
 import apidrive.directory.HifadhiInstances;
 import apidrive.directory.HifadhiInstances.Instance;
-import apidrive.door.api.Answer;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 

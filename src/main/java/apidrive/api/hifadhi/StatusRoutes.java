@@ -3,9 +3,9 @@ package apidrive.api.hifadhi;
 import java.util.List;
 import java.util.function.Supplier;
 
+import apidrive.api.http.Answer;
 import apidrive.directory.FilePath;
 import apidrive.directory.HifadhiSpace;
-import apidrive.door.api.Answer;
 import apidrive.wire.Document;
 
 /** Describes the instance: its health, its files and its latest requests. */

@@ -12,12 +12,12 @@ import java.util.function.Supplier;
 
 import apidrive.api.form.Form;
 import apidrive.api.hifadhi.ShardClient.Message;
+import apidrive.api.http.Answer;
+import apidrive.api.http.RequestDrainer;
 import apidrive.directory.HifadhiInstances.Instance;
 import apidrive.directory.HifadhiSpace;
 import apidrive.directory.WrittenVersion;
-import apidrive.door.api.Answer;
-import apidrive.door.api.RequestDrainer;
-import apidrive.object.StorePreconditions;
+import apidrive.object.write.StorePreconditions;
 import apidrive.problem.ProblemException;
 import apidrive.wire.Document;
 

@@ -17,7 +17,7 @@ import apidrive.directory.FilePath;
 import apidrive.directory.HifadhiSpace;
 import apidrive.directory.Shares;
 import apidrive.directory.Spaces;
-import apidrive.directory.Subjects;
+import apidrive.directory.right.Subjects;
 import apidrive.sql.Database;
 import apidrive.sql.Instants;
 import apidrive.sql.Sql;

@@ -17,7 +17,7 @@ import apidrive.access.Argon2Hash;
 import apidrive.access.Audit;
 import apidrive.access.LoginThrottle;
 import apidrive.access.TokenText;
-import apidrive.directory.Subjects;
+import apidrive.directory.right.Subjects;
 import apidrive.sql.Database;
 import apidrive.sql.Sql;
 

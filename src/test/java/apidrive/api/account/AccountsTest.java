@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 import apidrive.TestNode;
 import apidrive.access.MasterKey;
-import apidrive.door.object.Web;
+import apidrive.api.object.Web;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 import org.junit.jupiter.api.AfterAll;

@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 
 import apidrive.OpenApi;
 import apidrive.TestNode;
+import apidrive.api.object.Web;
 import apidrive.directory.account.Credential;
 import apidrive.directory.account.Credentials;
-import apidrive.door.object.Web;
 import apidrive.sql.Database;
 import apidrive.wire.Document;
 import apidrive.wire.Format;

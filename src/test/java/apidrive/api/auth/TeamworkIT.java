@@ -31,7 +31,7 @@ import apidrive.Rounds;
 import apidrive.TestNetwork;
 import apidrive.access.Secret;
 import apidrive.api.account.Person;
-import apidrive.door.object.Web;
+import apidrive.api.object.Web;
 import apidrive.wire.Chunk;
 import apidrive.wire.Document;
 import org.junit.jupiter.api.Test;

@@ -6,13 +6,12 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.stream.Stream;
 
+import apidrive.OpenApi;
+import apidrive.TestNode;
+import apidrive.api.object.Web;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-
-import apidrive.OpenApi;
-import apidrive.TestNode;
-import apidrive.door.object.Web;
 
 /** The OpenAPI description of the files API says what a node really answers. */
 class FileAnswersTest {

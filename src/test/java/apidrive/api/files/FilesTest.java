@@ -1,9 +1,9 @@
 package apidrive.api.files;
 
-import static apidrive.door.object.Web.document;
-import static apidrive.door.object.Web.header;
-import static apidrive.door.object.Web.problem;
-import static apidrive.door.object.Web.text;
+import static apidrive.api.object.Web.document;
+import static apidrive.api.object.Web.header;
+import static apidrive.api.object.Web.problem;
+import static apidrive.api.object.Web.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,16 +15,15 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
+import apidrive.TestNode;
+import apidrive.api.object.Web;
+import apidrive.wire.Document;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import apidrive.TestNode;
-import apidrive.door.object.Web;
-import apidrive.wire.Document;
 
 /** Files and folders over HTTP. */
 class FilesTest {

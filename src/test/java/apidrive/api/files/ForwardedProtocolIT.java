@@ -1,8 +1,8 @@
 package apidrive.api.files;
 
-import static apidrive.door.object.Web.header;
-import static apidrive.door.object.Web.random;
-import static apidrive.door.object.Web.text;
+import static apidrive.api.object.Web.header;
+import static apidrive.api.object.Web.random;
+import static apidrive.api.object.Web.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpResponse;
@@ -17,9 +17,9 @@ import java.util.Map;
 import apidrive.TestNetwork;
 import apidrive.TestNode;
 import apidrive.admin.AdminCaller;
+import apidrive.api.object.Web;
 import apidrive.config.JoinToken;
 import apidrive.config.NodeConfig;
-import apidrive.door.object.Web;
 import apidrive.wire.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -19,8 +19,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-import apidrive.door.object.Counts;
-import apidrive.door.object.Web;
+import apidrive.api.object.Counts;
+import apidrive.api.object.Web;
 import apidrive.launch.WarProcess;
 import apidrive.sql.Sql;
 import apidrive.wire.Document;

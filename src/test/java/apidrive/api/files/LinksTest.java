@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 import apidrive.TestNode;
 import apidrive.api.account.Person;
-import apidrive.door.object.Web;
+import apidrive.api.object.Web;
 import apidrive.wire.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 
 import apidrive.TestNode;
 import apidrive.api.account.Person;
-import apidrive.door.object.Web;
+import apidrive.api.object.Web;
 import apidrive.wire.Digest;
 import apidrive.wire.Document;
 import org.awaitility.Awaitility;

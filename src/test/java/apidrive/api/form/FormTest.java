@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 
-import apidrive.door.object.Web;
+import apidrive.api.object.Web;
 import apidrive.problem.ProblemException;
 import org.junit.jupiter.api.Test;
 

@@ -13,9 +13,9 @@ import java.util.Properties;
 import java.util.stream.Stream;
 
 import apidrive.api.account.Person;
+import apidrive.api.object.Web;
 import apidrive.config.Setting;
 import apidrive.config.Settings;
-import apidrive.door.object.Web;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

@@ -22,11 +22,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import apidrive.api.account.Person;
+import apidrive.api.object.Web;
 import apidrive.client.hifadhi.HifadhiAdapter;
 import apidrive.client.hifadhi.HifadhiAdapter.Access;
 import apidrive.client.hifadhi.HifadhiAdapter.Algorithm;
 import apidrive.client.hifadhi.HifadhiAdapter.Mode;
-import apidrive.door.object.Web;
 import com.sun.net.httpserver.HttpServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import apidrive.Ports;
 import apidrive.TestNode;
 import apidrive.api.account.Person;
-import apidrive.door.object.Web;
+import apidrive.api.object.Web;
 import org.awaitility.Awaitility;
 
 /** A node with Hifadhi's variables, and a client for it. Answers are the status, a space and the text. */

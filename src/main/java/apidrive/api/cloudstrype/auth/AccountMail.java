@@ -11,10 +11,10 @@ import java.util.Optional;
 import apidrive.access.Audit;
 import apidrive.access.LoginThrottle;
 import apidrive.api.cloudstrype.Template;
-import apidrive.directory.Subjects;
 import apidrive.directory.account.Account;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Passwords;
+import apidrive.directory.right.Subjects;
 
 /**
  * Writes the e-mails about an account. Thread-safe.

@@ -9,9 +9,9 @@ import java.util.function.Predicate;
 import apidrive.api.cloudstrype.Call;
 import apidrive.api.cloudstrype.Input;
 import apidrive.api.cloudstrype.Route;
+import apidrive.api.http.Answer;
 import apidrive.directory.account.Account;
 import apidrive.directory.account.Accounts;
-import apidrive.door.api.Answer;
 import apidrive.wire.Document;
 import jakarta.servlet.http.HttpServletResponse;
 

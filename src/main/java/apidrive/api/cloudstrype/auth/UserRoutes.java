@@ -11,12 +11,12 @@ import java.util.UUID;
 import apidrive.api.cloudstrype.Call;
 import apidrive.api.cloudstrype.Input;
 import apidrive.api.cloudstrype.Route;
+import apidrive.api.http.Answer;
 import apidrive.directory.FilePath;
 import apidrive.directory.account.Account;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Identity;
 import apidrive.directory.account.Sessions;
-import apidrive.door.api.Answer;
 import apidrive.wire.Document;
 import jakarta.servlet.http.HttpServletResponse;
 

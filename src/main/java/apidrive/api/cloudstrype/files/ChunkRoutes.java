@@ -6,9 +6,9 @@ import java.util.UUID;
 
 import apidrive.api.cloudstrype.Call;
 import apidrive.api.cloudstrype.Route;
+import apidrive.api.http.Answer;
 import apidrive.directory.FilePath;
 import apidrive.directory.Precondition;
-import apidrive.door.api.Answer;
 import apidrive.wire.Document;
 
 /** The chunk service: stores bytes under a new random id. */

@@ -10,11 +10,11 @@ import java.util.Optional;
 import apidrive.api.cloudstrype.Call;
 import apidrive.api.cloudstrype.Input;
 import apidrive.api.cloudstrype.Route;
+import apidrive.api.http.Answer;
 import apidrive.directory.EntryDetails;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Precondition;
-import apidrive.door.api.Answer;
 import apidrive.wire.Document;
 
 /** The first generation's directories and files, by path or uid. */

@@ -8,6 +8,10 @@ import java.util.stream.Stream;
 import apidrive.api.auth.Authenticator;
 import apidrive.api.cloudstrype.CloudstrypeProtocol;
 import apidrive.api.cloudstrype.Route;
+import apidrive.api.http.Answer;
+import apidrive.api.http.StoreRateLimit;
+import apidrive.api.object.ObjectResponder;
+import apidrive.api.route.Protocol;
 import apidrive.config.ProtocolName;
 import apidrive.directory.Annotations;
 import apidrive.directory.Catalog;
@@ -16,12 +20,8 @@ import apidrive.directory.Shares;
 import apidrive.directory.Spaces;
 import apidrive.directory.Trash;
 import apidrive.directory.account.Accounts;
-import apidrive.door.api.Answer;
-import apidrive.door.api.StoreRateLimit;
-import apidrive.door.object.ObjectResponder;
-import apidrive.door.route.Protocol;
 import apidrive.drive.Files;
-import apidrive.repair.ReplicatedChunks;
+import apidrive.replication.ReplicatedChunks;
 
 /** Creates the protocol {@code cloudstrype-files}. */
 public final class FilesProtocol {

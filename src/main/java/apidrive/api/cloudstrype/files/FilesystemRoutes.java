@@ -11,11 +11,11 @@ import apidrive.api.cloudstrype.Call;
 import apidrive.api.cloudstrype.Input;
 import apidrive.api.cloudstrype.InvalidField;
 import apidrive.api.cloudstrype.Route;
+import apidrive.api.http.Answer;
 import apidrive.directory.Catalog;
 import apidrive.directory.EntryDetails;
 import apidrive.directory.FilePath;
 import apidrive.directory.Precondition;
-import apidrive.door.api.Answer;
 import apidrive.wire.Document;
 
 /** The filesystem service: the hierarchy, and the metadata and bytes of files by id. */

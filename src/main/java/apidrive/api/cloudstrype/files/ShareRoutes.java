@@ -10,16 +10,16 @@ import java.util.stream.Collectors;
 import apidrive.api.cloudstrype.Call;
 import apidrive.api.cloudstrype.Input;
 import apidrive.api.cloudstrype.Route;
-import apidrive.directory.Caller;
+import apidrive.api.http.Answer;
 import apidrive.directory.Catalog;
 import apidrive.directory.FilePath;
-import apidrive.directory.Right;
-import apidrive.directory.Rights;
 import apidrive.directory.Share;
 import apidrive.directory.Shares;
-import apidrive.directory.Subjects;
 import apidrive.directory.account.Account;
-import apidrive.door.api.Answer;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
+import apidrive.directory.right.Rights;
+import apidrive.directory.right.Subjects;
 import apidrive.wire.Document;
 
 /** Shares files and folders with users and groups, who reach them by uid. */

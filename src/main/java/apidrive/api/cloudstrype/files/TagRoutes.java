@@ -7,10 +7,10 @@ import java.util.List;
 import apidrive.api.cloudstrype.Call;
 import apidrive.api.cloudstrype.Input;
 import apidrive.api.cloudstrype.Route;
+import apidrive.api.http.Answer;
 import apidrive.directory.Annotations;
 import apidrive.directory.Catalog;
 import apidrive.directory.FilePath;
-import apidrive.door.api.Answer;
 import apidrive.wire.Document;
 
 /** The tags of a space, and the files and folders that have them. */

@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 import apidrive.api.cloudstrype.Call;
+import apidrive.api.http.Answer;
+import apidrive.api.object.ContentHeaders;
 import apidrive.directory.EntryDetails;
 import apidrive.directory.FilePath;
-import apidrive.door.api.Answer;
-import apidrive.door.object.ContentHeaders;
 import apidrive.drive.Files;
 import apidrive.manifest.Label;
-import apidrive.object.StorePreconditions;
-import apidrive.repair.WriteConcern;
+import apidrive.object.write.StorePreconditions;
+import apidrive.replication.write.WriteConcern;
 import apidrive.wire.Disposition;
 
 /** Uploads and downloads the bytes of files and chunks. */

@@ -4,11 +4,11 @@ import java.util.List;
 
 import apidrive.api.cloudstrype.Call;
 import apidrive.api.cloudstrype.Route;
+import apidrive.api.http.Answer;
 import apidrive.directory.Catalog;
 import apidrive.directory.FilePath;
 import apidrive.directory.Precondition;
 import apidrive.directory.Trash;
-import apidrive.door.api.Answer;
 import apidrive.wire.Document;
 
 /** Soft deletion: moves files and folders to the trash of their space, and back. */

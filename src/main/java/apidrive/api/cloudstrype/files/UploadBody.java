@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import apidrive.api.cloudstrype.Call;
 import apidrive.api.cloudstrype.InvalidField;
 import apidrive.api.form.Form;
-import apidrive.door.object.StoreRequest;
+import apidrive.api.object.StoreRequest;
 import apidrive.manifest.Label;
 import jakarta.servlet.http.HttpServletRequest;
 import org.apache.tika.metadata.Metadata;

@@ -12,11 +12,11 @@ import apidrive.api.cloudstrype.Call;
 import apidrive.api.cloudstrype.Input;
 import apidrive.api.cloudstrype.InvalidField;
 import apidrive.api.cloudstrype.Route;
+import apidrive.api.http.Answer;
 import apidrive.directory.account.Application;
 import apidrive.directory.account.Applications;
 import apidrive.directory.account.Credential;
 import apidrive.directory.account.Credentials;
-import apidrive.door.api.Answer;
 import apidrive.wire.Document;
 import jakarta.servlet.http.HttpServletResponse;
 

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import apidrive.Ports;
 import apidrive.TestNode;
 import apidrive.api.account.Person;
-import apidrive.door.object.Web;
+import apidrive.api.object.Web;
 import apidrive.sql.Sql;
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import apidrive.api.account.Person;
-import apidrive.door.object.Web;
+import apidrive.api.object.Web;
 
 /** A client of Cloudstrype that sends forms and asks for JSON. Names and values alternate in {@code fields}. */
 public record FormClient(Person person) {

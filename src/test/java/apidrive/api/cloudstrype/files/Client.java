@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 import apidrive.TestNode;
 import apidrive.api.account.Person;
-import apidrive.door.object.Web;
+import apidrive.api.object.Web;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import apidrive.TestNode;
 import apidrive.api.account.Person;
 import apidrive.api.cloudstrype.files.Client.Reply;
-import apidrive.door.object.Web;
+import apidrive.api.object.Web;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

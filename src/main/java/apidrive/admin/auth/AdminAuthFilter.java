@@ -1,0 +1,47 @@
+package apidrive.admin.auth;
+
+import static apidrive.problem.Problem.FORBIDDEN;
+
+import apidrive.access.Audit;
+import apidrive.api.auth.Authenticator;
+import apidrive.directory.right.Caller;
+import jakarta.annotation.Priority;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Priorities;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.container.ContainerRequestFilter;
+import jakarta.ws.rs.core.Context;
+
+/** Lets only administrators reach the resources of {@code /api/admin}. */
+@AdminOnly
+@Priority(Priorities.AUTHENTICATION)
+public final class AdminAuthFilter implements ContainerRequestFilter {
+    private static final String CALLER = "apidrive.admin.caller";
+
+    @Context
+    private HttpServletRequest received;
+    private final Authenticator authenticator;
+
+    public AdminAuthFilter(Authenticator authenticator) {
+        this.authenticator = authenticator;
+    }
+
+    @Override
+    public void filter(ContainerRequestContext request) {
+        Caller caller = authenticator.requireCaller(received);
+        if (!caller.isAdministrator()) {
+            throw FORBIDDEN.because("this needs the session or the token of an administrator");
+        }
+        received.setAttribute(CALLER, caller);
+    }
+
+    /** The administrator who sent the request. */
+    public static Caller caller(HttpServletRequest request) {
+        return (Caller) request.getAttribute(CALLER);
+    }
+
+    /** The administrator who sent the request, for the audit log. */
+    public static Audit.Actor actor(HttpServletRequest request) {
+        return new Audit.Actor(caller(request).name(), caller(request).client());
+    }
+}

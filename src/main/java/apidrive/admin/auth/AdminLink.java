@@ -1,0 +1,35 @@
+package apidrive.admin.auth;
+
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+
+import apidrive.access.Audit;
+import apidrive.directory.account.Credential;
+import apidrive.directory.account.Credentials;
+import apidrive.sql.Database;
+
+/** Links that open the admin page once. The token follows the #, so browsers do not send it to servers or logs. */
+public final class AdminLink {
+    /** How long a link can be used. */
+    public static final Duration LIFETIME = Duration.ofHours(24);
+
+    private AdminLink() {
+    }
+
+    /** Creates a link when no administrator is signed in: at the first start, or on the command line. */
+    public static String make(Database database, URI url, String by, InstantSource clock) {
+        return make(database, url, by, new Audit.Actor(by, null), clock.instant().plus(LIFETIME));
+    }
+
+    static String make(Database database, URI url, String name, Audit.Actor actor, Instant endsAt) {
+        Credential.Draft link = new Credential.Draft(Optional.empty(), Credential.Kind.LINK, name, true,
+                Optional.of(endsAt));
+        return database.inTransaction(connection -> {
+            Audit.done(connection, actor, "make-link", link.name());
+            return url + "/admin/#" + Credentials.create(connection, link).text();
+        });
+    }
+}

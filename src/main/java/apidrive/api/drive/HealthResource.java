@@ -1,0 +1,56 @@
+package apidrive.api.drive;
+
+import static apidrive.problem.Problem.NOT_READY;
+
+import java.time.Duration;
+import java.util.Map;
+
+import apidrive.job.SharedRun;
+import apidrive.wire.Document;
+import apidrive.wire.Format;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Response;
+
+/** For whoever watches: is the process alive, can it do its work, what has it done. */
+@Path("/")
+@Produces({Format.JSON_TYPE, Format.TEXT_JSON_TYPE, Format.BSON_TYPE})
+public final class HealthResource {
+    private static final Duration PATIENCE = Duration.ofMillis(2_500);  // monitors wait for 3 s or longer
+
+    private final Readiness readiness;
+    private final SharedRun<String> scrape;
+
+    public HealthResource(Readiness readiness, PrometheusMeterRegistry metrics) {
+        this.readiness = readiness;
+        this.scrape = new SharedRun<>("apidrive-metrics", metrics::scrape, PATIENCE);
+    }
+
+    @GET
+    @Path("health/live")
+    public Document live() {
+        return new Document().with("Status", "up");
+    }
+
+    /** 503 while anything that the node needs is missing. */
+    @GET
+    @Path("health/ready")
+    public Response ready() {
+        Document details = new Document();
+        Map<String, Boolean> results = readiness.results();
+        results.forEach((check, isPassed) -> details.with(check, isPassed ? "up" : "down"));
+        boolean isReady = !results.containsValue(false);
+        return Response.status(isReady ? 200 : 503)
+                .entity(new Document().with("Status", isReady ? "up" : "down").with("Checks", details)).build();
+    }
+
+    /** In Prometheus' text format 0.0.4. */
+    @GET
+    @Path("metrics")
+    @Produces("text/plain; version=0.0.4; charset=utf-8")
+    public String metrics() {
+        return scrape.await().orElseThrow(() -> NOT_READY.because("the metrics could not be read in time"));
+    }
+}

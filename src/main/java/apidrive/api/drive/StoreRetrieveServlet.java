@@ -1,0 +1,87 @@
+package apidrive.api.drive;
+
+import static apidrive.problem.Problem.MALFORMED;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.Set;
+
+import apidrive.api.http.Answer;
+import apidrive.api.http.ApiServlet;
+import apidrive.api.http.Bodies;
+import apidrive.api.http.ContentNegotiation;
+import apidrive.api.http.ProblemAnswers;
+import apidrive.api.http.RequestMetrics;
+import apidrive.api.http.StoreRateLimit;
+import apidrive.chunk.StoredChunk;
+import apidrive.replication.ReplicatedChunks;
+import apidrive.wire.Chunk;
+import apidrive.wire.DriveRequest;
+import apidrive.wire.Format;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+
+/** Stores and returns chunks by the original's contracts. Bodies: {@link apidrive.wire}; examples: the documentation page "API". */
+public final class StoreRetrieveServlet extends ApiServlet {
+    private static final long serialVersionUID = 1L;
+    private static final String STORE = "/api/drive/store";
+    private static final String RETRIEVE = "/api/drive/retrieve";
+    /** A full chunk as a JSON array of numbers takes four characters a byte; the same again for spaces and other members. */
+    static final int MOST_BYTES = 512 * 1024;
+
+    private final transient ReplicatedChunks chunks;
+
+    public StoreRetrieveServlet(ReplicatedChunks chunks, RequestMetrics traffic, StoreRateLimit admission) {
+        super(traffic, admission);
+        this.chunks = chunks;
+    }
+
+    @Override
+    public Set<String> paths() {
+        return Set.of(STORE, RETRIEVE);
+    }
+
+    @Override
+    public Optional<String> below() {
+        return Optional.empty();
+    }
+
+    @Override
+    public Set<String> verbs(String path, String rest) {
+        return Set.of("POST");
+    }
+
+    /** A retrieve contract sent to {@code store} is answered as one: the original served both under this route. */
+    @Override
+    protected Answer answer(HttpServletRequest request) throws IOException {
+        DriveRequest contract = read(request);
+        if (request.getServletPath().equals(RETRIEVE) || contract.isRetrieve()) {
+            return retrieved(retrieve(contract), ContentNegotiation.type(request));
+        }
+        Chunk chunk = Chunk.of(contract.requireData());
+        admit(request);
+        return ReplicaHeader.name(chunks, chunks.store(chunk, chunks.wish(contract.copies(), contract.ack())), ContentNegotiation.type(request));
+    }
+
+    private StoredChunk retrieve(DriveRequest contract) {
+        return chunks.find(contract.requireId())
+                .or(() -> contract.otherReading().flatMap(chunks::find))
+                .orElseGet(() -> chunks.retrieve(contract.id()));
+    }
+
+    private static Answer retrieved(StoredChunk stored, String mediaType) {
+        return stored.direct().filter(direct -> mediaType.equals(Format.BSON_TYPE))
+                .map(direct -> Answer.of(HttpServletResponse.SC_OK).body(mediaType + Answer.CHARSET, direct.bson()))
+                .orElseGet(() -> Answer.of(ChunkDocuments.retrieved(stored.chunk().data()), mediaType));
+    }
+
+    private static DriveRequest read(HttpServletRequest request) throws IOException {
+        String type = request.getHeader("Content-Type");
+        if (type == null && request.getContentLengthLong() == 0) {
+            throw MALFORMED.because("the body is empty");
+        }
+        Format format = Optional.ofNullable(type).flatMap(Format::ofMediaType).orElseThrow(
+                () -> ProblemAnswers.wrongType(request));
+        return format.readRequest(Bodies.read(request.getInputStream(), Bodies.declared(request), MOST_BYTES));
+    }
+}

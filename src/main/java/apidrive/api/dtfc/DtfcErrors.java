@@ -1,0 +1,48 @@
+package apidrive.api.dtfc;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+
+import apidrive.api.http.Answer;
+import apidrive.api.http.ProblemAnswers;
+import jakarta.servlet.http.HttpServletRequest;
+
+/** Creates errors with the texts of dtfc, or similar ones if dtfc has none. */
+final class DtfcErrors {
+    private static final String TYPE = "text/plain; charset=utf-8";
+    private static final int BUSY = 503;
+    private static final String TWO_MINUTES = "120";  // as the text of the 503 says
+    private static final Map<Integer, String> WORDS = Map.of(401, "401 Unauthorized.\n", 403, "403 Forbidden.\n",
+            404, "404 Not Found.\n", 410, "410 Gone.\n", 413, "413 Too Large.\n", 416, "invalid range: failed to overlap\n",
+            429, "429 Too Many Requests.\n", 500, "Internal server error.\n",
+            BUSY, "Service Unavailable. Try again in 2 minutes.\n", 507, "507 No Room.\n");
+
+    private DtfcErrors() {
+    }
+
+    static Answer notFound() {
+        return of(404);
+    }
+
+    static Answer of(int status) {
+        return worded(Answer.of(status), words(status));
+    }
+
+    /**
+     * Returns the error for an exception, with the status and header fields of its problem. If a body breaks off, the
+     * status is 500, as in dtfc.
+     */
+    static Answer of(Throwable thrown, HttpServletRequest request) {
+        Answer answer = thrown instanceof IOException ? Answer.of(500) : ProblemAnswers.of(thrown, request);
+        return answer.status() == BUSY ? worded(answer, words(BUSY)).with("Retry-After", TWO_MINUTES) : worded(answer, words(answer.status()));
+    }
+
+    static Answer worded(Answer answer, String words) {
+        return answer.with("X-Content-Type-Options", "nosniff").body(TYPE, words.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static String words(int status) {
+        return WORDS.getOrDefault(status, status + " Refused.\n");
+    }
+}

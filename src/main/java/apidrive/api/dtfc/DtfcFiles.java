@@ -1,0 +1,162 @@
+package apidrive.api.dtfc;
+
+import static apidrive.problem.Problem.FILE_NOT_FOUND;
+import static apidrive.problem.Problem.FORBIDDEN;
+import static apidrive.problem.Problem.OBJECT_DELETED;
+import static apidrive.problem.Problem.PRECONDITION_FAILED;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.Set;
+
+import apidrive.directory.Directory;
+import apidrive.directory.FilePath;
+import apidrive.directory.FileVersion;
+import apidrive.directory.Listing;
+import apidrive.directory.Precondition;
+import apidrive.directory.WrittenVersion;
+import apidrive.directory.right.Caller;
+import apidrive.drive.Files;
+import apidrive.object.read.ObjectReader;
+import apidrive.problem.ProblemException;
+
+/**
+ * The bytes that clients of dtfc can read, by their SHA-512: files in the space {@code dtfc}, whose names are the
+ * hashes, and all other public objects. Thread-safe.
+ */
+public final class DtfcFiles {
+    static final String SPACE = "dtfc";
+    static final String FILE_NAME = "file-name";
+    private static final FilePath ALL = FilePath.parse(SPACE, "");
+
+    private final Files files;
+    private final Directory directory;
+    private final Listing listing;
+    private final ObjectReader reader;
+    private final Tombstones marks;
+    private final boolean deletedStays;
+
+    /** If {@code deletedStays}, bytes that were deleted cannot be stored again. */
+    public DtfcFiles(Files files, Directory directory, Listing listing, ObjectReader reader, Tombstones marks,
+            boolean deletedStays) {
+        this.files = files;
+        this.directory = directory;
+        this.listing = listing;
+        this.reader = reader;
+        this.marks = marks;
+        this.deletedStays = deletedStays;
+    }
+
+    /**
+     * Returns the bytes with this hash; empty if no client may read them. Throws FORBIDDEN if an administrator forbade
+     * it.
+     */
+    Optional<DtfcFile> find(String sha512, Caller caller) {
+        Optional<Tombstone> mark = marks.find(sha512);
+        requireAllowed(mark);
+        return mark.isPresent() ? Optional.empty()
+                : files.find(path(sha512), caller).map(DtfcFiles::content).or(() -> reader.openByHash(sha512).map(open ->
+                        new DtfcFile(FileNames.plain(open.object().label().fileName().orElse("")), open.object(),
+                                Instant.EPOCH)));
+    }
+
+    /** Whether the bytes were deleted or are marked, so that no client gets them. */
+    boolean isHidden(String sha512) {
+        return marks.find(sha512).isPresent();
+    }
+
+    /** Returns those of these hashes that are marked. */
+    Set<String> marked(Collection<String> sha512s) {
+        return marks.among(sha512s);
+    }
+
+    /** Returns the bytes that were last stored under a file name. Throws as {@link #find}. */
+    Optional<DtfcFile> named(String fileName, Caller caller) {
+        String plain = FileNames.plain(fileName);
+        return plain.isEmpty() ? Optional.empty() : marks.named(plain).flatMap(sha512 -> find(sha512, caller))
+                .map(found -> new DtfcFile(plain, found.object(), found.storedAt()));
+    }
+
+    /**
+     * Stores bytes, whose metadata has {@link #FILE_NAME}. Throws FORBIDDEN and OBJECT_DELETED if no client could read
+     * them, and what {@link Files#put} throws.
+     */
+    DtfcFile put(Caller caller, Files.Upload upload) throws IOException {
+        WrittenVersion written = files.put(object -> {
+            requireStorable(object.digests().sha512());
+            return path(object.digests().sha512());
+        }, caller, Precondition.NONE, upload);
+        DtfcFile content = content(written.version());
+        marks.stored(content.sha512(), content.fileName());
+        return content;
+    }
+
+    /**
+     * Hides the bytes from all clients of dtfc, and returns their description. Other files with the same bytes stay.
+     */
+    Optional<DtfcFile> delete(String sha512, Caller caller) {
+        Optional<DtfcFile> content = find(sha512, caller);
+        content.ifPresent(found -> {
+            marks.deleted(sha512);
+            delete(sha512, caller, Precondition.NONE);
+        });
+        return content;
+    }
+
+    /** Returns a page of the files that clients of dtfc stored, sorted by their hashes. */
+    Listing.Page page(String after, int limit, Caller caller) {
+        return listing.page(ALL, caller, new Listing.Question("", after, limit, false));
+    }
+
+    /**
+     * Deletes the bytes like a client, unless they were stored again since {@code before}. Returns whether they were
+     * deleted.
+     */
+    boolean purge(String sha512, Instant before, Caller caller) {
+        boolean isDeleted = delete(sha512, caller, current -> {
+            if (current.isPresent() && !current.get().modifiedAt().isBefore(before)) {
+                throw PRECONDITION_FAILED.because("the bytes were stored again meanwhile");
+            }
+        });
+        if (isDeleted) {
+            marks.deleted(sha512);
+        }
+        return isDeleted;
+    }
+
+    private boolean delete(String sha512, Caller caller, Precondition condition) {
+        try {
+            directory.delete(path(sha512), caller, condition, false);
+            return true;
+        } catch (ProblemException e) {
+            if (e.problem() == FILE_NOT_FOUND || e.problem() == PRECONDITION_FAILED) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    private void requireStorable(String sha512) {
+        Optional<Tombstone> mark = marks.find(sha512);
+        requireAllowed(mark);
+        if (mark.filter(one -> one == Tombstone.HIDDEN || deletedStays).isPresent()) {
+            throw OBJECT_DELETED.because("these bytes were deleted here for good");
+        }
+    }
+
+    private static void requireAllowed(Optional<Tombstone> mark) {
+        if (mark.filter(Tombstone.FORBIDDEN::equals).isPresent()) {
+            throw FORBIDDEN.because("an administrator has forbidden these bytes");
+        }
+    }
+
+    private static DtfcFile content(FileVersion file) {
+        return new DtfcFile(file.metadata().getOrDefault(FILE_NAME, ""), file.object(), file.modifiedAt());
+    }
+
+    private static FilePath path(String sha512) {
+        return FilePath.parse(SPACE, sha512);
+    }
+}

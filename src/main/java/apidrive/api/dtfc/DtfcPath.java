@@ -1,0 +1,39 @@
+package apidrive.api.dtfc;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * A path of dtfc: {@code /first} or {@code /first/option}.
+ *
+ * @param first  a hash, or a file name
+ * @param option empty if there is none; unknown options are ignored
+ */
+record DtfcPath(String first, Optional<String> option) {
+    /** Digits of a SHA-512 in hexadecimal. */
+    static final int DIGITS = 128;
+    private static final Pattern SHA512 = Pattern.compile("[0-9a-fA-F]{" + DIGITS + "}");
+
+    /** Returns the address; empty for other paths. */
+    static Optional<DtfcPath> of(String path) {
+        String[] segments = path.split("/", -1);
+        boolean isOne = segments.length == 2;
+        return !isOne && segments.length != 3 || segments[1].isEmpty() ? Optional.empty()
+                : Optional.of(new DtfcPath(segments[1], isOne || segments[2].isEmpty() ? Optional.empty() : Optional.of(segments[2])));
+    }
+
+    /** Returns the hash in lower case; empty if {@link #first} is not a hash. */
+    Optional<String> sha512() {
+        return SHA512.matcher(first).matches() ? Optional.of(first.toLowerCase(Locale.ROOT)) : Optional.empty();
+    }
+
+    boolean has(String wanted) {
+        return option.filter(wanted::equals).isPresent();
+    }
+
+    /** Whether the client wants only what this node has itself. Like dtfc, this searches the option for the word. */
+    boolean isHereOnly() {
+        return option.filter(text -> text.contains("nopeerload")).isPresent();
+    }
+}

@@ -1,0 +1,55 @@
+package apidrive.api.dtfc;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.text.Normalizer;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+import org.apache.tika.metadata.Metadata;
+import org.apache.tika.metadata.TikaCoreProperties;
+import org.apache.tika.mime.MediaType;
+import org.apache.tika.mime.MimeTypes;
+
+/** Changes file names as dtfc does, and finds their media types. */
+final class FileNames {
+    /** Letters that are more than a letter with an accent, and their replacements. */
+    private static final Map<String, String> LETTERS =
+            Map.of("ß", "ss", "æ", "ae", "œ", "oe", "ø", "o", "ł", "l", "đ", "d", "ð", "d", "þ", "th", "ı", "i");
+    /** Media types by file extension for which dtfc differs from the usual ones. */
+    private static final Map<String, String> TYPES = Map.of("md", "text/x-markdown; charset=utf-8", "mkv", "video/webm");
+    private static final String TEXT = "text";
+    private static final String CHARSET = "; charset=utf-8";
+
+    private FileNames() {
+    }
+
+    /** Returns the file name as dtfc writes it; empty if no character is left. */
+    static String plain(String name) {
+        String text = name.substring(name.lastIndexOf('/') + 1).toLowerCase(Locale.ROOT).replace("..", "").strip();
+        for (Map.Entry<String, String> letter : LETTERS.entrySet()) {
+            text = text.replace(letter.getKey(), letter.getValue());
+        }
+        return Normalizer.normalize(text, Normalizer.Form.NFD).replaceAll("\\p{M}", "").replaceAll("[ &_=+:]", "-")
+                .replaceAll("[^a-z0-9~./-]", "").replaceAll("-+", "-");
+    }
+
+    /** Returns the media type for a file name; empty if its extension is unknown. */
+    static Optional<String> type(String name) {
+        String plain = plain(name);
+        String own = TYPES.get(plain.substring(plain.lastIndexOf('.') + 1));
+        if (own != null) {
+            return Optional.of(own);
+        }
+        Metadata called = new Metadata();
+        called.set(TikaCoreProperties.RESOURCE_NAME_KEY, plain);
+        try {
+            MediaType type = MimeTypes.getDefaultMimeTypes().detect(null, called);
+            return type.equals(MediaType.OCTET_STREAM) ? Optional.empty()
+                    : Optional.of(type.getType().equals(TEXT) ? type + CHARSET : type.toString());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);  // cannot happen without a stream
+        }
+    }
+}

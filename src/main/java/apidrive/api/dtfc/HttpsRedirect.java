@@ -1,0 +1,36 @@
+package apidrive.api.dtfc;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import apidrive.access.ClientAddresses;
+import apidrive.api.http.Answer;
+import apidrive.api.http.ClientAddressResolver;
+import jakarta.servlet.http.HttpServletRequest;
+
+/** Redirects a GET without TLS to port 443 of the same host. */
+final class HttpsRedirect {
+    private static final Pattern HOST = Pattern.compile("([A-Za-z0-9._-]+|\\[[0-9A-Fa-f:.]+])(:\\d*)?");
+    private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "[::1]", "localhost");
+
+    private final boolean isOn;
+    private final ClientAddresses addresses;
+
+    HttpsRedirect(boolean isOn, ClientAddresses addresses) {
+        this.isOn = isOn;
+        this.addresses = addresses;
+    }
+
+    /** Returns the redirect; empty if the client uses TLS, also to a trusted proxy, or runs on this host. */
+    Optional<Answer> of(HttpServletRequest request) {
+        Matcher host = HOST.matcher(Optional.ofNullable(request.getHeader("Host")).orElse(""));
+        if (!isOn || ClientAddressResolver.isSecure(addresses, request) || !host.matches() || LOOPBACK.contains(host.group(1))) {
+            return Optional.empty();
+        }
+        String query = request.getQueryString() == null ? "" : "?" + request.getQueryString();
+        return Optional.of(Answer.of(301).with("Location", "https://" + host.group(1) + request.getRequestURI() + query)
+                .with("Content-Length", 0));
+    }
+}

@@ -1,0 +1,70 @@
+package apidrive.api.dtfc;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+
+import org.apache.tika.exception.TikaException;
+import org.apache.tika.io.TikaInputStream;
+import org.apache.tika.metadata.Metadata;
+import org.apache.tika.metadata.TikaCoreProperties;
+import org.apache.tika.parser.AutoDetectParser;
+import org.apache.tika.parser.ParseContext;
+import org.xml.sax.SAXException;
+import org.xml.sax.helpers.DefaultHandler;
+
+/**
+ * A separate program that {@link MediaMetadata} starts. It prints the metadata of a file, which may be malicious: a name
+ * and a value in each line, separated by a tab. If it runs out of memory or time, it ends without output.
+ */
+public final class MediaProbe {
+    private static final int MOST_NAMES = 300;
+    private static final int MOST_VALUES = 20;  // for each name
+    private static final int MOST_CHARACTERS = 1_000;  // in each value
+    private static final int GIVEN_UP = 1;
+
+    private MediaProbe() {
+    }
+
+    /** Arguments: the path of the file, its name, and the time limit in seconds. */
+    public static void main(String[] arguments) throws IOException {
+        endAfter(Duration.ofSeconds(Long.parseLong(arguments[2])));
+        Metadata found = new Metadata();
+        if (!arguments[1].isEmpty()) {
+            found.set(TikaCoreProperties.RESOURCE_NAME_KEY, arguments[1]);
+        }
+        try (TikaInputStream file = TikaInputStream.get(Path.of(arguments[0]), found)) {
+            new AutoDetectParser().parse(file, new DefaultHandler(), found, new ParseContext());
+        } catch (TikaException | SAXException e) {
+            found.add("error", e.toString());  // keeps the metadata that was found before
+        }
+        tell(found, new PrintStream(System.out, false, StandardCharsets.UTF_8));
+    }
+
+    private static void tell(Metadata found, PrintStream out) {
+        Arrays.stream(found.names()).sorted().limit(MOST_NAMES).forEach(name -> Arrays.stream(found.getValues(name)).limit(MOST_VALUES)
+                .forEach(value -> out.print(printable(name) + '\t' + printable(value) + '\n')));
+        out.flush();
+    }
+
+    private static String printable(String text) {
+        return text.substring(0, Math.min(text.length(), MOST_CHARACTERS)).replaceAll("\\p{Cntrl}", " ");
+    }
+
+    /** Ends the program after the limit, because the process that started it may have ended. */
+    private static void endAfter(Duration time) {
+        Thread end = new Thread(() -> {
+            try {
+                Thread.sleep(time.toMillis());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+            Runtime.getRuntime().halt(GIVEN_UP);
+        }, "end");
+        end.setDaemon(true);
+        end.start();
+    }
+}

@@ -1,0 +1,117 @@
+package apidrive.api.dtfc;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Optional;
+
+import apidrive.problem.ProblemException;
+import apidrive.wire.Disposition;
+import org.apache.hc.core5.http.Header;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads a file from a dtfc server. If the connection breaks, it continues where it stopped. Not thread-safe. */
+final class PeerDownload extends InputStream {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerDownload.class);
+    private static final int MOST_BREAKS = 3;
+
+    /** Requests the rest of the file from {@code offset} on; empty if the server does not have it any more. */
+    interface Rest {
+        Optional<PeerReader.Reply> from(long offset) throws IOException;
+    }
+
+    private final Rest rest;
+    private final PeerReader.Patience patience;
+    private final String peer;
+    private final long length;
+    private final Optional<String> fileName;
+    private final long beganNanos = System.nanoTime();
+    private PeerReader.Reply reply;
+    private InputStream body;
+    private long taken;
+    private int breaks;
+
+    PeerDownload(PeerReader.Reply reply, Rest rest, PeerReader.Patience patience, String peer) throws IOException {
+        this.reply = reply;
+        this.body = reply.answer().getEntity().getContent();
+        this.length = reply.answer().getEntity().getContentLength();
+        this.fileName = Optional.ofNullable(reply.answer().getFirstHeader("Content-Disposition")).map(Header::getValue)
+                .flatMap(PeerDownload::name);
+        this.rest = rest;
+        this.patience = patience;
+        this.peer = peer;
+    }
+
+    /** Returns the file name that the server sent; empty if there is none, or it cannot be read. */
+    Optional<String> fileName() {
+        return fileName;
+    }
+
+    @Override
+    public int read() throws IOException {
+        byte[] one = new byte[1];
+        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
+    }
+
+    @Override
+    public int read(byte[] into, int offset, int most) throws IOException {
+        while (true) {
+            try {
+                int read = taken == length ? -1 : body.read(into, offset, (int) Math.min(most, length - taken));
+                if (read < 0 && taken < length) {
+                    throw new IOException("it ended after " + taken + " of " + length + " bytes");
+                }
+                taken += Math.max(0, read);
+                requireQuick();
+                return read;
+            } catch (IOException e) {
+                if (++breaks > MOST_BREAKS || e instanceof Slow) {
+                    throw e;
+                }
+                LOG.debug("dtfc server interrupted a download url={} bytes={}", peer, taken, e);
+                goOn();
+            }
+        }
+    }
+
+    /** Ends the download, even if bytes are missing. */
+    @Override
+    public void close() {
+        reply.close();
+    }
+
+    private void goOn() throws IOException {
+        reply.close();
+        reply = rest.from(taken).orElseThrow(() -> new IOException(peer + " does not have the file any more"));
+        Header range = reply.answer().getFirstHeader("Content-Range");
+        if (taken > 0 && (range == null || !range.getValue().strip().startsWith("bytes " + taken + "-"))) {
+            throw new IOException(peer + " did not continue at the requested byte");
+        }
+        body = reply.answer().getEntity().getContent();
+    }
+
+    /** Throws if the average speed is too low. */
+    private void requireQuick() throws Slow {
+        double seconds = (System.nanoTime() - beganNanos - patience.grace().toNanos()) / 1e9;
+        if (seconds > 0 && taken < seconds * patience.leastRate()) {
+            throw new Slow(peer + " gave " + taken + " bytes in " + Math.round(seconds + patience.grace().toSeconds()) + " s");
+        }
+    }
+
+    private static Optional<String> name(String field) {
+        try {
+            return Disposition.fileName(field).filter(name -> !name.isBlank());
+        } catch (ProblemException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** The server is too slow. */
+    private static final class Slow extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private Slow(String why) {
+            super(why);
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package apidrive.api.dtfc;
+
+import static apidrive.problem.Problem.BUSY;
+import static apidrive.problem.Problem.CHUNK_AWAY;
+import static apidrive.problem.Problem.DIGEST_MISMATCH;
+
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import apidrive.problem.ProblemException;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import jakarta.servlet.http.HttpServletRequest;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Loads files that no node has from dtfc servers, and stores them. Clients get a file only after all of its bytes have
+ * arrived and match the SHA-512. Only one request at a time loads a file. Thread-safe.
+ */
+public final class PeerFetch {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerFetch.class);
+    private static final Duration LEFT_ALONE = Duration.ofSeconds(30);
+    private static final long MOST_LEFT_ALONE = 10_000;
+    private static final Duration RETRY = Duration.ofMinutes(2);  // as the text of the 503 says
+
+    private final PeerList list;
+    private final PeerReader reader;
+    private final UploadHandler storing;
+    private final DtfcFiles contents;
+    private final Set<String> underWay = ConcurrentHashMap.newKeySet();
+    /** Servers that have failed in the last {@link #LEFT_ALONE}. */
+    private final Cache<URI, Boolean> away =
+            Caffeine.newBuilder().maximumSize(MOST_LEFT_ALONE).expireAfterWrite(LEFT_ALONE).executor(Runnable::run).build();
+
+    public PeerFetch(PeerList list, PeerReader reader, UploadHandler storing, DtfcFiles contents) {
+        this.list = list;
+        this.reader = reader;
+        this.storing = storing;
+        this.contents = contents;
+    }
+
+    /**
+     * Loads the bytes from a dtfc server, stores them, and returns them; empty if no server has them, or they are
+     * marked. They count against the client's quota. Throws BUSY while another request loads them, CHUNK_AWAY if a
+     * server does not answer, and what a store throws.
+     */
+    Optional<DtfcFile> load(String sha512, HttpServletRequest sender) {
+        List<URI> peers = list.peers();
+        if (peers.isEmpty() || contents.isHidden(sha512)) {
+            return Optional.empty();
+        }
+        if (!underWay.add(sha512)) {
+            throw BUSY.because("another request is loading these bytes", RETRY);
+        }
+        try {
+            Optional<DtfcFile> meanwhile = contents.find(sha512, storing.caller(sender));
+            return meanwhile.isPresent() ? meanwhile : load(sha512, peers, sender);
+        } finally {
+            underWay.remove(sha512);
+        }
+    }
+
+    /** Reads the list of peers again. */
+    void refresh() {
+        list.refresh();
+    }
+
+    private Optional<DtfcFile> load(String sha512, List<URI> peers, HttpServletRequest sender) {
+        List<URI> notAsked = new ArrayList<>();
+        for (URI peer : peers) {
+            if (away.getIfPresent(peer) != null) {
+                notAsked.add(peer);
+                continue;
+            }
+            try {
+                Optional<DtfcFile> content = load(sha512, peer, sender);
+                if (content.isPresent()) {
+                    return content;
+                }
+            } catch (IOException e) {
+                LOG.info("dtfc server failed url={} cause={}", peer, e.toString());
+                away.put(peer, Boolean.TRUE);
+                notAsked.add(peer);
+            }
+        }
+        if (!notAsked.isEmpty()) {
+            throw CHUNK_AWAY.because("dtfc servers that may have these bytes do not answer", RETRY);
+        }
+        return Optional.empty();
+    }
+
+    private Optional<DtfcFile> load(String sha512, URI peer, HttpServletRequest sender) throws IOException {
+        Optional<PeerDownload> found = reader.open(peer, sha512);
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        try (PeerDownload download = found.get()) {
+            DtfcFile content = storing.keep(sha512, download, sender);
+            LOG.info("content loaded sha512={} from={} bytes={}", sha512, peer, content.object().size());
+            return Optional.of(content);
+        } catch (ProblemException e) {
+            if (e.problem() != DIGEST_MISMATCH) {
+                throw e;
+            }
+            LOG.warn("dtfc server sent wrong bytes url={} sha512={}", peer, sha512);
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package apidrive.api.dtfc;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+import apidrive.peer.transport.PeerAddress;
+import apidrive.peer.transport.PeerFailure;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The URLs of dtfc servers, one in each line of a file. Blank lines and the URL of this node are ignored. The file is
+ * read again when it changes. Thread-safe.
+ */
+public final class PeerList {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerList.class);
+    private static final long MOST_BYTES = 1L << 20;
+
+    /** The URLs in the file, and the time and size by which a change is noticed. */
+    private record Read(FileTime changedAt, long size, List<URI> peers) {
+        private static final Read NOTHING = new Read(FileTime.fromMillis(0), -1, List.of());
+    }
+
+    private final Optional<Path> file;
+    private final URI own;
+    private final PeerAddress addresses;
+    private Read last = Read.NOTHING;
+
+    /** {@code own} is the URL of this node; {@code addresses} decides which addresses it may call. */
+    public PeerList(Optional<Path> file, URI own, PeerAddress addresses) {
+        this.file = file;
+        this.own = own;
+        this.addresses = addresses;
+    }
+
+    /**
+     * Returns the URLs in the order of the file, without a slash at their ends. If the file cannot be read, returns the
+     * last ones.
+     */
+    synchronized List<URI> peers() {
+        if (file.isPresent()) {
+            try {
+                FileTime changedAt = Files.getLastModifiedTime(file.get());
+                long size = Files.size(file.get());
+                if (!changedAt.equals(last.changedAt()) || size != last.size()) {
+                    last = new Read(changedAt, size, read(file.get(), size));
+                    LOG.info("list of dtfc peers read file={} peers={}", file.get(), last.peers().size());
+                }
+            } catch (IOException e) {
+                LOG.warn("list of dtfc peers cannot be read file={} cause={}", file.get(), e.toString());
+            }
+        }
+        return last.peers();
+    }
+
+    /** Reads the file, even if it has not changed. */
+    synchronized void refresh() {
+        last = new Read(Read.NOTHING.changedAt(), Read.NOTHING.size(), last.peers());
+        peers();
+    }
+
+    private List<URI> read(Path path, long size) throws IOException {
+        if (size > MOST_BYTES) {
+            throw new IOException("the file has more than " + MOST_BYTES + " bytes");
+        }
+        List<URI> peers = new ArrayList<>();
+        for (String line : Files.readAllLines(path)) {
+            try {
+                if (!line.isBlank()) {
+                    peers.add(addresses.parse(line.strip()));
+                }
+            } catch (PeerFailure refused) {
+                LOG.warn("wrong URL in the list of dtfc peers file={} cause={}", path, refused.getMessage());
+            }
+        }
+        peers.removeIf(peer -> peer.equals(own) || peer.toString().startsWith(own + "/"));
+        return peers.stream().distinct().toList();
+    }
+}

@@ -1,0 +1,139 @@
+package apidrive.api.dtfc;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.Optional;
+
+import apidrive.peer.transport.PeerAddress;
+import apidrive.peer.transport.PeerFailure;
+import org.apache.hc.client5.http.DnsResolver;
+import org.apache.hc.client5.http.classic.methods.HttpGet;
+import org.apache.hc.client5.http.config.ConnectionConfig;
+import org.apache.hc.client5.http.config.RequestConfig;
+import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
+import org.apache.hc.client5.http.impl.classic.HttpClients;
+import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
+import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.HttpHost;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.io.CloseMode;
+import org.apache.hc.core5.util.Timeout;
+
+/**
+ * Requests files from dtfc servers. It calls only addresses that {@link PeerAddress} allows, follows no redirects, and
+ * has a time limit for each step. Thread-safe.
+ */
+public final class PeerReader implements AutoCloseable {
+    private static final String LOCAL = "/nopeerload";
+    private static final String AGENT = "dtfc/0.0.5";  // the name that dtfc sends
+    private static final int LONGEST_LINE = 16_384;
+    private static final int MOST_FIELDS = 100;
+    private static final int MOST_CONNECTIONS = 64;
+
+    /**
+     * The time limits.
+     *
+     * @param silence   for a connection, for the header of the answer, and between parts of the body
+     * @param grace     time before {@code leastRate} applies
+     * @param leastRate bytes a second
+     */
+    public record Patience(Duration silence, Duration grace, long leastRate) {
+        public static final Patience USUAL = new Patience(Duration.ofSeconds(10), Duration.ofSeconds(30), 64L << 10);
+    }
+
+    /** The answer of a server, whose body has a known length. Closing it cancels the rest of the body. */
+    record Reply(HttpGet request, ClassicHttpResponse answer) implements AutoCloseable {
+        @Override
+        public void close() {
+            request.cancel();
+        }
+    }
+
+    private final PeerAddress addresses;
+    private final Patience patience;
+    private final long most;
+    private final CloseableHttpClient http;
+
+    /** {@code most} is the largest size of a file in bytes. */
+    public PeerReader(PeerAddress addresses, Patience patience, long most) {
+        this.addresses = addresses;
+        this.patience = patience;
+        this.most = most;
+        Timeout silence = Timeout.of(patience.silence());
+        this.http = HttpClients.custom().setUserAgent(AGENT).disableRedirectHandling().disableAutomaticRetries().disableCookieManagement()
+                .disableContentCompression().disableAuthCaching().setConnectionReuseStrategy((request, response, context) -> false)
+                .setDefaultRequestConfig(RequestConfig.custom().setResponseTimeout(silence).setConnectionRequestTimeout(silence).build())
+                .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create().setDnsResolver(new Checked())
+                        .setConnectionFactory(ManagedHttpClientConnectionFactory.builder().http1Config(Http1Config.custom()
+                                .setMaxLineLength(LONGEST_LINE).setMaxHeaderCount(MOST_FIELDS).build()).build())
+                        .setDefaultConnectionConfig(ConnectionConfig.custom().setConnectTimeout(silence).setSocketTimeout(silence).build())
+                        .setMaxConnTotal(MOST_CONNECTIONS).setMaxConnPerRoute(MOST_CONNECTIONS).build()).build();
+    }
+
+    /**
+     * Returns the file with this hash, which the caller closes; empty if the server does not have it. Throws
+     * IOException if the server does not answer.
+     */
+    Optional<PeerDownload> open(URI peer, String sha512) throws IOException {
+        Optional<Reply> reply = ask(peer, sha512, 0);
+        return reply.isEmpty() ? Optional.empty()
+                : Optional.of(new PeerDownload(reply.get(), from -> ask(peer, sha512, from), patience, peer.toString()));
+    }
+
+    @Override
+    public void close() {
+        http.close(CloseMode.IMMEDIATE);
+    }
+
+    private Optional<Reply> ask(URI peer, String sha512, long from) throws IOException {
+        HttpGet get = new HttpGet(URI.create(peer + "/" + sha512 + LOCAL));
+        if (from > 0) {
+            get.setHeader("Range", "bytes=" + from + "-");
+        }
+        ClassicHttpResponse answer;
+        try (DelayedAction alarm = new DelayedAction(patience.silence(), get::cancel)) {
+            answer = http.executeOpen(HttpHost.create(get.getUri()), get, null);
+        } catch (java.net.URISyntaxException e) {
+            throw new IOException(e);
+        } catch (PeerFailure refused) {
+            throw new IOException(refused.getMessage(), refused);
+        }
+        return understood(peer, new Reply(get, answer), from);
+    }
+
+    /** Checks an answer, and closes it unless it is returned. */
+    private Optional<Reply> understood(URI peer, Reply reply, long from) throws IOException {
+        int status = reply.answer().getCode();
+        if (status == (from > 0 ? 206 : 200) && reply.answer().getEntity() != null) {
+            long length = reply.answer().getEntity().getContentLength();
+            if (length >= 0 && length <= most) {
+                return Optional.of(reply);
+            }
+            reply.close();
+            throw new IOException(peer + (length < 0 ? " does not send the length of the file"
+                    : " sends " + length + " bytes, more than this node stores"));
+        }
+        reply.close();
+        if (status == 404 || status == 403) {
+            return Optional.empty();
+        }
+        throw new IOException(peer + " answers with status " + status);
+    }
+
+    /** Connects only to the addresses that were checked. */
+    private final class Checked implements DnsResolver {
+        @Override
+        public InetAddress[] resolve(String host) throws UnknownHostException {
+            return addresses.resolve(host);
+        }
+
+        @Override
+        public String resolveCanonicalHostname(String host) {
+            return host;
+        }
+    }
+}

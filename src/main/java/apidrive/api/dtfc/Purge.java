@@ -1,0 +1,87 @@
+package apidrive.api.dtfc;
+
+import static apidrive.problem.Problem.MALFORMED;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+import apidrive.directory.Entry;
+import apidrive.directory.Listing;
+import apidrive.directory.right.Caller;
+
+/**
+ * Deletes the files of dtfc clients whose hashes are not in a list. The list and the files are read side by side, both
+ * in ascending order, so neither has to fit in memory. Files that an administrator marked stay.
+ */
+public final class Purge {
+    /** The most files that one call deletes. */
+    public static final int MOST = 100_000;
+    private static final int PAGE = 1_000;
+    private static final int SHOWN = 100;
+
+    /**
+     * The result of a call.
+     *
+     * @param tracked   number of hashes in the list
+     * @param untracked number of files that are not in the list and old enough
+     * @param removed   how many of these were deleted
+     * @param first     the lowest hashes of these, at most 100
+     */
+    public record Outcome(long tracked, long untracked, long removed, List<String> first) {
+    }
+
+    private final DtfcFiles contents;
+    private final InstantSource clock;
+
+    public Purge(DtfcFiles contents, InstantSource clock) {
+        this.contents = contents;
+        this.clock = clock;
+    }
+
+    /**
+     * Deletes at most {@code most} files that are not in the list and were stored longer than {@code age} ago, in the
+     * order of their hashes. Deletes nothing before the whole list was read. Throws MALFORMED if the list is not
+     * sorted, and IOException if the connection breaks.
+     */
+    public Outcome run(InputStream list, Duration age, int most, Caller administrator) throws IOException {
+        if (most < 0 || most > MOST) {
+            throw MALFORMED.because("at most " + MOST + " files are deleted at once");
+        }
+        Instant before = clock.instant().minus(age);
+        HashLines tracked = new HashLines(new BufferedInputStream(list));
+        List<String> found = new ArrayList<>();
+        long untracked = 0;
+        Optional<String> line = tracked.next();
+        Optional<String> after = Optional.of("");
+        while (after.isPresent()) {
+            Listing.Page page = contents.page(after.get(), PAGE, administrator);
+            List<String> old = new ArrayList<>();
+            for (Entry entry : page.entries()) {
+                String name = entry.name();
+                while (line.isPresent() && line.get().compareTo(name) < 0) {
+                    line = tracked.next();
+                }
+                if (!line.equals(Optional.of(name)) && entry.modifiedAt().isBefore(before)) {
+                    old.add(name);
+                }
+            }
+            old.removeAll(contents.marked(old));
+            untracked += old.size();
+            old.stream().limit(Math.max(most, SHOWN) - found.size()).forEach(found::add);
+            after = page.next();
+        }
+        while (line.isPresent()) {
+            line = tracked.next();
+        }
+        long removed = found.stream().limit(most).filter(hash -> contents.purge(hash, before, administrator)).count();
+        return new Outcome(tracked.count(), untracked, removed,
+                List.copyOf(found.subList(0, Math.min(SHOWN, found.size()))));
+    }
+}

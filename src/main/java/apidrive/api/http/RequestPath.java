@@ -1,0 +1,23 @@
+package apidrive.api.http;
+
+import java.util.Objects;
+import java.util.Set;
+
+import jakarta.servlet.http.HttpServletRequest;
+
+/** The path of a request below the context path, decoded by the container. */
+public final class RequestPath {
+    private RequestPath() {
+    }
+
+    /** Whether a path is one of these routes, or below one. */
+    public static boolean isIn(String path, Set<String> routes) {
+        return routes.stream().anyMatch(route -> path.equals(route)
+                || path.startsWith(route) && path.charAt(route.length()) == '/');
+    }
+
+    /** Begins with a slash, whichever filter or servlet asks. */
+    public static String of(HttpServletRequest request) {
+        return request.getServletPath() + Objects.requireNonNullElse(request.getPathInfo(), "");
+    }
+}

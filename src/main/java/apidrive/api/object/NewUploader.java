@@ -1,0 +1,23 @@
+package apidrive.api.object;
+
+import java.util.List;
+
+import apidrive.access.Secret;
+import apidrive.api.auth.AuthHeaders;
+import apidrive.api.auth.Authenticator;
+import apidrive.directory.right.Subjects;
+import apidrive.object.Uploader;
+import jakarta.servlet.http.HttpServletRequest;
+
+/**
+ * The client that stores an object.
+ *
+ * @param newSecret the secret that the answer gives to a client that sent neither an account nor a secret; else null
+ */
+record NewUploader(Uploader uploader, String newSecret) {
+    static NewUploader of(HttpServletRequest request, Authenticator authenticator) {
+        List<String> known = authenticator.caller(request, AuthHeaders.secret(request)).uploaders();
+        String secret = known.isEmpty() ? Secret.random() : null;
+        return new NewUploader(new Uploader(known.isEmpty() ? Subjects.secret(secret) : known.get(0)), secret);
+    }
+}

@@ -1,0 +1,90 @@
+package apidrive.api.object;
+
+import static apidrive.problem.Problem.PRECONDITION_FAILED;
+
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.Optional;
+
+import apidrive.manifest.Label;
+import apidrive.manifest.StoredObject;
+import apidrive.object.TransferLimit;
+import apidrive.object.read.OpenObject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.core.EntityTag;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.Request;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.StreamingOutput;
+
+/** Answers reads of objects, with entity tags, conditions and ranges. */
+public final class ObjectDownload {
+    /** The bytes of a root never change, but the media type and the file name can. */
+    private static final String CACHE_CONTROL = "max-age=86400, no-transform";
+
+    private final TransferLimit places;
+
+    /** {@code places} bound downloads at once. */
+    public ObjectDownload(TransferLimit places) {
+        this.places = places;
+    }
+
+    /**
+     * What the client asks for in the query.
+     *
+     * @param download whether a browser saves the object; null if the client did not say
+     * @param name     file name of the answer; null for the object's own
+     */
+    record Manner(String download, String name) {
+        private Response.ResponseBuilder describe(StoredObject object, Response.ResponseBuilder answer) {
+            boolean isDownload = download != null && !download.equals("false");
+            Optional<String> called = Label.of(null, name).fileName();
+            ContentHeaders.fields(object.label(), isDownload, called).forEach(answer::header);
+            return answer.tag(tag(object)).header("Accept-Ranges", "bytes")
+                    .header(HttpHeaders.CACHE_CONTROL, CACHE_CONTROL).header(StoreRequest.REPR_DIGEST, "sha-256=:"
+                            + base64(object.digests().sha256()) + ":, sha-512=:" + base64(object.digests().sha512()) + ":");
+        }
+    }
+
+    /** Returns the answer to a GET. */
+    Response.ResponseBuilder get(OpenObject object, Manner manner, HttpServletRequest asked, Request conditions) {
+        EntityTag tag = tag(object.object());
+        Response.ResponseBuilder unmet = unmet(conditions, tag);
+        if (unmet != null) {
+            return unmet;
+        }
+        String ifRange = asked.getHeader("If-Range");
+        Response.ResponseBuilder answer = manner.describe(object.object(), Response.ok());
+        RangeResponse portion = RangeResponse.of(object, asked, ifRange == null || ifRange.strip().equals(quoted(tag)), places);
+        portion.fields().forEach((field, value) -> answer.header(field, null).header(field, value));
+        return answer.status(portion.status()).entity((StreamingOutput) portion::writeTo);
+    }
+
+    /** Returns the answer to a HEAD. */
+    Response.ResponseBuilder head(StoredObject object, Manner manner, Request conditions) {
+        Response.ResponseBuilder unmet = unmet(conditions, tag(object));
+        return unmet != null ? unmet
+                : manner.describe(object, Response.ok()).header(HttpHeaders.CONTENT_LENGTH, object.size());
+    }
+
+    static EntityTag tag(StoredObject object) {
+        return new EntityTag(object.digests().sha256());
+    }
+
+    /** Returns 304 if the client has these bytes, else null. Throws PRECONDITION_FAILED. */
+    private static Response.ResponseBuilder unmet(Request conditions, EntityTag tag) {
+        Response.ResponseBuilder unmet = conditions.evaluatePreconditions(tag);
+        if (unmet != null && unmet.build().getStatus() == Response.Status.PRECONDITION_FAILED.getStatusCode()) {
+            throw PRECONDITION_FAILED.because("the object's tag is " + quoted(tag));
+        }
+        return unmet == null ? null : unmet.tag(tag).header(HttpHeaders.CACHE_CONTROL, CACHE_CONTROL);
+    }
+
+    private static String quoted(EntityTag tag) {
+        return '"' + tag.getValue() + '"';
+    }
+
+    private static String base64(String hex) {
+        return Base64.getEncoder().encodeToString(HexFormat.of().parseHex(hex));
+    }
+}

@@ -1,0 +1,181 @@
+package apidrive.api.object;
+
+import static apidrive.problem.Problem.FORBIDDEN;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.Optional;
+
+import apidrive.access.ClientAddresses;
+import apidrive.api.auth.AuthHeaders;
+import apidrive.api.auth.Authenticator;
+import apidrive.api.http.ClientAddressResolver;
+import apidrive.api.http.StoreRateLimit;
+import apidrive.directory.right.Caller;
+import apidrive.manifest.StoredObject;
+import apidrive.object.ObjectDocument;
+import apidrive.object.ObjectPeers;
+import apidrive.object.ObjectPins;
+import apidrive.object.TransferLimit;
+import apidrive.object.Uploader;
+import apidrive.object.read.ObjectReader;
+import apidrive.object.read.OpenObject;
+import apidrive.object.write.ObjectWriter;
+import apidrive.replication.ReplicatedChunks;
+import apidrive.replication.write.WriteConcern;
+import apidrive.wire.ChunkId;
+import apidrive.wire.Disposition;
+import apidrive.wire.DriveRequest;
+import apidrive.wire.Format;
+import apidrive.wire.Lifetime;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.HEAD;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Request;
+import jakarta.ws.rs.core.Response;
+
+/** Stores, returns and deletes objects of any size. */
+@Path("/api/drive/object")
+public final class ObjectResource {
+    static final String PATH = "/api/drive/object/";
+
+    private final ObjectWriter writer;
+    private final ObjectReader reader;
+    private final ObjectPins pins;
+    private final ObjectPeers peers;
+    private final ReplicatedChunks chunks;
+    private final ObjectDownload serving;
+    private final TransferLimit places;
+    private final StoreRateLimit admission;
+    private final ClientAddresses addresses;
+    private final Authenticator authenticator;
+
+    /** {@code places} bound downloads at once. */
+    public ObjectResource(ObjectWriter writer, ObjectReader reader, ObjectPins pins, ObjectPeers peers,
+            ReplicatedChunks chunks, ObjectDownload serving, TransferLimit places, StoreRateLimit admission, ClientAddresses addresses,
+            Authenticator authenticator) {
+        this.writer = writer;
+        this.reader = reader;
+        this.pins = pins;
+        this.peers = peers;
+        this.chunks = chunks;
+        this.serving = serving;
+        this.places = places;
+        this.admission = admission;
+        this.addresses = addresses;
+        this.authenticator = authenticator;
+    }
+
+    @PUT
+    @Produces({Format.JSON_TYPE, Format.TEXT_JSON_TYPE, Format.BSON_TYPE})
+    public Response put(InputStream body, @QueryParam("name") String name, @QueryParam("copies") String copies,
+            @QueryParam("ack") String ack, @QueryParam("lifetime") String lifetime, @Context HttpServletRequest sender)
+            throws IOException {
+        return store(body, name, wish(chunks, copies, ack), lifetime(lifetime), sender);
+    }
+
+    @POST
+    @Produces({Format.JSON_TYPE, Format.TEXT_JSON_TYPE, Format.BSON_TYPE})
+    public Response post(InputStream body, @QueryParam("name") String name, @QueryParam("copies") String copies,
+            @QueryParam("ack") String ack, @QueryParam("lifetime") String lifetime, @Context HttpServletRequest sender)
+            throws IOException {
+        return store(body, name, wish(chunks, copies, ack), lifetime(lifetime), sender);
+    }
+
+    /**
+     * Returns all bytes or ranges. With {@code download}, a browser saves them, under {@code name} if that is given.
+     */
+    @GET
+    @Path("{root}")
+    @Produces(MediaType.WILDCARD)
+    public Response get(@PathParam("root") String root, @QueryParam("download") String download, @QueryParam("name") String name,
+            @Context HttpServletRequest asked, @Context Request conditions) {
+        return serving.get(reader.open(root), new ObjectDownload.Manner(download, name), asked, conditions).build();
+    }
+
+    /** Returns the header of the answer to a GET without ranges. */
+    @HEAD
+    @Path("{root}")
+    @Produces(MediaType.WILDCARD)
+    public Response head(@PathParam("root") String root, @QueryParam("download") String download, @QueryParam("name") String name,
+            @Context Request conditions) {
+        return serving.head(reader.open(root).object(), new ObjectDownload.Manner(download, name), conditions).build();
+    }
+
+    /** Deletes the caller's object on all servers that answer. Files, and uploads of the same bytes by others, stay. */
+    @DELETE
+    @Path("{root}")
+    public Response delete(@PathParam("root") String root, @Context HttpServletRequest request) {
+        Caller caller = authenticator.caller(request, AuthHeaders.secret(request));
+        ChunkId id = ChunkId.parse(root).orElseGet(() -> reader.open(root).object().id());
+        if (!peers.delete(id, caller.uploaders().stream().map(Uploader::new).toList(), caller.isAdministrator())) {
+            reader.open(id);  // throws if the bytes do not exist
+            throw FORBIDDEN.because("you do not have the right 'delete' here; only administrators and the uploader "
+                    + "have it. The uploader signs in, or sends the header Apidrive-Secret. The bytes of a file are "
+                    + "deleted with the file");
+        }
+        return Response.noContent().build();
+    }
+
+    /** The object's chunks as clients of the original read them. */
+    @GET
+    @Path("{root}.apidrive")
+    @Produces(MediaType.WILDCARD)
+    public Response manifest(@PathParam("root") String root, @Context HttpServletRequest asked) {
+        OpenObject object = reader.open(root);
+        String name = object.object().label().fileName().orElse(object.object().id().toString());
+        boolean isHead = asked.getMethod().equals("HEAD");  // nothing is written then, and no place would be given back
+        return Response.ok(isHead ? null : new ManifestExport(name, object, base(asked), places.take(), asked))
+                .header(HttpHeaders.CONTENT_TYPE, Format.JSON_TYPE).header("X-Content-Type-Options", "nosniff")
+                .header(HttpHeaders.CONTENT_DISPOSITION, Disposition.of(true, Optional.of(name + ".apidrive")))
+                .header(HttpHeaders.CACHE_CONTROL, "no-store").build();
+    }
+
+    /** Returns the write concern that a client asks for; null stands for the default. */
+    static WriteConcern wish(ReplicatedChunks chunks, String copies, String ack) {
+        return chunks.wish(copies == null ? null : DriveRequest.copies(copies), ack == null ? null : DriveRequest.ack(ack));
+    }
+
+    /** Returns how long to keep an object; empty: until a client deletes it. */
+    static Optional<Duration> lifetime(String text) {
+        return Optional.ofNullable(text).map(Lifetime::parse);
+    }
+
+    /** Returns the URL of an object, without scheme and host. */
+    static String location(HttpServletRequest asked, ChunkId root) {
+        return asked.getContextPath() + PATH + root;
+    }
+
+    private Response store(InputStream body, String name, WriteConcern wish, Optional<Duration> lifetime, HttpServletRequest sender)
+            throws IOException {
+        StoreRequest request = StoreRequest.of(sender, name);
+        writer.requireAllowed(request.length(), request.condition());
+        admission.foresee(sender, ObjectWriter.chunks(Math.max(0, request.length())));
+        NewUploader client = NewUploader.of(sender, authenticator);
+        ObjectPins.Stored stored = writer.write(body, request.condition(), request.label(), wish,
+                () -> admission.admit(sender), pins.keeper(lifetime, client.uploader()));
+        StoredObject object = stored.object();
+        return Response.status(Response.Status.CREATED)
+                .entity(ObjectDocument.of(object).with("EndsAt", stored.endsAt().orElse(null))).tag(ObjectDownload.tag(object))
+                .header(AuthHeaders.SECRET, client.newSecret())
+                .header(HttpHeaders.LOCATION, location(sender, object.id())).build();
+    }
+
+    /** Returns the URL at which the client reached this node. */
+    private String base(HttpServletRequest asked) {
+        String url = asked.getRequestURL().toString();
+        String scheme = ClientAddressResolver.isSecure(addresses, asked) ? "https" : asked.getScheme();
+        return scheme + url.substring(url.indexOf(':'), url.length() - asked.getRequestURI().length()) + asked.getContextPath();
+    }
+}

@@ -1,0 +1,116 @@
+package apidrive.api.peer;
+
+import static apidrive.problem.Problem.NOT_READY;
+import static apidrive.problem.Problem.PEER_UNKNOWN;
+import static apidrive.problem.Problem.WRONG_RECEIVER;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+import apidrive.api.http.Answer;
+import apidrive.api.http.ApiServlet;
+import apidrive.api.http.Bodies;
+import apidrive.api.http.RequestMetrics;
+import apidrive.api.http.StoreRateLimit;
+import apidrive.peer.member.RejectionCounts;
+import apidrive.peer.member.RejectionReason;
+import apidrive.peer.transport.PeerRoute;
+import apidrive.peer.transport.RequestSigner;
+import apidrive.problem.Problem;
+import apidrive.problem.ProblemException;
+import apidrive.wire.NodeId;
+import jakarta.servlet.http.HttpServletRequest;
+
+/** Takes the calls of peers. Whether a call may be answered is decided here alone, for every {@link PeerRoute}. */
+public final class PeerServlet extends ApiServlet {
+    private static final long serialVersionUID = 1L;
+    private static final String TYPE = "application/octet-stream";
+
+    private final transient RequestSigner envelope;
+    private final transient Map<String, PeerRoute> routes;
+    private final transient Predicate<NodeId> members;
+    private final transient RejectionCounts refusals;
+
+    /** {@code members} tells who is on the list. */
+    public PeerServlet(RequestSigner envelope, Collection<PeerRoute> routes, Predicate<NodeId> members, RejectionCounts refusals,
+            RequestMetrics traffic, StoreRateLimit admission) {
+        super(traffic, admission);
+        this.envelope = envelope;
+        this.routes = routes.stream().collect(Collectors.toUnmodifiableMap(PeerRoute::path, Function.identity()));
+        this.members = members;
+        this.refusals = refusals;
+    }
+
+    @Override
+    public Set<String> paths() {
+        return routes.keySet();
+    }
+
+    @Override
+    public Optional<String> below() {
+        return Optional.empty();
+    }
+
+    @Override
+    public Set<String> verbs(String path, String rest) {
+        return Set.of("POST");
+    }
+
+    @Override
+    protected Answer answer(HttpServletRequest request) throws IOException {
+        envelope.fence().ifPresent(reason -> {
+            throw NOT_READY.because(reason);
+        });
+        PeerRoute route = routes.get(request.getServletPath());
+        byte[] body;
+        RequestSigner.Opened call;
+        try {
+            check(route, envelope.sender(request::getHeader), request.getHeader(RequestSigner.RECEIVER) != null);
+            call = envelope.open(route.path(), request::getHeader);
+            body = Bodies.read(request.getInputStream(), Bodies.declared(request), route.mostBytes());
+            call.check(body);
+        } catch (ProblemException refused) {
+            if (refused.problem() == Problem.OTHER_PARTITIONS) {
+                refusals.count(RejectionReason.OTHER_PARTITIONS, refused.detail());
+            } else {
+                refusals.count(reason(refused.problem()));
+            }
+            throw refused;
+        }
+        List<ByteBuffer> answer = route.handle(call.sender(), body);
+        Answer proven = Answer.of(200).body(TYPE, answer);
+        envelope.answerProof(call.proof(), answer).ifPresent(proof -> proven.with(RequestSigner.PROOF, proof));
+        return proven;
+    }
+
+    private void check(PeerRoute route, NodeId sender, boolean namesReceiver) {
+        if (sender.equals(envelope.id()) != route.isForSelf()) {
+            throw PEER_UNKNOWN.because("the call is " + (route.isForSelf() ? "not " : "") + "made in this node's own name");
+        }
+        if (route.isForMembers() && !members.test(sender)) {
+            throw PEER_UNKNOWN.because("node " + sender + " is not on this node's list");
+        }
+        if (route.isForMembers() && !namesReceiver) {
+            throw WRONG_RECEIVER.because("the call does not say which node it is meant for");
+        }
+    }
+
+    private static RejectionReason reason(Problem problem) {
+        return switch (problem) {
+            case FOREIGN_NETWORK -> RejectionReason.FOREIGN_NETWORK;
+            case WRONG_NETWORK_KEY -> RejectionReason.WRONG_KEY;
+            case PEER_UNKNOWN -> RejectionReason.UNKNOWN_NODE;
+            case WRONG_RECEIVER -> RejectionReason.WRONG_RECEIVER;
+            case REPEATED_CALL -> RejectionReason.REPEATED_CALL;
+            default -> RejectionReason.MALFORMED;
+        };
+    }
+}

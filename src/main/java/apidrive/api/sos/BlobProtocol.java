@@ -1,0 +1,100 @@
+package apidrive.api.sos;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.Set;
+
+import apidrive.api.http.AbortedResponseFilter;
+import apidrive.api.http.Answer;
+import apidrive.config.ProtocolName;
+import apidrive.problem.Problem;
+import apidrive.problem.ProblemException;
+import jakarta.servlet.http.HttpServletRequest;
+
+/**
+ * The routes of the SOS blob server, in both versions: {@code /blob/{id}}, {@code /blobs} and {@code /blob}, {@code
+ * /alive}.
+ */
+public final class BlobProtocol extends SosProtocol {
+    private static final String ALIVE = "/alive";
+    private static final String BLOB = "/blob";
+    private static final String BLOBS = "/blobs";
+    private static final String BAD_ID = "alphanumeric IDs only\n";
+    private static final String UNWRITTEN = "failed to write to storage\n";
+    private static final String MISSING = "404 page not found\n";
+
+    private final Blobs blobs;
+
+    public BlobProtocol(Blobs blobs) {
+        super(ProtocolName.SOS_BLOB, Set.of(ALIVE, BLOB, BLOBS), "404 - content is not hosted here.");
+        this.blobs = blobs;
+    }
+
+    /** Returns the answer to a successful store. */
+    static Answer stored(Blobs.Stored blob) {
+        return SosAnswers.of(200, "{\"id\":\"" + blob.id() + "\",\"status\":\"OK\",\"size\":" + blob.size() + "}");
+    }
+
+    @Override
+    Optional<Answer> route(HttpServletRequest request, String path) {
+        boolean isGet = request.getMethod().equals("GET");
+        return switch (path) {
+            case ALIVE -> isGet ? Optional.of(SosAnswers.of(200, "alive")) : Optional.empty();
+            case BLOBS, BLOB, BLOB + "/" -> isGet ? Optional.of(list(request)) : Optional.empty();
+            default -> below(BLOB, path).flatMap(id -> blob(id, request));
+        };
+    }
+
+    private Optional<Answer> blob(String id, HttpServletRequest request) {
+        boolean isStore = request.getMethod().equals("POST");
+        if (!isStore && !isRead(request)) {
+            return Optional.empty();
+        }
+        if (!Blobs.isId(id)) {
+            return Optional.of(SosAnswers.of(500, BAD_ID));
+        }
+        return Optional.of(isStore ? store(id, request) : get(id, request));
+    }
+
+    private Answer store(String id, HttpServletRequest request) {
+        try {
+            return stored(blobs.put(Optional.of(id), request));
+        } catch (IOException | RuntimeException e) {
+            return unstored(e, request);
+        }
+    }
+
+    @Override
+    public Answer refusal(RuntimeException why, HttpServletRequest request) {
+        return request.getMethod().equals("POST") ? unstored(why, request) : super.refusal(why, request);
+    }
+
+    private static Answer unstored(Exception thrown, HttpServletRequest request) {
+        return SosAnswers.unstored(thrown, request, isAskedWrongly(thrown) ? thrown.getMessage() + "\n" : UNWRITTEN);
+    }
+
+    /** Whether the request is wrong, so that the answer gives the reason. */
+    private static boolean isAskedWrongly(Exception thrown) {
+        return thrown instanceof ProblemException failure && failure.problem().status() < Problem.RATE_LIMITED.status();
+    }
+
+    private Answer get(String id, HttpServletRequest request) {
+        boolean isHead = request.getMethod().equals("HEAD");
+        try {
+            Answer answer = blobs.get(id, request).orElseGet(() -> isHead ? Answer.of(404) : SosAnswers.of(404, MISSING));
+            return isHead ? last(answer) : answer;
+        } catch (RuntimeException e) {
+            return SosAnswers.unread(e, request);
+        }
+    }
+
+    private Answer list(HttpServletRequest request) {
+        try {
+            IdList ids = blobs.list(request);
+            return Answer.of(200).with("Content-Type", SosAnswers.TYPE).with("X-Content-Type-Options", "nosniff")
+                    .body(out -> AbortedResponseFilter.guard(request, "list of blobs", () -> ids.writeTo(out)));
+        } catch (RuntimeException e) {
+            return SosAnswers.unread(e, request);
+        }
+    }
+}

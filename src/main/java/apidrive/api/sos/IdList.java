@@ -1,0 +1,51 @@
+package apidrive.api.sos;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.function.Function;
+
+import apidrive.directory.Entry;
+import apidrive.directory.Listing;
+import apidrive.object.TransferLimit;
+
+/** Writes ids as a JSON array. It reads them page by page, so there may be any number of them. */
+final class IdList {
+    /** Ids of a page. */
+    static final int PAGE = 1_000;
+
+    private final Function<String, Listing.Page> pages;
+    private final TransferLimit.Place place;
+    private final Listing.Page first;
+
+    /**
+     * Reads the first page, so that a failure still gets an error status. {@code pages} returns the page after an id;
+     * {@code place} is closed after the last page.
+     */
+    IdList(Function<String, Listing.Page> pages, TransferLimit.Place place) {
+        this.pages = pages;
+        this.place = place;
+        try {
+            this.first = pages.apply("");
+        } catch (RuntimeException | Error e) {
+            place.close();
+            throw e;
+        }
+    }
+
+    void writeTo(OutputStream out) throws IOException {
+        try (place) {
+            String before = "[";
+            for (Listing.Page page = first; page != null; page = page.next().map(pages).orElse(null)) {
+                StringBuilder text = new StringBuilder();
+                for (Entry entry : page.entries()) {
+                    // letters and digits: nothing to escape
+                    text.append(before).append('"').append(entry.name()).append('"');
+                    before = ",";
+                }
+                out.write(text.toString().getBytes(StandardCharsets.US_ASCII));
+            }
+            out.write((before.equals("[") ? "[]" : "]").getBytes(StandardCharsets.US_ASCII));
+        }
+    }
+}

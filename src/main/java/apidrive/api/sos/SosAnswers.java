@@ -1,0 +1,37 @@
+package apidrive.api.sos;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+
+import apidrive.api.http.Answer;
+import apidrive.api.http.ProblemAnswers;
+import apidrive.problem.ProblemException;
+import jakarta.servlet.http.HttpServletRequest;
+
+/** Creates answers as SOS sends them: plain text, with exactly the same bytes where SOS has a text for the case. */
+final class SosAnswers {
+    static final String TYPE = "text/plain; charset=utf-8";
+    private static final String UNREADABLE = "failed to read body\n";
+
+    private SosAnswers() {
+    }
+
+    static Answer of(int status, String text) {
+        return worded(Answer.of(status), text);
+    }
+
+    /** Answers a store that failed, with the status of its problem and {@code words}, the text of SOS. */
+    static Answer unstored(Exception thrown, HttpServletRequest request, String words) {
+        return thrown instanceof IOException ? of(500, UNREADABLE) : worded(ProblemAnswers.of(thrown, request), words);
+    }
+
+    /** Answers a read that failed, with the status and detail of its problem, because SOS has no text for it. */
+    static Answer unread(RuntimeException thrown, HttpServletRequest request) {
+        return worded(ProblemAnswers.of(thrown, request),
+                (thrown instanceof ProblemException failure ? failure.detail() : "not available now") + "\n");
+    }
+
+    private static Answer worded(Answer answer, String text) {
+        return answer.with("X-Content-Type-Options", "nosniff").body(TYPE, text.getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,172 @@
+package apidrive.api.web;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.Set;
+
+import apidrive.api.http.RequestPath;
+import apidrive.wire.Digest;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpFilter;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+
+/**
+ * Sends the pages and their parts, with an ETag made of their bytes, and gives everything outside the API the header fields
+ * that keep a page to itself. A page that another servlet makes may set its own in place of these.
+ */
+public final class PageFilter extends HttpFilter {
+    private static final long serialVersionUID = 1L;
+    /** The libraries of the pages: for each path a WebJar, and the file in it. */
+    private static final Map<String, List<String>> LIBRARIES = Map.of(
+            "/lib/js-sha256.js", List.of("js-sha256", "build/sha256.min.js"),
+            "/lib/chart.js", List.of("chart.js", "dist/chart.umd.min.js"));
+    private static final String JAR = "META-INF/maven/org.webjars.npm/%s/pom.properties";
+    private static final String FILE = "META-INF/resources/webjars/%s/%s/%s";
+    private static final Set<String> API = Set.of("api", "health", "metrics");
+    private static final String LINKS = "/s/";
+    private static final String LINK_PAGE = "/link/";
+    private static final Set<String> PAGES = Set.of("/", "/index.html", "/style.css", "/favicon.svg");
+    private static final String DRIVE = "/api/";
+    private static final String NOT_FOUND = "/WEB-INF/not-found.html";
+    private static final Set<String> HIDDEN = Set.of("WEB-INF", "META-INF", "apidrive");
+    private static final Map<String, String> TYPES = Map.of("html", "text/html; charset=utf-8",
+            "css", "text/css; charset=utf-8", "js", "text/javascript; charset=utf-8", "svg", "image/svg+xml");
+    private static final Map<String, String> FIELDS = Map.of(
+            "Content-Security-Policy", "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; media-src 'self'; "
+                    + "connect-src 'self'; worker-src 'self'; font-src 'self'; frame-ancestors 'none'; base-uri 'none'; "
+                    + "form-action 'self'",
+            "X-Content-Type-Options", "nosniff",
+            "Referrer-Policy", "no-referrer",
+            "Cross-Origin-Opener-Policy", "same-origin",
+            "Cross-Origin-Resource-Policy", "same-origin",
+            "Permissions-Policy", "camera=(), display-capture=(), geolocation=(), microphone=(), payment=(), usb=()");
+
+    /** Folders whose files are sent here, below the context; other doors are to leave them alone. */
+    public static Set<String> folders() {
+        return Set.of("/page", "/view", "/admin", "/account", "/link", "/lib");
+    }
+
+    /** Whether the request is for the API, or for a page, which may be unknown: a browser gets a page that says so. */
+    public static boolean isOurs(HttpServletRequest request) {
+        String path = RequestPath.of(request);
+        return path.startsWith(DRIVE) || path.startsWith(LINKS)
+                || PAGES.contains(path) || folders().contains('/' + first(path))
+                || API.contains(first(path).toLowerCase(Locale.ROOT)) || wantsPage(request);
+    }
+
+    @Override
+    protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        String path = isLinkPage(request) ? LINK_PAGE : RequestPath.of(request);
+        String first = first(path);
+        if (path.startsWith(LINKS) || API.contains(first.toLowerCase(Locale.ROOT))) {
+            chain.doFilter(request, response);
+            return;
+        }
+        FIELDS.forEach(response::setHeader);
+        boolean isFile = isRead(request) && !HIDDEN.contains(first);
+        byte[] file = isFile ? read(path.endsWith("/") ? path + "index.html" : path) : null;
+        if (file == null && isFile && read(path + "/index.html") != null) {
+            response.setStatus(HttpServletResponse.SC_FOUND);
+            response.setHeader("Location", first + '/');  // relative, as a proxy may have changed host and path
+        } else if (file == null && wantsPage(request)) {
+            sendNotFound(path, response);
+        } else if (file == null && folders().contains('/' + first)) {
+            response.sendError(HttpServletResponse.SC_NOT_FOUND);  // else some containers would list the folder
+        } else if (file == null) {
+            chain.doFilter(request, response);
+        } else {
+            send(file, type(path.endsWith("/") ? "html" : suffix(path)), request, response);
+        }
+    }
+
+    /** Whether a person opens a shared link. Other clients get its file. */
+    private static boolean isLinkPage(HttpServletRequest request) {
+        String query = Objects.requireNonNullElse(request.getQueryString(), "");  // mail and chat programs add theirs
+        return wantsPage(request) && RequestPath.of(request).matches(LINKS + "[^/]+")
+                && !query.matches("(.*&)?(download|raw|info)([=&].*)?");
+    }
+
+    private static boolean isRead(HttpServletRequest request) {
+        return request.getMethod().equals("GET") || request.getMethod().equals("HEAD");
+    }
+
+    /** Browsers accept XHTML when a person opens an address; scripts and other clients do not ask for it. */
+    private static boolean wantsPage(HttpServletRequest request) {
+        return isRead(request)
+                && Objects.requireNonNullElse(request.getHeader("Accept"), "").contains("application/xhtml+xml");
+    }
+
+    /** The first segment. */
+    private static String first(String path) {
+        return path.split("/", 3).length < 2 ? "" : path.split("/", 3)[1];
+    }
+
+    private static String suffix(String path) {
+        return path.substring(path.lastIndexOf('.') + 1);
+    }
+
+    private static String type(String suffix) {
+        return TYPES.get(suffix);
+    }
+
+    /** The bytes, read anew each time, for the files are small and one may be edited while a developer runs the node; or null. */
+    private byte[] read(String path) throws IOException {
+        if (!TYPES.containsKey(suffix(path)) || path.contains("..")) {
+            return null;
+        }
+        try (InputStream in = LIBRARIES.containsKey(path) ? library(LIBRARIES.get(path)) : getServletContext().getResourceAsStream(path)) {
+            return in == null ? null : in.readAllBytes();
+        }
+    }
+
+    /** Its version stands in its jar alone, so that the pom says it once. */
+    private static InputStream library(List<String> jarAndFile) throws IOException {
+        ClassLoader loader = PageFilter.class.getClassLoader();
+        Properties jar = new Properties();
+        try (InputStream in = loader.getResourceAsStream(JAR.formatted(jarAndFile.get(0)))) {
+            jar.load(in);
+        }
+        return loader.getResourceAsStream(FILE.formatted(jarAndFile.get(0), jar.getProperty("version"), jarAndFile.get(1)));
+    }
+
+    /**
+     * Links of the page are relative, as on all pages, so that it works behind a proxy that adds a prefix to paths.
+     */
+    private void sendNotFound(String path, HttpServletResponse response) throws IOException {
+        long depth = path.chars().filter(character -> character == '/').count() - 1;
+        String root = "./" + "../".repeat((int) depth);
+        String page = new String(read(NOT_FOUND), StandardCharsets.UTF_8).replace("{root}", root);
+        response.setStatus(HttpServletResponse.SC_NOT_FOUND);
+        response.setContentType(TYPES.get("html"));
+        response.getOutputStream().write(page.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** A browser asks each time whether it has the newest, and is told so in a few bytes. */
+    private static void send(byte[] file, String type, HttpServletRequest request, HttpServletResponse response)
+            throws IOException {
+        String tag = '"' + Digest.of(file).toString() + '"';
+        response.setHeader("ETag", tag);
+        response.setHeader("Cache-Control", "no-cache");
+        String known = request.getHeader("If-None-Match");
+        if (known != null && Arrays.stream(known.split(",")).map(String::strip)
+                .anyMatch(one -> one.equals("*") || one.equals(tag) || one.equals("W/" + tag))) {
+            response.setStatus(HttpServletResponse.SC_NOT_MODIFIED);
+            return;
+        }
+        response.setContentType(type);
+        response.setContentLength(file.length);
+        if (request.getMethod().equals("GET")) {
+            response.getOutputStream().write(file);
+        }
+    }
+}

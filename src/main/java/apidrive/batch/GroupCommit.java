@@ -1,0 +1,244 @@
+package apidrive.batch;
+
+import static apidrive.problem.Problem.BUSY;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+import apidrive.problem.ProblemException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Commits concurrent writes in shared transactions. Thread-safe.
+ *
+ * <p>A few threads each take the writes that have arrived while earlier transactions were being committed. A single
+ * write is committed at once. If several writes came together a moment ago, the next transaction waits for as many of
+ * them, but only for milliseconds. (PostgreSQL's {@code commit_delay} has the same purpose, but shares only the flush.)
+ * The more transactions run, the more writes the next one needs to begin, because PostgreSQL is fastest with few large
+ * transactions. The queue is bounded, and a write that has waited too long is refused.
+ *
+ * @param <W> what is written, such as a chunk
+ * @param <R> the result of a write
+ */
+public final class GroupCommit<W, R> implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(GroupCommit.class);
+    private static final Duration RETRY = Duration.ofSeconds(1);
+    private static final Duration STOP_PATIENCE = Duration.ofSeconds(20);
+    private static final Duration GATHERING = Duration.ofMillis(5);  // twice what a flush takes
+    private static final int LONGEST = 3;  // times as long, if transactions take longer
+
+    /**
+     * How writes share transactions.
+     *
+     * @param most    largest number of writes in a transaction
+     * @param company number of writes, 2 or more, at which more writes hardly make a transaction more efficient
+     * @param writers largest number of transactions at the same time
+     */
+    public record Sharing(int most, int company, int writers) {
+    }
+
+    private record Waiting<W, R>(W write, long sinceNanos, CompletableFuture<R> result) {
+    }
+
+    private final Function<List<W>, List<R>> transaction;
+    private final Sharing sharing;
+    private final long patienceNanos;
+    private final int capacity;
+    private final long gatheringNanos;
+    private final Deque<Waiting<W, R>> queue = new ArrayDeque<>();
+    private final List<Thread> writers = new ArrayList<>();
+    private int underWay;
+    private int expected = 1;
+    private long expectedUntil;
+    private boolean stopping;
+
+    /**
+     * Starts the threads. At most {@code capacity} writes wait, each for at most {@code patience}.
+     *
+     * @param name        part of the names of the threads
+     * @param transaction commits writes, and returns a result for each, in order; if it throws, all of them fail
+     */
+    public GroupCommit(String name, Function<List<W>, List<R>> transaction, Sharing sharing, int capacity, Duration patience) {
+        this(name, transaction, sharing, capacity, patience, GATHERING);
+    }
+
+    /**
+     * Like the public constructor. {@code gathering} is how long a transaction waits for more writes after the last one
+     * ended. If that one took longer, it waits as long, but at most three times {@code gathering}.
+     */
+    GroupCommit(String name, Function<List<W>, List<R>> transaction, Sharing sharing, int capacity, Duration patience,
+            Duration gathering) {
+        this.transaction = transaction;
+        this.sharing = sharing;
+        this.patienceNanos = patience.toNanos();
+        this.capacity = capacity;
+        this.gatheringNanos = gathering.toNanos();
+        this.expectedUntil = System.nanoTime();
+        for (int i = 0; i < sharing.writers(); i++) {
+            Thread writer = new Thread(this::write, "apidrive-" + name + "-" + i);
+            writer.setDaemon(true);
+            writer.start();
+            this.writers.add(writer);
+        }
+    }
+
+    /**
+     * Adds a write. The future completes after the transaction was committed, or fails with a {@link ProblemException}
+     * or the failure of the database. Throws BUSY if the queue is full.
+     */
+    public synchronized CompletableFuture<R> submit(W write) {
+        CompletableFuture<R> result = add(write);
+        beginIfWorthIt();
+        return result;
+    }
+
+    /** Adds writes that came together, if possible for one transaction. If the queue is full, their futures fail. */
+    public synchronized List<CompletableFuture<R>> submit(List<W> writes) {
+        List<CompletableFuture<R>> results = new ArrayList<>();
+        for (W write : writes) {
+            try {
+                results.add(add(write));
+            } catch (ProblemException busy) {
+                results.add(CompletableFuture.failedFuture(busy));
+            }
+        }
+        beginIfWorthIt();
+        return results;
+    }
+
+    /** Returns how many writes wait. */
+    public synchronized int waiting() {
+        return queue.size();
+    }
+
+    public int capacity() {
+        return capacity;
+    }
+
+    /** Commits the waiting writes, for at most 20 seconds, and refuses new ones. */
+    @Override
+    public void close() {
+        synchronized (this) {
+            stopping = true;
+            notifyAll();
+        }
+        try {
+            long until = System.nanoTime() + STOP_PATIENCE.toNanos();
+            for (Thread writer : writers) {
+                writer.join(Math.max(1, TimeUnit.NANOSECONDS.toMillis(until - System.nanoTime())));
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        for (Waiting<W, R> left = next(); left != null; left = next()) {
+            left.result().completeExceptionally(busy("the node is stopping"));
+        }
+    }
+
+    private CompletableFuture<R> add(W write) {
+        if (stopping || queue.size() >= capacity) {
+            throw busy(stopping ? "the node is stopping" : "too many writes are waiting");
+        }
+        Waiting<W, R> waiting = new Waiting<>(write, System.nanoTime(), new CompletableFuture<>());
+        queue.add(waiting);
+        return waiting.result();
+    }
+
+    /** Wakes a thread if a transaction can begin, or must wait for more writes. */
+    private void beginIfWorthIt() {
+        if (!queue.isEmpty() && (underWay == 0 || isWorthATransaction())) {
+            notify();
+        }
+    }
+
+    private synchronized Waiting<W, R> next() {
+        return queue.poll();
+    }
+
+    private void write() {
+        try {
+            for (List<Waiting<W, R>> group = take(); !group.isEmpty(); group = take()) {
+                try {
+                    group.removeIf(this::isTooLate);
+                    commit(group);
+                } catch (RuntimeException | Error e) {
+                    LOG.debug("writes failed count={}", group.size(), e);
+                    group.forEach(waiting -> waiting.result().completeExceptionally(e));
+                } finally {
+                    ended();
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Waits until a transaction can begin, and returns its writes; empty if the node stops and none are left. */
+    private synchronized List<Waiting<W, R>> take() throws InterruptedException {
+        while (!isWorthATransaction() && !stopping) {
+            boolean isGathering = underWay == 0 && !queue.isEmpty();
+            wait(isGathering ? Math.max(1, TimeUnit.NANOSECONDS.toMillis(expectedUntil - System.nanoTime())) : 0);
+        }
+        List<Waiting<W, R>> group = new ArrayList<>(Math.min(queue.size(), sharing.most()));
+        while (!queue.isEmpty() && group.size() < sharing.most()) {
+            group.add(queue.remove());
+        }
+        underWay++;
+        return group;
+    }
+
+    /**
+     * Whether enough writes wait: the expected number if no transaction runs, {@code company} if one runs, its square
+     * if two run, and so on.
+     */
+    private boolean isWorthATransaction() {
+        int least = underWay > 0 ? (int) Math.min(sharing.most(), Math.pow(sharing.company(), underWay))
+                : System.nanoTime() - expectedUntil < 0 ? expected : 1;
+        return queue.size() >= least;
+    }
+
+    /**
+     * Expects as many writes as this transaction had. This runs before the clients get their answers, because their
+     * next writes come right after these.
+     */
+    private synchronized void expect(int written, long took) {
+        expected = Math.min(Math.min(sharing.company(), sharing.most()), written + queue.size());
+        expectedUntil = System.nanoTime() + Math.max(gatheringNanos, Math.min(took, LONGEST * gatheringNanos));
+    }
+
+    private synchronized void ended() {
+        underWay--;
+        beginIfWorthIt();
+    }
+
+    private boolean isTooLate(Waiting<W, R> waiting) {
+        boolean late = System.nanoTime() - waiting.sinceNanos() > patienceNanos;
+        if (late) {
+            waiting.result().completeExceptionally(busy("it waited too long to be stored"));
+        }
+        return late;
+    }
+
+    private void commit(List<Waiting<W, R>> group) {
+        if (group.isEmpty()) {
+            return;
+        }
+        long begun = System.nanoTime();
+        List<R> results = transaction.apply(group.stream().map(Waiting::write).toList());
+        expect(group.size(), System.nanoTime() - begun);
+        for (int i = 0; i < group.size(); i++) {
+            group.get(i).result().complete(results.get(i));
+        }
+    }
+
+    private static ProblemException busy(String why) {
+        return BUSY.because(why, RETRY);
+    }
+}

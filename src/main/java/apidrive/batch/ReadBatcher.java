@@ -1,0 +1,141 @@
+package apidrive.batch;
+
+import static apidrive.problem.Problem.BUSY;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+
+/**
+ * Runs concurrent reads in shared statements, like {@link GroupCommit} for writes. If a place is free, a read runs at
+ * once on its own thread. The others wait; when a place becomes free, the first of them reads for itself and for those
+ * behind it. The queue is bounded, and so is the waiting time. Thread-safe.
+ *
+ * @param <K> the key, such as the id of a chunk
+ * @param <V> the value
+ */
+public final class ReadBatcher<K, V> {
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration RETRY = Duration.ofSeconds(1);
+
+    /**
+     * A read that waits. {@code turn} completes with the results of another read, or empty when this read must run
+     * itself.
+     */
+    private record Waiting<K, V>(Collection<K> ids, CompletableFuture<Optional<Map<K, V>>> turn) {
+    }
+
+    private final Function<Set<K>, Map<K, V>> statement;
+    private final int most;
+    private final int capacity;
+    private final Deque<Waiting<K, V>> queue = new ArrayDeque<>();
+    private int freePlaces;
+
+    /**
+     * Runs at most {@code readers} statements at a time; at most {@code capacity} reads wait. {@code statement} reads
+     * at most {@code most} keys, unless one caller requests more.
+     */
+    public ReadBatcher(Function<Set<K>, Map<K, V>> statement, int most, int readers, int capacity) {
+        this.statement = statement;
+        this.most = most;
+        this.freePlaces = readers;
+        this.capacity = capacity;
+    }
+
+    /**
+     * Returns the values of these keys, and perhaps others. Throws BUSY if too many reads wait, or this one has waited
+     * for 10 s.
+     */
+    public Map<K, V> get(Collection<K> ids) {
+        Waiting<K, V> mine = new Waiting<>(ids, new CompletableFuture<>());
+        return (takesPlace(mine) ? Optional.<Map<K, V>>empty() : await(mine)).orElseGet(() -> read(mine));
+    }
+
+    /** Returns how many reads wait. */
+    public synchronized int waiting() {
+        return queue.size();
+    }
+
+    private synchronized boolean takesPlace(Waiting<K, V> mine) {
+        if (freePlaces > 0) {
+            freePlaces--;
+            return true;
+        }
+        if (queue.size() >= capacity) {
+            throw busy(null);
+        }
+        queue.add(mine);
+        return false;
+    }
+
+    private Optional<Map<K, V>> await(Waiting<K, V> mine) {
+        try {
+            return mine.turn().get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException failure ? failure : new CompletionException(e.getCause());
+        } catch (TimeoutException | InterruptedException e) {
+            if (e instanceof InterruptedException) {
+                Thread.currentThread().interrupt();
+            }
+            if (!leaves(mine)) {  // its turn came, or its chunks are being read
+                return mine.turn().join();
+            }
+            throw busy(e);
+        }
+    }
+
+    private synchronized boolean leaves(Waiting<K, V> mine) {
+        return queue.remove(mine);
+    }
+
+    private Map<K, V> read(Waiting<K, V> mine) {
+        List<Waiting<K, V>> group = new ArrayList<>(List.of(mine));
+        try {
+            Map<K, V> results = statement.apply(gather(group));
+            group.forEach(one -> one.turn().complete(Optional.of(results)));
+            return results;
+        } catch (RuntimeException | Error e) {
+            group.forEach(one -> one.turn().completeExceptionally(e));
+            throw e;
+        } finally {
+            passOn();
+        }
+    }
+
+    /** Adds waiting reads to the group, in their order, as long as there is room for their keys. Returns all keys. */
+    private synchronized Set<K> gather(List<Waiting<K, V>> group) {
+        Set<K> ids = new LinkedHashSet<>(group.get(0).ids());
+        while (!queue.isEmpty() && ids.size() + queue.peek().ids().size() <= most) {
+            Waiting<K, V> next = queue.remove();
+            ids.addAll(next.ids());
+            group.add(next);
+        }
+        return ids;
+    }
+
+    private synchronized void passOn() {
+        Waiting<K, V> next = queue.poll();
+        if (next == null) {
+            freePlaces++;
+        } else {
+            next.turn().complete(Optional.empty());
+        }
+    }
+
+    private static RuntimeException busy(Exception cause) {
+        return BUSY.because("too many reads are waiting for the database", RETRY, cause);
+    }
+}

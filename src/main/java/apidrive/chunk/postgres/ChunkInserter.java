@@ -1,0 +1,167 @@
+package apidrive.chunk.postgres;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+import apidrive.chunk.InventoryEntry;
+import apidrive.chunk.Lease;
+import apidrive.chunk.Put;
+import apidrive.sql.Sql;
+import apidrive.wire.ChunkId;
+import apidrive.wire.NodeId;
+
+/** Inserts the rows of new chunks within a transaction: the chunks, their bytes, and the nodes that lack a copy. */
+final class ChunkInserter {
+    private static final String INSERT = """
+            INSERT INTO apidrive.chunk (id, digest, size, copies, epoch, leased_until, is_pinned, pins, stored_at)
+            SELECT id, digest, size, copies, epoch, leased_until, is_pinned, pins, ?
+              FROM unnest(?, ?, ?, ?, ?, ?, ?, ?) AS fresh (id, digest, size, copies, epoch, leased_until, is_pinned, pins)
+                ON CONFLICT (id) DO NOTHING
+            RETURNING id, size""";
+    private static final String OWE = """
+            INSERT INTO apidrive.heal (chunk, node, made_at, due_at)
+            SELECT owed.chunk, owed.node, ?, ? FROM unnest(?, ?) AS owed (chunk, node)""";
+    private static final String UNLESS_KNOWN = " ON CONFLICT DO NOTHING";
+    /**
+     * Three statements in one round trip. Each sees what was committed before it began. The second inserts the chunks,
+     * and counts them in a row of slot_shard that no other transaction has locked; if there is none, nothing is
+     * counted, and the shard is null. The third reads the sum, and whether old bytes of these chunks are left. One
+     * generic plan serves all transactions, because planning takes as long as running the statement. OFFSET 0 makes
+     * PostgreSQL search for each chunk: a plan made for an empty table would read all of it.
+     */
+    private static final String INSERT_BESIDE_OTHERS = """
+            SELECT pg_advisory_xact_lock_shared(?), set_config('plan_cache_mode', 'force_generic_plan', true);
+            WITH added AS (%s),%s
+                 counted AS (
+                UPDATE apidrive.slot_shard SET used = used + (SELECT count(*) FROM added),
+                                               bytes = bytes + (SELECT COALESCE(sum(size), 0) FROM added)
+                 WHERE shard = (SELECT shard FROM apidrive.slot_shard ORDER BY shard LIMIT 1 FOR UPDATE SKIP LOCKED)
+                RETURNING shard)
+            SELECT added.id, (SELECT shard FROM counted) FROM added;
+            SELECT COALESCE(sum(used), 0),
+                   EXISTS (SELECT FROM unnest(?) AS stored (id)
+                            WHERE EXISTS (SELECT FROM apidrive.leftover WHERE leftover.id = stored.id OFFSET 0))
+              FROM apidrive.slot_shard""";
+    private static final String INSERT_OWING_NOTHING = INSERT_BESIDE_OTHERS.formatted(INSERT, "");
+    private static final String INSERT_OWING = INSERT_BESIDE_OTHERS.formatted(INSERT,
+            "noted AS (" + OWE + " JOIN added ON added.id = owed.chunk" + UNLESS_KNOWN + "),");
+    private static final String INSERT_BYTES = "INSERT INTO %s (id, epoch, data) VALUES (?, ?, ?)";
+
+    /**
+     * The result of an insert.
+     *
+     * @param isCounted false if other transactions had locked all counters
+     * @param used      number of slots in use, the new ones included
+     */
+    record Inserted(List<ChunkId> ids, boolean isCounted, long used) {
+    }
+
+    private final Connection connection;
+    private final Lease.Term term;
+
+    ChunkInserter(Connection connection, Lease.Term term) {
+        this.connection = connection;
+        this.term = term;
+    }
+
+    /**
+     * Inserts those of the chunks that are new, and returns them. Does not count them; no other transaction may add
+     * chunks meanwhile.
+     */
+    List<ChunkId> insert(List<PreparedPut> arrivals) throws SQLException {
+        List<ChunkId> inserted = Columns.ids(connection, INSERT, rows(arrivals).toArray());
+        DeferredDeletes.clear(connection, inserted);
+        return inserted;
+    }
+
+    /**
+     * Inserts those of the chunks that are new, counts them, and notes which nodes lack them. Other transactions may
+     * add chunks meanwhile.
+     */
+    Inserted insertBesideOthers(Collection<PreparedPut> arrivals) throws SQLException {
+        List<ChunkId> inserted = new ArrayList<>();
+        boolean owes = arrivals.stream().anyMatch(arrival -> !arrival.put().owed().isEmpty());
+        List<Object> values = new ArrayList<>(List.of(SlotCounter.LOCK));
+        values.addAll(rows(arrivals));
+        if (owes) {
+            values.addAll(owed(arrivals));
+        }
+        values.add(Columns.uuids(connection, arrivals.stream().map(PreparedPut::id).toList()));
+        try (PreparedStatement statement = connection.prepareStatement(owes ? INSERT_OWING : INSERT_OWING_NOTHING)) {
+            Sql.bind(statement, values.toArray());
+            statement.execute();
+            statement.getMoreResults();
+            boolean isCounted = true;
+            try (ResultSet rows = statement.getResultSet()) {
+                while (rows.next()) {
+                    inserted.add(Columns.id(rows, 1));
+                    isCounted = rows.getObject(2) != null;
+                }
+            }
+            statement.getMoreResults();
+            try (ResultSet sum = statement.getResultSet()) {
+                sum.next();
+                if (sum.getBoolean(2)) {
+                    DeferredDeletes.clear(connection, inserted);
+                }
+                return new Inserted(inserted, isCounted, sum.getLong(1));
+            }
+        }
+    }
+
+    /** Inserts the bytes of chunks into the partitions of their epochs. */
+    void insertBytes(Collection<PreparedPut> arrivals) throws SQLException {
+        Map<Integer, List<PreparedPut>> byEpoch = arrivals.stream()
+                .collect(Collectors.groupingBy(PreparedPut::epoch, TreeMap::new, Collectors.toList()));
+        for (Map.Entry<Integer, List<PreparedPut>> epoch : byEpoch.entrySet()) {
+            insertBytes(epoch.getKey(), epoch.getValue());
+        }
+    }
+
+    /** Notes which nodes lack the chunks, unless this is noted already. */
+    void owe(Collection<PreparedPut> owing) throws SQLException {
+        if (!owing.isEmpty()) {
+            Sql.run(connection, OWE + UNLESS_KNOWN, owed(owing).toArray());
+        }
+    }
+
+    private void insertBytes(int epoch, List<PreparedPut> arrivals) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(INSERT_BYTES.formatted(ExpiryPartitions.table(epoch)))) {
+            for (PreparedPut arrival : arrivals) {
+                Sql.bind(statement, arrival.id().uuid(), epoch, arrival.chunk().data());
+                statement.addBatch();
+            }
+            statement.executeBatch();
+        }
+    }
+
+    /** The values of {@link #INSERT}. */
+    private List<Object> rows(Collection<PreparedPut> arrivals) throws SQLException {
+        return List.of(term.now(), Columns.uuids(connection, arrivals.stream().map(PreparedPut::id).toList()),
+                connection.createArrayOf("bytea",
+                        arrivals.stream().map(one -> one.chunk().digest().bytes()).toArray(byte[][]::new)),
+                Columns.integers(connection, arrivals.stream().map(one -> one.chunk().size()).toList()),
+                Columns.smallints(connection, arrivals.stream().map(one -> one.put().copies()).toList()),
+                Columns.integers(connection, arrivals.stream().map(PreparedPut::epoch).toList()),
+                Columns.instants(connection, arrivals.stream().map(one -> one.put().leasedUntil()).toList()),
+                connection.createArrayOf("boolean",
+                        arrivals.stream().map(one -> !one.put().pins().isEmpty()).toArray()),
+                Columns.bigints(connection, arrivals.stream().map(one -> InventoryEntry.checksum(one.put().pins())).toList()));
+    }
+
+    /** The values of {@link #OWE}. */
+    private List<Object> owed(Collection<PreparedPut> arrivals) throws SQLException {
+        List<ChunkId> chunks = arrivals.stream().flatMap(one -> one.put().owed().stream().map(node -> one.id())).toList();
+        Object[] nodes = arrivals.stream().flatMap(one -> one.put().owed().stream()).map(NodeId::uuid).toArray();
+        return List.of(term.now(), term.now().plus(Put.OWED_AFTER), Columns.uuids(connection, chunks),
+                connection.createArrayOf("uuid", nodes));
+    }
+}

@@ -1,0 +1,34 @@
+package apidrive.chunk.postgres;
+
+import java.time.Duration;
+import java.time.Instant;
+
+import apidrive.job.Job;
+
+/** Deletes the bytes of deleted chunks, whose slots are free already. */
+public final class DeferredDeleteJob implements Job {
+    private static final int BATCH = 250;  // chunks a transaction: 16 MiB of dead rows at most
+    private static final Duration PAUSE = Duration.ofMillis(20);  // between batches, so that clients do not wait
+    private static final Duration IDLE = Duration.ofSeconds(1);
+
+    private final DeferredDeletes leftovers;
+
+    public DeferredDeleteJob(DeferredDeletes leftovers) {
+        this.leftovers = leftovers;
+    }
+
+    @Override
+    public String name() {
+        return "leftover";
+    }
+
+    @Override
+    public String duty() {
+        return "Deletes the bytes of chunks that were deleted";
+    }
+
+    @Override
+    public Duration step(Instant now) {
+        return leftovers.delete(BATCH) == BATCH ? PAUSE : IDLE;
+    }
+}

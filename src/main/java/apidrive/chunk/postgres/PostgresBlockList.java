@@ -1,0 +1,136 @@
+package apidrive.chunk.postgres;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+import apidrive.chunk.BlockList;
+import apidrive.job.Job;
+import apidrive.sql.Database;
+import apidrive.sql.Sql;
+import apidrive.wire.ChunkId;
+
+/**
+ * The rows of {@code block_list}. As a job it deletes the bytes of blocked chunks, and reads what other processes on
+ * the same database changed.
+ *
+ * <p>The bytes stay for a day, because a chunk may be unblocked while the entry is on its way: until the day is over,
+ * the newer entry restores everything. The row of the chunk and its pins always stay. A client that stores the bytes
+ * again after the chunk was unblocked repairs every object that contains it.
+ */
+public final class PostgresBlockList implements BlockList, Job {
+    public static final Duration BYTES_STAY = Duration.ofDays(1);
+    private static final Duration INTERVAL = Duration.ofSeconds(10);
+    private static final int BATCH = 64;  // chunks a transaction: 4 MiB of dead rows
+
+    private static final String BLOCKED = "SELECT chunk FROM apidrive.block_list WHERE is_blocked";
+    private static final String CHANGE = """
+            INSERT INTO apidrive.block_list AS known (chunk, version, is_blocked, changed_at)
+            VALUES (?, (extract(epoch FROM clock_timestamp()) * 1000000)::bigint, ?, ?)
+                ON CONFLICT (chunk) DO UPDATE
+               SET version = GREATEST(known.version + 1, EXCLUDED.version), is_blocked = EXCLUDED.is_blocked,
+                   changed_at = EXCLUDED.changed_at, has_bytes = true
+            RETURNING version""";
+    private static final String MERGE = """
+            INSERT INTO apidrive.block_list AS known (chunk, version, is_blocked, changed_at)
+            SELECT chunk, version, is_blocked, ? FROM unnest(?, ?, ?) AS told (chunk, version, is_blocked)
+                ON CONFLICT (chunk) DO UPDATE
+               SET version = EXCLUDED.version, is_blocked = EXCLUDED.is_blocked, changed_at = EXCLUDED.changed_at,
+                   has_bytes = true
+             WHERE (known.version, known.is_blocked) < (EXCLUDED.version, EXCLUDED.is_blocked)""";
+    private static final String AFTER = """
+            SELECT chunk, version, is_blocked FROM apidrive.block_list WHERE chunk > ? ORDER BY chunk LIMIT ?""";
+    private static final String DUE = """
+            WITH due AS (
+                SELECT chunk FROM apidrive.block_list WHERE is_blocked AND has_bytes AND changed_at <= ?
+                 ORDER BY chunk LIMIT ? FOR UPDATE SKIP LOCKED)
+            UPDATE apidrive.block_list SET has_bytes = false FROM due WHERE block_list.chunk = due.chunk
+            RETURNING block_list.chunk""";
+    private static final String MARK = """
+            UPDATE apidrive.chunk SET damaged_at = COALESCE(damaged_at, ?) WHERE id = ANY (?)""";
+    private static final List<String> DELETE = List.of("DELETE FROM apidrive.chunk_data WHERE id = ANY (?)",
+            "DELETE FROM apidrive.heal WHERE chunk = ANY (?)");
+
+    private final Database database;
+    private volatile Set<ChunkId> blocked = Set.of();
+
+    public PostgresBlockList(Database database) {
+        this.database = database;
+        read();
+    }
+
+    @Override
+    public boolean isBlocked(ChunkId id) {
+        return blocked.contains(id);
+    }
+
+    @Override
+    public Entry change(ChunkId id, boolean isBlocked, Instant now) {
+        long version = database.autocommit(connection ->
+                Sql.first(connection, CHANGE, row -> row.getLong(1), id.uuid(), isBlocked, now).orElseThrow());
+        read();
+        return new Entry(id, version, isBlocked);
+    }
+
+    @Override
+    public void merge(Collection<Entry> entries, Instant now) {
+        if (entries.isEmpty()) {
+            return;
+        }
+        SortedMap<ChunkId, Entry> newest = new TreeMap<>();  // rows are updated in key order, which avoids deadlocks
+        entries.forEach(entry -> newest.merge(entry.id(), entry, Entry::newest));
+        Collection<Entry> ordered = newest.values();
+        int changed = database.inTransaction(connection ->
+                Sql.run(connection, MERGE, now, Columns.uuids(connection, ordered.stream().map(Entry::id).toList()),
+                Columns.bigints(connection, ordered.stream().map(Entry::version).toList()),
+                connection.createArrayOf("boolean", ordered.stream().map(Entry::isBlocked).toArray())));
+        if (changed > 0) {
+            read();
+        }
+    }
+
+    @Override
+    public List<Entry> after(ChunkId after, int limit) {
+        return database.autocommit(connection -> Sql.rows(connection, AFTER,
+                row -> new Entry(Columns.id(row, 1), row.getLong(2), row.getBoolean(3)), after.uuid(), limit));
+    }
+
+    @Override
+    public String name() {
+        return "block-list";
+    }
+
+    @Override
+    public String duty() {
+        return "Deletes the bytes of chunks that were blocked a day ago";
+    }
+
+    @Override
+    public Duration step(Instant now) {
+        read();
+        return database.inTransaction(connection -> delete(connection, now)) == BATCH ? Duration.ZERO : INTERVAL;
+    }
+
+    private void read() {
+        blocked = Set.copyOf(database.autocommit(connection -> Columns.ids(connection, BLOCKED)));
+    }
+
+    /** Returns the number of chunks; their rows stay, marked as damaged. */
+    private static int delete(Connection connection, Instant now) throws SQLException {
+        List<ChunkId> due = Columns.ids(connection, DUE, now.minus(BYTES_STAY), BATCH);
+        if (!due.isEmpty()) {
+            PinRows.lock(connection, due);
+            Sql.run(connection, MARK, now, Columns.uuids(connection, due));
+            for (String sql : DELETE) {
+                Sql.run(connection, sql, Columns.uuids(connection, due));
+            }
+        }
+        return due.size();
+    }
+}

@@ -1,0 +1,192 @@
+package apidrive.chunk.postgres;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+
+import apidrive.chunk.IdRange;
+import apidrive.chunk.Inventory;
+import apidrive.chunk.InventoryEntry;
+import apidrive.chunk.Summary;
+import apidrive.manifest.StoredObject;
+import apidrive.sql.Database;
+import apidrive.sql.Instants;
+import apidrive.sql.Sql;
+import apidrive.wire.ChunkId;
+import apidrive.wire.IdPrefix;
+
+/** The rows of {@code chunk}, walked by their ids. */
+public final class PostgresInventory implements Inventory {
+    /** The columns of {@link InventoryEntry}. */
+    private static final String TOLD = "id, copies, leased_until, pins";
+    private static final String LIST = """
+            SELECT held.*
+              FROM unnest(?, ?) AS part (first, last)
+             CROSS JOIN LATERAL (
+                SELECT %s FROM apidrive.chunk
+                 WHERE id BETWEEN part.first AND part.last AND id > ? AND (is_pinned OR leased_until > ?) AND damaged_at IS NULL
+                 ORDER BY id LIMIT ?) AS held
+             ORDER BY held.id LIMIT ?""".formatted(TOLD);
+    private static final String HELD = """
+            SELECT %s
+              FROM apidrive.chunk WHERE id = ANY (?) AND (is_pinned OR leased_until > ?) AND damaged_at IS NULL""".formatted(TOLD);
+    private static final String ANY = "SELECT %s FROM apidrive.chunk WHERE id = ANY (?)".formatted(TOLD);
+    private static final String CHECKED = """
+            WITH read AS (SELECT id FROM apidrive.chunk WHERE id = ANY (?) ORDER BY id FOR UPDATE)
+            UPDATE apidrive.chunk SET checked_at = ? FROM read WHERE chunk.id = read.id""";
+    private static final String PINS = """
+            SELECT asked.id, found.pin
+              FROM unnest(?) AS asked (id)
+             CROSS JOIN LATERAL (
+                SELECT pin FROM apidrive.pin WHERE chunk = asked.id AND pin > ? ORDER BY pin LIMIT ?) AS found
+             ORDER BY asked.id, found.pin""";
+    private static final String DELETE_PINS = "DELETE FROM apidrive.pin WHERE chunk = ANY (?)";
+    private static final String DELETE_NEEDS = "DELETE FROM apidrive.heal WHERE chunk = ANY (?)";
+    /** Fails if a chunk has a pin: the foreign key of {@code pin} protects it. */
+    private static final String DELETE = """
+            WITH gone AS (SELECT id FROM apidrive.chunk WHERE id = ANY (?) ORDER BY id FOR UPDATE)
+            DELETE FROM apidrive.chunk USING gone WHERE chunk.id = gone.id
+            RETURNING chunk.id, chunk.epoch, chunk.size""";
+
+    private final Database database;
+    private final ObjectTable objects;
+
+    public PostgresInventory(Database database) {
+        this.database = database;
+        this.objects = new ObjectTable(database);
+    }
+
+    @Override
+    public List<Summary> summaries(Collection<IdPrefix> within, int bits, Instant now, Instant settled) {
+        return new SummaryQuery(within, bits, now, settled).run(database);
+    }
+
+    @Override
+    public List<InventoryEntry> list(Collection<IdPrefix> within, ChunkId after, int limit, Instant now) {
+        return page(within, after, Math.min(limit, MAX_LIST), now);
+    }
+
+    @Override
+    public List<InventoryEntry> held(Collection<ChunkId> ids, Instant now) {
+        return database.autocommit(connection ->
+                Sql.rows(connection, HELD, PostgresInventory::held, Columns.uuids(connection, ids), now));
+    }
+
+    @Override
+    public void merge(Collection<InventoryEntry> leases, Instant now) {
+        database.inTransaction(connection -> {
+            LeaseRows.mergeHeld(connection, leases, now);
+            return null;
+        });
+    }
+
+    @Override
+    public void checked(Collection<ChunkId> ids, Instant now) {
+        database.inTransaction(connection -> Sql.run(connection, CHECKED, Columns.uuids(connection, ids), now));
+    }
+
+    @Override
+    public int release(Collection<InventoryEntry> copies) {
+        List<ChunkId> ids = copies.stream().map(InventoryEntry::id).toList();
+        Set<InventoryEntry> told = new HashSet<>(copies);
+        return database.inTransaction(connection -> {
+            PinRows.lock(connection, ids);  // no other transaction can add a pin now
+            List<ChunkId> unchanged = Sql.rows(connection, ANY, PostgresInventory::held, Columns.uuids(connection, ids))
+                    .stream().filter(told::contains).map(InventoryEntry::id).toList();
+            if (unchanged.isEmpty()) {
+                return 0;
+            }
+            Sql.run(connection, DELETE_PINS, Columns.uuids(connection, unchanged));
+            return deleteRows(connection, unchanged).size();
+        });
+    }
+
+    @Override
+    public Map<ChunkId, Set<UUID>> pins(Collection<ChunkId> ids, UUID after, int most) {
+        return database.inTransactionByIndex(connection -> {
+            Map<ChunkId, Set<UUID>> pins = new HashMap<>();
+            Sql.each(connection, PINS, row -> pins.computeIfAbsent(Columns.id(row, 1), id -> new LinkedHashSet<>())
+                    .add(row.getObject(2, UUID.class)), Columns.uuids(connection, ids), after, most);
+            return pins;
+        });
+    }
+
+    @Override
+    public Map<ChunkId, StoredObject> objects(Collection<ChunkId> ids) {
+        return objects.find(ids);
+    }
+
+    @Override
+    public Set<ChunkId> pin(Map<ChunkId, Set<UUID>> told) {
+        return database.inTransaction(connection -> {
+            Set<ChunkId> known = PinRows.lock(connection, told.keySet());
+            Set<UUID> released = PinRows.released(connection,
+                    told.values().stream().flatMap(Set::stream).distinct().toList());
+            Map<ChunkId, Set<UUID>> added = new HashMap<>();
+            known.forEach(id -> {
+                Set<UUID> pins = new HashSet<>(told.get(id));
+                pins.removeAll(released);
+                if (!pins.isEmpty()) {
+                    added.put(id, pins);
+                }
+            });
+            PinRows.add(connection, added);
+            return known;
+        });
+    }
+
+    /** Deletes chunks without pins, and their rows in the heal queue; returns those that existed. */
+    static Set<ChunkId> delete(Connection connection, Collection<ChunkId> ids) throws SQLException {
+        Sql.run(connection, DELETE_NEEDS, Columns.uuids(connection, ids));
+        return deleteRows(connection, ids);
+    }
+
+    /**
+     * Reads the first rows of the given parts. It queries one part first, then two, four, and so on, to read few rows
+     * that the page has no room for.
+     */
+    private List<InventoryEntry> page(Collection<IdPrefix> within, ChunkId after, int limit, Instant now) {
+        List<IdRange> ranges = IdRange.of(within).stream().filter(range -> !range.isBelow(after)).toList();
+        return database.inTransaction(connection -> {
+            List<InventoryEntry> page = new ArrayList<>();
+            for (int from = 0, count = 1; from < ranges.size() && page.size() < limit; from += count, count *= 2) {
+                List<IdRange> some = ranges.subList(from, Math.min(ranges.size(), from + count));
+                int left = limit - page.size();
+                page.addAll(Sql.rows(connection, LIST, PostgresInventory::held, IdRange.firsts(connection, some),
+                        IdRange.lasts(connection, some), after.uuid(), now, left, left));
+            }
+            return page;
+        });
+    }
+
+    private static InventoryEntry held(ResultSet row) throws SQLException {
+        return new InventoryEntry(Columns.id(row, 1), row.getInt(2), Instants.instant(row, 3), row.getLong(4));
+    }
+
+    /** Deletes the rows and frees their slots; the bytes follow later. */
+    private static Set<ChunkId> deleteRows(Connection connection, Collection<ChunkId> ids) throws SQLException {
+        List<DeferredDeletes.Leftover> gone = new ArrayList<>();
+        AtomicLong size = new AtomicLong();
+        Sql.each(connection, DELETE, row -> {
+            gone.add(new DeferredDeletes.Leftover(Columns.id(row, 1), row.getInt(2)));
+            size.addAndGet(row.getInt(3));
+        }, Columns.uuids(connection, ids));
+        if (!gone.isEmpty()) {
+            DeferredDeletes.leave(connection, gone);
+            SlotCounter.free(connection, gone.size(), size.get());
+        }
+        return gone.stream().map(DeferredDeletes.Leftover::id).collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,71 @@
+package apidrive.chunk.postgres;
+
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+
+import apidrive.chunk.PinOwners;
+import apidrive.sql.Database;
+import apidrive.sql.Instants;
+import apidrive.sql.Sql;
+import apidrive.wire.ChunkId;
+
+/** The rows of {@code pin}. Thread-safe; each method is one transaction. */
+public final class PostgresPins implements PinOwners {
+    private static final String LACKING = """
+            SELECT id FROM apidrive.chunk
+             WHERE id = ANY (?) AND NOT EXISTS (SELECT FROM apidrive.pin WHERE pin = ? AND pin.chunk = chunk.id)""";
+    /** Searches the index once for each pin, however many chunks it has. */
+    private static final String AFTER = """
+            WITH RECURSIVE page AS (
+                (SELECT pin, 1 AS place FROM apidrive.pin WHERE pin > ? ORDER BY pin LIMIT 1)
+                 UNION ALL
+                SELECT (SELECT pin.pin FROM apidrive.pin WHERE pin.pin > page.pin ORDER BY pin.pin LIMIT 1), place + 1
+                  FROM page
+                 WHERE page.pin IS NOT NULL AND place < ?)
+            SELECT pin FROM page WHERE pin IS NOT NULL ORDER BY pin""";
+
+    private static final String SILENT =
+            "INSERT INTO apidrive.silent_owner (owner, since) VALUES (?, ?) ON CONFLICT DO NOTHING";
+    private static final String SILENT_SINCE = "SELECT since FROM apidrive.silent_owner WHERE owner = ?";
+    private static final String ANSWERED = "DELETE FROM apidrive.silent_owner WHERE owner = ANY (?)";
+
+    private final Database database;
+
+    public PostgresPins(Database database) {
+        this.database = database;
+    }
+
+    /** Returns those of {@code ids} that this node has without the pin. */
+    public Set<ChunkId> lacking(UUID pin, Collection<ChunkId> ids) {
+        return database.inTransactionByIndex(connection ->
+                Set.copyOf(Columns.ids(connection, LACKING, Columns.uuids(connection, ids), pin)));
+    }
+
+    @Override
+    public List<UUID> after(UUID after, int limit) {
+        return database.inTransactionByIndex(connection ->
+                Sql.rows(connection, AFTER, row -> row.getObject(1, UUID.class), after, limit));
+    }
+
+    @Override
+    public Instant silentSince(UUID pin, Instant now) {
+        return database.inTransaction(connection -> {
+            Sql.run(connection, SILENT, owner(pin), now);
+            return Sql.first(connection, SILENT_SINCE, row -> Instants.instant(row, 1), owner(pin)).orElse(now);
+        });
+    }
+
+    @Override
+    public void answered(Collection<UUID> owners) {
+        database.autocommit(connection -> Sql.run(connection, ANSWERED,
+                connection.createArrayOf("uuid", owners.stream().map(PostgresPins::owner).toArray())));
+    }
+
+    /** The first 8 bytes of the id of a node, which are all that its pins contain of it. */
+    private static UUID owner(UUID pinOrNode) {
+        return new UUID(pinOrNode.getMostSignificantBits(), 0);
+    }
+}

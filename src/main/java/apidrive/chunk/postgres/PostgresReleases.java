@@ -1,0 +1,202 @@
+package apidrive.chunk.postgres;
+
+import java.sql.Array;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+
+import apidrive.chunk.InventoryEntry;
+import apidrive.chunk.Releases;
+import apidrive.sql.Database;
+import apidrive.sql.Instants;
+import apidrive.sql.Sql;
+import apidrive.wire.ChunkId;
+
+/**
+ * The rows of {@code released_pin}, {@code pending_release} and {@code unknown_pin}, and those of {@code pin} and
+ * {@code chunk} that are deleted with them.
+ */
+public final class PostgresReleases implements Releases {
+    /** Time between the release and the second search for rows: more than most transactions take. */
+    public static final Duration SEARCH_SOON = Duration.ofSeconds(5);
+    /** Time between the release and the last search: more than any transaction may take. */
+    public static final Duration SEARCH_AGAIN = Duration.ofMinutes(2);
+
+    private static final String SCHEDULE = """
+            INSERT INTO apidrive.pending_release (pin, due_at) SELECT pin, ? FROM unnest(?) AS told (pin)
+                ON CONFLICT (pin) DO UPDATE SET due_at = least(pending_release.due_at, excluded.due_at)""";
+    private static final String HASTEN = "UPDATE apidrive.pending_release SET due_at = ? WHERE due_at > ?";
+    private static final String POSTPONE = "UPDATE apidrive.pending_release SET due_at = ? WHERE due_at < ?";
+    private static final String RELEASE_DUE = """
+            WITH due AS (
+                SELECT pin FROM apidrive.pending_release WHERE due_at <= ? ORDER BY due_at LIMIT ? FOR UPDATE SKIP LOCKED),
+            moved AS (DELETE FROM apidrive.pending_release AS pending USING due WHERE pending.pin = due.pin),
+            known AS (DELETE FROM apidrive.unknown_pin USING due WHERE unknown_pin.pin = due.pin)
+            INSERT INTO apidrive.released_pin (pin, released_at, search_at, is_sent)
+            SELECT pin, ?, ?, false FROM due
+                ON CONFLICT DO NOTHING""";
+    private static final String ADD = """
+            INSERT INTO apidrive.released_pin (pin, released_at, search_at, is_sent)
+            SELECT pin, ?, ?, true FROM unnest(?) AS told (pin)
+                ON CONFLICT DO NOTHING""";
+    /** Each part searches an index, or the small table of uploads. */
+    private static final String NEEDED = """
+            SELECT content FROM apidrive.content WHERE content = ANY (?)
+             UNION ALL SELECT pin FROM apidrive.object_pin WHERE pin = ANY (?)
+             UNION ALL SELECT pin FROM apidrive.upload WHERE pin = ANY (?)
+             UNION ALL SELECT pin FROM apidrive.pending_release WHERE pin = ANY (?)""";
+    private static final String FORGET_UNKNOWN = "DELETE FROM apidrive.unknown_pin WHERE pin = ANY (?)";
+    private static final String NOTE_UNKNOWN = """
+            INSERT INTO apidrive.unknown_pin (pin, since) SELECT pin, ? FROM unnest(?) AS told (pin) ON CONFLICT DO NOTHING""";
+    private static final String UNKNOWN_FOR_LONG =
+            "DELETE FROM apidrive.unknown_pin WHERE pin = ANY (?) AND since <= ? RETURNING pin";
+    private static final String DUE = """
+            SELECT pin FROM apidrive.released_pin WHERE NOT is_settled AND search_at <= ? ORDER BY search_at LIMIT ?""";
+    private static final String UNSENT =
+            "SELECT pin FROM apidrive.released_pin WHERE NOT is_sent ORDER BY released_at LIMIT ?";
+    private static final String SENT = "UPDATE apidrive.released_pin SET is_sent = true WHERE pin = ANY (?)";
+    private static final String SEARCHED = """
+            UPDATE apidrive.released_pin SET search_at = released_at + make_interval(secs => CASE WHEN released_at > ? THEN ? ELSE ? END),
+                                             is_settled = (released_at <= ?)
+             WHERE pin = ?""";
+    private static final String FORGET = """
+            WITH past AS (
+                SELECT pin FROM apidrive.released_pin WHERE released_at <= ? AND is_settled LIMIT ? FOR UPDATE SKIP LOCKED)
+            DELETE FROM apidrive.released_pin USING past WHERE released_pin.pin = past.pin""";
+    /** The time of the next search is at most two minutes away, unless the clock was set back. */
+    private static final String SET_BACK = """
+            UPDATE apidrive.released_pin SET released_at = ?, search_at = ? WHERE NOT is_settled AND search_at > ?""";
+    private static final String CHUNKS = "SELECT chunk FROM apidrive.pin WHERE pin = ? ORDER BY chunk LIMIT ?";
+    private static final String DELETE = "DELETE FROM apidrive.pin WHERE pin = ? AND chunk = ANY (?) RETURNING chunk";
+    private static final String UNPINNED = """
+            UPDATE apidrive.chunk SET pins = pins # ?, is_pinned = EXISTS (SELECT FROM apidrive.pin WHERE pin.chunk = chunk.id)
+             WHERE id = ANY (?)
+            RETURNING id, is_pinned, leased_until""";
+
+    private final Database database;
+
+    public PostgresReleases(Database database) {
+        this.database = database;
+    }
+
+    /** Releases pins like {@link #schedule(Collection, Instant)}, within the caller's transaction. */
+    public static void schedule(Connection connection, Collection<UUID> pins, Instant at) throws SQLException {
+        if (!pins.isEmpty()) {
+            Sql.run(connection, SCHEDULE, at, pins(connection, new TreeSet<>(pins)));
+        }
+    }
+
+    @Override
+    public void schedule(Collection<UUID> pins, Instant at) {
+        database.inTransaction(connection -> {
+            schedule(connection, pins, at);
+            return null;
+        });
+    }
+
+    @Override
+    public void hasten(Instant now) {
+        database.inTransaction(connection -> Sql.run(connection, HASTEN, now, now));
+    }
+
+    @Override
+    public void postpone(Instant until) {
+        database.inTransaction(connection -> Sql.run(connection, POSTPONE, until, until));
+    }
+
+    @Override
+    public void releaseDue(Instant now, int limit) {
+        database.inTransaction(connection -> Sql.run(connection, RELEASE_DUE, now, limit, now, now));
+    }
+
+    @Override
+    public void add(Collection<UUID> pins, Instant now) {
+        if (!pins.isEmpty()) {
+            database.inTransaction(connection ->
+                    Sql.run(connection, ADD, now, now, pins(connection, new TreeSet<>(pins))));
+        }
+    }
+
+    @Override
+    public Set<UUID> released(Collection<UUID> pins, Instant now, Instant runningTime) {
+        return database.inTransactionByIndex(connection -> {
+            Set<UUID> released = PinRows.released(connection, pins);
+            Array asked = pins(connection, pins);
+            Set<UUID> unknown = new TreeSet<>(pins);
+            unknown.removeAll(released);
+            List<UUID> needed = rows(connection, NEEDED, asked, asked, asked, asked);
+            needed.forEach(unknown::remove);
+            Sql.run(connection, FORGET_UNKNOWN, pins(connection, needed));
+            Sql.run(connection, NOTE_UNKNOWN, runningTime, pins(connection, unknown));
+            schedule(connection, rows(connection, UNKNOWN_FOR_LONG, pins(connection, unknown),
+                    runningTime.minus(UNKNOWN_KEPT)), now);
+            return released;
+        });
+    }
+
+    @Override
+    public List<UUID> due(Instant now, int limit) {
+        return database.autocommit(connection -> rows(connection, DUE, now, limit));
+    }
+
+    @Override
+    public List<UUID> unsent(int limit) {
+        return database.autocommit(connection -> rows(connection, UNSENT, limit));
+    }
+
+    @Override
+    public void sent(Collection<UUID> pins) {
+        database.inTransaction(connection -> Sql.run(connection, SENT, pins(connection, pins)));
+    }
+
+    @Override
+    public int forget(Instant now, int limit) {
+        return database.inTransactionByIndex(connection -> {
+            Sql.run(connection, SET_BACK, now, now, now.plus(SEARCH_AGAIN));
+            return Sql.run(connection, FORGET, now.minus(REMEMBERED), limit);
+        });
+    }
+
+    @Override
+    public Freed free(UUID pin, int limit, Instant now) {
+        return database.inTransactionByIndex(connection -> {
+            List<ChunkId> chunks = Columns.ids(connection, CHUNKS, pin, limit);
+            if (chunks.size() < limit) {
+                searched(connection, pin, now);
+            }
+            return new Freed(chunks.isEmpty() ? Set.of() : free(connection, pin, chunks), chunks.size() == limit);
+        });
+    }
+
+    private static Set<ChunkId> free(Connection connection, UUID pin, List<ChunkId> chunks) throws SQLException {
+        PinRows.lock(connection, chunks);
+        List<ChunkId> unpinned = Columns.ids(connection, DELETE, pin, Columns.uuids(connection, chunks));
+        Set<ChunkId> free = new HashSet<>();
+        Sql.each(connection, UNPINNED, row -> {
+            if (!row.getBoolean(2) && !Instants.instant(row, 3).isAfter(Instant.EPOCH)) {
+                free.add(Columns.id(row, 1));
+            }
+        }, InventoryEntry.checksum(List.of(pin)), Columns.uuids(connection, unpinned));
+        return free.isEmpty() ? free : PostgresInventory.delete(connection, free);
+    }
+
+    private static void searched(Connection connection, UUID pin, Instant now) throws SQLException {
+        Sql.run(connection, SEARCHED, now.minus(SEARCH_SOON), (double) SEARCH_SOON.toSeconds(),
+                (double) SEARCH_AGAIN.toSeconds(), now.minus(SEARCH_AGAIN), pin);
+    }
+
+    private static List<UUID> rows(Connection connection, String sql, Object... values) throws SQLException {
+        return Sql.rows(connection, sql, row -> row.getObject(1, UUID.class), values);
+    }
+
+    private static Array pins(Connection connection, Collection<UUID> pins) throws SQLException {
+        return connection.createArrayOf("uuid", pins.toArray());
+    }
+}

@@ -1,0 +1,16 @@
+package apidrive.chunk.postgres;
+
+import apidrive.chunk.Put;
+import apidrive.wire.Chunk;
+import apidrive.wire.ChunkId;
+
+/** A put, and the number of the partition that its bytes go to if they are new. */
+record PreparedPut(Put put, int epoch) {
+    Chunk chunk() {
+        return put.chunk();
+    }
+
+    ChunkId id() {
+        return put.chunk().id();
+    }
+}

@@ -1,0 +1,210 @@
+package apidrive.chunk.postgres;
+
+import static apidrive.problem.Problem.ID_TAKEN;
+import static apidrive.problem.Problem.NO_FREE_SLOT;
+import static apidrive.problem.Problem.OBJECT_DELETED;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import apidrive.chunk.Lease;
+import apidrive.chunk.Put;
+import apidrive.chunk.PutResult;
+import apidrive.manifest.StoredObject;
+import apidrive.sql.Instants;
+import apidrive.sql.Sql;
+import apidrive.sql.SqlFailure;
+import apidrive.wire.ChunkId;
+import apidrive.wire.Digest;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One put within its transaction: inserts new chunks, adds leases and pins to known ones, and repairs damaged ones. */
+final class PutTransaction {
+    private static final Logger LOG = LoggerFactory.getLogger(PutTransaction.class);
+
+    private static final String SELECT_ALL = """
+            SELECT id, digest, copies, leased_until, damaged_at IS NOT NULL, size FROM apidrive.chunk WHERE id = ANY (?)""";
+    private static final String REPAIR = """
+            UPDATE apidrive.chunk SET epoch = ?, damaged_at = NULL, digest = ?, size = ? WHERE id = ?""";
+    /** In all partitions: the row of a damaged chunk may name a wrong one, or one that was dropped. */
+    private static final String DELETE_BYTES = "DELETE FROM apidrive.chunk_data WHERE id = ?";
+
+    /** The row of a chunk that is stored again. */
+    private record Known(Digest digest, int copies, Instant leasedUntil, boolean isDamaged, int size) {
+    }
+
+    private final Connection connection;
+    private final Lease.Term term;
+    private final SlotCounter ledger;
+    private final ChunkInserter rows;
+    private final Map<ChunkId, PutResult> results = new HashMap<>();
+    private Set<UUID> released = Set.of();
+
+    PutTransaction(Connection connection, Lease.Term term, SlotCounter ledger) {
+        this.connection = connection;
+        this.term = term;
+        this.ledger = ledger;
+        this.rows = new ChunkInserter(connection, term);
+    }
+
+    /**
+     * Stores chunks while other transactions may store some, too. Rows are locked in ascending order, which avoids
+     * deadlocks. Returns false if there may be too few slots; then the caller rolls back the transaction.
+     */
+    boolean put(Map<ChunkId, PreparedPut> brought) throws SQLException {
+        Map<ChunkId, PreparedPut> arrivals = new TreeMap<>(unreleased(brought));
+        while (!arrivals.isEmpty()) {
+            ChunkInserter.Inserted fresh = rows.insertBesideOthers(arrivals.values());
+            if (!fresh.isCounted() || !ledger.hasRoomBeside(fresh.used())) {
+                return false;
+            }
+            store(fresh.ids(), arrivals);
+            arrivals.keySet().removeAll(fresh.ids());
+            storeKnown(arrivals);
+            owe(arrivals.values().stream().filter(arrival -> results.containsKey(arrival.id())));
+            arrivals.keySet().removeAll(results.keySet());  // those left were deleted meanwhile, and are inserted again
+        }
+        return true;
+    }
+
+    /** Stores chunks like {@link #put}, but while no other transaction adds any, so that the last slot can be used. */
+    void putAlone(Map<ChunkId, PreparedPut> brought) throws SQLException {
+        Map<ChunkId, PreparedPut> arrivals = unreleased(brought);
+        SlotCounter.Permit permit = ledger.enterAlone(connection);
+        Set<ChunkId> known = known(arrivals.keySet()).keySet();
+        List<PreparedPut> fresh = new ArrayList<>();
+        for (PreparedPut arrival : arrivals.values()) {
+            if (known.contains(arrival.id())) {
+                continue;
+            }
+            if (fresh.size() < permit.room()) {
+                fresh.add(arrival);
+            } else {
+                results.put(arrival.id(), PutResult.refused(NO_FREE_SLOT));
+            }
+        }
+        if (!fresh.isEmpty()) {
+            List<ChunkId> inserted = rows.insert(fresh);
+            store(inserted, arrivals);
+            ledger.add(connection, permit, inserted.size(), inserted.stream().mapToLong(id -> arrivals.get(id).chunk().size()).sum());
+        }
+        Map<ChunkId, PreparedPut> others = new TreeMap<>(arrivals);
+        others.keySet().retainAll(known);
+        storeKnown(others);
+        if (!results.keySet().containsAll(known)) {
+            throw new SQLException("a chunk was deleted while it was stored again", SqlFailure.SERIALIZATION_FAILURE);
+        }
+        owe(arrivals.values().stream());
+    }
+
+    /** Returns the result of a put, which may have been merged with others of the same chunk. */
+    PutResult result(Put put) {
+        return put.without(released, term.now()).isPresent() ? results.get(put.chunk().id()) : PutResult.refused(OBJECT_DELETED);
+    }
+
+    /** Removes released pins, and chunks that nothing else keeps. */
+    private Map<ChunkId, PreparedPut> unreleased(Map<ChunkId, PreparedPut> brought) throws SQLException {
+        released = PinRows.released(connection,
+                brought.values().stream().flatMap(one -> one.put().pins().stream()).collect(Collectors.toSet()));
+        if (released.isEmpty()) {
+            return brought;
+        }
+        Map<ChunkId, PreparedPut> left = new TreeMap<>();
+        brought.forEach((id, arrival) -> arrival.put().without(released, term.now())
+                .ifPresent(put -> left.put(id, new PreparedPut(put, arrival.epoch()))));
+        return left;
+    }
+
+    private void store(List<ChunkId> inserted, Map<ChunkId, PreparedPut> arrivals) throws SQLException {
+        List<PreparedPut> some = inserted.stream().map(arrivals::get).toList();
+        rows.insertBytes(some);
+        PinRows.insert(connection, pins(some));
+        ObjectTable.save(connection, objects(some));
+        some.forEach(arrival -> results.put(arrival.id(), PutResult.kept(arrival.put().leasedUntil())));
+    }
+
+    /** Updates known chunks. A chunk that was deleted meanwhile gets no result. */
+    private void storeKnown(Map<ChunkId, PreparedPut> arrivals) throws SQLException {
+        if (arrivals.isEmpty()) {
+            return;
+        }
+        Map<ChunkId, Known> known = known(arrivals.keySet());
+        List<PreparedPut> adding = new ArrayList<>();
+        for (Map.Entry<ChunkId, Known> entry : known.entrySet()) {
+            PreparedPut arrival = arrivals.get(entry.getKey());
+            Known row = entry.getValue();
+            if (row.isDamaged()) {  // the digest may be what is damaged
+                repair(arrival, row);
+                adding.add(arrival);
+            } else if (!row.digest().equals(arrival.chunk().digest())) {
+                results.put(arrival.id(), PutResult.refused(ID_TAKEN));
+            } else if (arrival.put().adds(row.copies(), row.leasedUntil())) {
+                adding.add(arrival);
+            } else {
+                results.put(arrival.id(), PutResult.kept(row.leasedUntil()));
+            }
+        }
+        merge(adding);
+        Set<ChunkId> left = new HashSet<>(known.keySet());
+        left.removeAll(results.keySet());
+        if (!left.isEmpty()) {  // another put added the same meanwhile
+            known(left).forEach((id, row) -> results.put(id, PutResult.kept(row.leasedUntil())));
+        }
+    }
+
+    private void merge(List<PreparedPut> adding) throws SQLException {
+        if (!adding.isEmpty()) {
+            LeaseRows.merge(connection, adding.stream().map(PreparedPut::put).toList(), Instant.EPOCH)
+                    .forEach((id, until) -> results.put(id, PutResult.kept(until)));
+            List<PreparedPut> known = adding.stream().filter(arrival -> results.containsKey(arrival.id())).toList();
+            PinRows.add(connection, pins(known));
+            ObjectTable.save(connection, objects(known));
+        }
+    }
+
+    private static Map<ChunkId, Set<UUID>> pins(List<PreparedPut> arrivals) {
+        return arrivals.stream().filter(one -> !one.put().pins().isEmpty())
+                .collect(Collectors.toMap(PreparedPut::id, one -> one.put().pins()));
+    }
+
+    private static List<StoredObject> objects(List<PreparedPut> arrivals) {
+        return arrivals.stream().sorted(Comparator.comparing(PreparedPut::id))
+                .flatMap(one -> one.put().object().stream()).toList();
+    }
+
+    private Map<ChunkId, Known> known(Collection<ChunkId> ids) throws SQLException {
+        Map<ChunkId, Known> known = new TreeMap<>();
+        Sql.each(connection, SELECT_ALL, row -> known.put(Columns.id(row, 1), new Known(Digest.ofBytes(row.getBytes(2)),
+                row.getInt(3), Instants.instant(row, 4), row.getBoolean(5), row.getInt(6))),
+                Columns.uuids(connection, ids));
+        return known;
+    }
+
+    /** Notes which nodes lack a copy of the stored chunks. */
+    private void owe(Stream<PreparedPut> arrivals) throws SQLException {
+        rows.owe(arrivals.filter(one -> !one.put().owed().isEmpty() && results.get(one.id()).refusal().isEmpty()).toList());
+    }
+
+    private void repair(PreparedPut arrival, Known row) throws SQLException {
+        Sql.run(connection, REPAIR, arrival.epoch(), arrival.chunk().digest().bytes(), arrival.chunk().size(),
+                arrival.id().uuid());
+        Sql.run(connection, DELETE_BYTES, arrival.id().uuid());
+        rows.insertBytes(List.of(arrival));
+        SlotCounter.free(connection, 0, row.size() - arrival.chunk().size());
+        LOG.info("A damaged chunk was repaired.");
+    }
+}

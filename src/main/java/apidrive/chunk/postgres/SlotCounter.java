@@ -1,0 +1,92 @@
+package apidrive.chunk.postgres;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+
+import apidrive.chunk.ChunkStore;
+import apidrive.sql.Sql;
+
+/**
+ * Counts slots in the transaction that takes or frees them, and never lets more be taken than there are.
+ *
+ * <p>The count is split over the rows of {@code slot_shard}. A transaction that adds chunks locks one of these rows
+ * before it reads the sum, until it commits. So at most {@link #SHARDS} transactions can have added chunks that the sum
+ * lacks, each at most {@link ChunkStore#MAX_PUT}. While the sum is further than that from the limit, they run in
+ * parallel. Otherwise a transaction takes an exclusive lock, which waits for all others and keeps new ones out; then
+ * the sum is exact.
+ */
+final class SlotCounter {
+    private static final int SHARDS = 16;  // rows of slot_shard
+    private static final long MARGIN = (long) SHARDS * ChunkStore.MAX_PUT;
+    /** Key of the advisory lock; any number that no other advisory lock uses. */
+    static final long LOCK = 0x61_70_69_64_72_69_76_01L;
+
+    private static final String LOCK_EXCLUSIVE = "SELECT pg_advisory_xact_lock(?)";
+    private static final String CLAIM_FREE = """
+            SELECT shard FROM apidrive.slot_shard ORDER BY shard LIMIT 1 FOR UPDATE SKIP LOCKED""";
+    private static final String CLAIM = "SELECT shard FROM apidrive.slot_shard WHERE shard = ? FOR UPDATE";
+    private static final String USED = "SELECT COALESCE(sum(used), 0) FROM apidrive.slot_shard";
+    private static final String ADD = "UPDATE apidrive.slot_shard SET used = used + ?, bytes = bytes + ? WHERE shard = ?";
+
+    /** Permission to add up to {@code room} slots, which are counted in {@code shard}. */
+    record Permit(int shard, long room) {
+    }
+
+    private final long total;
+
+    SlotCounter(long total) {
+        this.total = total;
+    }
+
+    long total() {
+        return total;
+    }
+
+    /**
+     * Whether a transaction that holds the shared lock may commit after it added at most MAX_PUT chunks. {@code used}
+     * is the sum that it read afterwards. Closer to the limit, only one transaction at a time may add chunks.
+     */
+    boolean hasRoomBeside(long used) {
+        return used + MARGIN <= total;
+    }
+
+    /** Waits for every other transaction that adds chunks. Returns the permission to use all free slots. */
+    Permit enterAlone(Connection connection) throws SQLException {
+        lockAlone(connection);
+        return new Permit(claim(connection), Math.max(0, total - used(connection)));
+    }
+
+    /** Adds {@code count} slots with {@code bytes} bytes. */
+    void add(Connection connection, Permit permit, long count, long bytes) throws SQLException {
+        change(connection, permit.shard(), count, bytes);
+    }
+
+    /** Subtracts {@code count} slots and {@code bytes} bytes. Needs no permit. */
+    static void free(Connection connection, long count, long bytes) throws SQLException {
+        if (count != 0 || bytes != 0) {
+            change(connection, claim(connection), -count, -bytes);
+        }
+    }
+
+    long used(Connection connection) throws SQLException {
+        return Sql.first(connection, USED, row -> row.getLong(1)).orElseThrow();
+    }
+
+    /** Locks and returns any row that no other transaction has locked; if there is none, waits for one. */
+    private static int claim(Connection connection) throws SQLException {
+        Optional<Integer> free = Sql.first(connection, CLAIM_FREE, row -> row.getInt(1));
+        return free.isPresent() ? free.get() : Sql.first(connection, CLAIM, row -> row.getInt(1),
+                ThreadLocalRandom.current().nextInt(SHARDS)).orElseThrow();
+    }
+
+    private static void change(Connection connection, int shard, long slots, long bytes) throws SQLException {
+        Sql.run(connection, ADD, slots, bytes, shard);
+    }
+
+    /** Waits for every other transaction that adds, and keeps new ones out until this one ends. */
+    static void lockAlone(Connection connection) throws SQLException {
+        Sql.run(connection, LOCK_EXCLUSIVE, LOCK);
+    }
+}

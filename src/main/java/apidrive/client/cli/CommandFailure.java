@@ -1,0 +1,15 @@
+package apidrive.client.cli;
+
+/** Ends a command with an exit code and words for the user. */
+public final class CommandFailure extends RuntimeException {
+    private final int exitCode;
+
+    public CommandFailure(int exitCode, String message) {
+        super(message);
+        this.exitCode = exitCode;
+    }
+
+    public int exitCode() {
+        return exitCode;
+    }
+}

@@ -1,0 +1,43 @@
+package apidrive.client.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.Console;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Reads names and passwords. A password is never an argument, because other users can see the arguments. */
+public final class Prompt {
+    private static final int MAX_FILE_BYTES = 4_096;
+
+    private Prompt() {
+    }
+
+    public static String name() {
+        return answered(console("--user").readLine("Name: ")).strip();
+    }
+
+    /** Reads the first line of {@code file}, of standard input for "-", or asks without echo if it is null. */
+    public static String password(String file) {
+        if (file == null) {
+            return new String(answered(console("--password-file").readPassword("Password: ")));
+        }
+        try (InputStream in = file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
+            return new String(in.readNBytes(MAX_FILE_BYTES), UTF_8).lines().findFirst().orElse("");
+        } catch (IOException e) {
+            throw new CommandFailure(ExitCode.FAILED, "the password cannot be read: " + Report.words(e));
+        }
+    }
+
+    private static Console console(String option) {
+        return Optional.ofNullable(System.console())
+                .orElseThrow(() -> new CommandFailure(ExitCode.USAGE, "without a terminal, use " + option));
+    }
+
+    private static <T> T answered(T answer) {
+        return Optional.ofNullable(answer).orElseThrow(() -> new CommandFailure(ExitCode.FAILED, "cancelled"));
+    }
+}

@@ -1,0 +1,53 @@
+package apidrive.client.cli;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystems;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
+
+import apidrive.wire.Digest;
+
+/** Where the client stores files of its own (XDG Base Directory Specification). */
+public final class UserFolders {
+    private static final String NAME = "apidrive";
+
+    private UserFolders() {
+    }
+
+    /** For settings. */
+    public static Path config() {
+        return folder("XDG_CONFIG_HOME", ".config");
+    }
+
+    /**
+     * A file that says how far an interrupted command came, so that the same command can continue. Its folder may be
+     * missing.
+     *
+     * @param command the words that make it the same command
+     */
+    public static Path unfinished(String... command) {
+        Digest name = Digest.of(String.join("\n", command).getBytes(StandardCharsets.UTF_8));
+        return folder("XDG_STATE_HOME", ".local/state").resolve("unfinished").resolve(name.toString());
+    }
+
+    /** An environment variable, which a system property overrides; empty if it is not set or has no text. */
+    public static Optional<String> variable(String name) {
+        return Optional.ofNullable(System.getProperty(name, System.getenv(name))).filter(text -> !text.isEmpty());
+    }
+
+    /** The attributes of a new file that other users cannot read. */
+    public static FileAttribute<?>[] onlyForOwner() {
+        if (!FileSystems.getDefault().supportedFileAttributeViews().contains("posix")) {
+            return new FileAttribute<?>[0];
+        }
+        return new FileAttribute<?>[] {
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))};
+    }
+
+    private static Path folder(String variable, String belowHome) {
+        return variable(variable).map(Path::of).orElseGet(() -> Path.of(System.getProperty("user.home"), belowHome))
+                .resolve(NAME);
+    }
+}

@@ -1,0 +1,74 @@
+package apidrive.client.drive;
+
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+
+import apidrive.client.cli.Report;
+import apidrive.client.cli.Table;
+import apidrive.manifest.FileName;
+import apidrive.problem.ProblemException;
+
+/**
+ * Finds out what has to be copied from the drive to this computer, and creates the folders for it. Anybody may have
+ * chosen the names on the drive, so each is checked: no file is written outside the target folder.
+ */
+final class CopyFromDrive {
+    private final DriveFiles files;
+    private final Download download;
+    private final CopyTasks tasks;
+
+    CopyFromDrive(DriveFiles files, Download download, CopyTasks tasks) {
+        this.files = files;
+        this.download = download;
+        this.tasks = tasks;
+    }
+
+    /** Adds a file, or a folder with everything in it. */
+    void add(DrivePath source, Path target, boolean isRecursive) throws IOException, InterruptedException {
+        DriveFile file = files.require(source);
+        if (!file.isFolder()) {
+            addFile(source, file, target);
+            return;
+        }
+        CpCommand.requireRecursive(isRecursive, source);
+        Files.createDirectories(target);
+        files.list(source, true, entry -> addEntry(source.child(entry.name()), entry, target));
+    }
+
+    private void addEntry(DrivePath source, DriveFile entry, Path folder) {
+        String name = Table.printable(source.toString());
+        try {
+            Path target = created(folder, entry);
+            if (!entry.isFolder()) {
+                addFile(source, entry, target);
+            }
+        } catch (FileAlreadyExistsException e) {
+            tasks.addFailure(name, e.getFile() + " is not a folder, so nothing can be copied into it");
+        } catch (IOException e) {
+            tasks.addFailure(name, Report.words(e));
+        } catch (ProblemException e) {
+            tasks.addFailure(name, e.detail() + "; rename it on the drive, or copy it alone to a name of your choice");
+        }
+    }
+
+    private void addFile(DrivePath source, DriveFile file, Path target) {
+        tasks.add(source, target, file.size(), progress -> download.run(source, file, target, progress));
+    }
+
+    /** Returns the local path of an entry and creates its folders. Follows no symbolic link below {@code folder}. */
+    private static Path created(Path folder, DriveFile entry) throws IOException {
+        String[] names = entry.name().split("/", -1);
+        Path path = folder;
+        for (int i = 0; i < names.length; i++) {
+            path = path.resolve(FileName.of(names[i]));
+            boolean isFolder = entry.isFolder() || i < names.length - 1;
+            if (isFolder && !Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+                Files.createDirectory(path);
+            }
+        }
+        return path;
+    }
+}

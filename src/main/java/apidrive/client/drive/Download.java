@@ -1,0 +1,77 @@
+package apidrive.client.drive;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+
+import apidrive.client.cli.CommandFailure;
+import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Progress;
+import apidrive.client.transfer.FileDigest;
+
+/**
+ * Copies a file of the drive to a local file. The bytes go to a partial file beside it, which gets the name of the
+ * file once all bytes have arrived and match their SHA-256. An interrupted download continues from the partial file.
+ */
+final class Download {
+    private static final int TAG_DIGITS = 8;  // so that a partial file continues only the version that it belongs to
+
+    private final RemoteFileReader reading;
+
+    Download(RemoteFileReader reading) {
+        this.reading = reading;
+    }
+
+    /** Returns false if the local file has these bytes already. */
+    boolean run(DrivePath source, DriveFile file, Path target, Progress progress)
+            throws IOException, InterruptedException {
+        if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
+            if (!Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS)) {
+                throw new CommandFailure(ExitCode.FAILED, target + " is not a regular file and stays as it is; "
+                        + "copy to another name");
+            }
+            if (Files.size(target) == file.size() && FileDigest.of(target).equals(file.sha256())) {
+                progress.advance(file.size());
+                return false;
+            }
+        }
+        Path part = target.resolveSibling(target.getFileName() + ".part-" + file.sha256().substring(0, TAG_DIGITS));
+        try (FileChannel channel = FileChannel.open(part, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
+                LinkOption.NOFOLLOW_LINKS)) {
+            long present = channel.size() > file.size() ? 0 : channel.size();
+            channel.truncate(present).position(present);
+            progress.advance(present);
+            reading.read(source, file, present, bytes -> write(bytes, channel, progress));
+        }
+        if (!FileDigest.of(part).equals(file.sha256())) {
+            Files.delete(part);
+            throw new CommandFailure(ExitCode.INCOMPLETE, "the bytes that arrived are damaged and were deleted; "
+                    + "the same command copies the file anew");
+        }
+        keepPermissions(target, part);
+        Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
+        return true;
+    }
+
+    private static void write(ByteBuffer bytes, FileChannel channel, Progress progress) throws IOException {
+        int length = bytes.remaining();
+        while (bytes.hasRemaining()) {
+            channel.write(bytes);
+        }
+        progress.advance(length);
+    }
+
+    /** A private file stays private when it is replaced. */
+    private static void keepPermissions(Path from, Path to) throws IOException {
+        PosixFileAttributeView view = Files.getFileAttributeView(to, PosixFileAttributeView.class);
+        if (view != null && Files.exists(from)) {
+            view.setPermissions(Files.getPosixFilePermissions(from));
+        }
+    }
+}

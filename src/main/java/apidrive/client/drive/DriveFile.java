@@ -1,0 +1,38 @@
+package apidrive.client.drive;
+
+import static apidrive.problem.Problem.MALFORMED;
+
+import java.time.Instant;
+import java.util.Optional;
+
+import apidrive.client.cli.Table;
+import apidrive.wire.Digest;
+import apidrive.wire.Document;
+
+/** A file or folder of the drive, as a server describes it. */
+record DriveFile(Document document) {
+    /** Below the folder that was listed, without the slash of a folder. */
+    String name() {
+        return document.text("Name").orElse("");
+    }
+
+    boolean isFolder() {
+        return document.text("Kind").filter("folder"::equals).isPresent();
+    }
+
+    /** Bytes; 0 for a folder. */
+    long size() {
+        return document.number("Size").orElse(0);
+    }
+
+    Optional<Instant> modifiedAt() {
+        return document.text("ModifiedAt").map(Instant::parse);
+    }
+
+    /** The digest of a file's bytes in lower-case hexadecimal digits. Throws MALFORMED. */
+    String sha256() {
+        return document.text("ETag").flatMap(tag -> Digest.parse(tag.replace("\"", ""))).map(Digest::toString)
+                .orElseThrow(() -> MALFORMED.because("the server gives no SHA-256 of '"
+                        + Table.printable(name()) + "'"));
+    }
+}

@@ -1,0 +1,220 @@
+package apidrive.client.drive;
+
+import java.net.URI;
+import java.net.http.HttpRequest.BodyPublisher;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandler;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
+
+import apidrive.client.cli.CommandFailure;
+import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Table;
+import apidrive.client.http.Http;
+import apidrive.client.http.RequestFailure;
+import apidrive.client.http.ServerResponse;
+import apidrive.client.http.ServerUrl;
+import apidrive.problem.Problem;
+import apidrive.wire.ChunkId;
+import apidrive.wire.Document;
+import apidrive.wire.Format;
+
+/**
+ * The files and folders of all spaces on one server. Methods throw a {@link CommandFailure} if the server refuses or
+ * does not answer.
+ */
+final class DriveFiles {
+    static final String PUBLIC = "public";
+    private static final int MAX_ANSWER_BYTES = 16 << 20;  // room for a page of 1,000 entries with long paths
+    private static final int BAD_REQUEST = 400;
+    private static final int FORBIDDEN = 403;
+    private static final int NOT_FOUND = 404;
+
+    private final Http http;
+    private final ServerUrl server;
+    private final Optional<String> defaultSpace;
+    private final Optional<String> secret;
+
+    /** {@code secret} proves which files belong to the caller. */
+    DriveFiles(Http http, ServerUrl server, Optional<String> defaultSpace, Optional<String> secret) {
+        this.http = http;
+        this.server = server;
+        this.defaultSpace = defaultSpace;
+        this.secret = secret;
+    }
+
+    Http http() {
+        return http;
+    }
+
+    ServerUrl server() {
+        return server;
+    }
+
+    /** The name of the space that contains the path. */
+    String space(DrivePath path) {
+        return path.space().or(() -> defaultSpace).orElseThrow(() -> new CommandFailure(ExitCode.USAGE,
+                "your login is not for " + server + "; log in there, or write drive:@public/ for its public files"));
+    }
+
+    boolean isPrivate(DrivePath path) {
+        return !space(path).equals(PUBLIC);
+    }
+
+    /**
+     * Finds a file, or if there is none, a folder. A path that ends in a slash finds only a folder. Also empty if the
+     * caller may not see the path, because the caller may still have the right to add files there.
+     */
+    Optional<DriveFile> find(DrivePath path) throws InterruptedException {
+        return find(path, Set.of(Problem.FILE_NOT_FOUND, Problem.FORBIDDEN));
+    }
+
+    private Optional<DriveFile> find(DrivePath path, Set<Problem> absent) throws InterruptedException {
+        if (!path.isFolder()) {
+            ServerResponse answer = answer("HEAD", path, "");
+            if (answer.status() != NOT_FOUND && answer.status() != FORBIDDEN) {  // a folder may have other rights
+                return Optional.of(file(path, required(path, answer)));
+            }
+        }
+        ServerResponse answer = answer("GET", path.asFolder(), "?limit=1");
+        if (answer.problem().filter(absent::contains).isPresent()) {
+            return Optional.empty();
+        }
+        required(path, answer);
+        return Optional.of(new DriveFile(new Document().with("Name", path.name()).with("Kind", "folder")));
+    }
+
+    /** Finds a file or folder like {@link #find}, and throws a {@link CommandFailure} if there is none. */
+    DriveFile require(DrivePath path) throws InterruptedException {
+        return find(path, Set.of(Problem.FILE_NOT_FOUND)).orElseThrow(() -> new CommandFailure(ExitCode.FAILED,
+                "there is no " + (path.isFolder() ? "folder " : "file or folder ") + path
+                + "; apidrive ls shows what is there"));
+    }
+
+    /** Passes all files and folders in a folder to {@code entries}; {@code isRecursive} includes its subfolders. */
+    void list(DrivePath folder, boolean isRecursive, Consumer<DriveFile> entries) throws InterruptedException {
+        Optional<String> after = Optional.of("");
+        while (after.isPresent()) {
+            String query = "?limit=1000&after=" + ServerUrl.encoded(after.get()) + (isRecursive ? "&recursive" : "");
+            Document page = required(folder, answer("GET", folder.asFolder(), query)).document();
+            ServerResponse.documents(page, "Entries").stream().map(DriveFile::new).forEach(entries);
+            after = page.text("Next");
+        }
+    }
+
+    void createFolder(DrivePath path) throws InterruptedException {
+        required(path, answer("PUT", path.asFolder(), ""));
+    }
+
+    /** Renames or moves a file or folder. If there is a file at {@code to}, it gets a new version. */
+    void move(DrivePath from, DrivePath to) throws InterruptedException {
+        required(from, transfer("move", from, to));
+    }
+
+    /** Copies a file or folder. If there is a file at {@code to}, it gets a new version. Returns errors, too. */
+    ServerResponse copy(DrivePath from, DrivePath to) throws InterruptedException {
+        return transfer("copy", from, to);
+    }
+
+    void moveToTrash(DrivePath path) throws InterruptedException {
+        required(path, answer("POST", path, "?trash"));
+    }
+
+    /** Passes the files and folders in the trash of a space that the caller may restore to {@code items}. */
+    void listTrash(DrivePath top, Consumer<Document> items) throws InterruptedException {
+        Optional<String> after = Optional.of("0");
+        while (after.isPresent()) {
+            Document page = required(top, answer("GET", top, "?trash&limit=1000&after=" + after.get())).document();
+            ServerResponse.documents(page, "Entries").forEach(items);
+            after = page.text("Next");
+        }
+    }
+
+    /** Moves an item of the trash back to its old path. */
+    void restore(DrivePath top, Document item) throws InterruptedException {
+        required(top, answer("POST", top, "?restore=" + item.number("Number").orElseThrow()));
+    }
+
+    /** Deletes a file with all its versions, or a folder with everything in it. */
+    void delete(DrivePath path) throws InterruptedException {
+        required(path, answer("DELETE", path, path.isFolder() ? "?recursive" : ""));
+    }
+
+    /** Writes a file, or only checks rights and quota if {@code query} says so. */
+    CompletableFuture<ServerResponse> put(DrivePath path, String query, BodyPublisher body, Map<String, String> fields) {
+        return http.exchange("PUT", url(path, query), body, fields(fields), MAX_ANSWER_BYTES);
+    }
+
+    /** Writes a file with the bytes of a stored object. */
+    CompletableFuture<ServerResponse> link(DrivePath path, ChunkId root, Map<String, String> fields) {
+        return http.slowExchange("PUT", url(path, "?root=" + root), fields(fields), MAX_ANSWER_BYTES);
+    }
+
+    /** Reads a file's bytes. */
+    CompletableFuture<ServerResponse> read(DrivePath path, Map<String, String> fields, BodyHandler<byte[]> handler) {
+        return http.read(url(path, ""), fields(fields), handler);
+    }
+
+    /** Returns the answer if it is a success. Otherwise throws a {@link CommandFailure} that names the path. */
+    static ServerResponse required(DrivePath path, ServerResponse answer) {
+        if (answer.status() == BAD_REQUEST && answer.problem().isEmpty()) {
+            throw new CommandFailure(ExitCode.FAILED, Table.printable(path.toString()) + ": the web server refuses "
+                    + "this path; give the file a name without backslashes and control characters");
+        }
+        if (!answer.isSuccess()) {
+            throw new CommandFailure(ExitCode.FAILED, path + ": " + answer.words()
+                    + (answer.isUnauthorized() ? "; to log in, run apidrive login URL" : ""));
+        }
+        return answer;
+    }
+
+    private ServerResponse transfer(String verb, DrivePath from, DrivePath to) throws InterruptedException {
+        String query = "?overwrite&" + verb + "=" + ServerUrl.encoded(to.path());
+        if (space(from).equals(space(to))) {
+            return answer("POST", from, query);
+        }
+        URI url = url(from, query + "&space=" + ServerUrl.encoded(space(to)));
+        return await(http.slowExchange("POST", url, fields(Map.of()), MAX_ANSWER_BYTES));
+    }
+
+    private ServerResponse answer(String method, DrivePath path, String query) throws InterruptedException {
+        return await(http.exchange(method, url(path, query), BodyPublishers.noBody(), fields(Map.of()),
+                method.equals("HEAD") ? 0 : MAX_ANSWER_BYTES));
+    }
+
+    private ServerResponse await(CompletableFuture<ServerResponse> exchange) throws InterruptedException {
+        try {
+            return exchange.get();
+        } catch (ExecutionException e) {
+            throw new CommandFailure(ExitCode.FAILED, server + ": " + RequestFailure.of(e.getCause()).why());
+        }
+    }
+
+    private URI url(DrivePath path, String query) {
+        return server.files(space(path), path, query);
+    }
+
+    private Map<String, String> fields(Map<String, String> further) {
+        Map<String, String> fields = new HashMap<>(further);
+        fields.put("Accept", Format.JSON_TYPE);
+        secret.ifPresent(text -> fields.put(SecretFile.HEADER, text));
+        return fields;
+    }
+
+    private static DriveFile file(DrivePath path, ServerResponse head) {
+        Optional<String> modified = head.headers().firstValue("Last-Modified")
+                .map(date -> ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME).toInstant().toString());
+        return new DriveFile(new Document().with("Name", path.name()).with("Kind", "file")
+                .with("Size", head.headers().firstValueAsLong("Content-Length").orElse(0))
+                .with("MediaType", head.headers().firstValue("Content-Type").orElse(null))
+                .with("ModifiedAt", modified.orElse(null))
+                .with("ETag", head.headers().firstValue("ETag").orElse(null)));
+    }
+}

@@ -1,0 +1,83 @@
+package apidrive.client.drive;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+import apidrive.client.cli.CommandFailure;
+import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Report;
+import apidrive.client.http.Http;
+import apidrive.client.login.Login;
+import apidrive.client.login.ServerOptions;
+import apidrive.problem.ProblemException;
+import apidrive.wire.Document;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The options that say which drive a command works on, and with which rights. */
+final class DriveOptions extends ServerOptions {
+    /** What a command does with one of its paths. */
+    interface Action<T> {
+        void run(T path) throws IOException, InterruptedException;
+    }
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
+
+    /** Reads a path on the drive. Throws {@link ParameterException} for a local one. */
+    DrivePath path(String text) {
+        try {
+            return DrivePath.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), e.getMessage());
+        }
+    }
+
+    /** Runs the action for each path, reports failures on standard error, and returns the exit code. */
+    <T> int forEach(List<T> paths, Action<T> action) throws InterruptedException {
+        int code = ExitCode.DONE;
+        for (T path : paths) {
+            String failure;
+            try {
+                action.run(path);
+                continue;
+            } catch (CommandFailure e) {
+                failure = e.getMessage();
+            } catch (ProblemException e) {
+                failure = e.detail();
+            } catch (IOException e) {
+                failure = Report.words(e);
+            }
+            spec.commandLine().getErr().println("apidrive: " + failure);
+            code = ExitCode.FAILED;
+        }
+        return code;
+    }
+
+    /** The drive for a command that creates nothing: it needs the user's secret only if there is one. */
+    DriveFiles files(Http http) throws InterruptedException {
+        return new DriveFiles(http, server(), defaultSpace(), SecretFile.ofUser().read());
+    }
+
+    /** The drive for a command that may create files, which the user's secret then proves to be his. */
+    DriveFiles writableFiles(Http http) throws InterruptedException {
+        return new DriveFiles(http, server(), defaultSpace(), Optional.of(SecretFile.ofUser().readOrCreate()));
+    }
+
+    /**
+     * The space that {@code drive:/} means: that of the account, or without an account the public one. Empty if the
+     * login is for another server, because another spelling of a URL must not publish private files.
+     */
+    private Optional<String> defaultSpace() throws InterruptedException {
+        if (givenToken().isEmpty()) {
+            return Login.read().isEmpty() ? Optional.of(DriveFiles.PUBLIC) : Login.at(server()).map(Login::account);
+        }
+        Document session = query().get(server().api("session"));
+        if (session.text("Name").isEmpty()) {
+            throw new CommandFailure(ExitCode.FAILED, server() + " does not accept the token of --token-file");
+        }
+        return Optional.of(session.text("Account").orElse(DriveFiles.PUBLIC));
+    }
+}

@@ -1,0 +1,70 @@
+package apidrive.client.drive;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SeekableByteChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.Set;
+
+import apidrive.client.cli.CommandFailure;
+import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.UserFolders;
+
+/**
+ * The secret that proves which files a user uploaded, so that he can change and delete them. One secret is for all his
+ * files. Everybody who has it can do the same, so only he can read it, and it is never printed.
+ */
+public record SecretFile(Path path) {
+    public static final String HEADER = "Apidrive-Secret";
+    private static final int RANDOM_BYTES = 32;
+
+    /** The file that the environment names, or else the one in the user's folder for settings. */
+    public static SecretFile ofUser() {
+        return new SecretFile(UserFolders.variable("APIDRIVE_SECRET_FILE").map(Path::of)
+                .orElseGet(() -> UserFolders.config().resolve("secret")));
+    }
+
+    /** Empty if there is no file. Throws a {@link CommandFailure} if it cannot be read or contains something else. */
+    public Optional<String> read() {
+        if (!Files.exists(path)) {
+            return Optional.empty();
+        }
+        try {
+            String secret = Files.readString(path).strip();
+            if (secret.matches("[A-Za-z0-9_-]{43,128}")) {
+                return Optional.of(secret);
+            }
+        } catch (IOException e) {
+            throw new CommandFailure(ExitCode.FAILED, "the secret of your files cannot be read: " + e);
+        }
+        throw new CommandFailure(ExitCode.FAILED, path + " has to contain the secret of your files: 43 to 128 "
+                + "letters, digits, underscores and hyphens");
+    }
+
+    public String readOrCreate() {
+        return read().orElseGet(this::create);
+    }
+
+    private String create() {
+        byte[] random = new byte[RANDOM_BYTES];
+        new SecureRandom().nextBytes(random);
+        String secret = Base64.getUrlEncoder().withoutPadding().encodeToString(random);
+        try {
+            Files.createDirectories(path.toAbsolutePath().getParent());
+            try (SeekableByteChannel file = Files.newByteChannel(path,
+                    Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), UserFolders.onlyForOwner())) {
+                file.write(ByteBuffer.wrap((secret + "\n").getBytes(StandardCharsets.US_ASCII)));
+            }
+        } catch (IOException e) {
+            throw new CommandFailure(ExitCode.FAILED, "the secret of your files cannot be stored: " + e
+                    + "; the environment variable APIDRIVE_SECRET_FILE names another file for it");
+        }
+        return secret;
+    }
+}

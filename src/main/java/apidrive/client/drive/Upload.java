@@ -1,0 +1,105 @@
+package apidrive.client.drive;
+
+import java.io.IOException;
+import java.net.http.HttpRequest.BodyPublisher;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+
+import apidrive.client.cli.Progress;
+import apidrive.client.cli.UserFolders;
+import apidrive.client.http.RequestFailure;
+import apidrive.client.http.RetryPolicy;
+import apidrive.client.http.ServerResponse;
+import apidrive.client.transfer.FileDigest;
+import apidrive.client.transfer.ObjectPut;
+import apidrive.problem.Problem;
+
+/**
+ * Copies a local file to the drive. A small file is one request. A large one, and one whose request failed, is a
+ * resumable upload, which continues where it was interrupted and becomes a file at its end.
+ */
+final class Upload {
+    private static final long MOST_AT_ONCE = 16 << 20;
+    private static final String LIFETIME = "P1D";  // of an uploaded object that never becomes a file
+
+    private final DriveFiles files;
+    private final Duration patience;
+
+    Upload(DriveFiles files, Duration patience) {
+        this.files = files;
+        this.patience = patience;
+    }
+
+    /** Returns false if {@code existing}, the file that is there now, has these bytes already. */
+    boolean run(Path source, DrivePath target, Optional<DriveFile> existing, Progress progress)
+            throws IOException, InterruptedException {
+        long size = Files.size(source);
+        if (existing.filter(file -> !file.isFolder() && file.size() == size).isPresent()
+                && FileDigest.of(source).equals(existing.get().sha256())) {
+            progress.advance(size);
+            return false;
+        }
+        if (size <= MOST_AT_ONCE && isPut(source, target)) {
+            progress.advance(size);
+            return true;
+        }
+        DriveFiles.required(target, new RetryPolicy(patience).answer(files.server(), () ->
+                files.put(target, "?check&size=" + size, BodyPublishers.noBody(), Map.of())));
+        putResumably(source, target, progress);
+        return true;
+    }
+
+    private void putResumably(Path source, DrivePath target, Progress progress)
+            throws IOException, InterruptedException {
+        boolean isPrivate = files.isPrivate(target);
+        Path journal = UserFolders.unfinished(isPrivate ? "private upload" : "upload", files.server().toString(),
+                source.toRealPath().toString(), target.toString());
+        Files.createDirectories(journal.getParent());
+        ObjectPut.Options options = new ObjectPut.Options("", Optional.of(LIFETIME), isPrivate);
+        ObjectPut upload = new ObjectPut(files.http(), files.server(), options, patience);
+        ObjectPut.Done object = upload.put(source, journal, progress);
+        Map<String, String> fields = fields(source, object.sha256());
+        object.key().ifPresent(key -> fields.put(ObjectPut.KEY, key));
+        ServerResponse answer = new RetryPolicy(patience).answer(files.server(), () ->
+                files.link(target, object.root(), fields));
+        if (answer.isSuccess() || answer.problem().filter(Problem.DIGEST_MISMATCH::equals).isPresent()) {
+            Files.delete(journal);
+            if (isPrivate) {
+                upload.deleteUpload(object);
+            }
+        }
+        DriveFiles.required(target, answer);
+    }
+
+    /** Sends the file in one request; returns false if that may succeed in another way. */
+    private boolean isPut(Path source, DrivePath target) throws IOException, InterruptedException {
+        Map<String, String> fields = fields(source, FileDigest.of(source));
+        BodyPublisher body = BodyPublishers.ofFile(source);
+        try {
+            ServerResponse answer = files.put(target, "", body, fields).get();
+            if (!answer.isSuccess() && RetryPolicy.passes(RequestFailure.of(answer))) {
+                return false;
+            }
+            DriveFiles.required(target, answer);
+            return true;
+        } catch (ExecutionException e) {
+            return false;
+        }
+    }
+
+    private static Map<String, String> fields(Path source, String sha256) throws IOException {
+        Map<String, String> fields = new HashMap<>();
+        byte[] digest = HexFormat.of().parseHex(sha256);
+        fields.put("Repr-Digest", "sha-256=:" + Base64.getEncoder().encodeToString(digest) + ":");
+        Optional.ofNullable(Files.probeContentType(source)).ifPresent(type -> fields.put("Content-Type", type));
+        return fields;
+    }
+}

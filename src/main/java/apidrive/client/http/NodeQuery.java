@@ -1,0 +1,81 @@
+package apidrive.client.http;
+
+import java.net.URI;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
+
+import apidrive.client.cli.CommandFailure;
+import apidrive.client.cli.ExitCode;
+import apidrive.problem.ProblemException;
+import apidrive.wire.Document;
+import apidrive.wire.Format;
+
+/** Single requests to one server. Methods throw a {@link CommandFailure} if the server refuses or does not answer. */
+public record NodeQuery(ServerUrl server, Tokens tokens, Duration timeout) {
+    private static final Duration USUAL_TIMEOUT = Duration.ofSeconds(60);
+    private static final int MOST_ANSWER = 16 << 20;  // a list of a hundred thousand servers
+
+    public NodeQuery(ServerUrl server, Tokens tokens) {
+        this(server, tokens, USUAL_TIMEOUT);
+    }
+
+    public NodeQuery(ServerUrl server, String token) {
+        this(server, Tokens.forServers(List.of(server), Optional.of(token)));
+    }
+
+    public Document get(URI url) throws InterruptedException {
+        return get(url, ServerResponse::document);
+    }
+
+    /** {@code reader} may throw {@link ProblemException}. */
+    public <T> T get(URI url, Function<ServerResponse, T> reader) throws InterruptedException {
+        return read(answer(http -> http.get(url, MOST_ANSWER)), reader);
+    }
+
+    /** Sends a JSON document and returns the answer, which may be empty. */
+    public Document send(String method, URI url, Document body) throws InterruptedException {
+        return read(answer(http -> http.administer(method, url, Format.JSON.write(body), MOST_ANSWER)),
+                answer -> answer.body().length == 0 ? new Document() : answer.document());
+    }
+
+    public void delete(URI url, Map<String, String> fields) throws InterruptedException {
+        read(deletion(url, fields), ServerResponse::status);
+    }
+
+    /** Revokes the token that the request carries. Also succeeds if the token is no longer valid. */
+    public void revokeToken() throws InterruptedException {
+        ServerResponse answer = deletion(server.api("session"), Map.of());
+        if (!answer.isUnauthorized()) {
+            read(answer, ServerResponse::status);
+        }
+    }
+
+    private ServerResponse deletion(URI url, Map<String, String> fields) throws InterruptedException {
+        return answer(http -> http.exchange("DELETE", url, BodyPublishers.noBody(), fields, MOST_ANSWER));
+    }
+
+    private ServerResponse answer(Function<Http, CompletableFuture<ServerResponse>> call) throws InterruptedException {
+        try (Http http = new Http(timeout, tokens)) {
+            return call.apply(http).get();
+        } catch (ExecutionException e) {
+            throw new CommandFailure(ExitCode.FAILED, server + ": " + RequestFailure.of(e.getCause()).why());
+        }
+    }
+
+    private <T> T read(ServerResponse answer, Function<ServerResponse, T> reader) {
+        if (!answer.isSuccess()) {
+            throw new CommandFailure(ExitCode.FAILED, server + ": " + answer.words());
+        }
+        try {
+            return reader.apply(answer);
+        } catch (ProblemException e) {
+            throw new CommandFailure(ExitCode.FAILED, server + ": its answer cannot be read: " + e.detail());
+        }
+    }
+}

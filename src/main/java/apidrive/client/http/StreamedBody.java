@@ -1,0 +1,88 @@
+package apidrive.client.http;
+
+import java.io.IOException;
+import java.net.http.HttpResponse.BodySubscriber;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
+
+/**
+ * Writes the bytes of a body to a sink as they arrive, and breaks off if there are more than expected. The body that
+ * is left is empty.
+ */
+public final class StreamedBody implements BodySubscriber<byte[]> {
+    private static final byte[] NOTHING = new byte[0];
+
+    /** Takes all remaining bytes of a buffer. */
+    @FunctionalInterface
+    public interface Sink {
+        void write(ByteBuffer bytes) throws IOException;
+    }
+
+    private final CompletableFuture<byte[]> result = new CompletableFuture<>();
+    private final long most;
+    private final Sink sink;
+    private long written;
+    private boolean isEnded;
+    private IOException failure;
+    private Flow.Subscription subscription;
+
+    public StreamedBody(long most, Sink sink) {
+        this.most = most;
+        this.sink = sink;
+    }
+
+    /** Returns how many bytes the sink got; it gets none after this call. Throws what the sink threw. */
+    public synchronized long end() throws IOException {
+        isEnded = true;
+        if (failure != null) {
+            throw failure;
+        }
+        return written;
+    }
+
+    @Override
+    public CompletionStage<byte[]> getBody() {
+        return result;
+    }
+
+    @Override
+    public void onSubscribe(Flow.Subscription given) {
+        subscription = given;
+        given.request(1);
+    }
+
+    @Override
+    public synchronized void onNext(List<ByteBuffer> buffers) {
+        for (ByteBuffer buffer : buffers) {
+            int length = buffer.remaining();
+            if (isEnded || length > most - written) {
+                subscription.cancel();
+                result.completeExceptionally(new IOException("the answer is longer than " + most + " bytes"));
+                return;
+            }
+            try {
+                sink.write(buffer);
+            } catch (IOException e) {
+                failure = e;
+                subscription.cancel();
+                result.completeExceptionally(e);
+                return;
+            }
+            written += length;
+        }
+        subscription.request(1);
+    }
+
+    @Override
+    public void onError(Throwable thrown) {
+        result.completeExceptionally(thrown);
+    }
+
+    @Override
+    public void onComplete() {
+        result.complete(NOTHING);
+    }
+}

@@ -1,0 +1,38 @@
+package apidrive.client.http;
+
+import java.net.http.HttpRequest;
+import java.util.List;
+import java.util.Optional;
+
+import apidrive.client.login.Login;
+import apidrive.wire.Format;
+
+/** Decides which token a request carries. Manifests and lists of servers can name any URL, so each is checked. */
+public interface Tokens {
+    Tokens NONE = request -> Optional.empty();
+
+    Optional<String> of(HttpRequest request);
+
+    /** Sends {@code token} to every server. Without it, sends the token of the login to the login's server. */
+    static Tokens forAll(Optional<String> token) {
+        return token.isPresent() ? request -> token : ofLogin();
+    }
+
+    /** Sends {@code token} only to these servers. Without it, sends the token of the login to the login's server. */
+    static Tokens forServers(List<ServerUrl> servers, Optional<String> token) {
+        if (token.isEmpty()) {
+            return ofLogin();
+        }
+        return request -> token.filter(text -> servers.stream().anyMatch(server -> isFor(server, request)));
+    }
+
+    static Tokens ofLogin() {
+        return Login.read().map(login -> forServers(List.of(login.server()), Optional.of(login.token()))).orElse(NONE);
+    }
+
+    /** Chunks are requested by a POST to a URL of a manifest, which could also be the URL that moves a file. */
+    private static boolean isFor(ServerUrl server, HttpRequest request) {
+        boolean isForChunks = request.headers().allValues("Accept").contains(Format.BSON_TYPE);
+        return isForChunks ? server.isChunkRoute(request.uri()) : server.isRoute(request.uri());
+    }
+}

@@ -1,0 +1,37 @@
+package apidrive.client.login;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+import apidrive.client.cli.CommandFailure;
+import apidrive.client.cli.ExitCode;
+
+/** The token that opens a server's administration, as a file or standard input holds it. */
+public final class AdminToken {
+    private static final String STANDARD_INPUT = "-";
+    private static final int MOST_BYTES = 4_096;
+
+    private AdminToken() {
+    }
+
+    /** Whether the text can be sent in a header. */
+    static boolean isValid(String text) {
+        return text.matches("[\\x21-\\x7E]+");
+    }
+
+    /** Reads it; throws a {@link CommandFailure} where there is none. */
+    public static String read(String file) {
+        try {
+            byte[] bytes = file.equals(STANDARD_INPUT) ? System.in.readNBytes(MOST_BYTES) : Files.readAllBytes(Path.of(file));
+            String text = new String(bytes, StandardCharsets.UTF_8).strip();
+            if (isValid(text)) {
+                return text;
+            }
+        } catch (IOException e) {
+            throw new CommandFailure(ExitCode.FAILED, "the token cannot be read: " + e);
+        }
+        throw new CommandFailure(ExitCode.FAILED, file + " holds no admin token");
+    }
+}

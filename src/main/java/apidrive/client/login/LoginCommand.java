@@ -1,0 +1,105 @@
+package apidrive.client.login;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+
+import apidrive.client.cli.CommandFailure;
+import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Prompt;
+import apidrive.client.cli.UserFolders;
+import apidrive.client.http.NodeQuery;
+import apidrive.client.http.ServerUrl;
+import apidrive.client.http.Tokens;
+import apidrive.wire.Document;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code login}: exchanges a name and a password for a token, and saves the token. */
+@Command(name = "login", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
+    "Logs in to a server, so that other commands need no --server.",
+    "Saves a token for this computer, but not your password. Replaces an earlier login."}, footer = {
+    "  apidrive login https://drive.example.org",
+    "  apidrive login https://drive.example.org --user ada --password-file -"})
+public final class LoginCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(paramLabel = "URL", description = "The server, such as https://drive.example.org.")
+    private ServerUrl server;
+
+    @Option(names = "--user", paramLabel = "NAME", description = "The name of your account. Default: ask for it.")
+    private String user;
+
+    @Option(names = "--password-file", paramLabel = "FILE", description = "File whose first line is your password; - "
+            + "reads it from standard input. Default: ask for it.")
+    private String passwordFile;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        Optional<Login> earlier = Login.read();
+        if (server.isInsecure()) {
+            warn(server + " does not use https: others on the network can read your password, token and files");
+        }
+        Document credentials = new Document().with("Name", user == null ? Prompt.name() : user)
+                .with("Password", Prompt.password(passwordFile));
+        Document session = new NodeQuery(server, Tokens.NONE).send("POST", server.api("jwt"), credentials);
+        String jwt = member(session, "AccessToken");
+        try {
+            save(createToken(jwt));
+        } finally {
+            revoke(server, jwt, "the session that created the token");
+        }
+        if (earlier.isPresent()) {
+            revoke(earlier.get().server(), earlier.get().token(), "the earlier token of " + earlier.get());
+        }
+        return ExitCode.DONE;
+    }
+
+    private Login createToken(String jwt) throws InterruptedException {
+        Document request = new Document().with("Kind", "token").with("Name", "apidrive on " + computerName());
+        Document token = new NodeQuery(server, jwt).send("POST", server.api("account/credentials"), request);
+        return new Login(server, member(token, "User"), member(token, "Secret"));
+    }
+
+    private void save(Login login) throws InterruptedException {
+        try {
+            login.save();
+        } catch (IOException e) {
+            revoke(server, login.token(), "the new token");
+            throw new CommandFailure(ExitCode.FAILED, "the login cannot be saved: " + e);
+        }
+        spec.commandLine().getOut().println("Logged in as " + login + ". drive:/ is your private space.");
+    }
+
+    private void revoke(ServerUrl issuer, String token, String description) throws InterruptedException {
+        try {
+            new NodeQuery(issuer, token).revokeToken();
+        } catch (CommandFailure e) {
+            warn(description + " is still valid; remove it on your account page (" + e.getMessage() + ")");
+        }
+    }
+
+    private String member(Document answer, String name) {
+        return answer.text(name).filter(AdminToken::isValid).orElseThrow(() ->
+                new CommandFailure(ExitCode.FAILED, server + ": its answer has no usable " + name));
+    }
+
+    private void warn(String text) {
+        spec.commandLine().getErr().println("warning: " + text);
+    }
+
+    /** The host name without its domain. */
+    private static String computerName() {
+        try {
+            return InetAddress.getLocalHost().getHostName().split("\\.")[0];
+        } catch (UnknownHostException e) {
+            return UserFolders.variable("HOSTNAME").orElse(System.getProperty("os.name"));
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package apidrive.client.login;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+
+import apidrive.client.cli.CommandFailure;
+import apidrive.client.cli.ExitCode;
+import apidrive.client.http.NodeQuery;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** {@code logout}: revokes and deletes the token of the login. */
+@Command(name = "logout", mixinStandardHelpOptions = true,
+    description = "Revokes the token of your login, and deletes it from this computer.")
+public final class LogoutCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        Optional<Login> login = Login.read();
+        if (login.isEmpty()) {
+            spec.commandLine().getOut().println("You are not logged in.");
+            return ExitCode.DONE;
+        }
+        try {
+            new NodeQuery(login.get().server(), login.get().token()).revokeToken();
+        } catch (CommandFailure e) {
+            throw new CommandFailure(ExitCode.FAILED, "the token is deleted from this computer, but still valid; "
+                    + "remove it on your account page (" + e.getMessage() + ")");
+        } finally {
+            Files.deleteIfExists(Login.file());
+        }
+        spec.commandLine().getOut().println("Logged out " + login.get() + ".");
+        return ExitCode.DONE;
+    }
+}

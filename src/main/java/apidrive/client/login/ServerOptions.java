@@ -1,0 +1,70 @@
+package apidrive.client.login;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+import apidrive.client.cli.CommandFailure;
+import apidrive.client.cli.ExitCode;
+import apidrive.client.http.Http;
+import apidrive.client.http.NodeQuery;
+import apidrive.client.http.ServerUrl;
+import apidrive.client.http.Tokens;
+import picocli.CommandLine.Option;
+
+/** The options that say which server a command calls, and with which token. Both default to the login. */
+public class ServerOptions {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    @Option(names = "--server", paramLabel = "URL", description = "The server, such as https://drive.example.org. "
+            + "Default: the server of your login.")
+    private ServerUrl server;
+
+    @Option(names = "--token-file", paramLabel = "FILE", description = "File with a token to use instead of your "
+            + "login; - reads it from standard input.")
+    private String tokenFile;
+
+    private String token;
+
+    public ServerUrl server() {
+        if (server == null) {
+            server = Login.defaultServer();
+        }
+        return server;
+    }
+
+    /** The token of {@code --token-file}. It is read once, because standard input contains it only once. */
+    public Optional<String> givenToken() {
+        if (token == null && tokenFile != null) {
+            token = AdminToken.read(tokenFile);
+        }
+        return Optional.ofNullable(token);
+    }
+
+    public Tokens tokens() {
+        return Tokens.forServers(List.of(server()), givenToken());
+    }
+
+    /** Throws a {@link CommandFailure} if the command has no token for its server. */
+    Tokens requiredTokens() {
+        if (givenToken().isEmpty() && Login.at(server()).isEmpty()) {
+            throw new CommandFailure(ExitCode.USAGE, "run apidrive login " + server() + " first, or name the file of "
+                    + "a token with --token-file");
+        }
+        return tokens();
+    }
+
+    /** Calls the server, with a token if there is one. */
+    public NodeQuery query() {
+        return new NodeQuery(server(), tokens());
+    }
+
+    /** Calls routes that need a token. Throws a {@link CommandFailure} if there is none. */
+    public NodeQuery authenticated() {
+        return new NodeQuery(server(), requiredTokens());
+    }
+
+    public Http http() {
+        return new Http(TIMEOUT, tokens());
+    }
+}

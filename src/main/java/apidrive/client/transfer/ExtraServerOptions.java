@@ -1,0 +1,23 @@
+package apidrive.client.transfer;
+
+import java.util.List;
+
+import apidrive.client.http.ServerUrl;
+import apidrive.client.login.Login;
+import picocli.CommandLine.Option;
+
+/** The option that names servers beside those of a manifest. */
+public class ExtraServerOptions {
+    @Option(names = "--server", paramLabel = "URL", split = ",", description = "Another server to ask for what the manifest's "
+            + "servers do not have; those of their network are asked anyway, while one of them answers.")
+    private List<ServerUrl> servers = List.of();
+
+    public List<ServerUrl> servers() {
+        return servers;
+    }
+
+    /** The servers of the option, or else the server of the login. Throws a {@link apidrive.client.cli.CommandFailure} if there is none. */
+    public List<ServerUrl> serversOrDefault() {
+        return servers.isEmpty() ? List.of(Login.defaultServer()) : servers;
+    }
+}

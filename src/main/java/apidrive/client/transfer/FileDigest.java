@@ -1,0 +1,40 @@
+package apidrive.client.transfer;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+
+/** The SHA-256 of bytes that do not fit into memory, in lower-case hexadecimal digits. */
+public final class FileDigest {
+    private static final int BUFFER_BYTES = 1 << 16;
+
+    private FileDigest() {
+    }
+
+    public static String of(Path file) throws IOException {
+        MessageDigest sha256 = begin();
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] buffer = new byte[BUFFER_BYTES];
+            for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+                sha256.update(buffer, 0, read);
+            }
+        }
+        return end(sha256);
+    }
+
+    public static MessageDigest begin() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java platform has SHA-256", e);
+        }
+    }
+
+    public static String end(MessageDigest sha256) {
+        return HexFormat.of().formatHex(sha256.digest());
+    }
+}

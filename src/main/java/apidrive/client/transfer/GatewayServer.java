@@ -1,0 +1,43 @@
+package apidrive.client.transfer;
+
+import java.util.BitSet;
+import java.util.List;
+
+import apidrive.client.http.Candidates;
+import apidrive.client.http.Server;
+import apidrive.client.http.ServerUrl;
+import apidrive.wire.ChunkId;
+
+/** One server that gets all chunks and forwards them to its network, whose other servers would refuse the client. */
+public record GatewayServer(ServerUrl gateway, Destination network) implements Destination {
+    @Override
+    public List<ServerUrl> servers() {
+        return network.servers();
+    }
+
+    @Override
+    public int acknowledgements() {
+        return network.acknowledgements();
+    }
+
+    @Override
+    public Candidates candidates(ChunkId id, List<Server> states, BitSet having) {
+        int number = servers().indexOf(gateway);
+        return Candidates.leastBusyOf(List.of(new Candidates.Candidate(states.get(number), number, gateway.store())));
+    }
+
+    @Override
+    public List<ServerUrl> keepers(ServerUrl server, List<ServerUrl> told) {
+        return network.keepers(server, told);
+    }
+
+    @Override
+    public boolean mayOvertake() {
+        return false;
+    }
+
+    @Override
+    public byte[] contract(int size) {
+        return network.contract(size);
+    }
+}

@@ -1,0 +1,63 @@
+package apidrive.client.transfer;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+import apidrive.client.http.ByteArraysBody;
+import apidrive.client.http.Candidates.Candidate;
+import apidrive.client.http.Http;
+import apidrive.client.http.Query;
+import apidrive.client.http.QueryResult;
+import apidrive.client.http.RequestFailure;
+import apidrive.client.http.ServerResponse;
+import apidrive.client.http.ServerUrl;
+import apidrive.problem.ProblemException;
+import apidrive.wire.ChunkId;
+import apidrive.wire.Document;
+import apidrive.wire.Format;
+
+/** Asks a server to extend the leases of some chunks; the answer is empty where it has no such route. */
+final class RenewQuery implements Query<Optional<List<Document>>> {
+    private static final int MOST_ANSWER = 4 << 20;
+
+    private final Http http;
+    private final int count;
+    private final byte[] contracts;
+
+    RenewQuery(Http http, List<ChunkId> ids) {
+        this.http = http;
+        this.count = ids.size();
+        this.contracts = Format.BSON.write(ids.stream().map(id -> new Document().with("Id", id)).toList());
+    }
+
+    /** The candidate is one whose retrieve endpoint is that of an API Drive server. */
+    @Override
+    public CompletableFuture<ServerResponse> ask(Candidate candidate) {
+        return http.post(ServerUrl.ofRetrieve(candidate.url()).orElseThrow().renew(), new ByteArraysBody(List.of(contracts)), MOST_ANSWER);
+    }
+
+    @Override
+    public QueryResult<Optional<List<Document>>> read(ServerResponse answer) {
+        if (answer.status() == 404 || answer.status() == 405 || answer.status() == 501) {
+            return QueryResult.of(Optional.empty());
+        }
+        if (!answer.isSuccess()) {
+            return QueryResult.none(RequestFailure.of(answer));
+        }
+        try {
+            List<Document> results = Format.BSON.readDocuments(answer.body());
+            return results.size() == count ? QueryResult.of(Optional.of(results))
+                    : QueryResult.none(RequestFailure.of(new IOException("it answered " + results.size() + " results for " + count
+                            + " chunks")));
+        } catch (ProblemException e) {
+            return QueryResult.none(RequestFailure.of(new IOException("its answer cannot be read: " + e.detail())));
+        }
+    }
+
+    @Override
+    public String words() {
+        return "the renewal of " + count + " chunks";
+    }
+}

@@ -1,0 +1,116 @@
+package apidrive.directory.dump;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.directory.Listing;
+import apidrive.directory.account.Accounts;
+import apidrive.job.Job;
+import apidrive.manifest.Label;
+import apidrive.object.ObjectPins;
+import apidrive.object.Uploader;
+import apidrive.object.write.ObjectWriter;
+import apidrive.object.write.StorePreconditions;
+import apidrive.replication.write.WriteConcern;
+import apidrive.sql.Database;
+
+/**
+ * Stores a dump of the directory in the network once an hour, encrypted with the network's key. If this node is lost,
+ * another one can continue from the newest dump.
+ */
+public final class DumpJob implements Job {
+    private static final Duration INTERVAL = Duration.ofHours(1);
+    // until a dump is deleted that this node forgot when it ended
+    private static final Duration LONGEST = Duration.ofDays(7);
+    private static final Duration ALONE = Duration.ofSeconds(5);  // a node that has just started joins soon
+    private static final int KEPT = 3;
+    private static final int REST = 20;  // times as long as the last dump took: a huge directory is dumped less often
+
+    private final Database database;
+    private final Listing listing;
+    private final ObjectWriter writer;
+    private final ObjectPins pins;
+    private final WriteConcern wish;
+    private final byte[] networkKey;
+    private final DumpList list;
+    private final URI url;
+    private final Deque<UUID> stored = new ArrayDeque<>();
+
+    /** {@code url} is that of this node. */
+    public DumpJob(Database database, ObjectWriter writer, ObjectPins pins, WriteConcern wish, byte[] networkKey, DumpList list,
+            URI url) {
+        this.database = database;
+        this.listing = new Listing(database);
+        this.writer = writer;
+        this.pins = pins;
+        this.wish = wish;
+        this.networkKey = networkKey;
+        this.list = list;
+        this.url = url;
+    }
+
+    @Override
+    public String name() {
+        return "directory-dump";
+    }
+
+    @Override
+    public String duty() {
+        return "Stores a dump of all folders and files in the network, from which another server can continue";
+    }
+
+    @Override
+    public Duration step(Instant now) {
+        if (listing.isEmpty() && new Accounts(database).all().isEmpty()) {
+            return INTERVAL;
+        }
+        if (list.isAlone()) {
+            return ALONE;
+        }
+        long begun = System.nanoTime();
+        try {
+            Path file = Files.createTempFile("apidrive-directory-", ".dump");
+            try {
+                database.inTransaction(connection -> write(connection, file));
+                Label label = new Label("application/octet-stream", Optional.empty());
+                try (InputStream in = Files.newInputStream(file)) {
+                    ObjectPins.Stored dump = writer.write(in, StorePreconditions.NONE, label, wish, () -> { },
+                            pins.keeper(Optional.of(LONGEST), Uploader.unknown()));
+                    list.add(dump.object().id(), url, now);
+                    stored.add(dump.pin());
+                }
+                if (stored.size() > KEPT) {
+                    pins.delete(stored.remove());
+                }
+            } finally {
+                Files.delete(file);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        Duration rest = Duration.ofNanos(System.nanoTime() - begun).multipliedBy(REST);
+        return rest.compareTo(INTERVAL) > 0 ? rest : INTERVAL;
+    }
+
+    /** Writes the file from its beginning, also when the transaction is tried again. */
+    private Void write(Connection connection, Path file) throws SQLException {
+        try {
+            EncryptedFile.write(file, networkKey, out -> Dump.write(connection, out));
+            return null;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

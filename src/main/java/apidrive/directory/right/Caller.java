@@ -1,0 +1,65 @@
+package apidrive.directory.right;
+
+import java.sql.Array;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+import apidrive.directory.FilePath;
+import apidrive.sql.Sql;
+
+/**
+ * The client that sent a request: what its rights depend on, and how the log of changes names it.
+ *
+ * @param name            name of the account, token, link or protocol; {@link Subjects#EVERYBODY} for other clients
+ * @param client          the client's address; for IPv6 its /64 network
+ * @param isAdministrator whether the caller may do everything
+ * @param secret          {@link Subjects#secret} of the secret that proves which public files are the caller's
+ * @param otherSubjects   the subjects whose rights the caller has besides those of its account, groups and secret
+ */
+public record Caller(String name, String client, boolean isAdministrator, Optional<UUID> account,
+        Optional<String> secret, List<String> otherSubjects) {
+    private static final String ACCOUNT_AND_GROUPS = """
+            SELECT unnest(account || ARRAY(SELECT group_id FROM apidrive.membership WHERE member = account))
+              FROM apidrive.account WHERE account = ? AND NOT is_disabled""";
+
+    /** A client of SOS or dtfc, which has rights in the spaces of these protocols only. */
+    public static Caller ofProtocol(String name, String client) {
+        return ofSubject(name, client, Subjects.PROTOCOL);
+    }
+
+    public static Caller ofSubject(String name, String client, String subject) {
+        return new Caller(name, client, false, Optional.empty(), Optional.empty(), List.of(subject));
+    }
+
+    /** The subjects under which the caller may have uploaded public files and objects; new uploads get the first. */
+    public List<String> uploaders() {
+        return Stream.concat(account.map(Subjects::account).stream(), secret.stream()).toList();
+    }
+
+    /** Returns all subjects of the caller. Groups are read now, because they can change during a long upload. */
+    public Array subjects(Connection connection) throws SQLException {
+        List<String> subjects = new ArrayList<>(otherSubjects);
+        secret.ifPresent(subjects::add);
+        subjects.addAll(accountAndGroups(connection));
+        return connection.createArrayOf("text", subjects.toArray());
+    }
+
+    /** Returns the subjects of the caller's account and its groups; none if the account is disabled. */
+    public List<String> accountAndGroups(Connection connection) throws SQLException {
+        return account.isEmpty() ? List.of() : Sql.rows(connection, ACCOUNT_AND_GROUPS,
+                row -> Subjects.account(row.getObject(1, UUID.class)), account.get());
+    }
+
+    /**
+     * Returns the subject that gets all rights to a new entry, or null. In a private space an uploader gets none, so
+     * all access ends with the share.
+     */
+    public String uploader(FilePath path) {
+        return path.isPublic() ? uploaders().stream().findFirst().orElse(null) : null;
+    }
+}

@@ -1,0 +1,30 @@
+package apidrive.directory.right;
+
+import static apidrive.problem.Problem.MALFORMED;
+
+import java.util.Arrays;
+import java.util.Locale;
+
+/** Something that a subject may do with a file or folder. */
+public enum Right {
+    /** See names, sizes, hashes and times. */
+    SEE,
+    /** Read the bytes. */
+    READ,
+    /** Add files and folders to a folder. */
+    ADD,
+    /** Write new versions, and rename. */
+    CHANGE,
+    DELETE;
+
+    /** The name in the API and in errors. */
+    public String text() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Reads {@link #text()}. Throws MALFORMED. */
+    public static Right parse(String text) {
+        return Arrays.stream(values()).filter(right -> right.text().equals(text)).findFirst()
+                .orElseThrow(() -> MALFORMED.because("the rights are see, read, add, change and delete"));
+    }
+}

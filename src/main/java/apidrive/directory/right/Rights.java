@@ -1,0 +1,66 @@
+package apidrive.directory.right;
+
+import static apidrive.problem.Problem.FORBIDDEN;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import apidrive.directory.FilePath;
+
+/** What a caller may do with a file or folder. */
+public record Rights(Set<Right> granted) {
+    public static final Rights NONE = new Rights(Set.of());
+    public static final Rights ALL = new Rights(Set.of(Right.values()));
+
+    /** Adds the right to see, if there is a right to read, change or delete. */
+    public Rights {
+        Set<Right> all = EnumSet.noneOf(Right.class);
+        all.addAll(granted);
+        if (all.contains(Right.READ) || all.contains(Right.CHANGE) || all.contains(Right.DELETE)) {
+            all.add(Right.SEE);
+        }
+        granted = Collections.unmodifiableSet(all);
+    }
+
+    /** Reads the five columns from {@code first} on. Null, from an outer join, means false. */
+    public static Rights of(ResultSet row, int first) throws SQLException {
+        Set<Right> granted = EnumSet.noneOf(Right.class);
+        for (Right right : Right.values()) {
+            if (row.getBoolean(first + right.ordinal())) {
+                granted.add(right);
+            }
+        }
+        return new Rights(granted);
+    }
+
+    public boolean has(Right right) {
+        return granted.contains(right);
+    }
+
+    /** The names of the rights, in the order of {@link Right}. */
+    public List<String> texts() {
+        return granted.stream().map(Right::text).toList();
+    }
+
+    /** Throws FORBIDDEN with the first right that is missing. The error is the same whether or not the path exists. */
+    public void require(FilePath path, Right... needed) {
+        for (Right right : needed) {
+            if (!has(right)) {
+                boolean isOfUploader = path.isPublic() && (right == Right.CHANGE || right == Right.DELETE);
+                throw FORBIDDEN.because("you do not have the right '" + right.text() + "' here" + (isOfUploader
+                        ? "; only administrators and the uploader have it. The uploader signs in, or sends the header "
+                                + "Apidrive-Secret" : ""));
+            }
+        }
+    }
+
+    public Rights or(Rights other) {
+        return new Rights(Stream.concat(granted.stream(), other.granted.stream()).collect(Collectors.toSet()));
+    }
+}

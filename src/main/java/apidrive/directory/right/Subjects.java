@@ -1,0 +1,35 @@
+package apidrive.directory.right;
+
+import java.util.UUID;
+
+import apidrive.access.Secret;
+
+/** The subjects of rights, as the table {@code right} names them. */
+public final class Subjects {
+    /** All clients; those that are not signed in only as far as the node's public access allows. */
+    public static final String EVERYBODY = "everybody";
+    /** Clients of SOS and dtfc, whose protocols decide which files they may write. */
+    static final String PROTOCOL = "protocol";
+
+    private Subjects() {
+    }
+
+    /** An account or a group. */
+    public static String account(UUID id) {
+        return "account " + id;
+    }
+
+    /** An IPv4 address or an IPv6 /64 network, written as {@link apidrive.access.ClientAddresses#client} does. */
+    public static String address(String client) {
+        return "address " + client;
+    }
+
+    /** An uploader without an account. */
+    public static String secret(String secret) {
+        return "secret " + Secret.hash(secret);
+    }
+
+    public static String link(String secret) {
+        return "link " + Secret.hash(secret);
+    }
+}

@@ -1,0 +1,53 @@
+package apidrive.object.check;
+
+import static apidrive.problem.Problem.MALFORMED;
+
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import apidrive.wire.ChunkId;
+
+/**
+ * How far the objects and their trees have been checked.
+ *
+ * @param leaf  number of checked leaves of the object after {@code after}; 0 if it was not begun
+ * @param root  root of that object, if {@code leaf} is above 0
+ * @param after pin of the last object that was checked completely; the lowest UUID if there is none
+ */
+record TreeCursor(long leaf, Optional<ChunkId> root, UUID after) {
+    private static final Pattern TEXT = Pattern.compile("(?:(\\d{1,15}):([0-9a-f-]{36}))?/([0-9a-f-]{36})");
+    private static final UUID LOWEST = new UUID(0, 0);
+
+    /** The place after the object with this pin. */
+    static TreeCursor behind(UUID pin) {
+        return new TreeCursor(0, Optional.empty(), pin);
+    }
+
+    /** Reads what {@link #text} wrote; empty text is the beginning. Throws MALFORMED. */
+    static TreeCursor parse(String text) {
+        Matcher parts = TEXT.matcher(text.isEmpty() ? "/" + LOWEST : text);
+        if (!parts.matches()) {
+            throw MALFORMED.because("'" + text + "' is not a place that an earlier answer named");
+        }
+        Optional<ChunkId> root = Optional.ofNullable(parts.group(2)).map(id -> ChunkId.parse(id)
+                .orElseThrow(() -> MALFORMED.because("'" + id + "' is not a chunk's id")));
+        return new TreeCursor(root.isPresent() ? Long.parseLong(parts.group(1)) : 0, root,
+                UUID.fromString(parts.group(3)));
+    }
+
+    String text() {
+        return root.map(id -> leaf + ":" + id).orElse("") + "/" + after;
+    }
+
+    /** Whether no object has been checked in part. */
+    boolean isWhole() {
+        return root.isEmpty();
+    }
+
+    /** Returns how many leaves of the object have been checked. */
+    long leafOf(ChunkId object) {
+        return root.filter(object::equals).isPresent() ? leaf : 0;
+    }
+}

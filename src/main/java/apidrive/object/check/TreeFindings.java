@@ -1,0 +1,104 @@
+package apidrive.object.check;
+
+import static apidrive.problem.Problem.CHUNK_DAMAGED;
+import static apidrive.problem.Problem.CHUNK_NOT_FOUND;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+import apidrive.chunk.postgres.PostgresPins;
+import apidrive.fsck.Finding;
+import apidrive.object.PinnedObjects;
+import apidrive.problem.ProblemException;
+import apidrive.replication.ReplicatedChunks;
+import apidrive.replication.read.ReplicaLocator;
+import apidrive.replication.repair.RepairRequests;
+import apidrive.wire.ChunkId;
+import apidrive.wire.NodeId;
+
+/**
+ * Finds missing chunks, copies and pins of a tree. Copies and pins of a new object are not checked yet, because some
+ * may still be on their way. Thread-safe.
+ */
+public final class TreeFindings {
+    private static final Duration SETTLING = Duration.ofMinutes(1);
+
+    /**
+     * Findings that are right if the object still exists.
+     *
+     * @param unknown number of chunks that may be missing: a node that may have them does not answer
+     */
+    record Doubts(List<Finding> findings, long unknown) {
+    }
+
+    private final ReplicatedChunks chunks;
+    private final RepairRequests orders;
+    private final PostgresPins pins;
+
+    public TreeFindings(ReplicatedChunks chunks, RepairRequests orders, PostgresPins pins) {
+        this.chunks = chunks;
+        this.orders = orders;
+        this.pins = pins;
+    }
+
+    /**
+     * {@code pieces} are the chunks of the object and their places in the tree; {@code broken} are chunks without a
+     * valid place.
+     */
+    Doubts of(PinnedObjects.Kept object, Map<ChunkId, String> pieces, Set<ChunkId> broken, ReplicaLocator.Answer answer,
+            Instant now) {
+        boolean isSettled = object.storedAt().isBefore(now.minus(SETTLING));
+        Set<ChunkId> unpinned = isSettled ? pins.lacking(object.pin(), pieces.keySet()) : Set.of();
+        List<Finding> findings = new ArrayList<>();
+        long unknown = 0;
+        for (Map.Entry<ChunkId, String> piece : pieces.entrySet()) {
+            ChunkId id = piece.getKey();
+            String what = piece.getValue();
+            Set<NodeId> keepers = answer.keepers().get(id);
+            Set<NodeId> lacking = answer.lacking().get(id);
+            if (keepers.isEmpty()) {
+                Optional<Boolean> isThere = answer.silent().isEmpty() ? isThere(id) : Optional.empty();
+                unknown += isThere.isEmpty() ? 1 : 0;
+                isThere.filter(kept -> !kept).ifPresent(gone -> findings.add(finding(Finding.Kind.CHUNK_MISSING, id,
+                        what + " is missing on all servers", null)));
+            } else if (broken.contains(id)) {
+                findings.add(finding(Finding.Kind.TREE_BROKEN, id, what + " is not part of a tree", null));
+            }
+            if (isSettled && !lacking.isEmpty()) {
+                findings.add(finding(Finding.Kind.COPIES_MISSING, id,
+                        what + " is missing on " + lacking.size() + " of its servers",
+                        orders.canMake(lacking, keepers) ? () -> orders.make(id, lacking, keepers) : null));
+            }
+            if (unpinned.contains(id)) {
+                findings.add(finding(Finding.Kind.PIN_MISSING, id, what + " has lost its pin here",
+                        () -> pin(id, object.pin())));
+            }
+        }
+        return new Doubts(findings, unknown);
+    }
+
+    /** Whether any server has an undamaged copy of the chunk; empty if that is unknown. */
+    private Optional<Boolean> isThere(ChunkId id) {
+        try {
+            return Optional.of(chunks.info(id).isPresent());
+        } catch (ProblemException e) {
+            return e.problem() == CHUNK_DAMAGED ? Optional.of(false) : Optional.empty();
+        }
+    }
+
+    private void pin(ChunkId id, UUID pin) {
+        if (!chunks.pin(List.of(id), pin).isEmpty()) {
+            throw CHUNK_NOT_FOUND.because("no server that answers has the chunk " + id);
+        }
+    }
+
+    private static Finding finding(Finding.Kind kind, ChunkId id, String detail, Runnable repair) {
+        return new Finding(kind, id.toString(), detail, Optional.ofNullable(repair));
+    }
+}

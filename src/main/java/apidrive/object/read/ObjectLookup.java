@@ -1,0 +1,53 @@
+package apidrive.object.read;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+import apidrive.chunk.postgres.ObjectTable;
+import apidrive.manifest.StoredObject;
+import apidrive.object.ObjectPeers;
+import apidrive.wire.ChunkId;
+
+/** Finds objects, and the media type and file name that clients gave, on this node or on others. Thread-safe. */
+public final class ObjectLookup {
+    private final ObjectTable table;
+    private final ObjectPeers peers;
+
+    public ObjectLookup(ObjectTable table, ObjectPeers peers) {
+        this.table = table;
+        this.peers = peers;
+    }
+
+    /** Returns the text in lower case if it is a SHA-1, SHA-256 or SHA-512 in hexadecimal digits. */
+    public static Optional<String> hash(String text) {
+        return text.matches("([0-9a-fA-F]{40}|[0-9a-fA-F]{64}|[0-9a-fA-F]{128})")
+                ? Optional.of(text.toLowerCase(Locale.ROOT)) : Optional.empty();
+    }
+
+    /**
+     * Finds an object by the SHA-1, SHA-256 or SHA-512 of its bytes, in lower case. Throws what {@link
+     * ObjectPeers#find} throws.
+     */
+    public Optional<StoredObject> find(String hash) {
+        return table.find(hash).or(() -> peers.find(hash));
+    }
+
+    /**
+     * Finds an object like {@link #find(String)}, but in an open network only on this node: others may give false
+     * answers.
+     */
+    public Optional<StoredObject> findForSure(String hash) {
+        return peers.areTrusted() ? find(hash) : table.find(hash);
+    }
+
+    /** Finds an object by its root. Throws what {@link ObjectPeers#find} throws. */
+    public Optional<StoredObject> find(ChunkId root) {
+        return findHere(root).or(() -> peers.find(root.toString()));
+    }
+
+    /** Finds an object by its root, if this node has the root. */
+    Optional<StoredObject> findHere(ChunkId root) {
+        return Optional.ofNullable(table.find(List.of(root)).get(root));
+    }
+}

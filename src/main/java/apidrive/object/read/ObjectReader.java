@@ -1,0 +1,138 @@
+package apidrive.object.read;
+
+import static apidrive.problem.Problem.CHUNK_NOT_FOUND;
+import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.problem.Problem.OBJECT_NOT_FOUND;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+
+import apidrive.chunk.GetResult;
+import apidrive.manifest.Label;
+import apidrive.manifest.StoredObject;
+import apidrive.manifest.TreeNode;
+import apidrive.manifest.TreeShape;
+import apidrive.object.ContentEncoding;
+import apidrive.problem.ProblemException;
+import apidrive.wire.Chunk;
+import apidrive.wire.ChunkId;
+import apidrive.wire.Digest;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+
+/** Opens objects, whichever node they were stored through. Thread-safe. */
+public final class ObjectReader {
+    private static final int MOST_KNOWN = 10_000;  // about 300 bytes each
+    private static final Duration KNOWN_FOR = Duration.ofMinutes(1);
+
+    private final ChunkSource chunks;
+    private final TreeNodeCache nodes;
+    private final ObjectLookup lookup;
+    private final int readAhead;
+    private final Executor executor;
+    private final VerifiedDigests proofs = new VerifiedDigests();
+    private final Cache<ChunkId, Label> labels = Caffeine.newBuilder().maximumSize(MOST_KNOWN)
+            .expireAfterWrite(KNOWN_FOR)
+            .executor(Runnable::run).build();
+
+    /** {@code executor} fetches leaves before the reader needs them, at most {@code readAhead} of an object. */
+    public ObjectReader(ChunkSource chunks, ObjectLookup lookup, int readAhead, Executor executor) {
+        this.chunks = chunks;
+        this.nodes = new TreeNodeCache(chunks);
+        this.lookup = lookup;
+        this.readAhead = readAhead;
+        this.executor = executor;
+    }
+
+    /**
+     * Opens an object by its root, or by the SHA-1, SHA-256 or SHA-512 of its bytes. Throws MALFORMED for any other
+     * text, OBJECT_NOT_FOUND, and what a retrieval throws.
+     */
+    public OpenObject open(String text) {
+        Optional<String> hash = ObjectLookup.hash(text);
+        if (hash.isPresent()) {
+            return openByHash(hash.get()).orElseThrow(() -> OBJECT_NOT_FOUND.because("no object has this hash"));
+        }
+        return open(ChunkId.parse(text).orElseThrow(() ->
+                MALFORMED.because("'" + text + "' is neither a GUID nor a SHA-1, SHA-256 or SHA-512")));
+    }
+
+    /**
+     * Opens an object by the hash of its bytes, in lower case; empty if there is none. If another node returned a wrong
+     * object for the hash, a reader of the whole object gets DIGEST_MISMATCH instead of the last leaf.
+     */
+    public Optional<OpenObject> openByHash(String hash) {
+        return lookup.find(hash).map(object -> open(object, hash));
+    }
+
+    /**
+     * Opens an object like {@link #open(StoredObject)}, and verifies this hash of its bytes like {@link #openByHash}.
+     */
+    public OpenObject open(StoredObject object, String hash) {
+        return proofs.proving(open(object), hash);
+    }
+
+    /**
+     * Opens an object by its root. Throws OBJECT_NOT_FOUND if the chunk is missing or is not a root, and what a
+     * retrieval throws.
+     */
+    public OpenObject open(ChunkId id) {
+        return open(id, root -> label(id));
+    }
+
+    /**
+     * Opens an object that the directory or another node knows. Throws OBJECT_NOT_FOUND, and what a retrieval throws.
+     */
+    public OpenObject open(StoredObject object) {
+        OpenObject open = open(object.id(), root -> object.label());
+        if (!open.object().equals(object)) {
+            throw OBJECT_NOT_FOUND.because("the stored object differs from the requested one");
+        }
+        return open;
+    }
+
+    /** Opens an object that {@link apidrive.object.write.ObjectWriter#writeEncrypted} stored. Throws like {@link #open(StoredObject)}. */
+    public OpenObject open(StoredObject plain, ContentEncoding encoding) {
+        OpenObject stored = open(plain.id(), root -> plain.label());
+        if (!stored.object().root().equals(plain.root())) {  // the id is only half of the hash
+            throw OBJECT_NOT_FOUND.because("the stored object differs from the requested one");
+        }
+        return stored.decoded(encoding, plain);
+    }
+
+    private OpenObject open(ChunkId id, Function<TreeNode, Label> label) {
+        GetResult result = chunks.retrieve(List.of(id)).get(id);
+        if (result.refusal().filter(CHUNK_NOT_FOUND::equals).isPresent()) {
+            throw OBJECT_NOT_FOUND.because("there is no object " + id);
+        }
+        Chunk chunk = result.orThrow(id).chunk();
+        TreeNode root = TreeNode.root(TreeShape.STANDARD, chunk);
+        StoredObject object = new StoredObject(chunk.digest(), root.bytes(), root.digests(), label.apply(root));
+        ChunkSource source = TreeNode.isNode(chunk.data()) ? chunks
+                : ids -> ids.contains(id) ? Map.of(id, result) : chunks.retrieve(ids);  // the root chunk has all bytes
+        return new OpenObject(source, object, root, nodes, readAhead, executor);
+    }
+
+    /**
+     * Returns the media type and file name that a client gave; {@link Label#NONE} if no node that answers knows them.
+     */
+    private Label label(ChunkId id) {
+        return lookup.findHere(id).map(StoredObject::label).orElseGet(() -> labels.get(id, root -> {
+            try {
+                return lookup.find(root).map(StoredObject::label).orElse(Label.NONE);
+            } catch (ProblemException e) {
+                return Label.NONE;
+            }
+        }));
+    }
+
+    /** Returns the bytes of a node of a tree. Throws what a retrieval throws. */
+    public static byte[] node(ChunkSource chunks, Digest digest) {
+        ChunkId id = ChunkId.of(digest);
+        return new RetryingReader(chunks, () -> true).of(List.of(id)).get(id).data();
+    }
+}

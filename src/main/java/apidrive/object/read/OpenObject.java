@@ -1,0 +1,176 @@
+package apidrive.object.read;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import apidrive.manifest.StoredObject;
+import apidrive.manifest.TreeNode;
+import apidrive.manifest.TreeShape;
+import apidrive.manifest.TreeWalk;
+import apidrive.object.BlockCompression;
+import apidrive.object.BlockStream;
+import apidrive.object.ContentEncoding;
+import apidrive.object.ContentKey;
+import apidrive.object.ObjectHasher;
+import apidrive.wire.Digest;
+
+/** An object whose root chunk was read: its description, and its bytes. */
+public final class OpenObject {
+    /** A range of the object's bytes that is being read. */
+    public static final class Passage implements AutoCloseable {
+        private final ReadAhead leaves;
+        private final Supplier<byte[]> blocks;  // returns null after the last
+
+        private Passage(ReadAhead leaves, Supplier<byte[]> blocks) {
+            this.leaves = leaves;
+            this.blocks = blocks;
+        }
+
+        /** Waits for the first bytes. Throws if they cannot be read. */
+        public Passage await() {
+            leaves.await();
+            return this;
+        }
+
+        /** Writes the bytes, leaf by leaf. After an exception some of them have been written. */
+        public void writeTo(OutputStream out) throws IOException {
+            for (byte[] data = blocks.get(); data != null; data = blocks.get()) {
+                out.write(data);
+            }
+        }
+
+        /** Returns the bytes as a stream, which can be read until this passage is closed. */
+        public InputStream stream() {
+            return new BlockStream(blocks::get);
+        }
+
+        /** Returns a range with other bytes, which {@code decoded} computes from those of this one. */
+        public Passage decodedAs(Supplier<byte[]> decoded) {
+            return new Passage(leaves, decoded);
+        }
+
+        @Override
+        public void close() {
+            leaves.close();
+        }
+    }
+
+    private final ChunkSource chunks;
+    private final StoredObject object;
+    private final TreeNode root;
+    private final TreeWalk.Nodes nodes;
+    private final int readAhead;
+    private final Executor executor;
+    private final Supplier<Consumer<byte[]>> witnesses;  // one for each read of all bytes
+    private final Optional<ContentEncoding> encoding;
+
+    OpenObject(ChunkSource chunks, StoredObject object, TreeNode root, TreeWalk.Nodes nodes, int readAhead, Executor executor) {
+        this(chunks, object, root, nodes, readAhead, executor, () -> leaf -> { }, Optional.empty());
+    }
+
+    private OpenObject(ChunkSource chunks, StoredObject object, TreeNode root, TreeWalk.Nodes nodes, int readAhead, Executor executor,
+            Supplier<Consumer<byte[]>> witnesses, Optional<ContentEncoding> encoding) {
+        this.chunks = chunks;
+        this.object = object;
+        this.root = root;
+        this.nodes = nodes;
+        this.readAhead = readAhead;
+        this.executor = executor;
+        this.witnesses = witnesses;
+        this.encoding = encoding;
+    }
+
+    /**
+     * Returns the same object, whose bytes are verified when all of them are read: if they do not have this SHA-1,
+     * SHA-256 or SHA-512, the reader gets DIGEST_MISMATCH instead of the last leaf. {@code proven} runs each time they
+     * have it.
+     */
+    OpenObject proving(String hash, Runnable proven) {
+        return new OpenObject(chunks, object, root, nodes, readAhead, executor,
+                () -> new DigestVerifier(root.bytes(), hash, proven)::take, encoding);
+    }
+
+    /** Returns the plain bytes of this encrypted object. {@code plain} has their hashes and label. */
+    private OpenObject decrypted(ContentKey key, StoredObject plain) {
+        return decoded(new ContentEncoding(key, false), plain);
+    }
+
+    /** Returns the plain bytes of this private object. {@code plain} has their size, hashes and label. */
+    OpenObject decoded(ContentEncoding encoding, StoredObject plain) {
+        return new OpenObject(chunks, plain, root, nodes, readAhead, executor, witnesses, Optional.of(encoding));
+    }
+
+    /** Reads this encrypted object once, to compute the hashes of its plain bytes. */
+    public OpenObject decryptAndHash(ContentKey key, Consumer<byte[]> observer) {
+        ObjectHasher hash = new ObjectHasher();
+        try (Passage all = decrypted(key, object).passage(0, object.size())) {
+            for (byte[] data = all.blocks.get(); data != null; data = all.blocks.get()) {
+                observer.accept(data);
+                hash.update(data);
+            }
+        }
+        return decrypted(key, new StoredObject(object.root(), object.size(), hash.digests(), object.label()));
+    }
+
+    public StoredObject object() {
+        return object;
+    }
+
+    /**
+     * Begins to read the bytes from {@code from}, inclusive, to {@code to}, exclusive. The caller closes the result.
+     */
+    public Passage passage(long from, long to) {
+        if (encoding.filter(ContentEncoding::isCompressed).isPresent()) {
+            StoredObject compressed = new StoredObject(object.root(), root.bytes(), root.digests(), object.label());
+            return BlockCompression.read(decrypted(encoding.get().key(), compressed), object.size(), from, to);
+        }
+        boolean isAll = from == 0 && to == root.bytes();
+        Consumer<byte[]> witness = isAll ? witnesses.get() : leaf -> { };
+        ReadAhead leaves = new ReadAhead(chunks, leaves(from, to), readAhead, executor);
+        return new Passage(leaves, () -> {
+            ReadAhead.Fetched next = leaves.next();
+            if (next == null) {
+                return null;
+            }
+            witness.accept(next.data());
+            long offset = next.leaf().offset();
+            byte[] plain = encoding.map(one -> one.key().decrypt(next.data(), offset)).orElse(next.data());
+            return slice(plain, offset, from, to);
+        });
+    }
+
+    /** Returns the part of a block that is in a range. The block begins at {@code offset} in the object. */
+    public static byte[] slice(byte[] block, long offset, long from, long to) {
+        int first = (int) Math.max(0, from - offset);
+        int end = (int) Math.min(block.length, to - offset);
+        return end - first == block.length ? block : Arrays.copyOfRange(block, first, end);
+    }
+
+    /** Returns all leaves in order. */
+    public Iterator<TreeWalk.Leaf> leaves() {
+        return leaves(0, root.bytes());
+    }
+
+    /** Returns the leaves with the bytes from {@code from}, inclusive, to {@code to}, exclusive, in order. */
+    public Iterator<TreeWalk.Leaf> leaves(long from, long to) {
+        return new TreeWalk(TreeShape.STANDARD, root, from, to, nodes);
+    }
+
+    /**
+     * Returns the leaves in order, beginning with the one that has the byte at {@code from}. {@code below} gets each
+     * node between the root and the leaves when the walk reaches it.
+     */
+    public Iterator<TreeWalk.Leaf> leaves(long from, Consumer<Digest> below) {
+        return new TreeWalk(TreeShape.STANDARD, root, from, root.bytes(), digest -> {
+            below.accept(digest);
+            return nodes.chunk(digest);
+        });
+    }
+}

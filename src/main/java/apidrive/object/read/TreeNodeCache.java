@@ -1,0 +1,48 @@
+package apidrive.object.read;
+
+import java.time.Duration;
+
+import apidrive.manifest.TreeNode;
+import apidrive.manifest.TreeShape;
+import apidrive.manifest.TreeWalk;
+import apidrive.wire.Digest;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Ticker;
+
+/**
+ * Caches nodes of trees for a minute. Otherwise each read of a short range would fetch and check all nodes above it
+ * again. Thread-safe.
+ */
+final class TreeNodeCache implements TreeWalk.Nodes {
+    private static final int MOST = 64;  // of 64 KiB each, which have 8 GiB of objects below them
+    private static final Duration KEPT = Duration.ofMinutes(1);
+
+    private final ChunkSource chunks;
+    private final Cache<Digest, TreeNode> nodes;
+
+    TreeNodeCache(ChunkSource chunks) {
+        this(chunks, Ticker.systemTicker());
+    }
+
+    TreeNodeCache(ChunkSource chunks, Ticker ticker) {
+        this.chunks = chunks;
+        this.nodes = Caffeine.newBuilder().maximumSize(MOST).expireAfterWrite(KEPT).ticker(ticker).executor(Runnable::run).build();
+    }
+
+    /** Retrieves a node from the network. Throws what a retrieval throws. */
+    @Override
+    public byte[] chunk(Digest digest) {
+        return ObjectReader.node(chunks, digest);
+    }
+
+    @Override
+    public TreeNode node(TreeShape shape, Digest digest) {
+        TreeNode known = nodes.getIfPresent(digest);
+        if (known == null) {
+            known = TreeWalk.Nodes.super.node(shape, digest);
+            nodes.put(digest, known);
+        }
+        return known;
+    }
+}

@@ -1,0 +1,183 @@
+package apidrive.object.upload;
+
+import static apidrive.problem.Problem.TOO_LARGE;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.Executor;
+import java.util.function.UnaryOperator;
+
+import apidrive.manifest.StoredObject;
+import apidrive.manifest.TreeBuilder;
+import apidrive.manifest.TreeNode;
+import apidrive.manifest.TreeShape;
+import apidrive.manifest.TreeWalk;
+import apidrive.object.ContentKey;
+import apidrive.object.ObjectHasher;
+import apidrive.object.read.ObjectReader;
+import apidrive.object.read.ReadAhead;
+import apidrive.object.write.ChunkUploader;
+import apidrive.object.write.ObjectChunker;
+import apidrive.replication.ReplicatedChunks;
+import apidrive.wire.Chunk;
+import apidrive.wire.Digest;
+import com.github.benmanes.caffeine.cache.Cache;
+
+/** One request that appends bytes to an upload. */
+public final class UploadAppend {
+    /**
+     * How long a request locks an upload without extending the lock; longer than a container waits for a silent client.
+     */
+    static final Duration HOLD = Duration.ofMinutes(1);
+    private static final long SAVED_EACH_BYTES = 16 << 20;  // lost at most when the node crashes
+    private static final Duration SAVED_EACH = Duration.ofSeconds(10);
+
+    /** Reads stored leaves again, at most {@code readAhead} at a time. */
+    public record Reading(ReplicatedChunks chunks, int readAhead, Executor executor) {
+    }
+
+    private final UploadTable table;
+    private final UploadTable.Claim claim;
+    private final OptionalLong length;
+    private final long most;
+    private final ChunkUploader pipe;
+    private final Cache<Digest, ObjectHasher> hashes;
+    private final Reading reading;
+    private final InstantSource clock;
+    private final UnaryOperator<Instant> expiry;
+    private Instant savedAt;
+    private long savedBytes;
+
+    /** {@code expiry} returns when an upload expires that receives no more bytes after the given time. */
+    UploadAppend(UploadTable table, UploadTable.Claim claim, OptionalLong length, long most, ChunkUploader pipe,
+            Cache<Digest, ObjectHasher> hashes, Reading reading, InstantSource clock, UnaryOperator<Instant> expiry) {
+        this.table = table;
+        this.claim = claim;
+        this.length = length;
+        this.most = most;
+        this.pipe = pipe;
+        this.hashes = hashes;
+        this.reading = reading;
+        this.clock = clock;
+        this.expiry = expiry;
+        this.savedAt = clock.instant();
+        this.savedBytes = claim.row().upload().received();
+    }
+
+    Upload run(InputStream in, Optional<Checksum> checksum, Optional<ContentKey> key) throws IOException {
+        UnaryOperator<InputStream> stored = plain ->
+                key.map(one -> one.encrypt(plain, claim.row().upload().received())).orElse(plain);
+        ObjectHasher hash = hashed();
+        hashes.put(claim.id(), hash.copy());
+        ObjectChunker intake = new ObjectChunker(pipe, hash, claim.row().state());
+        if (checksum.isPresent()) {
+            MessageDigest digest = checksum.get().digest();
+            take(intake, hash, stored.apply(new DigestInputStream(in, digest)), false);
+            checksum.get().require(digest);
+        } else {
+            try {
+                take(intake, hash, stored.apply(in), true);
+            } catch (IOException broken) {
+                save(intake, hash);
+                throw broken;
+            }
+        }
+        return length.isPresent() && intake.bytes() == length.getAsLong() ? finished(intake) : save(intake, hash);
+    }
+
+    /** Stores the bytes that the client sends. Throws TOO_LARGE if they go beyond the end of the object. */
+    private void take(ObjectChunker intake, ObjectHasher hash, InputStream in, boolean isSaved) throws IOException {
+        long end = length.orElse(most);
+        boolean isOver = false;
+        while (!isOver && intake.bytes() < end) {
+            long wanted = Math.min(Chunk.MAX_BYTES, end - intake.bytes());
+            isOver = intake.take(in, wanted) < wanted;
+            if (isDue(intake.bytes())) {
+                if (isSaved) {
+                    save(intake, hash);
+                } else {
+                    hold(intake.bytes());
+                }
+            }
+        }
+        if (!isOver && in.read() >= 0) {
+            throw TOO_LARGE.because("the client sent more than " + end
+                    + " bytes, the size of the object or the limit of this node");
+        }
+    }
+
+    private boolean isDue(long bytes) {
+        return bytes - savedBytes >= SAVED_EACH_BYTES || clock.instant().isAfter(savedAt.plus(SAVED_EACH));
+    }
+
+    private Upload save(ObjectChunker intake, ObjectHasher hash) {
+        ObjectChunker.State state = intake.state();
+        Upload upload = upload(intake.bytes());
+        table.save(claim, upload, state, clock.instant().plus(HOLD));
+        hashes.put(claim.id(), hash.copy());
+        savedAt = clock.instant();
+        savedBytes = intake.bytes();
+        return upload;
+    }
+
+    private void hold(long bytes) {
+        table.hold(claim, clock.instant().plus(HOLD));
+        savedAt = clock.instant();
+        savedBytes = bytes;
+    }
+
+    private Upload finished(ObjectChunker intake) {
+        StoredObject object = intake.finish(claim.row().label(), digests -> { });
+        Upload before = upload(object.size());
+        Upload upload = new Upload(before.received(), before.length(), before.metadata(), before.expiresAt(), Optional.of(object.id()));
+        table.finish(claim, upload, object, clock.instant());
+        hashes.invalidate(claim.id());
+        return upload;
+    }
+
+    private Upload upload(long received) {
+        return new Upload(received, length, claim.row().upload().metadata(), expiry.apply(clock.instant()),
+                Optional.empty());
+    }
+
+    /** Returns the hash of all full leaves so far. Reads leaves again that another process received. */
+    private ObjectHasher hashed() throws IOException {
+        ObjectChunker.State state = claim.row().state();
+        long bytes = claim.row().upload().received() - state.tail().length;
+        ObjectHasher hash = Optional.ofNullable(hashes.getIfPresent(claim.id())).filter(kept -> kept.bytes() <= bytes)
+                .map(ObjectHasher::copy).orElseGet(ObjectHasher::new);
+        if (hash.bytes() == bytes) {
+            return hash;
+        }
+        try (ReadAhead leaves = new ReadAhead(reading.chunks()::retrieve, stored(state, hash.bytes(), bytes), reading.readAhead(),
+                reading.executor())) {
+            for (ReadAhead.Fetched next = leaves.next(); next != null; next = leaves.next()) {
+                hash.update(next.data());
+                if (isDue(savedBytes)) {
+                    hashes.put(claim.id(), hash.copy());
+                    hold(savedBytes);
+                }
+            }
+        }
+        return hash;
+    }
+
+    /** Returns the leaves of an unfinished tree, beginning at byte {@code from}. */
+    private Iterator<TreeWalk.Leaf> stored(ObjectChunker.State state, long from, long to) {
+        Map<Digest, byte[]> last = new HashMap<>();
+        TreeBuilder tree = new TreeBuilder(TreeShape.STANDARD, node -> last.put(Digest.of(node), node), state.tree());
+        TreeNode root = TreeNode.decodeRoot(TreeShape.STANDARD, tree.root(new ObjectHasher().digests()));
+        return new TreeWalk(TreeShape.STANDARD, root, from, to, digest -> last.containsKey(digest) ? last.get(digest)
+                : ObjectReader.node(reading.chunks()::retrieve, digest));
+    }
+}

@@ -1,0 +1,209 @@
+package apidrive.object.upload;
+
+import static apidrive.problem.Problem.OFFSET_MISMATCH;
+import static apidrive.problem.Problem.UPLOAD_LOCKED;
+import static apidrive.problem.Problem.UPLOAD_NOT_FOUND;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+
+import apidrive.chunk.postgres.PostgresReleases;
+import apidrive.manifest.Label;
+import apidrive.manifest.StoredObject;
+import apidrive.object.ObjectPins;
+import apidrive.object.Uploader;
+import apidrive.object.write.ObjectChunker;
+import apidrive.problem.ProblemException;
+import apidrive.replication.write.WriteConcern;
+import apidrive.sql.Database;
+import apidrive.sql.Instants;
+import apidrive.sql.Sql;
+import apidrive.wire.ChunkId;
+import apidrive.wire.Digest;
+
+/**
+ * The rows of uploads. A request that writes to an upload locks it for a while with a random id in its row: a
+ * transaction would need a database connection for as long as the client sends. If the lock ends and another request
+ * takes it, the first can change nothing more.
+ */
+final class UploadTable {
+    private static final Duration RETRY = Duration.ofSeconds(2);
+    private static final String COLUMNS = "length, received, metadata, expires_at, root, media_type, file_name, copies, ack, tree, tail, "
+            + "created_at, pin, uploader";
+    private static final String CREATE = """
+            INSERT INTO apidrive.upload (id, length, metadata, media_type, file_name, copies, ack, tree, tail, created_at, expires_at, pin,
+                                         uploader)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
+    private static final String FIND = "SELECT " + COLUMNS + " FROM apidrive.upload WHERE id = ? AND expires_at > ?";
+    private static final String LOCK = "SELECT " + COLUMNS + ", writer IS NOT NULL AND writer_until > ? FROM apidrive.upload "
+            + "WHERE id = ? AND expires_at > ? FOR UPDATE";
+    private static final String CLAIM = "UPDATE apidrive.upload SET writer = ?, writer_until = ? WHERE id = ?";
+    private static final String HOLD = "UPDATE apidrive.upload SET writer_until = ? WHERE id = ? AND writer = ?";
+    private static final String SAVE = """
+            UPDATE apidrive.upload
+               SET length = ?, received = ?, tree = ?, tail = ?, expires_at = ?, writer_until = ?
+             WHERE id = ? AND writer = ?""";
+    private static final String FINISH = """
+            UPDATE apidrive.upload
+               SET length = ?, received = ?, tree = '', tail = '', root = ?, expires_at = ?, writer = NULL, writer_until = NULL,
+                   pin = NULL
+             WHERE id = ? AND writer = ?""";
+    private static final String RELEASE = "UPDATE apidrive.upload SET writer = NULL, writer_until = NULL WHERE id = ? AND writer = ?";
+    private static final String DELETE = "DELETE FROM apidrive.upload %s RETURNING pin";
+    private static final String DELETE_ONE = DELETE.formatted("WHERE id = ? AND expires_at > ?");
+    private static final String DELETE_OWN = DELETE.formatted("WHERE id = ? AND writer = ?");
+    private static final String DELETE_EXPIRED = DELETE.formatted("""
+            WHERE id = ANY (ARRAY(
+                SELECT id FROM apidrive.upload WHERE expires_at <= ? ORDER BY expires_at LIMIT ? FOR UPDATE SKIP LOCKED))""");
+
+    /**
+     * The row of an upload.
+     *
+     * @param pin pin of the chunks; empty once the upload is complete
+     */
+    record Row(Upload upload, Label label, WriteConcern wish, ObjectChunker.State state, Instant createdAt, Optional<UUID> pin,
+            Uploader uploader) {
+    }
+
+    /** The lock of one request on one upload. */
+    record Claim(Digest id, UUID writer, Row row) {
+    }
+
+    private final Database database;
+
+    UploadTable(Database database) {
+        this.database = database;
+    }
+
+    /** Adds an upload. {@code id} is the SHA-256 of its secret. */
+    void create(Digest id, Row row) {
+        Upload upload = row.upload();
+        database.autocommit(connection -> Sql.run(connection, CREATE, id.bytes(), nullable(upload.length()),
+                upload.metadata(), row.label().mediaType(), row.label().fileName().orElse(null), row.wish().copies(),
+                row.wish().ack(), row.state().tree(), row.state().tail(), row.createdAt(), upload.expiresAt(),
+                row.pin().orElse(null),
+                row.uploader().subject()));
+    }
+
+    /** Throws UPLOAD_NOT_FOUND if the upload is unknown or has expired. */
+    Upload find(Digest id, Instant now) {
+        return database.autocommit(connection -> Sql.first(connection, FIND, UploadTable::row, id.bytes(), now))
+                .orElseThrow(UploadTable::unknown).upload();
+    }
+
+    /**
+     * Locks an upload. Throws UPLOAD_NOT_FOUND, UPLOAD_LOCKED, and OFFSET_MISMATCH if it does not have {@code offset}
+     * bytes.
+     */
+    Claim claim(Digest id, long offset, Instant now, Instant until) {
+        UUID writer = UUID.randomUUID();
+        return database.inTransaction(connection -> {
+            Row row = lock(connection, id, now);
+            if (row.upload().received() != offset) {
+                throw OFFSET_MISMATCH.because("the upload has " + row.upload().received() + " bytes, not " + offset)
+                        .with("Upload-Offset", Long.toString(row.upload().received()));
+            }
+            Sql.run(connection, CLAIM, writer, until, id.bytes());
+            return new Claim(id, writer, row);
+        });
+    }
+
+    /** Extends the lock. Throws UPLOAD_LOCKED if another request has locked the upload, or it was deleted. */
+    void hold(Claim claim, Instant until) {
+        require(database.autocommit(connection ->
+                Sql.run(connection, HOLD, until, claim.id().bytes(), claim.writer())));
+    }
+
+    /** Saves the bytes received so far, and extends the lock. Throws like {@link #hold}. */
+    void save(Claim claim, Upload upload, ObjectChunker.State state, Instant until) {
+        require(database.autocommit(connection -> Sql.run(connection, SAVE, nullable(upload.length()),
+                upload.received(), state.tree(), state.tail(), upload.expiresAt(), until, claim.id().bytes(),
+                claim.writer())));
+    }
+
+    /** Completes the upload, and records the object with its pin, in one transaction. Throws like {@link #hold}. */
+    void finish(Claim claim, Upload upload, StoredObject object, Instant now) {
+        database.inTransaction(connection -> {
+            require(Sql.run(connection, FINISH, nullable(upload.length()), upload.received(), object.id().uuid(),
+                    upload.expiresAt(), claim.id().bytes(), claim.writer()));
+            return ObjectPins.add(connection, object, claim.row().pin().orElseThrow(),
+
+                    claim.row().uploader().proof(object.id()), UploadMetadata.lifetime(upload.metadata()), now);
+        });
+    }
+
+    /** Removes the lock, if this request still has it. */
+    void release(Claim claim) {
+        database.autocommit(connection -> Sql.run(connection, RELEASE, claim.id().bytes(), claim.writer()));
+    }
+
+    /**
+     * Deletes an upload, and its chunks if it is not complete. Throws UPLOAD_NOT_FOUND if it is unknown or has expired.
+     */
+    void delete(Digest id, Instant now) {
+        if (delete(now, DELETE_ONE, id.bytes(), now) == 0) {
+            throw unknown();
+        }
+    }
+
+    /**
+     * Deletes the upload that a request has locked, and its chunks if it is not complete. Throws like {@link #hold}.
+     */
+    void delete(Claim claim, Instant now) {
+        require(delete(now, DELETE_OWN, claim.id().bytes(), claim.writer()));
+    }
+
+    /** Deletes at most {@code limit} uploads that have expired, oldest first; returns how many. */
+    int deleteExpired(Instant now, int limit) {
+        return delete(now, DELETE_EXPIRED, now, limit);
+    }
+
+    private int delete(Instant now, String sql, Object... values) {
+        return database.inTransaction(connection -> {
+            List<Optional<UUID>> pins =
+                    Sql.rows(connection, sql, row -> Optional.ofNullable(row.getObject(1, UUID.class)), values);
+            PostgresReleases.schedule(connection, pins.stream().flatMap(Optional::stream).toList(), now);
+            return pins.size();
+        });
+    }
+
+    private static Row lock(Connection connection, Digest id, Instant now) throws SQLException {
+        return Sql.first(connection, LOCK, row -> {
+            if (row.getBoolean(15)) {
+                throw UPLOAD_LOCKED.because("another request writes to this upload", RETRY);
+            }
+            return row(row);
+        }, now, id.bytes(), now).orElseThrow(UploadTable::unknown);
+    }
+
+    private static Row row(ResultSet row) throws SQLException {
+        Long length = row.getObject(1, Long.class);
+        Upload upload = new Upload(row.getLong(2), length == null ? OptionalLong.empty() : OptionalLong.of(length), row.getString(3),
+                Instants.instant(row, 4), Optional.ofNullable(row.getObject(5, UUID.class)).map(ChunkId::new));
+        return new Row(upload, new Label(row.getString(6), Optional.ofNullable(row.getString(7))),
+                new WriteConcern(row.getInt(8), row.getInt(9)), new ObjectChunker.State(row.getBytes(10), row.getBytes(11)),
+                Instants.instant(row, 12), Optional.ofNullable(row.getObject(13, UUID.class)),
+                new Uploader(row.getString(14)));
+    }
+
+    private static Long nullable(OptionalLong length) {
+        return length.isPresent() ? length.getAsLong() : null;
+    }
+
+    private static void require(int rows) {
+        if (rows == 0) {
+            throw UPLOAD_LOCKED.because("another request writes to this upload now, or it was deleted", RETRY);
+        }
+    }
+
+    private static ProblemException unknown() {
+        return UPLOAD_NOT_FOUND.because("there is no such upload, or it has expired");
+    }
+}

@@ -1,0 +1,199 @@
+package apidrive.object.upload;
+
+import static apidrive.problem.Problem.CHUNK_NOT_FOUND;
+import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.problem.Problem.OBJECT_DELETED;
+import static apidrive.problem.Problem.OBJECT_NOT_FOUND;
+import static apidrive.problem.Problem.TOO_LARGE;
+import static apidrive.problem.Problem.UPLOAD_NOT_FOUND;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+
+import apidrive.manifest.Label;
+import apidrive.object.ContentKey;
+import apidrive.object.ObjectHasher;
+import apidrive.object.TransferLimit;
+import apidrive.object.Uploader;
+import apidrive.object.write.ChunkUploader;
+import apidrive.object.write.ObjectChunker;
+import apidrive.problem.Problem;
+import apidrive.problem.ProblemException;
+import apidrive.replication.ReplicatedChunks;
+import apidrive.replication.release.PinId;
+import apidrive.replication.write.WriteConcern;
+import apidrive.sql.Database;
+import apidrive.wire.Digest;
+import apidrive.wire.NodeId;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+
+/**
+ * Resumable uploads: objects whose bytes come in several requests, each of which continues where the last one ended.
+ * The bytes so far are in chunks and a row, so any process on the database can serve the next request. Thread-safe.
+ */
+public final class Uploads {
+    private static final int ID_BYTES = 16;  // 128 random bits cannot be guessed
+    private static final int MOST_METADATA = 4_096;  // characters
+    private static final int MOST_HASHES = 10_000;  // about half a KiB each
+    private static final Duration HASHES_KEPT = Duration.ofHours(6);
+    /** Problems that show that stored chunks of an upload were deleted. */
+    private static final Set<Problem> GONE = Set.of(OBJECT_DELETED, CHUNK_NOT_FOUND, OBJECT_NOT_FOUND);
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private final UploadTable table;
+    private final ReplicatedChunks chunks;
+    private final NodeId self;
+    private final UploadAppend.Reading reading;
+    private final InstantSource clock;
+    private final TransferLimit places;
+    private final long most;
+    private final Duration lifetime;
+    private final Cache<Digest, ObjectHasher> hashes = Caffeine.newBuilder().maximumSize(MOST_HASHES).expireAfterAccess(HASHES_KEPT)
+            .executor(Runnable::run).build();
+
+    /**
+     * {@code places} limits how many requests run at the same time; an object has at most {@code most} bytes. An upload
+     * expires when it has received nothing for {@code lifetime}.
+     */
+    public Uploads(Database database, ReplicatedChunks chunks, NodeId self, UploadAppend.Reading reading, InstantSource clock,
+            TransferLimit places, long most, Duration lifetime) {
+        this.table = new UploadTable(database);
+        this.chunks = chunks;
+        this.self = self;
+        this.reading = reading;
+        this.clock = clock;
+        this.places = places;
+        this.most = most;
+        this.lifetime = lifetime;
+    }
+
+    /**
+     * Begins an upload. Returns the secret by which the client continues it, in lower-case hexadecimal digits; the node
+     * does not store the secret. Throws TOO_LARGE, MALFORMED.
+     *
+     * @param length size of the object in bytes; empty if the client sends it later
+     */
+    public String create(OptionalLong length, Label label, String metadata, WriteConcern wish, Uploader uploader) {
+        requireSize(length.orElse(0));
+        if (metadata.length() > MOST_METADATA) {
+            throw MALFORMED.because("the metadata has more than " + MOST_METADATA + " characters");
+        }
+        UploadMetadata.lifetime(metadata);  // refuses a wrong value now, not after the last byte
+        byte[] random = new byte[ID_BYTES];
+        RANDOM.nextBytes(random);
+        String secret = HexFormat.of().formatHex(random);
+        Instant now = clock.instant();
+        Upload upload = new Upload(0, length, metadata, expiry(now), Optional.empty());
+        Label stored = contentKey(secret, upload).map(ContentKey::label).orElse(label);
+        table.create(key(secret), new UploadTable.Row(upload, stored,
+                wish, ObjectChunker.State.EMPTY, now, Optional.of(PinId.create(self)), uploader));
+        return secret;
+    }
+
+    /** Returns the key of a private upload. It is derived from the upload's secret, so the node does not store it. */
+    public static Optional<ContentKey> contentKey(String secret, Upload upload) {
+        return !UploadMetadata.isPrivate(upload.metadata()) ? Optional.empty() : Optional.of(
+                new ContentKey(Digest.of(("content key:" + secret).getBytes(StandardCharsets.UTF_8)).bytes()));
+    }
+
+    /** Throws UPLOAD_NOT_FOUND. */
+    public Upload find(String secret) {
+        return table.find(key(secret), clock.instant());
+    }
+
+    /**
+     * Appends the bytes that the client sends, and returns the state of the upload. If the connection breaks, the bytes
+     * so far are kept, unless the request has a checksum. Throws UPLOAD_NOT_FOUND, also if stored chunks of the upload
+     * were deleted meanwhile, UPLOAD_LOCKED, OFFSET_MISMATCH, CHECKSUM_MISMATCH, TOO_LARGE, and what a store throws.
+     *
+     * @param offset   number of bytes that the upload must have before
+     * @param length   size of the object in bytes, if no earlier request had it
+     * @param declared number of bytes in this request; -1 if unknown
+     */
+    public Upload append(String secret, long offset, OptionalLong length, InputStream in, long declared, Optional<Checksum> checksum,
+            Runnable admission) throws IOException {
+        requireSize(length.orElse(0));
+        Digest id = key(secret);
+        TransferLimit.Place place = places.take();
+        try (place) {
+            Instant now = clock.instant();
+            UploadTable.Claim claim = table.claim(id, offset, now, now.plus(UploadAppend.HOLD));
+            try {
+                Upload before = claim.row().upload();
+                OptionalLong whole = agreed(before.length(), length);
+                requireRoom(offset, whole, declared);
+                if (before.root().isPresent()) {
+                    return before;
+                }
+                ChunkUploader pipe = new ChunkUploader(chunks, claim.row().wish(), admission, claim.row().pin().orElseThrow());
+                return new UploadAppend(table, claim, whole, most, pipe, hashes, reading, clock, this::expiry)
+                        .run(in, checksum, contentKey(secret, before));
+            } catch (ProblemException failure) {
+                if (!GONE.contains(failure.problem())) {
+                    throw failure;
+                }
+                table.delete(claim, clock.instant());
+                hashes.invalidate(id);
+                throw UPLOAD_NOT_FOUND.because("stored bytes were deleted meanwhile; begin a new upload", failure);
+            } finally {
+                table.release(claim);
+            }
+        }
+    }
+
+    /** Deletes the upload. If it is complete, its object stays. Throws UPLOAD_NOT_FOUND. */
+    public void terminate(String secret) {
+        table.delete(key(secret), clock.instant());
+        hashes.invalidate(key(secret));
+    }
+
+    /** The largest size of an object in bytes. */
+    public long most() {
+        return most;
+    }
+
+    /** Deletes at most {@code limit} uploads that have expired; returns how many. */
+    public int deleteExpired(Instant now, int limit) {
+        return table.deleteExpired(now, limit);
+    }
+
+    private Instant expiry(Instant now) {
+        return now.plus(lifetime);
+    }
+
+    private void requireSize(long bytes) {
+        if (bytes > most) {
+            throw TOO_LARGE.because("an object has at most " + most + " bytes here");
+        }
+    }
+
+    private static void requireRoom(long offset, OptionalLong length, long declared) {
+        if (length.isPresent() && (offset > length.getAsLong() || declared > length.getAsLong() - offset)) {
+            throw TOO_LARGE.because("the object has " + length.getAsLong() + " bytes, and " + offset + " are stored");
+        }
+    }
+
+    private static OptionalLong agreed(OptionalLong known, OptionalLong told) {
+        if (known.isPresent() && told.isPresent() && known.getAsLong() != told.getAsLong()) {
+            throw MALFORMED.because("an earlier request said that the object has " + known.getAsLong() + " bytes");
+        }
+        return known.isPresent() ? known : told;
+    }
+
+    private static Digest key(String secret) {
+        if (secret.length() != 2 * ID_BYTES) {
+            throw UPLOAD_NOT_FOUND.because("there is no such upload, or it has expired");
+        }
+        return Digest.of(secret.getBytes(StandardCharsets.UTF_8));
+    }
+}

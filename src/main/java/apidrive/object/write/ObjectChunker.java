@@ -1,0 +1,120 @@
+package apidrive.object.write;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+import apidrive.manifest.Label;
+import apidrive.manifest.ObjectDigests;
+import apidrive.manifest.StoredObject;
+import apidrive.manifest.TreeBuilder;
+import apidrive.manifest.TreeNode;
+import apidrive.manifest.TreeShape;
+import apidrive.object.ObjectHasher;
+import apidrive.wire.Chunk;
+
+/** Builds the tree of an object from its bytes and stores the chunks. Only a few of them are in memory at a time. */
+public final class ObjectChunker {
+    /**
+     * The state of an unfinished object whose full leaves are durable.
+     *
+     * @param tree state of the {@link TreeBuilder}
+     * @param tail bytes after the last full leaf
+     */
+    public record State(byte[] tree, byte[] tail) {
+        public static final State EMPTY = new State(new byte[Long.BYTES], new byte[0]);
+    }
+
+    private final ChunkUploader pipe;
+    private final TreeBuilder tree;
+    private final ObjectHasher hash;
+    private byte[] leaf = new byte[Chunk.MAX_BYTES];
+    private int filled;
+
+    /** Continues from {@code state}. {@code hash} contains all full leaves so far, and gets all that follow. */
+    public ObjectChunker(ChunkUploader pipe, ObjectHasher hash, State state) {
+        this.pipe = pipe;
+        this.tree = new TreeBuilder(TreeShape.STANDARD, node -> pipe.put(Chunk.of(node)), state.tree());
+        this.hash = hash;
+        System.arraycopy(state.tail(), 0, leaf, 0, state.tail().length);
+        this.filled = state.tail().length;
+    }
+
+    /** Returns the number of bytes so far. */
+    public long bytes() {
+        return tree.bytes() + filled;
+    }
+
+    /**
+     * Reads at most {@code most} bytes, and returns how many there were. After an IOException, the bytes before it
+     * count.
+     */
+    public long take(InputStream in, long most) throws IOException {
+        long taken = 0;
+        while (taken < most) {
+            int read = in.read(leaf, filled, (int) Math.min(leaf.length - filled, most - taken));
+            if (read < 0) {
+                break;
+            }
+            taken += read;
+            filled += read;
+            if (filled == leaf.length) {
+                add(leaf);
+                leaf = new byte[Chunk.MAX_BYTES];
+                filled = 0;
+            }
+        }
+        return taken;
+    }
+
+    /** Waits until all chunks are durable, and returns the state. */
+    public State state() {
+        pipe.drain();
+        return new State(tree.state(), Arrays.copyOf(leaf, filled));
+    }
+
+    /**
+     * Stores the remaining chunks, the root last, and returns when all are durable. {@code check} gets the digests
+     * before the root is stored, and throws if the object is refused.
+     */
+    public StoredObject finish(Label label, Consumer<ObjectDigests> check) {
+        if (tree.bytes() == 0 && filled > 0) {
+            byte[] all = Arrays.copyOf(leaf, filled);
+            if (!TreeNode.isNode(all)) {
+                hash.update(all);
+                return finish(all, all.length, label, check);
+            }
+        }
+        if (filled > 0) {
+            add(Arrays.copyOf(leaf, filled));
+            filled = 0;
+        }
+        if (tree.bytes() > Chunk.MAX_BYTES) {
+            pipe.drain();
+        }
+        return finish(null, tree.bytes(), label, check);
+    }
+
+    /**
+     * {@code only} are the bytes of an object that is smaller than a full chunk, which is its own root; null for
+     * others.
+     */
+    private StoredObject finish(byte[] only, long size, Label label, Consumer<ObjectDigests> check) {
+        ObjectDigests digests = hash.digests();
+        check.accept(digests);
+        Chunk root = Chunk.of(only == null ? tree.root(digests) : only);
+        StoredObject object = new StoredObject(root.digest(), size, digests, label);
+        pipe.put(root, Optional.of(object));
+        pipe.drain();
+        return object;
+    }
+
+    private void add(byte[] bytes) {
+        Chunk chunk = Chunk.of(bytes);
+        pipe.put(chunk);
+        tree.leaf(chunk.digest(), bytes.length);
+        hash.update(bytes);
+    }
+}

@@ -1,0 +1,76 @@
+package apidrive.object.write;
+
+import static apidrive.problem.Problem.CHUNK_AWAY;
+import static apidrive.problem.Problem.OBJECT_NOT_FOUND;
+import static apidrive.problem.Problem.TOO_LARGE;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.Set;
+import java.util.UUID;
+
+import apidrive.manifest.Label;
+import apidrive.manifest.StoredObject;
+import apidrive.manifest.TreeWalk;
+import apidrive.object.read.OpenObject;
+import apidrive.replication.ReplicatedChunks;
+import apidrive.wire.ChunkId;
+
+/**
+ * Gives a new pin to an object that is stored already, so that it stays when its other pins are released. Thread-safe.
+ */
+public final class ObjectPinner {
+    private static final int PAGE = 1_000;  // chunks pinned at once
+    private static final Duration RETRY = Duration.ofSeconds(2);
+
+    private final ReplicatedChunks chunks;
+    private final long most;
+
+    /** For objects of at most {@code most} bytes. */
+    public ObjectPinner(ReplicatedChunks chunks, long most) {
+        this.chunks = chunks;
+        this.most = most;
+    }
+
+    /**
+     * Pins all chunks of the object, and has {@code keeper} record it. Throws OBJECT_NOT_FOUND if a chunk is missing,
+     * CHUNK_AWAY if that is not certain, TOO_LARGE, and what {@code keeper} throws.
+     */
+    public <T> T claim(OpenObject object, Label label, ObjectCommitter<T> keeper) {
+        if (object.object().size() > most) {
+            throw TOO_LARGE.because("an object has at most " + most + " bytes here");
+        }
+        UUID pin = keeper.newPin();
+        boolean isRecording = false;
+        try {
+            Set<ChunkId> page = new HashSet<>(Set.of(object.object().id()));
+            Iterator<TreeWalk.Leaf> leaves = object.leaves(0, node -> page.add(ChunkId.of(node)));
+            while (leaves.hasNext()) {
+                page.add(ChunkId.of(leaves.next().digest()));
+                if (page.size() >= PAGE) {
+                    pin(page, pin);
+                    page.clear();
+                }
+            }
+            pin(page, pin);
+            isRecording = true;
+            StoredObject found = object.object();
+            return keeper.keep(new StoredObject(found.root(), found.size(), found.digests(), label), pin);
+        } catch (RuntimeException | Error e) {
+            keeper.releaseAfter(e, pin, isRecording);
+            throw e;
+        }
+    }
+
+    private void pin(Collection<ChunkId> page, UUID pin) {
+        Set<ChunkId> missing = chunks.pin(page, pin);
+        if (!missing.isEmpty()) {
+            ChunkId one = missing.iterator().next();
+            throw chunks.info(one).isPresent()
+                    ? CHUNK_AWAY.because("chunk " + one + " of the object could not be pinned", RETRY)
+                    : OBJECT_NOT_FOUND.because("chunk " + one + " of the object is missing on all servers");
+        }
+    }
+}

@@ -1,0 +1,187 @@
+package apidrive.object.write;
+
+import static apidrive.problem.Problem.DIGEST_MISMATCH;
+import static apidrive.problem.Problem.OBJECT_NOT_FOUND;
+import static apidrive.problem.Problem.PRECONDITION_FAILED;
+import static apidrive.problem.Problem.TOO_LARGE;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+import apidrive.manifest.Label;
+import apidrive.manifest.ObjectDigests;
+import apidrive.manifest.StoredObject;
+import apidrive.manifest.TreeShape;
+import apidrive.object.BlockCompression;
+import apidrive.object.BlockStream;
+import apidrive.object.ContentEncoding;
+import apidrive.object.ContentKey;
+import apidrive.object.ObjectHasher;
+import apidrive.object.TransferLimit;
+import apidrive.object.read.ObjectLookup;
+import apidrive.object.read.OpenObject;
+import apidrive.replication.ReplicatedChunks;
+import apidrive.replication.write.WriteConcern;
+import apidrive.wire.Chunk;
+import apidrive.wire.Digest;
+
+/** Stores objects of any size from streams. Thread-safe. */
+public final class ObjectWriter {
+    /**
+     * Less than {@link apidrive.chunk.Releases#UNKNOWN_KEPT}, after which nodes release the pin of an unfinished
+     * upload.
+     */
+    private static final Duration LIMIT = Duration.ofDays(20);
+
+    private final ReplicatedChunks chunks;
+    private final ObjectLookup known;
+    private final TransferLimit places;
+    private final long most;
+
+    /** {@code places} limits how many uploads run at the same time; an object has at most {@code most} bytes. */
+    public ObjectWriter(ReplicatedChunks chunks, ObjectLookup known, TransferLimit places, long most) {
+        this.chunks = chunks;
+        this.known = known;
+        this.places = places;
+        this.most = most;
+    }
+
+    /**
+     * Stores all bytes of {@code in}, and returns when {@code keeper} has recorded the object durably. After a refusal
+     * the chunks are deleted. Throws TOO_LARGE, DIGEST_MISMATCH, PRECONDITION_FAILED, what storing a chunk throws, and
+     * what {@code keeper} and {@code admission} throw.
+     *
+     * @param admission runs before each chunk
+     */
+    public <T> T write(InputStream in, StorePreconditions condition, Label label, WriteConcern wish, Runnable admission,
+            ObjectCommitter<T> keeper)
+            throws IOException {
+        return write(in, wish, admission, keeper,
+                intake -> intake.finish(label, digests -> require(digests, condition)));
+    }
+
+    /**
+     * Encrypts all bytes of {@code in}, and stores them like {@link #write}. Only {@code keeper} gets the label and the
+     * hashes of the plain bytes.
+     */
+    public <T> T writeEncrypted(InputStream in, ContentEncoding encoding, StorePreconditions condition, Label label, WriteConcern wish,
+            Runnable admission, ObjectCommitter<T> keeper) throws IOException {
+        ObjectHasher plain = new ObjectHasher();
+        InputStream hashed = BlockStream.map(in, data -> {
+            plain.update(data);
+            requireAllowed(plain.bytes(), StorePreconditions.NONE);
+            return data;
+        });
+        InputStream bytes = encoding.isCompressed() ? BlockCompression.compress(hashed) : hashed;
+        return write(encoding.key().encrypt(bytes, 0), wish, admission, keeper, intake -> {
+            ObjectDigests digests = plain.digests();
+            StoredObject stored = intake.finish(Label.NONE, encrypted -> require(digests, condition));
+            return new StoredObject(stored.root(), plain.bytes(), digests, label);
+        });
+    }
+
+    /**
+     * Returns the plain bytes of an object that a client wants to make a file of. The object of a private upload is
+     * read once, within the limits of uploads. Throws MALFORMED for a wrong or missing key, DIGEST_MISMATCH, and
+     * OBJECT_NOT_FOUND. {@code observer} gets the bytes that are read.
+     */
+    public OpenObject plain(OpenObject stored, Optional<ContentKey> key, StorePreconditions condition,
+            Consumer<byte[]> observer) {
+        if (known.find(stored.object().id()).isEmpty()) {  // a root that a client made can claim any hashes
+            throw OBJECT_NOT_FOUND.because("these chunks were not stored as an object or a file");
+        }
+        ContentKey.requireMatch(key, stored.object());
+        TransferLimit.Place place = places.take();
+        try (place) {
+            OpenObject plain = key.map(one -> stored.decryptAndHash(one, observer)).orElse(stored);
+            require(plain.object().digests(), condition);
+            return plain;
+        }
+    }
+
+    private <T> T write(InputStream in, WriteConcern wish, Runnable admission, ObjectCommitter<T> keeper,
+            Function<ObjectChunker, StoredObject> finish) throws IOException {
+        TransferLimit.Place place = places.take();
+        try (place) {
+            UUID pin = keeper.newPin();
+            return write(in, new ChunkUploader(chunks, wish, admission, pin), pin, keeper, finish);
+        }
+    }
+
+    private <T> T write(InputStream in, ChunkUploader pipe, UUID pin, ObjectCommitter<T> keeper,
+            Function<ObjectChunker, StoredObject> finish) throws IOException {
+        long begun = System.nanoTime();
+        boolean isRecording = false;
+        try {
+            ObjectChunker intake = new ObjectChunker(pipe, new ObjectHasher(), ObjectChunker.State.EMPTY);
+            intake.take(in, most);
+            if (intake.bytes() == most && in.read() >= 0) {
+                throw tooLarge();
+            }
+            StoredObject object = finish.apply(intake);
+            if (System.nanoTime() - begun > LIMIT.toNanos()) {
+                throw TOO_LARGE.because("an upload takes at most " + LIMIT.toDays() + " days in one request");
+            }
+            isRecording = true;
+            return keeper.keep(object, pin);
+        } catch (IOException | RuntimeException | Error e) {
+            pipe.abandon();  // otherwise the pin would be released before all chunks have it
+            keeper.releaseAfter(e, pin, isRecording);
+            throw e;
+        }
+    }
+
+    /**
+     * Throws TOO_LARGE or PRECONDITION_FAILED if the object is certain to be refused, before the client sends the
+     * bytes.
+     *
+     * @param declared size in bytes; -1 if unknown
+     */
+    public void requireAllowed(long declared, StorePreconditions condition) {
+        if (declared > most) {
+            throw tooLarge();
+        }
+        condition.not().forEach(this::requireNew);
+        if (condition.onlyNew()) {
+            condition.expected().ifPresent(this::requireNew);
+        }
+    }
+
+    /** Returns how many chunks an object of this size has. */
+    public static long chunks(long bytes) {
+        return bytes > 0 && bytes < Chunk.MAX_BYTES ? 1 : TreeShape.STANDARD.chunks(bytes);
+    }
+
+    private void require(ObjectDigests digests, StorePreconditions condition) {
+        Digest sha256 = Digest.parse(digests.sha256()).orElseThrow();
+        if (condition.expected().isPresent() && !condition.expected().get().equals(sha256)) {
+            throw DIGEST_MISMATCH.because("these bytes have the SHA-256 " + sha256 + ", not " + condition.expected().get());
+        }
+        condition.sha1().filter(expected -> !expected.equals(digests.sha1())).ifPresent(expected -> {
+            throw DIGEST_MISMATCH.because("these bytes have the SHA-1 " + digests.sha1() + ", not " + expected);
+        });
+        condition.sha512().filter(expected -> !expected.equals(digests.sha512())).ifPresent(expected -> {
+            throw DIGEST_MISMATCH.because("these bytes have the SHA-512 " + digests.sha512() + ", not " + expected);
+        });
+        if (condition.onlyNew() || condition.not().contains(sha256)) {
+            requireNew(sha256);
+        }
+    }
+
+    private void requireNew(Digest sha256) {
+        known.findForSure(sha256.toString()).map(StoredObject::id).filter(object -> chunks.info(object).isPresent())
+                .ifPresent(kept -> {
+            throw PRECONDITION_FAILED.because("the network has these bytes already, as object " + kept)
+                    .with("ETag", '"' + sha256.toString() + '"');
+        });
+    }
+
+    private RuntimeException tooLarge() {
+        return TOO_LARGE.because("an object has at most " + most + " bytes here");
+    }
+}

@@ -1,0 +1,57 @@
+package apidrive.peer.transport;
+
+import static apidrive.problem.Problem.BUSY;
+
+import java.time.Duration;
+import java.time.InstantSource;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+
+/**
+ * Prevents answering a call twice: remembers those of the last minute and refuses older ones. Threads may
+ * share it.
+ */
+final class ReplayGuard {
+    private static final long TOLERANCE = Duration.ofSeconds(30).toMillis();
+    private static final int MOST_CALLS = 500_000;  // a minute: 50 MB
+
+    private final long startedMillis;
+    private final long earliest;
+    private final long startedNanos = System.nanoTime();
+    private final Cache<Long, Boolean> calls = Caffeine.newBuilder().expireAfterWrite(Duration.ofMillis(2 * TOLERANCE))
+            .executor(Runnable::run).build();
+
+    /** Reads {@code clock} once: if its time went back later, forgotten calls would be new again. */
+    ReplayGuard(InstantSource clock) {
+        this.startedMillis = clock.millis();
+        this.earliest = startedMillis + TOLERANCE;  // calls with earlier times may have been answered before this start
+    }
+
+    /** Milliseconds of this node's clock. */
+    long time() {
+        return startedMillis + Duration.ofNanos(System.nanoTime() - startedNanos).toMillis();
+    }
+
+    /** A time that {@link #isNew} accepts: now, or 30 s after the start if that is later. */
+    long taken() {
+        return Math.max(time(), earliest);
+    }
+
+    /**
+     * Remembers a call; false when it was answered before or may have been. Throws BUSY when there is no room to remember it.
+     *
+     * @param time   when it was made, by this node's clock
+     * @param digest of all that it says
+     */
+    boolean isNew(long time, long digest) {
+        if (time < earliest || Math.abs(time - time()) > TOLERANCE) {
+            return false;
+        }
+        if (calls.estimatedSize() >= MOST_CALLS) {
+            calls.cleanUp();
+            throw BUSY.because("too many calls in a minute", Duration.ofSeconds(1));
+        }
+        return calls.asMap().putIfAbsent(digest, Boolean.TRUE) == null;
+    }
+}

@@ -1,8 +1,0 @@
-package apidrive.repair;
-
-import apidrive.wire.ChunkId;
-import apidrive.wire.NodeId;
-
-/** A copy that was noted as missing, and that the node has now. */
-public record HintAck(ChunkId id, NodeId node) {
-}

@@ -1,0 +1,90 @@
+package apidrive.replication;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+
+import apidrive.problem.ProblemException;
+import apidrive.replication.replica.ClusterView;
+import apidrive.replication.replica.LeaseInfo;
+import apidrive.replication.replica.LocalReplicaStore;
+import apidrive.replication.replica.ReplicaStore;
+import apidrive.replication.replica.ReplicaStores;
+import apidrive.wire.ChunkId;
+import apidrive.wire.NodeId;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The other nodes that should have a chunk, for requests that go to all of them. Thread-safe. */
+final class OtherReplicas {
+    private static final Logger LOG = LoggerFactory.getLogger(OtherReplicas.class);
+
+    private final ClusterView network;
+    private final ReplicaStores peers;
+    private final InstantSource clock;
+    private final int copies;
+
+    /** {@code copies} is the usual number of copies of a chunk. */
+    OtherReplicas(ClusterView network, ReplicaStores peers, InstantSource clock, int copies) {
+        this.network = network;
+        this.peers = peers;
+        this.clock = clock;
+        this.copies = copies;
+    }
+
+    /**
+     * Renews leases for {@code lifetime} from now. Returns the latest end of the lease of each chunk that one of these
+     * nodes has.
+     */
+    Map<ChunkId, Instant> renew(Collection<ChunkId> ids, Duration lifetime) {
+        Map<ChunkId, Instant> renewed = new HashMap<>();
+        ask(ids, (shelf, part) -> {
+            shelf.renew(part.stream().map(id -> new LeaseInfo(id, 1, lifetime)).toList());
+            shelf.held(part).forEach(leased -> renewed.merge(leased.id(), clock.instant().plus(leased.left()),
+                    (one, other) -> one.isAfter(other) ? one : other));
+        });
+        return renewed;
+    }
+
+    /**
+     * Adds the pin to the chunks on each of these nodes. Returns the chunks that at least one node that answers has.
+     */
+    Set<ChunkId> pin(Collection<ChunkId> ids, UUID pin) {
+        Set<ChunkId> pinned = new HashSet<>();
+        ask(ids, (shelf, part) ->
+                pinned.addAll(shelf.pin(part.stream().collect(Collectors.toMap(id -> id, id -> Set.of(pin))))));
+        return pinned;
+    }
+
+    /**
+     * Calls {@code question} for each node with its chunks, at most {@link ReplicaStore#MAX_IDS} at a time. Ignores nodes that
+     * do not answer.
+     */
+    private void ask(Collection<ChunkId> ids, BiConsumer<ReplicaStore, List<ChunkId>> question) {
+        Map<NodeId, List<ChunkId>> byHolder = new HashMap<>();
+        ids.forEach(id -> of(id).forEach(holder ->
+                byHolder.computeIfAbsent(holder, node -> new ArrayList<>()).add(id)));
+        byHolder.forEach((holder, some) -> LocalReplicaStore.parts(some, ReplicaStore.MAX_IDS).forEach(part -> {
+            try {
+                question.accept(peers.shelf(holder), part);
+            } catch (ProblemException e) {
+                LOG.debug("server {} did not answer for its chunks: {}", holder, e.detail());
+            }
+        }));
+    }
+
+    private List<NodeId> of(ChunkId id) {
+        return network.placement().holders(id, copies).stream()
+                .filter(holder -> !holder.equals(network.self()) && network.isReachable(holder)).toList();
+    }
+}

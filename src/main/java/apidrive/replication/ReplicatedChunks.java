@@ -1,0 +1,276 @@
+package apidrive.replication;
+
+import static apidrive.problem.Problem.BUSY;
+import static apidrive.problem.Problem.CHUNK_BLOCKED;
+import static apidrive.problem.Problem.CHUNK_DAMAGED;
+import static apidrive.problem.Problem.CHUNK_NOT_FOUND;
+
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+
+import apidrive.chunk.ChunkInfo;
+import apidrive.chunk.ChunkProblems;
+import apidrive.chunk.ChunkService;
+import apidrive.chunk.GetResult;
+import apidrive.chunk.LeaseClock;
+import apidrive.chunk.StoredChunk;
+import apidrive.manifest.StoredObject;
+import apidrive.problem.ProblemException;
+import apidrive.replication.read.HedgedReader;
+import apidrive.replication.replica.ClusterView;
+import apidrive.replication.replica.Futures;
+import apidrive.replication.replica.HealQueue;
+import apidrive.replication.replica.Replica;
+import apidrive.replication.replica.ReplicaStores;
+import apidrive.replication.write.ReplicatedWriter;
+import apidrive.replication.write.WriteConcern;
+import apidrive.replication.write.WriteResult;
+import apidrive.wire.Chunk;
+import apidrive.wire.ChunkId;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+
+/**
+ * The chunks of the whole network, for clients of this node. Stores them on the nodes that should have them, and
+ * fetches those that this node does not have. Thread-safe.
+ */
+public final class ReplicatedChunks {
+    private static final Duration RETRY = Duration.ofSeconds(1);
+    private static final Duration FETCHED_LATELY = Duration.ofSeconds(5);  // then it may have been deleted
+    private static final int BESIDE_DATA = 256;  // bytes of heap that a cached chunk takes besides its data
+    private static final Duration PATIENCE = Duration.ofSeconds(40);
+
+    private final ChunkService own;
+    private final ClusterView network;
+    private final ReplicatedWriter spreading;
+    private final HedgedReader fetching;
+    private final HealQueue queue;
+    private final LeaseClock clock;
+    private final WriteConcern usual;
+    private final Cache<ChunkId, StoredChunk> fetchedLately;
+    private final OtherReplicas others;
+
+    /**
+     * {@code usual} is the write concern if a client asks for none; {@code cacheBytes} limits the cache for chunks of
+     * other nodes.
+     */
+    public ReplicatedChunks(ChunkService own, ClusterView network, ReplicaStores peers, ReplicatedWriter spreading, HedgedReader fetching,
+            HealQueue queue, LeaseClock clock, WriteConcern usual, long cacheBytes) {
+        this.own = own;
+        this.network = network;
+        this.others = new OtherReplicas(network, peers, clock, usual.copies());
+        this.spreading = spreading;
+        this.fetching = fetching;
+        this.queue = queue;
+        this.clock = clock;
+        this.usual = usual;
+        this.fetchedLately = Caffeine.newBuilder().maximumWeight(cacheBytes).expireAfterWrite(FETCHED_LATELY)
+                .weigher((ChunkId id, StoredChunk stored) -> stored.chunk().size() + BESIDE_DATA).executor(Runnable::run).build();
+    }
+
+    /** Returns the write concern with these numbers; null stands for the usual number. */
+    public WriteConcern wish(Integer copies, Integer ack) {
+        return copies == null && ack == null ? usual
+                : new WriteConcern(copies == null ? usual.copies() : copies, ack == null ? usual.ack() : ack, copies != null);
+    }
+
+    /** Returns the URLs of the servers that have a stored chunk, in the order of their ranking. */
+    public List<URI> urls(WriteResult stored) {
+        return stored.holders().stream().map(network::url).flatMap(Optional::stream).toList();
+    }
+
+    /**
+     * Stores the chunk, and returns when the promised copies are durable. Throws what {@link ReplicatedWriter#store} fails
+     * with.
+     */
+    public WriteResult store(Chunk chunk, WriteConcern wish) {
+        try {
+            return submit(chunk, wish).get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException failure ? failure : new IllegalStateException(e.getCause());
+        } catch (TimeoutException e) {
+            throw BUSY.because("the chunk was not committed in time; whether it was stored is not known", RETRY, e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw BUSY.because("the node is stopping", RETRY, e);
+        }
+    }
+
+    /** Stores the chunk like {@link #store}, without waiting. Throws BUSY at once. */
+    public CompletableFuture<WriteResult> submit(Chunk chunk, WriteConcern wish) {
+        return submit(chunk, wish, Optional.empty(), Optional.empty());
+    }
+
+    /**
+     * Stores a chunk of an object, which is kept until the pin is released. Without a pin the chunk gets a lease.
+     * {@code object} is given with the root only, so that all nodes find the object by its hashes. Throws BUSY at once.
+     */
+    public CompletableFuture<WriteResult> submit(Chunk chunk, WriteConcern wish, Optional<UUID> pin, Optional<StoredObject> object) {
+        return spreading.store(chunk, wish, pin, object)
+                .thenApply(stored -> new WriteResult(forClients(stored.info()), stored.holders()));
+    }
+
+    /** Adds the pin to chunks, here and on the other nodes that have them; returns the chunks that no node has. */
+    public Set<ChunkId> pin(Collection<ChunkId> ids, UUID pin) {
+        Set<ChunkId> missing = new HashSet<>(ids);
+        missing.removeAll(own.pin(missing.stream().collect(Collectors.toMap(id -> id, id -> Set.of(pin)))));
+        missing.removeAll(others.pin(ids, pin));
+        return missing;
+    }
+
+    /**
+     * Returns a chunk after verifying its bytes, and renews its lease. Throws CHUNK_NOT_FOUND if no server has it,
+     * CHUNK_BLOCKED if an administrator blocked it, CHUNK_DAMAGED if all copies are damaged, CHUNK_AWAY if a server
+     * that may have it does not answer, and BUSY.
+     */
+    public StoredChunk retrieve(ChunkId id) {
+        return find(id).orElseThrow(() -> ChunkProblems.of(CHUNK_NOT_FOUND, id));
+    }
+
+    /** Returns a chunk like {@link #retrieve(ChunkId)}; empty if no server has it. */
+    public Optional<StoredChunk> find(ChunkId id) {
+        GetResult result = retrieve(List.of(id)).get(id);
+        return result.refusal().filter(problem -> problem == CHUNK_NOT_FOUND).isPresent() ? Optional.empty()
+                : Optional.of(result.orThrow(id));
+    }
+
+    /**
+     * Retrieves at most {@link apidrive.chunk.ChunkStore#MAX_GET} chunks like {@link #retrieve(ChunkId)}, with a result
+     * for each.
+     */
+    public Map<ChunkId, GetResult> retrieve(Collection<ChunkId> ids) {
+        Map<ChunkId, GetResult> results = own.retrieve(ids);
+        if (isAlone() || results.values().stream().allMatch(result -> result.refusal().isEmpty())) {
+            return results;
+        }
+        Map<ChunkId, GetResult> all = new HashMap<>(results);
+        Set<ChunkId> lacking = new HashSet<>();
+        results.forEach((id, result) -> {
+            if (result.refusal().isPresent() && !isBlocked(result)) {
+                lacking.add(id);
+            }
+        });
+        fetchedLately.getAllPresent(lacking).forEach((id, stored) -> {
+            all.put(id, GetResult.found(stored));
+            lacking.remove(id);
+        });
+        fetching.fetch(lacking).forEach((id, fetch) -> all.put(id, fetched(id, all.get(id), fetch)));
+        return all;
+    }
+
+    /** Retrieves chunks for a check, without renewing leases or caching anything. */
+    public Map<ChunkId, GetResult> look(Collection<ChunkId> ids) {
+        Map<ChunkId, GetResult> results = new HashMap<>(own.copies(ids));
+        ids.forEach(id -> results.putIfAbsent(id, GetResult.refused(CHUNK_NOT_FOUND)));
+        if (!isAlone()) {
+            results.replaceAll((id, here) -> here.refusal().isEmpty() || isBlocked(here) ? here : looked(id, here));
+        }
+        return results;
+    }
+
+    /**
+     * Describes a chunk without renewing its lease; empty if no server has it. Throws like {@link #retrieve(ChunkId)}.
+     */
+    public Optional<ChunkInfo> info(ChunkId id) {
+        Optional<ChunkInfo> here = Optional.empty();
+        ProblemException damaged = null;
+        try {
+            here = own.info(id);
+        } catch (ProblemException e) {
+            if (e.problem() == CHUNK_BLOCKED) {
+                throw e;
+            }
+            damaged = e;
+        }
+        if (here.isPresent() || isAlone()) {
+            if (damaged != null) {
+                throw damaged;
+            }
+            return here.map(this::forClients);
+        }
+        return Futures.join(fetching.look(id)).map(replica -> forClients(new ChunkInfo(id, replica.chunk().digest(),
+                replica.chunk().size(), leasedUntil(replica))));
+    }
+
+    /**
+     * Describes this node's copy of a chunk, so that clients can count copies. Does not renew the lease. Throws
+     * CHUNK_DAMAGED.
+     */
+    public Optional<ChunkInfo> infoHere(ChunkId id) {
+        return own.info(id).map(this::forClients);
+    }
+
+    /** Renews leases here and on the other nodes. Returns the end of each; chunks that no node has are left out. */
+    public Map<ChunkId, Instant> renew(List<ChunkId> ids) {
+        Map<ChunkId, Instant> renewed = new HashMap<>(own.renew(ids));
+        others.renew(ids, own.lifetime()).forEach((id, until) -> renewed.merge(id, until,
+                (one, other) -> one.isAfter(other) ? one : other));
+        renewed.replaceAll((id, until) -> clock.real(until));
+        return renewed;
+    }
+
+    /** Whether the network has no other node, not even one that does not answer. */
+    private boolean isAlone() {
+        return network.size() == 1 && network.reachable().isEmpty();
+    }
+
+    /** Converts the end of the lease from running time to real time. */
+    private ChunkInfo forClients(ChunkInfo info) {
+        return new ChunkInfo(info.id(), info.digest(), info.size(), info.leasedUntil().map(clock::real));
+    }
+
+    private StoredChunk stored(Replica replica) {
+        return new StoredChunk(replica.chunk(), replica.copies(), clock.instant().plus(replica.left()), replica.left().isZero());
+    }
+
+    private Optional<Instant> leasedUntil(Replica replica) {
+        return replica.left().isZero() ? Optional.empty() : Optional.of(clock.instant().plus(replica.left()));
+    }
+
+    private static boolean isBlocked(GetResult result) {
+        return result.refusal().filter(problem -> problem == CHUNK_BLOCKED).isPresent();
+    }
+
+    private GetResult looked(ChunkId id, GetResult here) {
+        try {
+            return Futures.join(fetching.look(id)).map(found -> GetResult.found(stored(found))).orElse(here);
+        } catch (ProblemException e) {
+            return GetResult.refused(e);
+        }
+    }
+
+    private GetResult fetched(ChunkId id, GetResult here, CompletableFuture<Optional<Replica>> fetch) {
+        Optional<Replica> found;
+        try {
+            found = Futures.join(fetch);
+        } catch (ProblemException e) {
+            return GetResult.refused(e);
+        }
+        boolean isDamagedHere = here.refusal().filter(problem -> problem == CHUNK_DAMAGED).isPresent();
+        if (isDamagedHere) {
+            queue.add(List.of(new HealQueue.Need(id, network.self(), Set.of())), clock.instant());
+        }
+        if (found.isEmpty()) {
+            return here;
+        }
+        StoredChunk stored = stored(found.get());
+        if (!isDamagedHere) {
+            fetchedLately.put(id, stored);
+        }
+        return GetResult.found(stored);
+    }
+}

@@ -1,0 +1,95 @@
+package apidrive.replication.read;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+import apidrive.problem.ProblemException;
+import apidrive.replication.replica.ClusterView;
+import apidrive.replication.replica.Futures;
+import apidrive.replication.replica.LeaseInfo;
+import apidrive.replication.replica.ReplicaStore;
+import apidrive.replication.replica.ReplicaStores;
+import apidrive.wire.ChunkId;
+import apidrive.wire.NodeId;
+
+/**
+ * Finds out which nodes have a chunk. It asks all nodes that may have to keep one. A node confirms only undamaged
+ * copies that it will not delete. Thread-safe.
+ */
+public final class ReplicaLocator {
+    /**
+     * The answers of the nodes.
+     *
+     * @param keepers for each chunk, the nodes that have it; may be empty
+     * @param lacking for each chunk that a node has, the nodes that should have it too, and answered that they do not
+     * @param silent  servers that did not answer, although they may have some of the chunks
+     */
+    public record Answer(Map<ChunkId, Set<NodeId>> keepers, Map<ChunkId, Set<NodeId>> lacking, Set<NodeId> silent) {
+    }
+
+    private static final int MOST_COPIES = 8;  // the most that a client can ask for
+
+    private final ClusterView network;
+    private final ReplicaStores peers;
+    private final ReplicaStore own;
+    private final Executor executor;
+
+    /** {@code own} is the shelf of this node; {@code executor} runs calls to the others. */
+    public ReplicaLocator(ClusterView network, ReplicaStores peers, ReplicaStore own, Executor executor) {
+        this.network = network;
+        this.peers = peers;
+        this.own = own;
+        this.executor = executor;
+    }
+
+    /** Returns which nodes have each of at most {@link ReplicaStore#MAX_IDS} chunks. */
+    public Answer of(Collection<ChunkId> ids) {
+        Map<NodeId, List<ChunkId>> questions = new HashMap<>();
+        Map<ChunkId, Set<NodeId>> keepers = new HashMap<>();
+        Set<NodeId> silent = new HashSet<>();
+        for (ChunkId id : new HashSet<>(ids)) {
+            keepers.put(id, new HashSet<>());
+            for (NodeId node : network.placement().ranking(network.placement().part(id)).stream().limit(MOST_COPIES).toList()) {
+                questions.computeIfAbsent(node, one -> new ArrayList<>()).add(id);
+            }
+        }
+        Map<ChunkId, Integer> wanted = new HashMap<>();
+        Map<NodeId, CompletableFuture<List<LeaseInfo>>> calls = new HashMap<>();
+        questions.forEach((node, asked) -> {
+            if (node.equals(network.self()) || network.isReachable(node)) {
+                calls.put(node, CompletableFuture.supplyAsync(() -> shelf(node).held(asked), executor));
+            } else {
+                silent.add(node);
+            }
+        });
+        calls.forEach((node, call) -> {
+            try {
+                Futures.join(call).forEach(kept -> {
+                    keepers.getOrDefault(kept.id(), new HashSet<>()).add(node);
+                    wanted.merge(kept.id(), kept.copies(), Math::max);
+                });
+            } catch (ProblemException e) {
+                silent.add(node);
+            }
+        });
+        Map<ChunkId, Set<NodeId>> lacking = new HashMap<>();
+        keepers.forEach((id, nodes) -> {
+            Set<NodeId> others = new HashSet<>(network.placement().holders(id, wanted.getOrDefault(id, 0)));
+            others.removeAll(nodes);
+            others.removeAll(silent);
+            lacking.put(id, others);
+        });
+        return new Answer(keepers, lacking, silent);
+    }
+
+    private ReplicaStore shelf(NodeId node) {
+        return node.equals(network.self()) ? own : peers.shelf(node);
+    }
+}

@@ -1,0 +1,138 @@
+package apidrive.replication.release;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+import apidrive.chunk.PinOwners;
+import apidrive.job.Job;
+import apidrive.problem.ProblemException;
+import apidrive.replication.repair.PinSender;
+import apidrive.replication.replica.ClusterView;
+import apidrive.replication.replica.ReplicaStore;
+import apidrive.replication.replica.ReplicaStores;
+import apidrive.wire.NodeId;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Asks the owner of each pin here whether it has released the pin, because this node may have missed the message. It
+ * asks once a month, after a start, when an owner answers again, and when another node says that an object is deleted.
+ * While an owner does not answer, its pins stay. Only in an open network, where anybody can store chunks and leave,
+ * this node releases them after 60 days. Times are running times of this node.
+ */
+public final class PinCollectorJob implements Job {
+    public static final Duration INTERVAL = Duration.ofDays(30);
+    static final Duration SILENT_KEPT = Duration.ofDays(60);
+    private static final Logger LOG = LoggerFactory.getLogger(PinCollectorJob.class);
+    private static final Duration PAUSE = Duration.ofSeconds(1);  // between pages of some thousand pins
+    static final Duration IDLE = Duration.ofSeconds(10);
+    private static final int TRIES = 3;  // for a page; then the next round begins again with the first one
+
+    private final ClusterView network;
+    private final ReplicaStores peers;
+    private final PinOwners pins;
+    private final PinReleaseJob releasing;
+    private final BooleanSupplier hasMissedRelease;
+    /** When each owner was last asked about all of its pins, by the first 8 bytes of its id. */
+    private final Map<Long, Instant> askedAt = new HashMap<>();
+    private UUID after = PinSender.FIRST;
+    private int failures;  // in a row, of the page after {@code after}
+
+    /** {@code hasMissedRelease} is called once a round: {@link apidrive.replication.repair.HealJob#takeMissedRelease}. */
+    public PinCollectorJob(ClusterView network, ReplicaStores peers, PinOwners pins, PinReleaseJob releasing,
+            BooleanSupplier hasMissedRelease) {
+        this.network = network;
+        this.peers = peers;
+        this.pins = pins;
+        this.releasing = releasing;
+        this.hasMissedRelease = hasMissedRelease;
+    }
+
+    @Override
+    public String name() {
+        return "pins";
+    }
+
+    @Override
+    public String duty() {
+        return "Asks other servers whether chunks here are still needed for their files and objects";
+    }
+
+    /** Asks one owner about at most {@link ReplicaStore#MAX_IDS} pins. */
+    @Override
+    public Duration step(Instant now) {
+        List<UUID> next = pins.after(after, 1);
+        if (next.isEmpty()) {
+            pins.answered(network.reachable().stream().map(NodeId::uuid).toList());
+            after = PinSender.FIRST;
+            if (hasMissedRelease.getAsBoolean()) {
+                askedAt.clear();
+            }
+            return IDLE;
+        }
+        UUID first = next.get(0);
+        long owner = first.getMostSignificantBits();
+        Optional<NodeId> node = node(owner);
+        if (node.isEmpty()) {
+            askedAt.remove(owner);
+        }
+        if (!isDue(owner, now) || node.isEmpty() && !isSilentForLong(first, now)) {
+            after = PinId.last(first);
+            return Duration.ZERO;
+        }
+        after = collect(first, node, now);
+        return PAUSE;
+    }
+
+    /**
+     * Releases the owner's next pins that it has released, or all of them if the owner is gone. Returns the pin after
+     * which the next step continues.
+     */
+    private UUID collect(UUID first, Optional<NodeId> node, Instant now) {
+        long owner = first.getMostSignificantBits();
+        List<UUID> page = pins.after(after, ReplicaStore.MAX_IDS + 1).stream()
+                .filter(pin -> pin.getMostSignificantBits() == owner).toList();
+        List<UUID> some = page.subList(0, Math.min(page.size(), ReplicaStore.MAX_IDS));
+        try {
+            releasing.obey(node.isPresent() ? released(node.get(), some) : some);
+        } catch (ProblemException e) {
+            LOG.debug("server {} did not say which of its pins are released: {}", node, e.problem().title());
+            failures = (failures + 1) % TRIES;
+            return failures == 0 ? PinId.last(first) : after;
+        }
+        failures = 0;
+        if (page.size() > some.size()) {
+            return some.get(some.size() - 1);
+        }
+        askedAt.put(owner, now);
+        return PinId.last(first);
+    }
+
+    private Collection<UUID> released(NodeId owner, List<UUID> some) {
+        return owner.equals(network.self()) ? releasing.released(some)
+                : peers.shelf(owner).released(some).stream().filter(Set.copyOf(some)::contains).toList();
+    }
+
+    private boolean isDue(long owner, Instant now) {
+        Instant before = askedAt.get(owner);
+        return before == null || !now.isBefore(before.plus(INTERVAL));
+    }
+
+    private Optional<NodeId> node(long owner) {
+        return Stream.concat(Stream.of(network.self()), network.reachable().stream())
+                .filter(node -> node.high() == owner).findFirst();
+    }
+
+    private boolean isSilentForLong(UUID pin, Instant now) {
+        return !now.isBefore(pins.silentSince(pin, now).plus(SILENT_KEPT)) && !network.isClosed();
+    }
+}

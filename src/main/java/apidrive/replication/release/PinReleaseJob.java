@@ -1,0 +1,165 @@
+package apidrive.replication.release;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+import apidrive.chunk.Releases;
+import apidrive.job.Job;
+import apidrive.replication.replica.ClusterView;
+import apidrive.replication.replica.ReplicaStore;
+import apidrive.replication.replica.ReplicaStores;
+import apidrive.wire.ChunkId;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Releases pins of this node, and deletes the chunks of all released pins. It sends each release to all nodes that
+ * answer; the others ask for it later ({@link PinCollectorJob}). Each node finds the chunks of a pin in its own rows. One
+ * step is one batch.
+ */
+public final class PinReleaseJob implements Job {
+    private static final Logger LOG = LoggerFactory.getLogger(PinReleaseJob.class);
+    private static final Duration IDLE = Duration.ofMillis(500);  // the longest time until a deletion begins
+    private static final Duration PAUSE = Duration.ofMillis(5);  // between batches of small rows, for clients
+    private static final Duration SENDING = Duration.ofSeconds(2);
+    private static final Duration SENDING_AGAIN = Duration.ofSeconds(10);
+    private static final int TRIES = 30;  // after these, a node that fails no longer delays the next releases
+    /**
+     * Until this node knows whether another one has taken its place, with a restored directory that needs deleted
+     * files.
+     */
+    private static final Duration STARTING = Duration.ofMinutes(1);
+    private static final Duration FORGETTING = Duration.ofHours(1);
+    private static final int FORGOTTEN = 1_000;  // rows a transaction
+    private static final Duration SLOTS_CHECKED = Duration.ofSeconds(10);
+    private static final int BATCH = 1_000;  // chunks a transaction
+    private static final int AT_ONCE = 64;  // pins a step, with one batch each
+
+    private final ClusterView network;
+    private final ReplicaStores peers;
+    private final Releases releases;
+    private final Consumer<Collection<ChunkId>> deleted;
+    private final BooleanSupplier isFull;
+    private final InstantSource clock;
+    private final InstantSource runningTime;
+    private final Executor executor;
+    private Instant startingUntil;  // null before the first step
+    private Instant forgotAt = Instant.MIN;
+    private Instant slotsCheckedAt = Instant.MIN;
+    private Instant sendAgainAt = Instant.MIN;
+    private int failures;  // in a row, of sending the same releases
+
+    /**
+     * {@code deleted} gets the ids of deleted chunks. If {@code isFull} is true, few slots are free, and pins are
+     * released before their restore window ends. {@code executor} runs calls to peers.
+     */
+    public PinReleaseJob(Releases releases, ClusterView network, ReplicaStores peers, Consumer<Collection<ChunkId>> deleted,
+            BooleanSupplier isFull, InstantSource clock, InstantSource runningTime, Executor executor) {
+        this.network = network;
+        this.peers = peers;
+        this.releases = releases;
+        this.deleted = deleted;
+        this.isFull = isFull;
+        this.clock = clock;
+        this.runningTime = runningTime;
+        this.executor = executor;
+    }
+
+    /** Deletes the chunks of pins that other nodes have released: {@link ReplicaStore#release}. */
+    public void obey(Collection<UUID> pins) {
+        releases.add(pins, clock.instant());
+    }
+
+    /** Returns those of these pins that this node has released: {@link ReplicaStore#released}. */
+    public Set<UUID> released(Collection<UUID> pins) {
+        return releases.released(pins.stream().filter(pin -> PinId.isOf(pin, network.self())).toList(), clock.instant(),
+                runningTime.instant());
+    }
+
+    @Override
+    public String name() {
+        return "releases";
+    }
+
+    @Override
+    public String duty() {
+        return "Deletes the chunks of deleted files and objects that nothing else needs, and tells the other servers";
+    }
+
+    @Override
+    public Duration step(Instant now) {
+        if (network.isReplaced()) {
+            return IDLE;  // the other database may still have the files that this one has deleted
+        }
+        if (startingUntil == null) {
+            releases.postpone(now.plus(STARTING));
+            startingUntil = now.plus(STARTING);
+        }
+        if (!now.isBefore(slotsCheckedAt.plus(SLOTS_CHECKED))) {
+            slotsCheckedAt = now;
+            if (isFull.getAsBoolean() && !now.isBefore(startingUntil) || network.isDraining()) {
+                releases.hasten(now);
+            }
+        }
+        releases.releaseDue(now, ReplicaStore.MAX_IDS);
+        send(now);
+        boolean isMore = free(now);
+        if (!now.isBefore(forgotAt.plus(FORGETTING)) && releases.forget(now, FORGOTTEN) < FORGOTTEN) {
+            forgotAt = now;
+        }
+        return isMore ? PAUSE : IDLE;
+    }
+
+    /** Deletes one batch of chunks for each of some released pins; returns whether there is more to do now. */
+    private boolean free(Instant now) {
+        List<UUID> due = releases.due(now, AT_ONCE);
+        boolean isMore = due.size() == AT_ONCE;
+        for (UUID pin : due) {
+            Releases.Freed freed = releases.free(pin, BATCH, now);
+            deleted.accept(freed.chunks());
+            isMore |= freed.isMore();
+        }
+        return isMore;
+    }
+
+    /** Sends releases until all nodes that answer have them; the others ask for them later. */
+    private void send(Instant now) {
+        List<UUID> news = now.isBefore(sendAgainAt) ? List.of() : releases.unsent(ReplicaStore.MAX_IDS);
+        if (news.isEmpty()) {
+            return;
+        }
+        if (isSentToAll(news) || ++failures == TRIES) {
+            releases.sent(news);
+            failures = 0;
+        } else {
+            sendAgainAt = now.plus(SENDING_AGAIN);
+        }
+    }
+
+    private boolean isSentToAll(List<UUID> pins) {
+        CompletableFuture<?>[] calls = network.reachable().stream().filter(node -> !node.equals(network.self()))
+                .map(node -> CompletableFuture.runAsync(() -> peers.shelf(node).release(pins), executor))
+                .toArray(CompletableFuture[]::new);
+        try {
+            CompletableFuture.allOf(calls).get(SENDING.toMillis(), TimeUnit.MILLISECONDS);
+            return true;
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.debug("a server did not receive releases", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return false;
+    }
+}

@@ -1,0 +1,335 @@
+package apidrive.replication.repair;
+
+import static apidrive.problem.Problem.CHUNK_BLOCKED;
+import static apidrive.problem.Problem.CHUNK_NOT_FOUND;
+import static apidrive.problem.Problem.OBJECT_DELETED;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import apidrive.chunk.InventoryEntry;
+import apidrive.chunk.Lease;
+import apidrive.chunk.LocalChunks;
+import apidrive.chunk.Put;
+import apidrive.chunk.PutResult;
+import apidrive.job.Job;
+import apidrive.placement.Placement;
+import apidrive.problem.Problem;
+import apidrive.problem.ProblemException;
+import apidrive.replication.replica.ClusterView;
+import apidrive.replication.replica.Futures;
+import apidrive.replication.replica.HealQueue;
+import apidrive.replication.replica.LeaseInfo;
+import apidrive.replication.replica.LocalReplicaStore;
+import apidrive.replication.replica.Replica;
+import apidrive.replication.replica.ReplicaStore;
+import apidrive.replication.replica.ReplicaStores;
+import apidrive.wire.Chunk;
+import apidrive.wire.ChunkId;
+import apidrive.wire.NodeId;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes the copies that the heal queue names, within the budget, beginning with chunks that have the fewest copies. It
+ * fetches chunks that this node lacks, and sends chunks that other nodes lack, unless they have them by now. One step
+ * is one batch.
+ */
+public final class HealJob implements Job {
+    private static final Logger LOG = LoggerFactory.getLogger(HealJob.class);
+    private static final int MOST = 4 * ReplicaStore.MAX_CHUNKS;  // chunks of a batch: 16 MiB of heap
+    private static final int BATCHES_A_SECOND = 4;  // at most: a client may have to wait for one batch
+    private static final Duration IDLE = Duration.ofSeconds(1);
+    private static final Duration CLAIM = Duration.ofMinutes(2);  // longer than a call to a peer may take
+    private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
+    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
+    private static final int DOUBLINGS = 9;
+    private static final Duration WORTH_TELLING = Duration.ofMinutes(1);  // a lease that is longer by less is not sent
+
+    /**
+     * Refusals that mean that the copy is not needed any more: the chunk is blocked, its object is deleted, or its
+     * lease has ended meanwhile.
+     */
+    private static final Set<Problem> NOT_NEEDED = Set.of(CHUNK_BLOCKED, OBJECT_DELETED, CHUNK_NOT_FOUND);
+
+    /** A copy that is being stored here, and its size. */
+    private record Keeping(CompletableFuture<PutResult> result, int bytes) {
+    }
+
+    private final ClusterView network;
+    private final ReplicaStores peers;
+    private final LocalChunks own;
+    private final HealQueue queue;
+    private final RepairThrottle budget;
+    private final PinSender pins;
+    private final Lease lease;
+    private final AtomicLong healed = new AtomicLong();
+    private final AtomicLong healedBytes = new AtomicLong();
+    private final RateMeter pace = new RateMeter();
+    private final AtomicBoolean hasMissedRelease = new AtomicBoolean();
+    private Instant last = Instant.MAX;
+
+    public HealJob(ClusterView network, ReplicaStores peers, LocalChunks own, HealQueue queue, Lease lease, RepairThrottle budget) {
+        this.network = network;
+        this.peers = peers;
+        this.own = own;
+        this.queue = queue;
+        this.budget = budget;
+        this.pins = new PinSender(own);
+        this.lease = lease;
+    }
+
+    @Override
+    public String name() {
+        return "heal";
+    }
+
+    @Override
+    public String duty() {
+        return "Makes missing copies, here and on other servers";
+    }
+
+    /** Returns how many copies were made since the start, here and on other nodes. */
+    public long healed() {
+        return healed.get();
+    }
+
+    /** Returns how many copies were lately made per second. */
+    public double pace(Instant now) {
+        return pace.perSecond(now);
+    }
+
+    /** Returns the bytes of the copies that were made since the start. */
+    public long healedBytes() {
+        return healedBytes.get();
+    }
+
+    /**
+     * Whether another node has refused a copy since the last call because its object is deleted. This node has then
+     * missed the release, and such chunks would prevent a drain from ending.
+     */
+    public boolean takeMissedRelease() {
+        return hasMissedRelease.getAndSet(false);
+    }
+
+    @Override
+    public Duration step(Instant now) {
+        Duration pause = budget.wait(now);
+        if (!pause.isZero()) {
+            return pause;
+        }
+        if (now.isBefore(last)) {
+            queue.hasten(now.plus(LONGEST_PAUSE));
+        }
+        last = now;
+        int batch = (int) Math.max(ReplicaStore.MAX_CHUNKS, Math.min(MOST, budget.rate() / BATCHES_A_SECOND / Chunk.MAX_BYTES));
+        List<HealQueue.Task> tasks = queue.take(now, batch, CLAIM);
+        Map<NodeId, List<HealQueue.Task>> byNode = new LinkedHashMap<>();
+        tasks.forEach(task -> byNode.computeIfAbsent(task.need().node(), node -> new ArrayList<>()).add(task));
+        byNode.forEach((node, some) -> {
+            if (node.equals(network.self())) {
+                pull(some, now);
+            } else {
+                push(node, some, now);
+            }
+        });
+        return tasks.size() < batch ? IDLE : Duration.ZERO;
+    }
+
+    private void pull(List<HealQueue.Task> tasks, Instant now) {
+        Set<ChunkId> kept = own.inventory().held(chunks(tasks), now).stream().map(InventoryEntry::id).collect(Collectors.toSet());
+        done(tasks.stream().filter(task -> kept.contains(task.need().chunk())).toList());
+        Map<NodeId, List<HealQueue.Task>> bySource = new LinkedHashMap<>();
+        for (HealQueue.Task task : tasks) {
+            if (!kept.contains(task.need().chunk())) {
+                Optional<NodeId> source = source(task);
+                if (candidates(task).isEmpty()) {
+                    giveUp(task);
+                } else if (source.isPresent()) {
+                    bySource.computeIfAbsent(source.get(), node -> new ArrayList<>()).add(task);
+                } else {
+                    failed(List.of(task), "no server that may have it answers", now);
+                }
+            }
+        }
+        Map<HealQueue.Task, Keeping> keeping = new LinkedHashMap<>();
+        bySource.forEach((source, some) -> LocalReplicaStore.parts(some, ReplicaStore.MAX_CHUNKS)
+                .forEach(part -> attempt(part, now, () -> keeping.putAll(pull(source, part, now)))));
+        List<HealQueue.Task> settled = new ArrayList<>();
+        keeping.forEach((task, copy) -> attempt(List.of(task), now, () -> {
+            if (isSettled(task, Futures.join(copy.result()).refusal(), copy.bytes(), now)) {
+                settled.add(task);
+            }
+        }));
+        done(settled);
+    }
+
+    /** Fetches chunks from a node, and begins to store them; returns those that it got. */
+    private Map<HealQueue.Task, Keeping> pull(NodeId source, List<HealQueue.Task> tasks, Instant now) {
+        ReplicaStore shelf = peers.shelf(source);
+        Map<ChunkId, Replica> got = shelf.fetch(chunks(tasks), false);
+        List<HealQueue.Task> found = tasks.stream().filter(task -> got.containsKey(task.need().chunk())).toList();
+        tasks.stream().filter(task -> !got.containsKey(task.need().chunk())).forEach(task -> giveUpOrAskAnother(task, source, now));
+        List<Put> puts = found.stream().map(task -> got.get(task.need().chunk()).put(lease, now)).toList();
+        Iterator<CompletableFuture<PutResult>> kept = own.keep(puts).iterator();
+        Map<HealQueue.Task, Keeping> keeping = new LinkedHashMap<>();
+        found.forEach(task -> {
+            Replica replica = got.get(task.need().chunk());
+            CompletableFuture<PutResult> result = kept.next();
+            if (replica.pins().size() == Replica.MOST_PINS) {
+                Futures.join(result);
+                pullPins(shelf, replica.chunk().id());
+            }
+            keeping.put(task, new Keeping(result, replica.chunk().size()));
+        });
+        return keeping;
+    }
+
+    /** Gets all pins of a chunk that has more than a replica carries. */
+    private void pullPins(ReplicaStore source, ChunkId id) {
+        Set<UUID> page = source.pins(id, PinSender.FIRST);
+        while (!page.isEmpty()) {
+            own.inventory().pin(Map.of(id, page));
+            page = page.size() == ReplicaStore.MAX_IDS ? source.pins(id, PinSender.last(page)) : Set.of();
+        }
+    }
+
+    /**
+     * Gives up if all servers that may have the chunk were asked and lack it: its lease has ended, or it was deleted.
+     * Otherwise the next attempt asks another one.
+     */
+    private void giveUpOrAskAnother(HealQueue.Task task, NodeId source, Instant now) {
+        if (task.attempts() >= candidates(task).size() && candidates(task).stream().allMatch(network::isReachable)) {
+            giveUp(task);
+        } else {
+            failed(List.of(task), "server " + source + " does not have it any more", now);
+        }
+    }
+
+    private void giveUp(HealQueue.Task task) {
+        done(List.of(task));
+        LOG.info("A chunk was not healed because no server has it any more.");
+    }
+
+    private void push(NodeId node, List<HealQueue.Task> tasks, Instant now) {
+        Placement placement = network.placement();
+        List<HealQueue.Task> needed = new ArrayList<>();
+        for (HealQueue.Task task : tasks) {
+            if (placement.rank(placement.part(task.need().chunk()), node) < 0) {
+                done(List.of(task));  // it should not have the chunk any more; its successor fetches it
+            } else {
+                needed.add(task);
+            }
+        }
+        if (needed.isEmpty()) {
+            return;
+        }
+        if (!network.isReachable(node)) {
+            failed(needed, "server " + node + " does not answer", now);
+            return;
+        }
+        LocalReplicaStore.parts(needed, ReplicaStore.MAX_CHUNKS).forEach(part -> attempt(part, now, () -> send(node, part, now)));
+    }
+
+    private void send(NodeId node, List<HealQueue.Task> tasks, Instant now) {
+        ReplicaStore shelf = peers.shelf(node);
+        Map<ChunkId, LeaseInfo> there = new HashMap<>();
+        shelf.held(chunks(tasks)).forEach(held -> there.put(held.id(), held));
+        Set<ChunkId> incomplete = there.isEmpty() ? Set.of()
+                : pins.update(shelf, own.inventory().held(there.keySet(), now), there, WORTH_TELLING, now);
+        List<ChunkId> lacking = chunks(tasks).stream().filter(id -> !there.containsKey(id)).toList();
+        Map<ChunkId, Replica> replicas = LocalReplicaStore.withPins(LocalReplicaStore.read(lacking, own, now), own);
+        List<HealQueue.Task> sent = tasks.stream().filter(task -> replicas.containsKey(task.need().chunk())).toList();
+        done(tasks.stream().filter(task -> !replicas.containsKey(task.need().chunk())  // there already, or gone here
+                && !incomplete.contains(task.need().chunk())).toList());
+        if (!sent.isEmpty()) {
+            List<Optional<Problem>> answers = shelf.keep(sent.stream().map(task -> replicas.get(task.need().chunk())).toList());
+            List<HealQueue.Task> settled = IntStream.range(0, sent.size()).filter(i -> isSettled(sent.get(i), answers.get(i),
+                    replicas.get(sent.get(i).need().chunk()).chunk().size(), now)).mapToObj(sent::get).toList();
+            pins.send(shelf, chunks(settled).stream().filter(id -> replicas.get(id).pins().size() == Replica.MOST_PINS).toList());
+            done(settled);
+        }
+    }
+
+    /** Whether the task is done: the copy is made, or not needed any more. Otherwise schedules the next attempt. */
+    private boolean isSettled(HealQueue.Task task, Optional<Problem> refusal, int bytes, Instant now) {
+        budget.spend(bytes, now);
+        if (refusal.isEmpty()) {
+            healed.incrementAndGet();
+            healedBytes.addAndGet(bytes);
+            pace.add(1, now);
+            LOG.debug("chunk healed on={}", task.need().node());
+            return true;
+        }
+        if (refusal.get() == OBJECT_DELETED && !task.need().node().equals(network.self())) {
+            hasMissedRelease.set(true);
+        }
+        if (NOT_NEEDED.contains(refusal.get())) {
+            return true;
+        }
+        failed(List.of(task), refusal.get().title(), now);
+        return false;
+    }
+
+    /** Runs a call for these tasks. If it fails, schedules the next attempt for them only. */
+    private void attempt(List<HealQueue.Task> tasks, Instant now, Runnable call) {
+        try {
+            call.run();
+        } catch (ProblemException e) {
+            failed(tasks, e.detail(), now);
+        }
+    }
+
+    /** Returns the node to fetch from: another one in each attempt. */
+    private Optional<NodeId> source(HealQueue.Task task) {
+        List<NodeId> candidates = candidates(task).stream().filter(network::isReachable).toList();
+        return candidates.isEmpty() ? Optional.empty()
+                : Optional.of(candidates.get((task.attempts() - 1) % candidates.size()));
+    }
+
+    private List<NodeId> candidates(HealQueue.Task task) {
+        Set<NodeId> candidates = new LinkedHashSet<>(new TreeSet<>(task.need().sources()));
+        Placement placement = network.placement();
+        candidates.addAll(placement.ranking(placement.part(task.need().chunk())));
+        candidates.removeIf(node -> node.equals(network.self()) || network.url(node).isEmpty());
+        return List.copyOf(candidates);
+    }
+
+    private void done(Collection<HealQueue.Task> tasks) {
+        if (!tasks.isEmpty()) {
+            queue.done(tasks.stream().map(HealQueue.Task::need).toList());
+        }
+    }
+
+    private void failed(List<HealQueue.Task> tasks, String error, Instant now) {
+        Map<Integer, List<HealQueue.Need>> byAttempts = new HashMap<>();
+        tasks.forEach(task -> byAttempts.computeIfAbsent(task.attempts(), attempts -> new ArrayList<>()).add(task.need()));
+        byAttempts.forEach((attempts, needs) -> queue.failed(needs, error, now.plus(pause(attempts))));
+    }
+
+    private static Duration pause(int attempts) {
+        Duration pause = FIRST_PAUSE.multipliedBy(1L << Math.min(attempts - 1, DOUBLINGS));
+        return pause.compareTo(LONGEST_PAUSE) < 0 ? pause : LONGEST_PAUSE;
+    }
+
+    private static List<ChunkId> chunks(List<HealQueue.Task> tasks) {
+        return tasks.stream().map(task -> task.need().chunk()).distinct().toList();
+    }
+}

@@ -1,0 +1,34 @@
+package apidrive.replication.repair;
+
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.sql.Database;
+import apidrive.sql.Instants;
+import apidrive.sql.Sql;
+import apidrive.wire.ChunkId;
+
+/** Saves the position of a scrub in {@code scrub_place}. */
+public final class ScrubCursor implements ScrubJob.Bookmark {
+    private static final String SELECT = "SELECT after, began FROM apidrive.scrub_place";
+    private static final String UPSERT = """
+            INSERT INTO apidrive.scrub_place (after, began) VALUES (?, ?)
+                ON CONFLICT (only_one) DO UPDATE SET after = excluded.after, began = excluded.began""";
+
+    private final Database database;
+
+    public ScrubCursor(Database database) {
+        this.database = database;
+    }
+
+    @Override
+    public Optional<ScrubJob.Place> read() {
+        return database.autocommit(connection -> Sql.first(connection, SELECT,
+                row -> new ScrubJob.Place(new ChunkId(row.getObject(1, UUID.class)), Instants.instant(row, 2))));
+    }
+
+    @Override
+    public void write(ScrubJob.Place place) {
+        database.autocommit(connection -> Sql.run(connection, UPSERT, place.after().uuid(), place.began()));
+    }
+}

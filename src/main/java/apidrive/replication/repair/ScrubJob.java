@@ -1,0 +1,165 @@
+package apidrive.replication.repair;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+
+import apidrive.chunk.ChunkStore;
+import apidrive.chunk.GetResult;
+import apidrive.chunk.InventoryEntry;
+import apidrive.chunk.LocalChunks;
+import apidrive.job.Job;
+import apidrive.job.Progress;
+import apidrive.replication.replica.ClusterView;
+import apidrive.replication.replica.HealQueue;
+import apidrive.wire.ChunkId;
+import apidrive.wire.IdPrefix;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads every chunk and verifies its bytes, all of them within {@link #PASS}. Damaged chunks are added to the heal
+ * queue, so that this node fetches them again. The position is saved in the database. One step is a few chunks.
+ */
+public final class ScrubJob implements Job {
+    /** The length of a pass. It is shorter than the promised 30 days, so the node may be off for some days. */
+    static final Duration PASS = Duration.ofDays(21);
+    private static final Logger LOG = LoggerFactory.getLogger(ScrubJob.class);
+    private static final int BATCH = ChunkStore.MAX_GET;
+    private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
+
+    /** The position of a pass: the last chunk that was read, and when the pass began. */
+    public record Place(ChunkId after, Instant began) {
+    }
+
+    /** Saves the position, so that a pass continues after a restart. */
+    public interface Bookmark {
+        /** Returns the saved position; empty before the first pass. */
+        Optional<Place> read();
+
+        void write(Place place);
+    }
+
+    /** Reads chunks from the database without a cache, and marks damaged ones, like {@link ChunkStore#get}. */
+    public interface Reader {
+        Map<ChunkId, GetResult> read(List<ChunkId> ids, Instant now);
+    }
+
+    private final ClusterView network;
+    private final LocalChunks own;
+    private final Reader reader;
+    private final HealQueue queue;
+    private final RepairThrottle budget;
+    private final Bookmark bookmark;
+    private final AtomicLong checked = new AtomicLong();
+    private final AtomicLong damaged = new AtomicLong();
+    private volatile boolean isAsked;
+    private volatile Optional<Progress> progress = Optional.empty();
+
+    public ScrubJob(ClusterView network, LocalChunks own, Reader reader, HealQueue queue, RepairThrottle budget, Bookmark bookmark) {
+        this.network = network;
+        this.own = own;
+        this.reader = reader;
+        this.queue = queue;
+        this.budget = budget;
+        this.bookmark = bookmark;
+    }
+
+    @Override
+    public String name() {
+        return "scrub";
+    }
+
+    @Override
+    public String duty() {
+        return "Reads every chunk again and checks it against its digest";
+    }
+
+    /** Begins a new pass now, as fast as the budget allows. */
+    public void ask() {
+        isAsked = true;
+        bookmark.write(new Place(ChunkId.LOWEST, Instant.EPOCH));
+    }
+
+    /** Returns how many chunks were checked since the start. */
+    public long checked() {
+        return checked.get();
+    }
+
+    /** Returns how many damaged chunks were found since the start. */
+    public long damaged() {
+        return damaged.get();
+    }
+
+    @Override
+    public Optional<Progress> progress() {
+        return progress;
+    }
+
+    @Override
+    public Duration step(Instant now) {
+        Duration pause = budget.wait(now);
+        if (!pause.isZero()) {
+            return pause;
+        }
+        Place place = bookmark.read().filter(kept -> !kept.began().isAfter(now)).orElse(new Place(ChunkId.LOWEST, now));
+        if (place.began().equals(Instant.EPOCH)) {
+            place = new Place(ChunkId.LOWEST, now);
+        }
+        List<InventoryEntry> page = own.inventory().list(List.of(IdPrefix.ALL), place.after(), BATCH, now);
+        if (page.isEmpty()) {
+            return finished(place, now);
+        }
+        check(page.stream().map(InventoryEntry::id).toList(), now);
+        Place reached = new Place(page.get(page.size() - 1).id(), place.began());
+        bookmark.write(reached);
+        return pace(reached, now);
+    }
+
+    private void check(List<ChunkId> ids, Instant now) {
+        Map<ChunkId, GetResult> read = reader.read(ids, now);
+        List<ChunkId> sound = ids.stream().filter(id -> read.containsKey(id) && read.get(id).refusal().isEmpty()).toList();
+        List<HealQueue.Need> broken = ids.stream().filter(id -> read.containsKey(id) && read.get(id).refusal().isPresent())
+                .map(id -> new HealQueue.Need(id, network.self(), Set.of())).toList();
+        own.inventory().checked(sound, now);
+        if (!broken.isEmpty()) {
+            queue.add(broken, now);
+            LOG.error("The scrub found damaged chunks count={}; the view apidrive_view.chunks shows them by damaged_at",
+                    broken.size());
+        }
+        checked.addAndGet(ids.size());
+        damaged.addAndGet(broken.size());
+        budget.spend(sound.stream().mapToLong(id -> read.get(id).stored().chunk().size()).sum(), now);
+    }
+
+    private Duration finished(Place place, Instant now) {
+        isAsked = false;
+        progress = Optional.empty();
+        Instant next = place.began().plus(PASS);
+        if (!now.isBefore(next)) {
+            LOG.info("scrub begins a new pass, the last began at {}", place.began());
+            bookmark.write(new Place(ChunkId.LOWEST, now));
+            return Duration.ZERO;
+        }
+        return LONGEST_WAIT;
+    }
+
+    /**
+     * Returns how long to wait. Ids are spread evenly, so the last id shows how far the pass is, and the time shows how
+     * far it should be.
+     */
+    private Duration pace(Place reached, Instant now) {
+        double stands = (reached.after().uuid().getMostSignificantBits() >>> 1) / (double) Long.MAX_VALUE;
+        progress = Optional.of(new Progress(Math.round(stands * 100), 100, "hundredths"));
+        if (isAsked) {
+            return Duration.ZERO;
+        }
+        Duration due = Duration.ofMillis(Math.round(PASS.toMillis() * stands));
+        Duration ahead = due.minus(Duration.between(reached.began(), now));
+        return ahead.isNegative() ? Duration.ZERO : ahead.compareTo(LONGEST_WAIT) < 0 ? ahead : LONGEST_WAIT;
+    }
+}

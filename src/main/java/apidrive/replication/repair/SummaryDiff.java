@@ -1,0 +1,75 @@
+package apidrive.replication.repair;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.ToIntFunction;
+
+import apidrive.chunk.Put;
+import apidrive.chunk.Summary;
+import apidrive.wire.IdPrefix;
+
+/**
+ * Finds the parts of the id space in which a peer may have chunks that this node should have and lacks. The first
+ * {@code n} nodes in the ranking of a chunk should have its {@code n} copies. So two nodes should have the same chunks
+ * among those that both should have. Chunks that only this node should have are always compared.
+ */
+final class SummaryDiff {
+    private static final int NOWHERE = Integer.MAX_VALUE;
+
+    private record Sum(long count, long sum) {
+        private static final Sum NONE = new Sum(0, 0);
+
+        private Sum with(Summary summary) {
+            return new Sum(count + summary.count(), sum ^ summary.sum());
+        }
+    }
+
+    private SummaryDiff() {
+    }
+
+    /**
+     * Returns the prefixes of {@code there} to compare, ascending. {@code myRank} and {@code peersRank} return the
+     * positions of the nodes in the ranking of a prefix, from 0; negative if a node has none.
+     */
+    static List<IdPrefix> between(List<Summary> here, List<Summary> there, ToIntFunction<IdPrefix> myRank,
+            ToIntFunction<IdPrefix> peersRank) {
+        Map<IdPrefix, List<Summary>> mine = byPrefix(here);
+        Map<IdPrefix, List<Summary>> theirs = byPrefix(there);
+        List<IdPrefix> different = new ArrayList<>();
+        for (IdPrefix prefix : new TreeSet<>(theirs.keySet())) {
+            int rank = orNowhere(myRank.applyAsInt(prefix));
+            int shared = Math.max(rank, orNowhere(peersRank.applyAsInt(prefix)));
+            if (rank < Put.MAX_COPIES && (isAnyFor(theirs.get(prefix), rank, shared)
+                    || !sum(theirs.get(prefix), shared).equals(sum(mine.getOrDefault(prefix, List.of()), shared)))) {
+                different.add(prefix);
+            }
+        }
+        return different;
+    }
+
+    /** Whether the peer has chunks that this node should have, but not the peer. */
+    private static boolean isAnyFor(List<Summary> theirs, int rank, int shared) {
+        return theirs.stream().anyMatch(summary -> summary.copies() > rank && summary.copies() <= shared);
+    }
+
+    private static Sum sum(List<Summary> summaries, int rank) {
+        Sum sum = Sum.NONE;
+        for (Summary summary : summaries) {
+            sum = summary.copies() > rank ? sum.with(summary) : sum;
+        }
+        return sum;
+    }
+
+    private static Map<IdPrefix, List<Summary>> byPrefix(List<Summary> summaries) {
+        Map<IdPrefix, List<Summary>> byPrefix = new HashMap<>();
+        summaries.forEach(summary -> byPrefix.computeIfAbsent(summary.prefix(), prefix -> new ArrayList<>()).add(summary));
+        return byPrefix;
+    }
+
+    private static int orNowhere(int rank) {
+        return rank < 0 ? NOWHERE : rank;
+    }
+}

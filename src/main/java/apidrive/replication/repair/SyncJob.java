@@ -1,0 +1,290 @@
+package apidrive.replication.repair;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+
+import apidrive.chunk.BlockList;
+import apidrive.chunk.Inventory;
+import apidrive.chunk.InventoryEntry;
+import apidrive.chunk.Lease;
+import apidrive.chunk.LocalChunks;
+import apidrive.chunk.Summary;
+import apidrive.job.Job;
+import apidrive.job.Progress;
+import apidrive.placement.Placement;
+import apidrive.problem.ProblemException;
+import apidrive.replication.replica.ClusterView;
+import apidrive.replication.replica.HealQueue;
+import apidrive.replication.replica.LeaseInfo;
+import apidrive.replication.replica.LocalReplicaStore;
+import apidrive.replication.replica.ReplicaStore;
+import apidrive.replication.replica.ReplicaStores;
+import apidrive.wire.ChunkId;
+import apidrive.wire.IdPrefix;
+import apidrive.wire.NodeId;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Compares the chunks of this node with those of each peer: first by summaries of large parts of the id space, then of
+ * smaller ones, then by ids. It adds chunks that this node lacks to the heal queue, extends leases to the later end,
+ * sends pins, and in a closed network reads the peer's block list. Every node does this, so differences are repaired on
+ * both sides. One step is one peer.
+ */
+public final class SyncJob implements Job {
+    private static final Logger LOG = LoggerFactory.getLogger(SyncJob.class);
+    private static final Duration INTERVAL = Duration.ofMinutes(10);  // of a round through all servers, at most PEERS
+    private static final int PEERS = 30;
+    /** Time until a second round after a change of the placement, for chunks that were too new for the first. */
+    public static final Duration AGAIN = LocalReplicaStore.SETTLING.plusSeconds(5);
+    private static final Duration IDLE = Duration.ofSeconds(1);
+    /**
+     * A part that differs is divided into 2^6 smaller ones: then few ids have to be compared, and few summaries sent.
+     */
+    private static final int FINER_BITS = 6;
+    private static final int PARTS_A_CALL = 128;  // 8,192 finer summaries, below 200 KB
+    /** Ids are compared at least this often even if the summaries are equal, because of their leases. */
+    private static final Duration LEASES_WITHIN = Duration.ofDays(2);
+
+    private final ClusterView network;
+    private final ReplicaStores peers;
+    private final LocalChunks own;
+    private final Inventory inventory;
+    private final HealQueue queue;
+    private final Lease lease;
+    private final Random random;
+    private final ExpiringLeaseSync late;
+    private final PinSender pins;
+    private final Deque<NodeId> left = new ArrayDeque<>();
+    private final Map<NodeId, Compared> comparisons = new HashMap<>();
+    private Placement compared;
+    private volatile Placement settled;  // of the last round that ended
+    private List<Summary> here = List.of();
+    private Instant due = Instant.MIN;
+    private long round;
+    private long roundsOfLeases = 1;
+    private int peersInRound;
+    private volatile boolean isAsked;
+
+    /**
+     * The result of comparing this node with another.
+     *
+     * @param at        time of the comparison
+     * @param different the parts in which one of the two lacked a chunk that both should have
+     * @param error     why the comparison failed; empty if it succeeded
+     */
+    public record Compared(Instant at, Set<IdPrefix> different, Optional<String> error) {
+    }
+
+    public SyncJob(ClusterView network, ReplicaStores peers, LocalChunks own, HealQueue queue, Lease lease, Random random) {
+        this.network = network;
+        this.peers = peers;
+        this.own = own;
+        this.inventory = own.inventory();
+        this.queue = queue;
+        this.lease = lease;
+        this.random = random;
+        this.late = new ExpiringLeaseSync(network, peers, own);
+        this.pins = new PinSender(own);
+    }
+
+    @Override
+    public String name() {
+        return "sync";
+    }
+
+    @Override
+    public String duty() {
+        return "Compares this server's chunks with every other server's, and notes which are missing here";
+    }
+
+    /** Begins a new round with the next step. */
+    public void ask() {
+        isAsked = true;
+    }
+
+    /**
+     * Whether every peer was compared since the placement last changed: until then this node does not know which
+     * chunks it lacks.
+     */
+    public boolean isCurrent() {
+        return settled == network.placement();
+    }
+
+    /** Returns the result of the last comparison with each peer that answered then or does now. */
+    public synchronized Map<NodeId, Compared> comparisons() {
+        return Map.copyOf(comparisons);
+    }
+
+    @Override
+    public synchronized Optional<Progress> progress() {
+        return left.isEmpty() ? Optional.empty() : Optional.of(new Progress(peersInRound - left.size(), peersInRound, "servers"));
+    }
+
+    @Override
+    public Duration step(Instant now) {
+        late.tell(now);
+        Optional<NodeId> peer = next(now);
+        if (peer.isEmpty()) {
+            return IDLE;
+        }
+        Compared comparison;
+        try {
+            comparison = new Compared(now, Set.copyOf(compare(peer.get(), now)), Optional.empty());
+        } catch (ProblemException e) {
+            LOG.info("sync failed peer={} cause={}", peer.get(), e.detail());
+            comparison = new Compared(now, Set.of(), Optional.of(e.detail()));
+        }
+        synchronized (this) {
+            comparisons.put(peer.get(), comparison);
+        }
+        return Duration.ZERO;
+    }
+
+    /** Returns the peer to compare with now; empty after the end of a round, until the next one is due. */
+    private synchronized Optional<NodeId> next(Instant now) {
+        boolean isChanged = compared != network.placement();
+        if (left.isEmpty() && (isAsked || isChanged || !now.isBefore(due) || due.isAfter(now.plus(INTERVAL.multipliedBy(1 + peersInRound / PEERS))))) {
+            isAsked = false;
+            compared = network.placement();
+            List<NodeId> order = new ArrayList<>(new TreeSet<>(network.reachable()));
+            Collections.shuffle(order, random);
+            comparisons.keySet().retainAll(order);
+            left.addAll(order);
+            peersInRound = order.size();
+            Duration interval = INTERVAL.multipliedBy(1 + order.size() / PEERS);
+            due = now.plus(isChanged ? AGAIN : interval);
+            round = round == 0 ? now.getEpochSecond() / interval.toSeconds() : round + 1;
+            roundsOfLeases = Math.max(1, LEASES_WITHIN.dividedBy(interval));
+            here = order.isEmpty() ? List.of()
+                    : inventory.summaries(List.of(IdPrefix.ALL), compared.bits(), now, now.minus(LocalReplicaStore.SETTLING));
+        }
+        Optional<NodeId> peer = Optional.ofNullable(left.poll());
+        settled = peer.isEmpty() ? compared : settled;
+        return peer;
+    }
+
+    /** Returns the parts in which this node or the peer lacks something. */
+    private Set<IdPrefix> compare(NodeId peer, Instant now) {
+        ReplicaStore shelf = peers.shelf(peer);
+        int bits = compared.bits();
+        if (network.isClosed()) {
+            readBlocks(shelf);
+        }
+        List<Summary> there = shelf.summaries(List.of(IdPrefix.ALL), bits);
+        List<IdPrefix> different = difference(here, there, peer);
+        Set<IdPrefix> filled = new HashSet<>();
+        here.forEach(summary -> filled.add(summary.prefix()));
+        Set<IdPrefix> listed = new TreeSet<>();
+        List<IdPrefix> narrowed = new ArrayList<>();
+        for (IdPrefix prefix : different) {
+            if (filled.contains(prefix) && !isLeaseTurn(prefix)) {
+                narrowed.add(prefix);
+            } else {
+                listed.add(prefix);
+            }
+        }
+        for (IdPrefix prefix : filled) {
+            if (isLeaseTurn(prefix) && compared.rank(prefix, peer) >= 0) {
+                listed.add(prefix);
+            }
+        }
+        look(shelf, peer, listed, now);
+        for (List<IdPrefix> parts : LocalReplicaStore.parts(narrowed, PARTS_A_CALL)) {
+            Instant settled = now.minus(LocalReplicaStore.SETTLING);
+            look(shelf, peer, difference(inventory.summaries(parts, bits + FINER_BITS, now, settled),
+                    shelf.summaries(parts, bits + FINER_BITS), peer), now);
+        }
+        Set<IdPrefix> all = new HashSet<>(different);
+        all.addAll(SummaryDiff.between(there, here, prefix -> rank(prefix, peer),
+                prefix -> rank(prefix, network.self())));
+        return all;
+    }
+
+    private List<IdPrefix> difference(List<Summary> mine, List<Summary> theirs, NodeId peer) {
+        return SummaryDiff.between(mine, theirs, prefix -> rank(prefix, network.self()), prefix -> rank(prefix, peer));
+    }
+
+    private boolean isLeaseTurn(IdPrefix part) {
+        return part.value() % roundsOfLeases == round % roundsOfLeases;
+    }
+
+    /** Compares ids and leases within these prefixes of one length, a page at a time. */
+    private void look(ReplicaStore shelf, NodeId peer, Collection<IdPrefix> within, Instant now) {
+        if (within.isEmpty()) {
+            return;
+        }
+        ChunkId after = ChunkId.LOWEST;
+        List<LeaseInfo> page;
+        do {
+            page = shelf.list(within, after);
+            if (!page.isEmpty()) {
+                after = page.get(page.size() - 1).id();
+                take(shelf, peer, page, own.now());
+            }
+        } while (page.size() == ReplicaStore.MAX_IDS);
+    }
+
+    private void take(ReplicaStore shelf, NodeId peer, List<LeaseInfo> theirs, Instant now) {
+        Map<ChunkId, InventoryEntry> mine = new HashMap<>();
+        inventory.held(theirs.stream().map(LeaseInfo::id).toList(), now).forEach(held -> mine.put(held.id(), held));
+        List<HealQueue.Need> missing = new ArrayList<>();
+        List<InventoryEntry> later = new ArrayList<>();
+        List<ChunkId> pinned = new ArrayList<>();
+        for (LeaseInfo their : theirs) {
+            InventoryEntry my = mine.get(their.id());
+            if (my != null && (isLater(their, my, now) || their.copies() > my.copies())) {
+                later.add(new InventoryEntry(their.id(), their.copies(), lease.end(now, their.left())));
+            } else if (my == null && isMine(their) && !own.blocks().isBlocked(their.id())) {
+                missing.add(new HealQueue.Need(their.id(), network.self(), Set.of(peer)));
+            }
+            if (my != null && LeaseInfo.of(my, now).hasOtherPins(their)) {
+                pinned.add(their.id());
+            }
+        }
+        if (!later.isEmpty()) {
+            own.merge(later);
+        }
+        pins.send(shelf, pinned);
+        if (!missing.isEmpty()) {
+            queue.add(missing, now);
+        }
+    }
+
+    private boolean isLater(LeaseInfo their, InventoryEntry my, Instant now) {
+        return lease.end(now, their.left()).isAfter(my.leasedUntil().plus(lease.step()));
+    }
+
+    /** Adds the peer's block list to this node's. */
+    private void readBlocks(ReplicaStore shelf) {
+        List<BlockList.Entry> page = shelf.blocks(ChunkId.LOWEST);
+        own.blocks().merge(page, own.now());
+        while (page.size() == ReplicaStore.MAX_IDS) {
+            page = shelf.blocks(page.get(page.size() - 1).id());
+            own.blocks().merge(page, own.now());
+        }
+    }
+
+    private boolean isMine(LeaseInfo their) {
+        int rank = rank(IdPrefix.of(their.id(), compared.bits()), network.self());
+        return rank >= 0 && rank < their.copies();
+    }
+
+    /** Returns the position of the node in the ranking of the part that contains {@code prefix}. */
+    private int rank(IdPrefix prefix, NodeId node) {
+        return compared.rank(new IdPrefix(compared.bits(), prefix.value() >> prefix.bits() - compared.bits()), node);
+    }
+}

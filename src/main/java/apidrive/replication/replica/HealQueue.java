@@ -1,0 +1,67 @@
+package apidrive.replication.replica;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+
+import apidrive.wire.ChunkId;
+import apidrive.wire.NodeId;
+
+/**
+ * Copies that must still be made: rows of {@code heal}. Some are written in the transaction that stores a chunk, the
+ * others by sync and scrub. Thread-safe; several processes on one database take different tasks.
+ */
+public interface HealQueue {
+    /** Tasks with more sources than this are not ordered by their number. */
+    int MOST_SOURCES = 8;
+    /** Longest error that is stored, in characters. */
+    int MAX_ERROR = 200;
+
+    /**
+     * A missing copy: this node must send the chunk to {@code node}, or fetch it if that is this node itself.
+     *
+     * @param sources other nodes known to have the chunk; may be empty
+     */
+    record Need(ChunkId chunk, NodeId node, Set<NodeId> sources) {
+    }
+
+    /** A missing copy to be made now; {@code attempts} is 1 for the first attempt. */
+    record Task(Need need, int attempts) {
+    }
+
+    /**
+     * The size of the queue.
+     *
+     * @param chunks  number of chunks that lack copies
+     * @param needs   number of missing copies
+     * @param failing number of these that an attempt failed to make
+     * @param oldest  age of the oldest one; zero if there is none
+     */
+    record Backlog(long chunks, long needs, long failing, Duration oldest) {
+    }
+
+    /** Adds missing copies, which are due at once. If one is known already, only its sources are added. */
+    void add(Collection<Need> needs, Instant now);
+
+    /**
+     * Takes at most {@code limit} tasks that are due, those with the fewest known sources first, then those that have
+     * been due longest. They are due again after {@code claim}, unless {@link #done} or {@link #failed} is called.
+     */
+    List<Task> take(Instant now, int limit, Duration claim);
+
+    /** Removes copies that were made or are not needed any more. */
+    void done(Collection<Need> needs);
+
+    /**
+     * Notes that these copies could not be made. They are due again at {@code dueAt}. {@code error} is cut at {@link
+     * #MAX_ERROR} characters.
+     */
+    void failed(Collection<Need> needs, String error, Instant dueAt);
+
+    /** Sets later due times to {@code latest}, because the clock was set back. */
+    void hasten(Instant latest);
+
+    Backlog backlog(Instant now);
+}

@@ -1,0 +1,193 @@
+package apidrive.replication.replica;
+
+import static apidrive.problem.Problem.FORBIDDEN;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+import apidrive.chunk.BlockList;
+import apidrive.chunk.ChunkStore;
+import apidrive.chunk.InventoryEntry;
+import apidrive.chunk.Lease;
+import apidrive.chunk.LocalChunks;
+import apidrive.chunk.PutResult;
+import apidrive.chunk.StoredChunk;
+import apidrive.chunk.Summary;
+import apidrive.manifest.StoredObject;
+import apidrive.placement.Placement;
+import apidrive.problem.Problem;
+import apidrive.replication.release.PinReleaseJob;
+import apidrive.replication.repair.PinSender;
+import apidrive.wire.ChunkId;
+import apidrive.wire.IdPrefix;
+
+/** The chunks of this node for its peers. Times of its clock are sent as durations, because clocks differ. */
+public final class LocalReplicaStore implements ReplicaStore {
+    /** Copies of newer chunks may still be on their way to other nodes, so summaries leave these chunks out. */
+    public static final Duration SETTLING = Duration.ofSeconds(10);
+
+    private final LocalChunks own;
+    private final ClusterView network;
+    private final Lease lease;
+    private final InstantSource clock;
+    private final HealQueue queue;
+    private final PinReleaseJob releases;
+
+    public LocalReplicaStore(LocalChunks own, ClusterView network, HealQueue queue, PinReleaseJob releases, Lease lease,
+            InstantSource clock) {
+        this.own = own;
+        this.queue = queue;
+        this.releases = releases;
+        this.network = network;
+        this.lease = lease;
+        this.clock = clock;
+    }
+
+    @Override
+    public List<Optional<Problem>> keep(List<Replica> replicas) {
+        if (!network.takesChunks()) {  // some nodes do not know this yet; they send to others
+            return replicas.stream().map(replica -> Optional.of(Problem.NO_FREE_SLOT)).toList();
+        }
+        Instant now = clock.instant();
+        return own.keep(replicas.stream().map(replica -> replica.put(lease, now)).toList())
+                .stream().map(Futures::join).map(PutResult::refusal).toList();
+    }
+
+    @Override
+    public Map<ChunkId, Replica> fetch(Collection<ChunkId> ids, boolean forUser) {
+        Instant now = clock.instant();
+        Map<ChunkId, Replica> found = read(ids, own, now);
+        if (!forUser) {
+            return withPins(found, own);
+        }
+        Lease.Term term = lease.from(now);
+        Duration below = Duration.between(now, term.renewBelow());
+        List<Replica> due = found.values().stream()
+                .filter(replica -> !replica.left().isZero() && replica.left().compareTo(below) < 0).toList();
+        if (!due.isEmpty()) {
+            own.merge(due.stream()
+                    .map(replica -> new InventoryEntry(replica.chunk().id(), replica.copies(), term.until())).toList());
+            own.renewedLate(due.stream().filter(replica -> lease.isLate(replica.left()))
+                    .map(replica -> replica.chunk().id()).toList());
+            due.forEach(replica -> found.put(replica.chunk().id(),
+                    Replica.ofKept(replica.chunk(), replica.copies(), lease.lifetime())));
+        }
+        return found;
+    }
+
+    /** Returns the undamaged ones of these chunks that this node has, without their pins. */
+    public static Map<ChunkId, Replica> read(Collection<ChunkId> ids, LocalChunks own, Instant now) {
+        Map<ChunkId, Replica> found = new HashMap<>();
+        parts(ids, ChunkStore.MAX_GET).forEach(part -> own.copies(part).forEach((id, read) -> {
+            if (read.refusal().isEmpty()) {
+                StoredChunk stored = read.stored();
+                Duration left = Duration.between(now, stored.leasedUntil());
+                found.put(id, Replica.ofKept(stored.chunk(), stored.copies(),
+                        left.isNegative() ? Duration.ZERO : left));
+            }
+        }));
+        return found;
+    }
+
+    /** Adds the pins that the chunks have here, and the objects whose roots they are. */
+    public static Map<ChunkId, Replica> withPins(Map<ChunkId, Replica> found, LocalChunks own) {
+        Map<ChunkId, StoredObject> objects = own.inventory().objects(found.keySet());
+        own.inventory().pins(found.keySet(), PinSender.FIRST, Replica.MOST_PINS).forEach((id, pins) -> found
+                .computeIfPresent(id, (same, replica) -> replica.with(pins, Optional.ofNullable(objects.get(id)))));
+        return found;
+    }
+
+    @Override
+    public List<LeaseInfo> held(Collection<ChunkId> ids) {
+        Instant now = clock.instant();
+        return leased(own.inventory().held(ids, now).stream().filter(this::isHolder).toList(), now);
+    }
+
+    /** Whether this node should have the chunk. Only then may other nodes rely on its copy. */
+    private boolean isHolder(InventoryEntry held) {
+        Placement placement = network.placement();
+        int rank = placement.rank(placement.part(held.id()), network.self());
+        return !network.isDraining() && !own.blocks().isBlocked(held.id()) && rank >= 0 && rank < held.copies();
+    }
+
+    @Override
+    public List<Summary> summaries(Collection<IdPrefix> within, int bits) {
+        Instant now = clock.instant();
+        return own.inventory().summaries(within, bits, now, now.minus(SETTLING));
+    }
+
+    @Override
+    public List<LeaseInfo> list(Collection<IdPrefix> within, ChunkId after) {
+        Instant now = clock.instant();
+        return leased(own.inventory().list(within, after, MAX_IDS, now), now);
+    }
+
+    @Override
+    public void renew(List<LeaseInfo> leases) {
+        Instant now = clock.instant();
+        own.merge(leases.stream()
+                .map(told -> new InventoryEntry(told.id(), told.copies(), lease.end(now, told.left()))).toList());
+    }
+
+    @Override
+    public Set<ChunkId> pin(Map<ChunkId, Set<UUID>> pins) {
+        return own.inventory().pin(pins);
+    }
+
+    @Override
+    public Set<UUID> pins(ChunkId id, UUID after) {
+        return own.inventory().pins(List.of(id), after, MAX_IDS).getOrDefault(id, Set.of());
+    }
+
+    @Override
+    public void block(List<BlockList.Entry> entries) {
+        if (!network.isClosed()) {
+            throw FORBIDDEN.because("in an open network, a node cannot block chunks on another");
+        }
+        own.blocks().merge(entries, clock.instant());
+    }
+
+    @Override
+    public List<BlockList.Entry> blocks(ChunkId after) {
+        return own.blocks().after(after, MAX_IDS);
+    }
+
+    @Override
+    public void release(List<UUID> pins) {
+        releases.obey(pins);
+    }
+
+    @Override
+    public Set<UUID> released(List<UUID> pins) {
+        return releases.released(pins);
+    }
+
+    /** Ignores copies of this node, which finds out itself what it lacks. */
+    @Override
+    public void made(List<HintAck> copies) {
+        queue.done(copies.stream().filter(copy -> !copy.node().equals(network.self()))
+                .map(copy -> new HealQueue.Need(copy.id(), copy.node(), Set.of())).toList());
+    }
+
+    public static <T> List<List<T>> parts(Collection<T> all, int most) {
+        List<T> list = List.copyOf(all);
+        List<List<T>> parts = new ArrayList<>();
+        for (int from = 0; from < list.size(); from += most) {
+            parts.add(list.subList(from, Math.min(list.size(), from + most)));
+        }
+        return parts;
+    }
+
+    private static List<LeaseInfo> leased(List<InventoryEntry> held, Instant now) {
+        return held.stream().map(one -> LeaseInfo.of(one, now)).toList();
+    }
+}

@@ -1,0 +1,173 @@
+package apidrive.replication.replica;
+
+import java.sql.Array;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+import apidrive.sql.Database;
+import apidrive.sql.Instants;
+import apidrive.sql.Sql;
+import apidrive.wire.ChunkId;
+import apidrive.wire.NodeId;
+
+/**
+ * The rows of {@code heal}. Stores write rows there, too ({@code apidrive.chunk}). A statement locks rows first, and
+ * then updates them by their physical position (ctid): with a join, PostgreSQL may read the whole queue for each row.
+ */
+public final class PostgresHealQueue implements HealQueue {
+    private static final String ADD = """
+            INSERT INTO apidrive.heal (chunk, node, sources, made_at, due_at)
+            SELECT chunk, node, sources::uuid[], ?, ? FROM unnest(?, ?, ?) AS need (chunk, node, sources)
+                ON CONFLICT (chunk, node) DO UPDATE
+               SET sources = ARRAY(SELECT DISTINCT unnest(heal.sources || EXCLUDED.sources))
+             WHERE NOT heal.sources @> EXCLUDED.sources""";
+    /** Searches the index once for each number of sources, beginning with the lowest, until there are enough tasks. */
+    private static final String TAKE = """
+            SELECT due.place, due.due_at, due.chunk, due.node, due.sources, due.attempts + 1
+              FROM generate_series(0, 8) AS number
+             CROSS JOIN LATERAL (
+                SELECT ctid AS place, due_at, chunk, node, sources, attempts FROM apidrive.heal
+                 WHERE LEAST(cardinality(sources), 8) = number AND due_at <= ?
+                 ORDER BY due_at LIMIT ? FOR UPDATE SKIP LOCKED) AS due
+             LIMIT ?""";
+    private static final String TAKEN = "UPDATE apidrive.heal SET due_at = ?, attempts = attempts + 1 WHERE ctid = ANY (?)";
+    private static final String LOCK = """
+            SELECT known.place
+              FROM unnest(?, ?) AS need (chunk, node)
+             CROSS JOIN LATERAL (
+                SELECT ctid AS place FROM apidrive.heal
+                 WHERE heal.chunk = need.chunk AND heal.node = need.node FOR UPDATE) AS known""";
+    private static final String DONE = "DELETE FROM apidrive.heal WHERE ctid = ANY (?)";
+    private static final String FAILED = "UPDATE apidrive.heal SET last_error = ?, due_at = ? WHERE ctid = ANY (?)";
+    private static final String HASTEN = "UPDATE apidrive.heal SET due_at = ? WHERE due_at > ?";
+    private static final String BACKLOG = """
+            SELECT (SELECT count(*) FROM (SELECT DISTINCT chunk FROM apidrive.heal) AS chunks), count(*),
+                   count(last_error), min(made_at)
+              FROM apidrive.heal""";
+
+    /** A task, and the time since which it has been due. */
+    private record Due(Task task, Instant since) {
+        int sources() {
+            return Math.min(task.need().sources().size(), MOST_SOURCES);
+        }
+    }
+
+    /** All statements lock rows in this order. */
+    private static final Comparator<Need> ORDER = Comparator.comparing(Need::chunk).thenComparing(Need::node);
+
+    private final Database database;
+    private final NodeId self;
+
+    /** The queue of the node {@code self}, which is never stored as a source. */
+    public PostgresHealQueue(Database database, NodeId self) {
+        this.database = database;
+        this.self = self;
+    }
+
+    @Override
+    public void add(Collection<Need> needs, Instant now) {
+        List<Need> distinct = distinct(needs);
+        if (!distinct.isEmpty()) {
+            Object[] sources = distinct.stream().map(need ->
+                    need.sources().stream().map(NodeId::toString).collect(Collectors.joining(",", "{", "}"))).toArray();
+            database.inTransaction(connection -> Sql.run(connection, ADD, now, now, chunks(connection, distinct),
+                    nodes(connection, distinct), connection.createArrayOf("text", sources)));
+        }
+    }
+
+    @Override
+    public List<Task> take(Instant now, int limit, Duration claim) {
+        return database.inTransactionByIndex(connection -> {
+            List<String> places = new ArrayList<>();
+            List<Due> taken = new ArrayList<>();
+            Sql.each(connection, TAKE, row -> {
+                places.add(row.getString(1));
+                taken.add(new Due(new Task(need(row), row.getInt(6)), Instants.instant(row, 2)));
+            }, now, limit, limit);
+            Sql.run(connection, TAKEN, now.plus(claim), tids(connection, places));
+            return taken.stream().sorted(Comparator.comparing(Due::sources).thenComparing(Due::since)).map(Due::task).toList();
+        });
+    }
+
+    @Override
+    public void done(Collection<Need> needs) {
+        database.inTransactionByIndex(connection -> {
+            List<String> places = lock(connection, needs);
+            return Sql.run(connection, DONE, tids(connection, places));
+        });
+    }
+
+    @Override
+    public void failed(Collection<Need> needs, String error, Instant dueAt) {
+        database.inTransactionByIndex(connection -> {
+            List<String> places = lock(connection, needs);
+            return Sql.run(connection, FAILED, error.substring(0, Math.min(error.length(), MAX_ERROR)), dueAt,
+                    tids(connection, places));
+        });
+    }
+
+    @Override
+    public void hasten(Instant latest) {
+        database.inTransaction(connection -> Sql.run(connection, HASTEN, latest, latest));
+    }
+
+    @Override
+    public Backlog backlog(Instant now) {
+        return database.autocommit(connection -> Sql.first(connection, BACKLOG, row -> {
+            Duration waited = Instants.nullable(row, 4).map(made -> Duration.between(made, now)).orElse(Duration.ZERO);
+            return new Backlog(row.getLong(1), row.getLong(2), row.getLong(3),
+                    waited.isNegative() ? Duration.ZERO : waited);
+        }).orElseThrow());
+    }
+
+    /** Merges needs with the same chunk and node, and sorts them, which avoids deadlocks. */
+    private List<Need> distinct(Collection<Need> needs) {
+        record Key(ChunkId chunk, NodeId node) {
+        }
+        Map<Key, Set<NodeId>> sources = new HashMap<>();
+        needs.forEach(need -> sources.computeIfAbsent(new Key(need.chunk(), need.node()), key -> new HashSet<>())
+                .addAll(need.sources()));
+        sources.values().forEach(some -> some.remove(self));
+        return sources.entrySet().stream().map(one -> new Need(one.getKey().chunk(), one.getKey().node(), one.getValue()))
+                .sorted(ORDER).toList();
+    }
+
+    /** Locks the rows of {@code needs}, and returns their positions. */
+    private static List<String> lock(Connection connection, Collection<Need> needs) throws SQLException {
+        List<Need> ordered = needs.stream().sorted(ORDER).toList();
+        return Sql.rows(connection, LOCK, row -> row.getString(1), chunks(connection, ordered),
+                nodes(connection, ordered));
+    }
+
+    private static Array tids(Connection connection, List<String> places) throws SQLException {
+        return connection.createArrayOf("tid", places.toArray());
+    }
+
+    private static Array chunks(Connection connection, Collection<Need> needs) throws SQLException {
+        return connection.createArrayOf("uuid", needs.stream().map(need -> need.chunk().uuid()).toArray());
+    }
+
+    private static Array nodes(Connection connection, Collection<Need> needs) throws SQLException {
+        return connection.createArrayOf("uuid", needs.stream().map(need -> need.node().uuid()).toArray());
+    }
+
+    private static Need need(ResultSet row) throws SQLException {
+        UUID[] sources = (UUID[]) row.getArray(5).getArray();
+        return new Need(new ChunkId(row.getObject(3, UUID.class)), new NodeId(row.getObject(4, UUID.class)),
+                Arrays.stream(sources).map(NodeId::new).collect(Collectors.toUnmodifiableSet()));
+    }
+}

@@ -1,0 +1,52 @@
+package apidrive.replication.replica;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+import apidrive.chunk.Lease;
+import apidrive.chunk.Put;
+import apidrive.manifest.StoredObject;
+import apidrive.replication.write.PendingWrite;
+import apidrive.wire.Chunk;
+import apidrive.wire.NodeId;
+
+/**
+ * A chunk that one node sends to another.
+ *
+ * @param copies  copies that the network should have, 1 to 8
+ * @param left    remaining time of its lease; zero for none. It is a duration because clocks of nodes differ
+ * @param isFresh whether a client stores it now
+ * @param owed    nodes that may not get it from the sender: the receiver notes them, and sends it to them
+ * @param pins    its pins, at most {@link #MOST_PINS}; the sender sends further ones afterwards
+ * @param object  the object whose root it is; empty for other chunks
+ */
+public record Replica(Chunk chunk, int copies, Duration left, boolean isFresh, Collection<NodeId> owed, Set<UUID> pins,
+        Optional<StoredObject> object) {
+    public static final int MOST_PINS = 1_024;  // 16 KiB
+
+    /** A copy of a chunk that the sender has. */
+    public static Replica ofKept(Chunk chunk, int copies, Duration left) {
+        return new Replica(chunk, copies, left, false, List.of(), Set.of(), Optional.empty());
+    }
+
+    /** A chunk that a client stores now, with a lease or for an object. */
+    public static Replica ofFresh(PendingWrite fresh, Duration left, Collection<NodeId> owed) {
+        return new Replica(fresh.chunk(), fresh.wish().copies(), left, true, owed,
+                fresh.pin().map(Set::of).orElse(Set.of()), fresh.object());
+    }
+
+    /** Returns the chunk with these pins, and the object whose root it is. */
+    public Replica with(Set<UUID> some, Optional<StoredObject> root) {
+        return new Replica(chunk, copies, left, isFresh, owed, some, root);
+    }
+
+    /** Returns the chunk to store for a node that receives it at {@code now}. */
+    public Put put(Lease lease, Instant now) {
+        return new Put(chunk, copies, isFresh, lease.end(now, left), owed, pins, object);
+    }
+}

@@ -1,0 +1,108 @@
+package apidrive.replication.replica;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+import apidrive.chunk.BlockList;
+import apidrive.chunk.Summary;
+import apidrive.problem.Problem;
+import apidrive.problem.ProblemException;
+import apidrive.wire.ChunkId;
+import apidrive.wire.IdPrefix;
+
+/**
+ * The calls of nodes to each other. They are about the chunks of one node, which never fetches any from elsewhere for
+ * them. Every method may throw {@link apidrive.problem.ProblemException} if the node does not answer, or refuses the
+ * call. It is then unknown what the node did, and the call can be repeated safely. Thread-safe.
+ */
+public interface ReplicaStore {
+    /** The largest number of chunks in one {@link #keep} or {@link #fetch}: 4 MiB. */
+    int MAX_CHUNKS = 64;
+    /**
+     * The largest number of ids in one {@link #held}, {@link #renew}, {@link #block}, {@link #made} or {@link #list}.
+     */
+    int MAX_IDS = 4_096;
+
+    /**
+     * Stores at most {@link #MAX_CHUNKS} copies durably. Returns an answer for each, in order: empty if it is stored,
+     * otherwise the reason (NO_FREE_SLOT, ID_TAKEN, CHUNK_BLOCKED, OBJECT_DELETED).
+     */
+    List<Optional<Problem>> keep(List<Replica> replicas);
+
+    /**
+     * Stores copies like {@link #keep}, without waiting. The future fails with the exception that {@link #keep} would
+     * throw.
+     */
+    default CompletableFuture<List<Optional<Problem>>> send(List<Replica> replicas) {
+        try {
+            return CompletableFuture.completedFuture(keep(replicas));
+        } catch (ProblemException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /** Tells this node that other nodes have copies now that it noted as missing, at most {@link #MAX_IDS}. */
+    void made(List<HintAck> copies);
+
+    /**
+     * Returns those of at most {@link #MAX_CHUNKS} chunks that the node has, after verifying their bytes. If {@code
+     * forUser}, a client waits for them, and their leases are renewed.
+     */
+    Map<ChunkId, Replica> fetch(Collection<ChunkId> ids, boolean forUser);
+
+    /**
+     * Fetches chunks like {@link #fetch}, without waiting. The future fails with the exception that {@link #fetch}
+     * would throw.
+     */
+    default CompletableFuture<Map<ChunkId, Replica>> ask(Collection<ChunkId> ids, boolean forUser) {
+        try {
+            return CompletableFuture.completedFuture(fetch(ids, forUser));
+        } catch (ProblemException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /**
+     * Returns those of at most {@link #MAX_IDS} chunks that the node has and should have: not expired, blocked or known
+     * to be damaged. Other nodes delete their copies because of this answer.
+     */
+    List<LeaseInfo> held(Collection<ChunkId> ids);
+
+    /**
+     * Returns summaries of the chunks within these parts of the id space, all of one length, by their leading {@code
+     * bits}: {@link apidrive.chunk.Inventory#summaries}.
+     */
+    List<Summary> summaries(Collection<IdPrefix> within, int bits);
+
+    /** Returns at most {@link #MAX_IDS} chunks within these parts with ids above {@code after}, ascending. */
+    List<LeaseInfo> list(Collection<IdPrefix> within, ChunkId after);
+
+    /** Extends leases to the given ends. */
+    void renew(List<LeaseInfo> leases);
+
+    /**
+     * Adds pins, at most {@link #MAX_IDS} in all, to chunks of the node, except released pins. Returns those of the
+     * chunks that the node has.
+     */
+    Set<ChunkId> pin(Map<ChunkId, Set<UUID>> pins);
+
+    /** Returns at most {@link #MAX_IDS} pins of the chunk above {@code after}, ascending. */
+    Set<UUID> pins(ChunkId id, UUID after);
+
+    /** Adds entries, at most {@link #MAX_IDS}, to the node's block list. A node of an open network refuses (FORBIDDEN). */
+    void block(List<BlockList.Entry> entries);
+
+    /** Returns at most {@link #MAX_IDS} entries of the node's block list with ids above {@code after}, ascending. */
+    List<BlockList.Entry> blocks(ChunkId after);
+
+    /** Releases pins of the calling node, at most {@link #MAX_IDS}. This node soon deletes their chunks. */
+    void release(List<UUID> pins);
+
+    /** Returns those of at most {@link #MAX_IDS} pins of the node that it has released. */
+    Set<UUID> released(List<UUID> pins);
+}

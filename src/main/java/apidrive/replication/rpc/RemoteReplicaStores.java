@@ -1,0 +1,76 @@
+package apidrive.replication.rpc;
+
+import static apidrive.problem.Problem.NOT_FOUND;
+import static apidrive.problem.Problem.PEER_FAILED;
+
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import apidrive.peer.transport.PeerClient;
+import apidrive.peer.transport.PeerFailure;
+import apidrive.replication.replica.ClusterView;
+import apidrive.replication.replica.ReplicaStore;
+import apidrive.replication.replica.ReplicaStores;
+import apidrive.wire.NodeId;
+
+/** The shelves of other nodes, over HTTP. */
+public final class RemoteReplicaStores implements ReplicaStores {
+    private static final Duration LIMIT = Duration.ofSeconds(30);  // enough for 4 MiB and a commit on a busy node
+    private static final Duration SHORT_LIMIT = Duration.ofSeconds(10);
+
+    private final PeerClient client;
+    private final ClusterView network;
+
+    public RemoteReplicaStores(PeerClient client, ClusterView network) {
+        this.client = client;
+        this.network = network;
+    }
+
+    @Override
+    public ReplicaStore shelf(NodeId node) {
+        return new RemoteReplicaStore(new Calls(node));
+    }
+
+    /** The job that sends and reads releases deletes chunks as well, so it does not wait long for one server. */
+    private static Duration limit(ReplicaRpc route) {
+        return route == ReplicaRpc.RELEASE || route == ReplicaRpc.RELEASED ? SHORT_LIMIT : LIMIT;
+    }
+
+    private URI url(NodeId node) {
+        return network.url(node).orElseThrow(() -> NOT_FOUND.because("server " + node + " has left the network"));
+    }
+
+    private final class Calls implements RemoteReplicaStore.Call {
+        private final NodeId node;
+
+        private Calls(NodeId node) {
+            this.node = node;
+        }
+
+        @Override
+        public byte[] post(ReplicaRpc route, List<ByteBuffer> body, int mostBytes) {
+            try {
+                return client.call(node, url(node), route.path(), body, limit(route), mostBytes);
+            } catch (PeerFailure e) {
+                throw PEER_FAILED.because(e.getMessage(), e);
+            }
+        }
+
+        @Override
+        public CompletableFuture<byte[]> send(ReplicaRpc route, List<ByteBuffer> body, int mostBytes) {
+            CompletableFuture<byte[]> answer = new CompletableFuture<>();
+            client.send(node, url(node), route.path(), body, limit(route), mostBytes).whenComplete((bytes, failure) -> {
+                if (failure == null) {
+                    answer.complete(bytes);
+                } else {
+                    answer.completeExceptionally(failure instanceof PeerFailure
+                            ? PEER_FAILED.because(failure.getMessage(), failure) : failure);
+                }
+            });
+            return answer;
+        }
+    }
+}

@@ -1,0 +1,244 @@
+package apidrive.replication.rpc;
+
+import static apidrive.problem.Problem.FORBIDDEN;
+import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.replication.rpc.ReplicaEncoder.CONTINUES;
+import static apidrive.replication.rpc.ReplicaEncoder.SEVEN;
+import static apidrive.replication.rpc.ReplicaEncoder.VERSION;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+
+import apidrive.chunk.BlockList;
+import apidrive.chunk.Put;
+import apidrive.chunk.Summary;
+import apidrive.manifest.Label;
+import apidrive.manifest.ObjectDigests;
+import apidrive.manifest.StoredObject;
+import apidrive.problem.Problem;
+import apidrive.replication.release.PinId;
+import apidrive.replication.replica.HintAck;
+import apidrive.replication.replica.LeaseInfo;
+import apidrive.replication.replica.Replica;
+import apidrive.wire.Chunk;
+import apidrive.wire.ChunkId;
+import apidrive.wire.IdPrefix;
+import apidrive.wire.NodeId;
+
+/**
+ * Reads what {@link ReplicaEncoder} wrote. Checks each count before it allocates memory. Every method throws MALFORMED if
+ * the body is wrong.
+ */
+final class ReplicaDecoder {
+    /** The fields of an object in a body, before its root chunk. */
+    private record ObjectFields(long size, ObjectDigests digests, Label label) {
+    }
+
+    private static final int MOST_ITEMS = 1 << 20;
+    private static final long MOST_MILLIS = Duration.ofDays(36_500).toMillis();
+
+    private final ByteBuffer bytes;
+    private final Optional<NodeId> sender;
+
+    /** Reads the answer to a call. */
+    ReplicaDecoder(byte[] body) {
+        this(body, Optional.empty());
+    }
+
+    /** Reads a call from {@code sender}, or an answer. */
+    ReplicaDecoder(byte[] body, Optional<NodeId> sender) {
+        this.sender = sender;
+        bytes = ByteBuffer.wrap(body);
+        if (number() != VERSION) {
+            throw MALFORMED.because("a body of another version than " + VERSION);
+        }
+    }
+
+    /** Throws MALFORMED if there are more bytes. */
+    void end() {
+        if (bytes.hasRemaining()) {
+            throw MALFORMED.because(bytes.remaining() + " bytes too many");
+        }
+    }
+
+    long number() {
+        long value = 0;
+        for (int shift = 0; shift < Long.SIZE - 1; shift += SEVEN) {
+            int next = guarded(ByteBuffer::get);
+            value |= (long) (next & CONTINUES - 1) << shift;
+            if ((next & CONTINUES) == 0) {
+                return value;
+            }
+        }
+        throw MALFORMED.because("a number too long");
+    }
+
+    boolean flag() {
+        return number() == 1;
+    }
+
+    List<ChunkId> ids(int most) {
+        return items(most, reader -> new ChunkId(reader.uuid()));
+    }
+
+    List<Replica> replicas(int most) {
+        return items(most, ReplicaDecoder::replica);
+    }
+
+    List<LeaseInfo> leased(int most) {
+        return items(most, reader -> new LeaseInfo(new ChunkId(reader.uuid()), reader.copies(), reader.duration(),
+                reader.guarded(ByteBuffer::getLong)));
+    }
+
+    /** Reads at most {@code most} chunks, with at most {@code most} pins in all. */
+    Map<ChunkId, Set<UUID>> pinned(int most) {
+        Map<ChunkId, Set<UUID>> pinned = new HashMap<>();
+        int[] left = {most};
+        items(most, reader -> {
+            ChunkId id = new ChunkId(reader.uuid());
+            List<UUID> pins = reader.pins(left[0]);
+            left[0] -= pins.size();
+            return pinned.put(id, Set.copyOf(pins));
+        });
+        return pinned;
+    }
+
+    List<UUID> pins(int most) {
+        return items(most, ReplicaDecoder::uuid);
+    }
+
+    /** Throws FORBIDDEN if one of the pins belongs to another node than the sender. */
+    List<UUID> pinsOfSender(int most) {
+        List<UUID> pins = pins(most);
+        if (!pins.stream().allMatch(pin -> PinId.isOf(pin, sender.orElseThrow()))) {
+            throw FORBIDDEN.because("only the node that created a pin may release it");
+        }
+        return pins;
+    }
+
+    List<BlockList.Entry> blocks(int most) {
+        return items(most, reader -> new BlockList.Entry(new ChunkId(reader.uuid()), reader.number(), reader.flag()));
+    }
+
+    List<HintAck> made(int most) {
+        return items(most, reader -> new HintAck(new ChunkId(reader.uuid()), new NodeId(reader.uuid())));
+    }
+
+    List<IdPrefix> prefixes() {
+        return items(MOST_ITEMS, reader -> reader.prefix((int) reader.bounded(IdPrefix.MAX_BITS), reader.number()));
+    }
+
+    /** Reads summaries of prefixes with {@code bits} bits. */
+    List<Summary> summaries(int bits) {
+        long[] before = {0};
+        return items(MOST_ITEMS, reader -> {
+            before[0] += reader.number();
+            return new Summary(reader.prefix(bits, before[0]), reader.copies(), reader.number(), reader.guarded(ByteBuffer::getLong));
+        });
+    }
+
+    List<Optional<Problem>> answers(int most) {
+        return items(most, ReplicaDecoder::answer);
+    }
+
+    private Replica replica() {
+        int copies = copies();
+        boolean isFresh = flag();
+        Duration left = duration();
+        List<NodeId> owed = items(Put.MAX_COPIES, reader -> new NodeId(reader.uuid()));
+        Set<UUID> pins = new HashSet<>(pins(Replica.MOST_PINS));
+        Optional<ObjectFields> object = flag() ? Optional.of(object()) : Optional.empty();
+        byte[] data = new byte[(int) bounded(Math.min(Chunk.MAX_BYTES, bytes.remaining()))];
+        guarded(buffer -> buffer.get(data));
+        Chunk chunk = Chunk.of(data);
+        return new Replica(chunk, copies, left, isFresh, owed, pins, object.map(fields ->
+                new StoredObject(chunk.digest(), fields.size(), fields.digests(), fields.label())));
+    }
+
+    private ObjectFields object() {
+        long size = number();
+        ObjectDigests digests = ObjectDigests.of(bytes(ObjectDigests.SHA1_BYTES), bytes(ObjectDigests.SHA256_BYTES),
+                bytes(ObjectDigests.SHA512_BYTES));
+        String mediaType = Label.of(text(), null).mediaType();
+        return new ObjectFields(size, digests,
+                new Label(mediaType, Optional.of(text()).filter(name -> !name.isEmpty())));
+    }
+
+    private byte[] bytes(int length) {
+        byte[] read = new byte[length];
+        guarded(buffer -> buffer.get(read));
+        return read;
+    }
+
+    private String text() {
+        String text = new String(bytes(Short.toUnsignedInt(guarded(ByteBuffer::getShort))), UTF_8);
+        if (text.indexOf('\0') >= 0) {
+            throw MALFORMED.because("a text contains U+0000, which PostgreSQL does not store");
+        }
+        return text;
+    }
+
+    private Optional<Problem> answer() {
+        String name = text();
+        try {
+            return name.isEmpty() ? Optional.empty() : Optional.of(Problem.valueOf(name));
+        } catch (IllegalArgumentException e) {
+            return Optional.of(Problem.INTERNAL);  // from a newer version
+        }
+    }
+
+    private int copies() {
+        return (int) Math.max(1, bounded(Put.MAX_COPIES));
+    }
+
+    private IdPrefix prefix(int bits, long value) {
+        if (value >= 1L << bits) {
+            throw MALFORMED.because("no prefix of " + bits + " bits: " + value);
+        }
+        return new IdPrefix(bits, value);
+    }
+
+    private Duration duration() {
+        return Duration.ofMillis(bounded(MOST_MILLIS));
+    }
+
+    private UUID uuid() {
+        return new UUID(guarded(ByteBuffer::getLong), guarded(ByteBuffer::getLong));
+    }
+
+    private long bounded(long most) {
+        long value = number();
+        if (value > most) {
+            throw MALFORMED.because("a number above " + most + ": " + value);
+        }
+        return value;
+    }
+
+    private <T> List<T> items(int most, Function<ReplicaDecoder, T> read) {
+        int count = (int) bounded(Math.min(most, bytes.remaining()));
+        List<T> items = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            items.add(read.apply(this));
+        }
+        return items;
+    }
+
+    private <T> T guarded(Function<ByteBuffer, T> read) {
+        try {
+            return read.apply(bytes);
+        } catch (BufferUnderflowException e) {
+            throw MALFORMED.because("the body ends too early");
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package apidrive.replication.status;
+
+import java.sql.Array;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+import apidrive.placement.Placement;
+import apidrive.replication.replica.LocalReplicaStore;
+import apidrive.sql.Database;
+import apidrive.sql.Sql;
+import apidrive.wire.IdPrefix;
+import apidrive.wire.NodeId;
+
+/** Reads which chunks this node has, and which chunks are known to lack copies, grouped by equal properties. */
+public final class ChunkCounts {
+    /**
+     * Each table is read once: PostgreSQL would write a table that is named twice to a temporary file. The arrays may
+     * have nodes and sources several times, because sorting them costs more than it saves. A copy that another node has
+     * lacked only for seconds does not count as missing: after each store, the last copy is still on its way.
+     */
+    private static final String KNOWN = """
+            WITH needed AS (
+                SELECT chunk AS id, array_agg(node) AS nodes,
+                       coalesce(array_agg(source) FILTER (WHERE source IS NOT NULL), '{}') AS sources
+                  FROM apidrive.heal LEFT JOIN LATERAL unnest(sources) AS source ON true
+                 WHERE node = ? OR made_at <= ?
+                 GROUP BY chunk),
+            kept AS (
+                SELECT id, copies, is_pinned, leased_until FROM apidrive.chunk WHERE damaged_at IS NULL)
+            SELECT %s AS part, coalesce(nodes, '{}'), coalesce(sources, '{}'), copies, count(*)
+              FROM needed FULL JOIN kept USING (id)
+             WHERE nodes IS NOT NULL OR is_pinned OR leased_until > ?
+             GROUP BY 1, 2, 3, 4""";
+    private static final int PAGE = 1_000;  // groups in memory: there may be as many as chunks
+    /** The leading 20 bits of an id, of which the leading bits of a part are taken. */
+    private static final String PART =
+            "((get_byte(uuid_send(id), 0) << 12) | (get_byte(uuid_send(id), 1) << 4) | (get_byte(uuid_send(id), 2) >> 4)) >> ";
+
+    /**
+     * Chunks with equal properties. Several groups may have the same properties.
+     *
+     * @param nodes   nodes that lack a copy
+     * @param sources other nodes known to have one
+     * @param copies  copies that the network should have; empty if this node has no undamaged copy
+     * @param chunks  number of chunks
+     */
+    public record Group(IdPrefix part, Set<NodeId> nodes, Set<NodeId> sources, Optional<Integer> copies, long chunks) {
+    }
+
+    private final Database database;
+    private final NodeId self;
+
+    /** {@code self} is the node of this database. */
+    public ChunkCounts(Database database, NodeId self) {
+        this.database = database;
+        this.self = self;
+    }
+
+    /**
+     * Passes all groups to a listener, in parts of {@code bits} bits. If the transaction is repeated, it gets a new
+     * listener. Reads the whole queue and all rows of chunks once.
+     */
+    public <T extends Consumer<Group>> T tell(int bits, Instant now, Supplier<T> listener) {
+        return database.inTransaction(connection -> {
+            T told = listener.get();
+            try (PreparedStatement statement = connection.prepareStatement(KNOWN.formatted(PART + (Placement.MAX_BITS - bits)))) {
+                statement.setFetchSize(PAGE);
+                Sql.bind(statement, self.uuid(), now.minus(LocalReplicaStore.SETTLING), now);
+                try (ResultSet rows = statement.executeQuery()) {
+                    while (rows.next()) {
+                        told.accept(new Group(new IdPrefix(bits, rows.getInt(1)), nodes(rows.getArray(2)), nodes(rows.getArray(3)),
+                                Optional.ofNullable(rows.getObject(4, Integer.class)), rows.getLong(5)));
+                    }
+                }
+            }
+            return told;
+        });
+    }
+
+    private static Set<NodeId> nodes(Array ids) throws SQLException {
+        return Arrays.stream((UUID[]) ids.getArray()).map(NodeId::new).collect(Collectors.toUnmodifiableSet());
+    }
+}

@@ -1,0 +1,38 @@
+package apidrive.replication.status;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.Consumer;
+
+import apidrive.job.Job;
+
+/** Counts the copies of chunks at intervals, and publishes the result. One step is one survey. */
+public final class ReplicationStatusJob implements Job {
+    private static final Duration INTERVAL = Duration.ofSeconds(10);
+    private static final Duration FOR_EACH_CHUNK = Duration.ofNanos(30_000);  // 30 times what it takes to count one
+
+    private final ReplicationStatusCollector surveyor;
+    private final Consumer<ReplicationStatus> listener;
+
+    public ReplicationStatusJob(ReplicationStatusCollector surveyor, Consumer<ReplicationStatus> listener) {
+        this.surveyor = surveyor;
+        this.listener = listener;
+    }
+
+    @Override
+    public String name() {
+        return "survey";
+    }
+
+    @Override
+    public String duty() {
+        return "Counts the copies of chunks that are known, for the views and metrics, and what would be lost with each server";
+    }
+
+    @Override
+    public Duration step(Instant now) {
+        ReplicationStatus survey = surveyor.look(now);
+        listener.accept(survey);
+        return INTERVAL.plus(FOR_EACH_CHUNK.multipliedBy(survey.chunks()));
+    }
+}

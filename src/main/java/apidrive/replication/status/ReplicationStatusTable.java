@@ -1,0 +1,90 @@
+package apidrive.replication.status;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+import apidrive.replication.repair.SyncJob;
+import apidrive.sql.Database;
+import apidrive.sql.Sql;
+import apidrive.wire.NodeId;
+
+/** Stores the newest survey as rows, for the SQL views. */
+public final class ReplicationStatusTable {
+    /** Runs first, so that several processes write one after the other. */
+    private static final String AT = """
+            INSERT INTO apidrive.survey (at) VALUES (?) ON CONFLICT (only_one) DO UPDATE SET at = excluded.at""";
+    private static final List<String> FORGET = List.of("DELETE FROM apidrive.survey_copies", "DELETE FROM apidrive.survey_risk",
+            "DELETE FROM apidrive.survey_parts");
+    private static final String COPIES = """
+            INSERT INTO apidrive.survey_copies (wanted, known, chunks)
+            SELECT * FROM unnest(?::smallint[], ?::smallint[], ?::bigint[])""";
+    private static final String RISK = """
+            INSERT INTO apidrive.survey_risk (server, chunks)
+            SELECT * FROM unnest(?::uuid[], ?::bigint[])""";
+    private static final String PARTS = """
+            INSERT INTO apidrive.survey_parts (whole, parts, chunks)
+            SELECT * FROM unnest(?::smallint[], ?::integer[], ?::bigint[])""";
+    private static final String FORGET_COMPARISONS = """
+            DELETE FROM apidrive.survey_comparison WHERE NOT server = ANY (?::uuid[])""";
+    /** Only changed rows are written, because there may be many. */
+    private static final String COMPARISONS = """
+            INSERT INTO apidrive.survey_comparison (server, at, different, error)
+            SELECT * FROM unnest(?::uuid[], ?::timestamptz[], ?::integer[], ?::text[])
+                ON CONFLICT (server) DO UPDATE
+               SET at = excluded.at, different = excluded.different, error = excluded.error
+             WHERE survey_comparison.at <> excluded.at""";
+
+    private final Database database;
+    private final UnaryOperator<Instant> real;
+
+    /** {@code real} converts running time to real time. */
+    public ReplicationStatusTable(Database database, UnaryOperator<Instant> real) {
+        this.database = database;
+        this.real = real;
+    }
+
+    /** Replaces the previous survey. */
+    public void write(ReplicationStatus survey) {
+        List<Map.Entry<ReplicationStatus.Copies, Long>> copies = List.copyOf(survey.copies().entrySet());
+        List<Map.Entry<NodeId, Long>> only = List.copyOf(survey.only().entrySet());
+        List<Map.Entry<Integer, ReplicationStatus.Parts>> parts = List.copyOf(survey.parts().entrySet());
+        List<Map.Entry<NodeId, SyncJob.Compared>> compared = List.copyOf(survey.comparisons().entrySet());
+        Object[] servers = column(compared, one -> one.getKey().toString());
+        database.inTransaction(connection -> {
+            Sql.run(connection, AT, real.apply(survey.at()));
+            for (String forget : FORGET) {
+                run(connection, forget);
+            }
+            run(connection, COPIES, column(copies, one -> one.getKey().wanted().map(Object::toString).orElse(null)),
+                    column(copies, one -> one.getKey().known()), column(copies, Map.Entry::getValue));
+            run(connection, RISK, column(only, one -> one.getKey().toString()), column(only, Map.Entry::getValue));
+            run(connection, PARTS, column(parts, Map.Entry::getKey), column(parts, one -> one.getValue().parts()),
+                    column(parts, one -> one.getValue().chunks()));
+            run(connection, FORGET_COMPARISONS, servers);
+            run(connection, COMPARISONS, servers, column(compared, one -> real.apply(one.getValue().at())),
+                    column(compared, one -> one.getValue().different().size()), column(compared, one -> one.getValue().error().orElse(null)));
+            return null;
+        });
+    }
+
+    /** Binds each column as an array of texts, which the statement converts. */
+    private static void run(Connection connection, String sql, Object[]... columns) throws SQLException {
+        Object[] arrays = new Object[columns.length];
+        for (int i = 0; i < columns.length; i++) {
+            arrays[i] = connection.createArrayOf("text", columns[i]);
+        }
+        Sql.run(connection, sql, arrays);
+    }
+
+    private static <T> Object[] column(List<T> rows, Function<T, Object> value) {
+        List<Object> values = new ArrayList<>();
+        rows.forEach(row -> values.add(value.apply(row) == null ? null : value.apply(row).toString()));
+        return values.toArray();
+    }
+}

@@ -1,0 +1,18 @@
+package apidrive.replication.write;
+
+import java.time.Instant;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.manifest.StoredObject;
+import apidrive.wire.Chunk;
+
+/**
+ * A chunk that a client stores.
+ *
+ * @param pin    pin of the object that contains it; empty if the client stores the chunk by itself
+ * @param object the object whose root it is; empty for other chunks
+ * @param began  when the client sent it
+ */
+public record PendingWrite(Chunk chunk, WriteConcern wish, Optional<UUID> pin, Optional<StoredObject> object, Instant began) {
+}

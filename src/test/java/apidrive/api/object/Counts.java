@@ -1,0 +1,46 @@
+package apidrive.api.object;
+
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+
+import apidrive.sql.EmbeddedDatabase;
+
+/** What a running node with a PostgreSQL of its own counts and keeps, asked of its rows. */
+public final class Counts {
+    /** By how much what is counted differs from the rows. */
+    static final String DIFFERENCE = """
+            SELECT abs(used - count(id)) + abs(slots.bytes - COALESCE(sum(size), 0))
+              FROM apidrive_view.slots LEFT JOIN apidrive_view.chunks ON true GROUP BY used, slots.bytes""";
+    static final String CHUNKS = "SELECT count(*) FROM apidrive.chunk";
+    static final String PINS = "SELECT count(*) FROM apidrive.pin";
+    static final String LEFTOVERS = "SELECT leftovers FROM apidrive_view.slots";
+    /** Bytes without a chunk, or chunks without bytes. */
+    static final String STRAY = """
+            SELECT count(*) FROM apidrive.chunk FULL JOIN apidrive.chunk_data USING (id)
+             WHERE chunk.id IS NULL AND NOT EXISTS (SELECT FROM apidrive.leftover WHERE leftover.id = chunk_data.id)
+                OR chunk_data.id IS NULL""";
+
+    private final Path data;
+
+    public Counts(Path data) {
+        this.data = data;
+    }
+
+    public Connection connect() throws SQLException {
+        EmbeddedDatabase.Running running = EmbeddedDatabase.ofRunningNode(data).orElseThrow();
+        return DriverManager.getConnection(running.jdbcUrl(), EmbeddedDatabase.RUNNER, running.password());
+    }
+
+    /** The first column of the first row. */
+    public long number(String sql) throws SQLException {
+        try (Connection connection = connect();
+             Statement statement = connection.createStatement(); ResultSet row = statement.executeQuery(sql)) {
+            row.next();
+            return row.getLong(1);
+        }
+    }
+}

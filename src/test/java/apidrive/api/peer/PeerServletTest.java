@@ -1,0 +1,267 @@
+package apidrive.api.peer;
+
+import static apidrive.problem.Problem.BUSY;
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import javax.net.ssl.SSLContext;
+
+import apidrive.api.http.RequestMetrics;
+import apidrive.peer.member.NodeKey;
+import apidrive.peer.member.RejectionCounts;
+import apidrive.peer.member.RejectionReason;
+import apidrive.peer.transport.PeerAddress;
+import apidrive.peer.transport.PeerClient;
+import apidrive.peer.transport.PeerFailure;
+import apidrive.peer.transport.PeerRoute;
+import apidrive.peer.transport.RequestSigner;
+import apidrive.problem.Problem;
+import apidrive.problem.ProblemException;
+import apidrive.wire.NodeId;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import org.eclipse.jetty.ee10.servlet.ServletContextHandler;
+import org.eclipse.jetty.ee10.servlet.ServletHolder;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The door and the client on the two ends of a real connection. */
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class PeerServletTest {
+    private static final Duration LIMIT = Duration.ofSeconds(20);
+    private static final NodeKey SERVER = NodeKey.generate(new SecureRandom());
+    private static final NodeKey MEMBER = NodeKey.generate(new SecureRandom());
+    private static final NodeKey STRANGER = NodeKey.generate(new SecureRandom());
+    private static final Optional<byte[]> KEY = Optional.of("0123456789abcdef".getBytes(US_ASCII));
+    private static final int MOST = 100_000;
+    /** What a server takes that started just now. */
+    private static final InstantSource AHEAD = InstantSource.offset(InstantSource.system(), Duration.ofMillis(29_990));
+    private static final List<ByteBuffer> NOTHING = List.of();
+
+    private record Route(String path, boolean isForMembers, UnaryOperator<byte[]> answer) implements PeerRoute {
+        @Override
+        public int mostBytes() {
+            return MOST;
+        }
+
+        @Override
+        public List<ByteBuffer> handle(NodeId sender, byte[] body) {
+            return List.of(ByteBuffer.wrap(answer.apply(body)));
+        }
+    }
+
+    private final RejectionCounts refusals = new RejectionCounts();
+    private final List<PeerClient> clients = new ArrayList<>();
+    private Server server;
+    private URI peer;
+
+    @BeforeEach
+    void start() throws Exception {
+        List<PeerRoute> routes = List.of(new Route("/api/peer/open", false, body -> body),
+                new Route("/api/peer/members", true, body -> body), new Route("/api/peer/busy", true, body -> {
+                    throw BUSY.because("not now", Duration.ofSeconds(9));
+                }), new Route("/api/peer/broken", true, body -> {
+                    throw new IllegalStateException("a secret of the node");
+                }));
+        PeerServlet door = new PeerServlet(new RequestSigner("net", 10, KEY, SERVER, InstantSource.system()), routes,
+                id -> id.equals(SERVER.id()) || id.equals(MEMBER.id()), refusals,
+                new RequestMetrics(new SimpleMeterRegistry()), null);  // nothing is admitted to storing here
+        server = new Server();
+        ServerConnector connector = new ServerConnector(server);
+        connector.setHost("127.0.0.1");
+        server.addConnector(connector);
+        ServletContextHandler context = new ServletContextHandler();
+        context.setContextPath("/drive");
+        ServletHolder holder = new ServletHolder(door);
+        door.paths().forEach(path -> context.addServlet(holder, path));
+        server.setHandler(context);
+        server.start();
+        peer = URI.create("http://127.0.0.1:" + connector.getLocalPort() + "/drive");
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        clients.forEach(PeerClient::close);
+        server.stop();
+    }
+
+    @Test
+    void many_calls_at_once_each_get_their_own_answer() {
+        PeerClient client = client("net", KEY, MEMBER);
+        List<CompletableFuture<byte[]>> answers = IntStream.range(0, 500).mapToObj(i -> client.send(SERVER.id(), peer,
+                "/api/peer/members", List.of(ByteBuffer.wrap(chunk(i)), ByteBuffer.wrap(new byte[] {7})), LIMIT, MOST)).toList();
+
+        for (int i = 0; i < answers.size(); i++) {
+            byte[] answer = answers.get(i).join();
+            assertThat(answer).hasSize(65_537);
+            assertThat(ByteBuffer.wrap(answer).getInt()).isEqualTo(i);
+        }
+    }
+
+    @Test
+    void a_stranger_may_only_what_strangers_may() {
+        PeerClient stranger = client("net", KEY, STRANGER);
+
+        assertThat(stranger.call(peer, "/api/peer/open", new byte[] {1}, LIMIT, MOST)).containsExactly(1);
+        assertThat(problem(stranger, "/api/peer/members", 1)).isEqualTo(Problem.PEER_UNKNOWN);
+        assertThat(refusals.of(RejectionReason.UNKNOWN_NODE)).isEqualTo(1);
+    }
+
+    @Test
+    void nobody_calls_in_the_name_of_a_member_or_of_the_node_itself() throws Exception {
+        String own = recorded(client("net", KEY, STRANGER), SERVER.id());
+        String members = recorded(client("net", KEY, MEMBER, AHEAD), SERVER.id());
+        String asMember = own.replaceFirst("Apidrive-Node: \\S+", "Apidrive-Node: " + field(members, "Apidrive-Node"));
+
+        assertThat(answer(asMember)).startsWith("HTTP/1.1 403").contains("wrong-network-key");
+        assertThat(answer(recorded(client("net", KEY, SERVER), SERVER.id()))).startsWith("HTTP/1.1 403")
+                .contains("peer-unknown");
+        assertThat(answer(members)).startsWith("HTTP/1.1 200");
+    }
+
+    @Test
+    void a_call_is_answered_once_and_by_the_node_that_it_names() throws Exception {
+        PeerClient client = client("net", KEY, MEMBER, AHEAD);
+        String call = recorded(client, SERVER.id());
+
+        assertThat(answer(call)).startsWith("HTTP/1.1 200").endsWith("hello");
+        assertThat(answer(call)).startsWith("HTTP/1.1 425").contains("repeated-call");
+        assertThat(refusals.of(RejectionReason.REPEATED_CALL)).isEqualTo(1);
+        assertThat(answer(recorded(client, STRANGER.id()))).startsWith("HTTP/1.1 421").contains("wrong-receiver");
+        assertThat(answer(recorded(client, SERVER.id()).replace("hello", "jello"))).startsWith("HTTP/1.1 400");
+        assertThat(catchThrowable(() -> client.call(peer, "/api/peer/members", new byte[0], LIMIT, MOST)))
+                .as("without a receiver").isInstanceOfSatisfying(ProblemException.class,
+                        refused -> assertThat(refused.problem()).isEqualTo(Problem.WRONG_RECEIVER));
+    }
+
+    @Test
+    void a_peer_whose_clock_is_days_off_is_refused_once_and_then_answered() {
+        for (Duration off : List.of(Duration.ofDays(9), Duration.ofDays(-9))) {
+            PeerClient client = client("net", KEY, MEMBER, InstantSource.offset(InstantSource.system(), off));
+            long refused = refusals.of(RejectionReason.REPEATED_CALL);
+            for (int i = 0; i < 3; i++) {
+                assertThat(client.call(SERVER.id(), peer, "/api/peer/members", NOTHING, LIMIT, MOST)).isEmpty();
+            }
+            assertThat(refusals.of(RejectionReason.REPEATED_CALL)).isEqualTo(refused + 1);
+        }
+    }
+
+    @Test
+    void another_network_and_another_key_are_refused_and_counted() {
+        assertThat(problem(client("other", KEY, MEMBER), "/api/peer/open", 1)).isEqualTo(Problem.FOREIGN_NETWORK);
+        assertThat(problem(client("net", Optional.empty(), MEMBER), "/api/peer/open", 1)).isEqualTo(Problem.WRONG_NETWORK_KEY);
+        assertThat(problem(client("net", Optional.of("fedcba9876543210".getBytes(US_ASCII)), MEMBER), "/api/peer/open", 1))
+                .isEqualTo(Problem.WRONG_NETWORK_KEY);
+        assertThat(refusals.of(RejectionReason.FOREIGN_NETWORK)).isEqualTo(1);
+        assertThat(refusals.of(RejectionReason.WRONG_KEY)).isEqualTo(2);
+    }
+
+    @Test
+    void a_body_beyond_the_routes_bound_is_too_large() {
+        PeerClient client = client("net", KEY, MEMBER);
+
+        assertThat(client.call(peer, "/api/peer/open", new byte[MOST], LIMIT, MOST)).hasSize(MOST);
+        assertThat(problem(client, "/api/peer/open", MOST + 1)).isEqualTo(Problem.TOO_LARGE);
+    }
+
+    @Test
+    void what_a_route_throws_reaches_the_caller_as_its_problem_and_no_more() {
+        PeerClient client = client("net", KEY, MEMBER);
+        Throwable busy = catchThrowable(() -> client.call(SERVER.id(), peer, "/api/peer/busy", NOTHING, LIMIT, MOST));
+        Throwable broken = catchThrowable(() -> client.call(SERVER.id(), peer, "/api/peer/broken", NOTHING, LIMIT, MOST));
+
+        assertThat(busy).isInstanceOfSatisfying(ProblemException.class,
+                problem -> assertThat(problem.retryAfter()).contains(Duration.ofSeconds(9)));
+        assertThat(broken).isInstanceOfSatisfying(ProblemException.class,
+                problem -> assertThat(problem.problem()).isEqualTo(Problem.INTERNAL)).hasMessageNotContaining("secret");
+        assertThat(catchThrowable(() -> client.call(peer, "/api/peer/nothing", new byte[0], LIMIT, MOST)))
+                .isInstanceOf(PeerFailure.class);
+    }
+
+    @Test
+    void other_verbs_are_not_allowed_and_a_call_without_an_envelope_is_refused() throws Exception {
+        HttpClient http = HttpClient.newHttpClient();
+        URI open = URI.create(peer + "/api/peer/open");
+
+        assertThat(http.send(HttpRequest.newBuilder(open).build(), BodyHandlers.discarding()).statusCode()).isEqualTo(405);
+        assertThat(http.send(HttpRequest.newBuilder(open).POST(BodyPublishers.ofString("hello")).build(),
+                BodyHandlers.discarding()).statusCode()).isEqualTo(403);
+    }
+
+    private static byte[] chunk(int number) {
+        return ByteBuffer.allocate(65_536).putInt(number).array();
+    }
+
+    private Problem problem(PeerClient client, String path, int bytes) {
+        Throwable thrown = catchThrowable(() -> client.call(SERVER.id(), peer, path, List.of(ByteBuffer.allocate(bytes)),
+                LIMIT, MOST));
+        assertThat(thrown).isInstanceOf(ProblemException.class);
+        return ((ProblemException) thrown).problem();
+    }
+
+    /** The bytes of a call of {@code client} to a node, as somebody overhears them. */
+    private static String recorded(PeerClient client, NodeId node) throws IOException {
+        try (ServerSocket ear = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            CompletableFuture<byte[]> call = client.send(node, URI.create("http://127.0.0.1:" + ear.getLocalPort() + "/drive"),
+                    "/api/peer/members", List.of(ByteBuffer.wrap("hello".getBytes(US_ASCII))), LIMIT, MOST);
+            try (Socket connection = ear.accept()) {
+                StringBuilder heard = new StringBuilder();
+                while (!heard.toString().endsWith("\r\n\r\nhello")) {
+                    heard.append((char) connection.getInputStream().read());
+                }
+                call.cancel(true);
+                return heard.toString();
+            }
+        }
+    }
+
+    private static String field(String request, String name) {
+        return request.replaceFirst("(?s).*\r\n" + name + ": (\\S+).*", "$1");
+    }
+
+    /** What the server answers to these bytes. */
+    private String answer(String request) throws IOException {
+        try (Socket socket = new Socket("127.0.0.1", peer.getPort())) {
+            socket.getOutputStream().write(request.replaceFirst("\r\n", "\r\nConnection: close\r\n").getBytes(US_ASCII));
+            return new String(socket.getInputStream().readAllBytes(), US_ASCII);
+        }
+    }
+
+    private PeerClient client(String network, Optional<byte[]> key, NodeKey node) {
+        return client(network, key, node, InstantSource.system());
+    }
+
+    private PeerClient client(String network, Optional<byte[]> key, NodeKey node, InstantSource clock) {
+        try {
+            PeerClient client = new PeerClient(new RequestSigner(network, 10, key, node, clock),
+                    new PeerAddress(true, InetAddress::getAllByName), SSLContext.getDefault(), new SimpleMeterRegistry());
+            clients.add(client);
+            return client;
+        } catch (java.security.NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package apidrive.api.web;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.stream.Collectors;
+
+import apidrive.Browser;
+import org.openqa.selenium.By;
+import org.openqa.selenium.NoSuchElementException;
+import org.openqa.selenium.StaleElementReferenceException;
+
+/** A browser in which somebody stores and gets back files by the page. */
+final class PageBrowser extends Browser {
+    private String list = "#upload-rows";
+
+    /** Downloads go to {@code downloads}. */
+    PageBrowser(Path downloads) {
+        super(downloads);
+    }
+
+    /** Chooses files in the field that {@code input} selects; what follows is about the newest row of their list. */
+    void choose(String input, Path... files) {
+        list = input.equals("#share-input") ? "#upload-rows" : "#chunk-rows";
+        find(input).sendKeys(Arrays.stream(files).map(file -> file.toAbsolutePath().toString()).collect(Collectors.joining("\n")));
+    }
+
+    /** Clicks the button or link of the newest row that has this label. */
+    void press(String label) {
+        By button = By.cssSelector(list + " > :first-child [aria-label^='" + label + ": ']");
+        await(() -> "a button " + label + ", there is: " + row(), () -> {
+            try {
+                driver.findElement(button).click();
+                return true;
+            } catch (NoSuchElementException | StaleElementReferenceException e) {
+                return false;  // the page has not made it yet, or is making the row anew
+            }
+        });
+    }
+
+    /** The state of the newest row. */
+    String state() {
+        return (String) driver.executeScript("return document.querySelector(arguments[0])?.dataset.state", list + " > li");
+    }
+
+    /** The text of the newest row. */
+    String row() {
+        return (String) driver.executeScript("return document.querySelector(arguments[0])?.textContent", list + " > li");
+    }
+
+    /** The link to the uploaded file of this name. */
+    String link(String file) {
+        return driver.findElement(By.linkText(file)).getDomProperty("href");
+    }
+
+    void awaitState(String state) {
+        await(() -> "state " + state + ", it is " + state() + ": " + row() + complaints(), () -> state.equals(state()));
+    }
+
+    /** The file of this name, once it has come. */
+    Path download(String name) {
+        Path file = downloads().resolve(name);
+        await("a download " + name, () -> Files.exists(file) && !Files.exists(downloads().resolve(name + ".crdownload")));
+        return file;
+    }
+
+    /** Stores a file and returns its manifest. */
+    Path put(Path file) {
+        choose("#put-input", file);
+        awaitState("done");
+        press("Save .apidrive file");
+        return download(file.getFileName() + ".apidrive");
+    }
+
+    /** Gets the file of a manifest. */
+    Path get(Path manifest, String name) {
+        choose("#get-input", manifest);
+        press("Get file");
+        awaitState("done");
+        return download(name);
+    }
+
+    /** From now on remembers what the page offers as downloads: over plain http the browser wants each confirmed. */
+    void rememberOffers() {
+        driver.executeScript("window.offers = []; const create = URL.createObjectURL;"
+                + "URL.createObjectURL = (offer) => { window.offers.push(offer); return create.call(URL, offer); }");
+    }
+
+    /** The last that the page offered. */
+    byte[] lastOffer() {
+        String url = (String) driver.executeAsyncScript("const end = arguments[0]; const reader = new FileReader();"
+                + "reader.onload = () => end(reader.result); reader.readAsDataURL(window.offers.at(-1))");
+        return Base64.getDecoder().decode(url.substring(url.indexOf(',') + 1));
+    }
+}

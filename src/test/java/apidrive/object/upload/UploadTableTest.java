@@ -1,0 +1,132 @@
+package apidrive.object.upload;
+
+import static apidrive.problem.Problem.UPLOAD_LOCKED;
+import static apidrive.problem.Problem.UPLOAD_NOT_FOUND;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+
+import apidrive.TestDatabase;
+import apidrive.manifest.Label;
+import apidrive.manifest.ObjectDigests;
+import apidrive.manifest.StoredObject;
+import apidrive.object.Uploader;
+import apidrive.object.write.ObjectChunker;
+import apidrive.problem.Problem;
+import apidrive.problem.ProblemException;
+import apidrive.replication.write.WriteConcern;
+import apidrive.sql.Database;
+import apidrive.wire.Digest;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The rows of uploads. */
+class UploadTableTest {
+    private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
+    private static final Duration HOUR = Duration.ofHours(1);
+    private static final Label LABEL = Label.of("image/png", "a b.png");
+
+    private final TestDatabase database = TestDatabase.migrated();
+    private final UploadTable uploads = new UploadTable(new Database(database.runner()));
+
+    @AfterEach
+    void close() {
+        database.close();
+    }
+
+    @Test
+    void expired_uploads_are_deleted_oldest_first_and_their_pins_released() {
+        for (int i = 0; i < 5; i++) {
+            uploads.create(digest(i), pinned(new UUID(i, i), NOON.plusSeconds(i)));
+        }
+
+        assertThat(uploads.deleteExpired(NOON.plusSeconds(3), 3)).isEqualTo(3);
+        assertThat(uploads.deleteExpired(NOON.plusSeconds(3), 3)).isOne();
+        assertThat(database.texts("SELECT pin::text FROM apidrive.pending_release ORDER BY pin"))
+                .containsExactly(new UUID(0, 0).toString(), new UUID(1, 1).toString(), new UUID(2, 2).toString(),
+                        new UUID(3, 3).toString());
+        assertThat(uploads.find(digest(4), NOON.plusSeconds(3))).isNotNull();
+    }
+
+    @Test
+    void a_complete_upload_leaves_its_pin_to_the_object() {
+        UUID pin = new UUID(4, 4);
+        uploads.create(digest(4), pinned(pin, NOON.plusSeconds(20)));
+        UploadTable.Claim claim = uploads.claim(digest(4), 0, NOON, NOON.plusSeconds(1));
+        uploads.finish(claim, claim.row().upload(), object(1, LABEL), NOON);
+
+        uploads.delete(digest(4), NOON);
+        assertThat(database.texts("SELECT pin::text FROM apidrive.object_pin")).containsExactly(pin.toString());
+        assertThat(database.number("SELECT count(*) FROM apidrive.pending_release")).isZero();
+    }
+
+    @Test
+    void who_was_overtaken_does_not_delete_the_upload_of_another() {
+        uploads.create(digest(6), pinned(new UUID(6, 6), NOON.plusSeconds(20)));
+        UploadTable.Claim late = uploads.claim(digest(6), 0, NOON, NOON.plusSeconds(1));
+        UploadTable.Claim next = uploads.claim(digest(6), 0, NOON.plusSeconds(2), NOON.plusSeconds(10));
+
+        assertThat(problem(() -> uploads.delete(late, NOON.plusSeconds(3)))).isEqualTo(UPLOAD_LOCKED);
+        uploads.delete(next, NOON.plusSeconds(3));
+        assertThat(problem(() -> uploads.find(digest(6), NOON.plusSeconds(3)))).isEqualTo(UPLOAD_NOT_FOUND);
+    }
+
+    @Test
+    void a_claim_holds_until_it_ends_is_released_or_overtaken_and_only_its_holder_writes() {
+        uploads.create(digest(1), upload(0, NOON.plus(HOUR)));
+        UploadTable.Claim first = uploads.claim(digest(1), 0, NOON, NOON.plusSeconds(10));
+        assertThat(problem(() -> uploads.claim(digest(1), 0, NOON.plusSeconds(9), NOON.plusSeconds(20)))).isEqualTo(Problem.UPLOAD_LOCKED);
+        uploads.hold(first, NOON.plusSeconds(30));
+        assertThat(problem(() -> uploads.claim(digest(1), 0, NOON.plusSeconds(29), NOON.plus(HOUR))))
+                .isEqualTo(Problem.UPLOAD_LOCKED);
+
+        UploadTable.Claim second = uploads.claim(digest(1), 0, NOON.plusSeconds(30), NOON.plusSeconds(40));
+        Upload further = upload(7, NOON.plus(HOUR)).upload();
+        assertThat(problem(() -> uploads.save(first, further, ObjectChunker.State.EMPTY, NOON))).isEqualTo(Problem.UPLOAD_LOCKED);
+        assertThat(problem(() -> uploads.hold(first, NOON.plus(HOUR)))).isEqualTo(Problem.UPLOAD_LOCKED);
+        assertThat(problem(() -> uploads.finish(first, further, object(1, LABEL), NOON))).isEqualTo(Problem.UPLOAD_LOCKED);
+        assertThat(database.number("SELECT count(*) FROM apidrive.object_pin")).as("objects").isZero();
+        uploads.release(first);
+        assertThat(problem(() -> uploads.claim(digest(1), 0, NOON.plusSeconds(31), NOON.plusSeconds(40)))).isEqualTo(Problem.UPLOAD_LOCKED);
+        uploads.save(second, further, new ObjectChunker.State(new byte[] {1}, new byte[] {2, 3}), NOON.plusSeconds(40));
+        uploads.release(second);
+
+        assertThat(problem(() -> uploads.claim(digest(1), 0, NOON, NOON))).isEqualTo(Problem.OFFSET_MISMATCH);
+        UploadTable.Row row = uploads.claim(digest(1), 7, NOON, NOON).row();
+        assertThat(row.state().tree()).containsExactly(1);
+        assertThat(row.state().tail()).containsExactly(2, 3);
+        assertThat(row.wish()).isEqualTo(new WriteConcern(4, 2));
+        assertThat(row.label()).isEqualTo(LABEL);
+    }
+
+    private static Problem problem(Runnable deed) {
+        ProblemException[] thrown = new ProblemException[1];
+        assertThatThrownBy(deed::run).isInstanceOfSatisfying(ProblemException.class, e -> thrown[0] = e);
+        return thrown[0].problem();
+    }
+
+    private static UploadTable.Row upload(long received, Instant expiresAt) {
+        return new UploadTable.Row(new Upload(received, OptionalLong.of(10), "", expiresAt, Optional.empty()), LABEL, new WriteConcern(4, 2),
+                ObjectChunker.State.EMPTY, NOON, Optional.empty(), Uploader.unknown());
+    }
+
+    private static UploadTable.Row pinned(UUID pin, Instant expiresAt) {
+        UploadTable.Row row = upload(0, expiresAt);
+        return new UploadTable.Row(row.upload(), row.label(), row.wish(), row.state(), row.createdAt(),
+                Optional.of(pin), Uploader.unknown());
+    }
+
+    private static StoredObject object(int number, Label label) {
+        ObjectDigests digests = ObjectDigests.of(new byte[20], digest(number).bytes(), new byte[64]);
+        return new StoredObject(Digest.of(digest(number).bytes()), number, digests, label);
+    }
+
+    private static Digest digest(int number) {
+        return Digest.of(new byte[] {(byte) number});
+    }
+}

@@ -1,0 +1,36 @@
+package apidrive.peer.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.InstantSource;
+
+import apidrive.problem.Problem;
+import apidrive.problem.ProblemException;
+import org.junit.jupiter.api.Test;
+
+class ReplayGuardTest {
+    private final ReplayGuard calls = new ReplayGuard(InstantSource.system());
+
+    @Test
+    void a_call_is_new_once_and_only_within_30_seconds() {
+        long time = calls.taken();
+
+        assertThat(calls.isNew(time, 1)).isTrue();
+        assertThat(calls.isNew(time, 1)).isFalse();
+        assertThat(calls.isNew(time, 2)).isTrue();
+        assertThat(calls.isNew(time + 60_000, 3)).isFalse();
+        assertThat(calls.isNew(time - 1, 4)).as("it may have been answered before the start").isFalse();
+    }
+
+    @Test
+    void calls_are_refused_rather_than_forgotten_when_there_are_too_many() {
+        long time = calls.taken();
+        for (int i = 0; i < 500_000; i++) {
+            assertThat(calls.isNew(time, i)).isTrue();
+        }
+
+        assertThatThrownBy(() -> calls.isNew(time, -1)).isInstanceOfSatisfying(ProblemException.class,
+                refused -> assertThat(refused.problem()).isEqualTo(Problem.BUSY));
+    }
+}

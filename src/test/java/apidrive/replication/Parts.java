@@ -1,0 +1,19 @@
+package apidrive.replication;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/** Bodies in parts. */
+public final class Parts {
+    private Parts() {
+    }
+
+    public static byte[] joined(List<ByteBuffer> parts) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        for (ByteBuffer part : parts) {
+            bytes.write(part.array(), part.arrayOffset() + part.position(), part.remaining());
+        }
+        return bytes.toByteArray();
+    }
+}

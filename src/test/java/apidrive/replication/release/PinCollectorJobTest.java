@@ -1,0 +1,178 @@
+package apidrive.replication.release;
+
+import static apidrive.problem.Problem.PEER_FAILED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import apidrive.chunk.Lease;
+import apidrive.chunk.MemoryChunkStore;
+import apidrive.chunk.Put;
+import apidrive.replication.Parts;
+import apidrive.replication.SmallNetwork;
+import apidrive.replication.replica.ClusterView;
+import apidrive.replication.replica.LocalReplicaStore;
+import apidrive.replication.replica.ReplicaStore;
+import apidrive.replication.replica.ReplicaStores;
+import apidrive.replication.rpc.RemoteReplicaStore;
+import apidrive.wire.Chunk;
+import apidrive.wire.NodeId;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A node asks another one, the owner of pins, which of them are released. */
+class PinCollectorJobTest {
+    private static final Instant NOON = Instant.parse("2030-01-01T12:00:00Z");
+    private static final NodeId OWNER = SmallNetwork.node(1);
+    private static final UUID KEPT = pin(1);
+    private static final UUID DELETED = pin(2);
+    private static final Chunk CHUNK = Chunk.of(new byte[] {1});
+
+    private final SmallNetwork network = new SmallNetwork();
+    private final MemoryChunkStore here = new MemoryChunkStore(10);
+    private final MemoryChunkStore there = new MemoryChunkStore(10);
+    private final LocalReplicaStore owner = new LocalReplicaStore(null, null, null,
+            releasing(there, new SmallNetwork(OWNER)), null, () -> NOON);
+    private PinCollectorJob collector = collector();
+    private int calls;
+    private int failures;
+    private boolean hasMissedRelease;
+
+    @BeforeEach
+    void store() {
+        here.put(List.of(Put.pinned(CHUNK, 3, List.of(), KEPT, Optional.empty())),
+                new Lease(Duration.ofDays(30)).from(NOON));
+        here.pin(Map.of(CHUNK.id(), Set.of(DELETED)));
+        there.releases().objects().add(KEPT);
+        there.releases().add(List.of(DELETED), NOON);
+    }
+
+    @Test
+    void releases_the_pins_that_their_owner_has_released() {
+        round(0);
+
+        assertThat(released()).containsExactly(DELETED);
+    }
+
+    @Test
+    void asks_after_a_start_every_30_days_when_the_owner_answers_again_and_when_a_release_was_missed() {
+        round(0);
+        round(29);
+        assertThat(calls).isEqualTo(1);
+        round(30);
+        assertThat(calls).isEqualTo(2);
+
+        network.away.add(OWNER);
+        round(31);
+        network.away.clear();
+        round(31);
+        assertThat(calls).isEqualTo(3);
+
+        collector = collector();
+        round(31);
+        assertThat(calls).isEqualTo(4);
+
+        hasMissedRelease = true;
+        round(31);
+        round(31);
+        assertThat(calls).isEqualTo(5);
+    }
+
+    @Test
+    void keeps_all_pins_of_a_silent_owner_in_a_closed_network_and_releases_them_after_60_days_in_an_open_one() {
+        network.away.add(OWNER);
+        round(0);
+        round(1_000);
+        assertThat(released()).isEmpty();
+
+        network.isClosed = false;
+        round(1_000);
+        assertThat(released()).containsExactlyInAnyOrder(KEPT, DELETED);
+    }
+
+    @Test
+    void counts_only_the_last_absence_of_an_owner() {
+        network.isClosed = false;
+        network.away.add(OWNER);
+        round(0);
+        network.away.clear();
+        failures = 100;
+        round(59);
+        assertThat(released()).as("it is there, if too busy to answer").isEmpty();
+
+        network.away.add(OWNER);
+        round(61);
+        round(120);
+        assertThat(released()).isEmpty();
+        round(121);
+        assertThat(released()).contains(KEPT);
+    }
+
+    @Test
+    void an_absence_while_the_owner_had_no_pins_here_does_not_count() {
+        network.isClosed = false;
+        network.away.add(OWNER);
+        round(0);
+        here.release(here.held(List.of(CHUNK.id()), NOON));
+        network.away.clear();
+        round(1);
+        network.away.add(OWNER);
+        store();
+        round(61);
+
+        assertThat(released()).isEmpty();
+    }
+
+    @Test
+    void asks_about_each_pin_once_however_many_there_are_and_tries_again_after_a_failure() {
+        List<UUID> many = IntStream.range(3, 2 * ReplicaStore.MAX_IDS + 1).mapToObj(PinCollectorJobTest::pin).toList();
+        here.pin(Map.of(CHUNK.id(), many.stream().collect(Collectors.toSet())));
+        there.releases().add(many, NOON);
+        failures = 2;
+        round(0);
+        round(1);
+
+        assertThat(released()).hasSize(many.size() + 1).containsAll(many);
+        assertThat(calls).isEqualTo(4);
+    }
+
+    private Collection<UUID> released() {
+        return here.releases().known();
+    }
+
+    /** Takes steps until the collector rests, some days after noon. */
+    private void round(int days) {
+        while (collector.step(NOON.plus(Duration.ofDays(days))).compareTo(PinCollectorJob.IDLE) < 0) {
+            assertThat(calls).isLessThan(100);
+        }
+    }
+
+    private PinCollectorJob collector() {
+        ReplicaStores peers = node -> new RemoteReplicaStore((route, body, mostBytes) -> {
+            calls++;
+            if (failures-- > 0) {
+                throw PEER_FAILED.because("simulated");
+            }
+            return Parts.joined(route.answer(owner, SmallNetwork.SELF, Parts.joined(body)));
+        });
+        return new PinCollectorJob(network, peers, here.owners(), releasing(here, network), () -> hasMissedRelease);
+    }
+
+    private static PinReleaseJob releasing(MemoryChunkStore store, ClusterView network) {
+        return new PinReleaseJob(store.releases(), network, null, chunks -> { }, () -> false,
+                () -> NOON, () -> NOON, Runnable::run);
+    }
+
+    private static UUID pin(int number) {
+        return new UUID(OWNER.high(), number);
+    }
+}
