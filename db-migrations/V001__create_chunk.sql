@@ -8,7 +8,7 @@ CREATE TABLE apidrive.chunk (
     leased_until timestamptz NOT NULL,
     checked_at   timestamptz,
     damaged_at   timestamptz,
-    epoch        integer     NOT NULL,
+    expiry_partition        integer     NOT NULL,
     size         integer     NOT NULL CHECK (size BETWEEN 0 AND 65536),
     copies       smallint    NOT NULL DEFAULT 3 CHECK (copies BETWEEN 1 AND 8),
     is_pinned    boolean     NOT NULL DEFAULT false,
@@ -18,10 +18,10 @@ CREATE TABLE apidrive.chunk (
         autovacuum_analyze_scale_factor = 0.02, autovacuum_vacuum_cost_limit = 1000);
 
 -- Finds the chunks of an expiry partition that is due.
-CREATE INDEX chunk_by_epoch ON apidrive.chunk (epoch);
+CREATE INDEX chunk_by_expiry_partition ON apidrive.chunk (expiry_partition);
 
 -- Finds chunks without pins in the partition for pinned ones. There are few: chunks that were pinned and have a lease.
-CREATE INDEX chunk_unpinned ON apidrive.chunk (id) WHERE epoch = 0 AND NOT is_pinned;
+CREATE INDEX chunk_unpinned ON apidrive.chunk (id) WHERE expiry_partition = 0 AND NOT is_pinned;
 
 COMMENT ON TABLE apidrive.chunk IS 'One row per chunk: its lease, and where its bytes are';
 COMMENT ON COLUMN apidrive.chunk.id IS 'First 16 bytes of the digest with version 8 and variant set (RFC 9562, 5.8)';
@@ -32,12 +32,12 @@ COMMENT ON COLUMN apidrive.chunk.pins IS
     'Checksum of the chunk''s pins, by which nodes compare them: exclusive or of the last 8 bytes of each';
 COMMENT ON COLUMN apidrive.chunk.checked_at IS 'When the bytes last matched the digest; null: not read yet';
 COMMENT ON COLUMN apidrive.chunk.damaged_at IS 'When the bytes were found not to match the digest; null: they match';
-COMMENT ON COLUMN apidrive.chunk.epoch IS 'Number of the partition of chunk_data that holds the bytes';
+COMMENT ON COLUMN apidrive.chunk.expiry_partition IS 'Number of the partition of chunk_data that holds the bytes';
 COMMENT ON COLUMN apidrive.chunk.size IS 'Size in bytes';
 COMMENT ON COLUMN apidrive.chunk.copies IS 'Copies that the network should have';
 COMMENT ON COLUMN apidrive.chunk.digest IS 'SHA-256 of the bytes';
 
--- Leases count the time that the node runs, so absences and wrong clocks end no lease. All times in chunk, chunk_epoch, heal
+-- Leases count the time that the node runs, so absences and wrong clocks end no lease. All times in chunk, expiry_partition, heal
 -- and block_list are running times: the real time less all absences. The views show real times.
 CREATE TABLE apidrive.running_period (
     starts_at  timestamptz NOT NULL PRIMARY KEY,
@@ -57,28 +57,28 @@ LANGUAGE sql STABLE SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
                                  FROM apidrive.running_period WHERE starts_at <= running ORDER BY starts_at DESC LIMIT 1), '0')
 $$;
 
-CREATE TABLE apidrive.chunk_epoch (
-    epoch     integer     NOT NULL GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
+CREATE TABLE apidrive.expiry_partition (
+    expiry_partition     integer     NOT NULL GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
     starts_at timestamptz NOT NULL UNIQUE,
     ends_at   timestamptz NOT NULL UNIQUE,
     CHECK (starts_at < ends_at)
 );
 
-COMMENT ON TABLE apidrive.chunk_epoch IS 'One row per expiry partition of chunk_data';
-COMMENT ON COLUMN apidrive.chunk_epoch.epoch IS 'Number of the expiry partition; its table is chunk_data_<epoch>';
-COMMENT ON COLUMN apidrive.chunk_epoch.starts_at IS
+COMMENT ON TABLE apidrive.expiry_partition IS 'One row per expiry partition of chunk_data';
+COMMENT ON COLUMN apidrive.expiry_partition.expiry_partition IS 'Number of the expiry partition; its table is chunk_data_<expiry_partition>';
+COMMENT ON COLUMN apidrive.expiry_partition.starts_at IS
     'The partition holds chunks whose lease ends at this time or later';
-COMMENT ON COLUMN apidrive.chunk_epoch.ends_at IS
+COMMENT ON COLUMN apidrive.expiry_partition.ends_at IS
     'The partition holds chunks whose lease ends before this time, and is dropped soon after it';
 
 -- Dropping a partition deletes its chunks with almost no WAL. The primary key starts with id because queries name the
 -- partition and search it by id.
 CREATE TABLE apidrive.chunk_data (
     id    uuid    NOT NULL,
-    epoch integer NOT NULL,
+    expiry_partition integer NOT NULL,
     data  bytea   NOT NULL,
-    PRIMARY KEY (id, epoch)
-) PARTITION BY LIST (epoch);
+    PRIMARY KEY (id, expiry_partition)
+) PARTITION BY LIST (expiry_partition);
 
 -- Most chunks are encrypted or compressed already, so PostgreSQL does not try to compress them.
 ALTER TABLE apidrive.chunk_data ALTER COLUMN data SET STORAGE EXTERNAL;
@@ -88,21 +88,21 @@ CREATE TABLE apidrive.chunk_data_0 PARTITION OF apidrive.chunk_data FOR VALUES I
 ALTER TABLE apidrive.chunk_data_0 ALTER COLUMN data SET STORAGE EXTERNAL;
 
 COMMENT ON TABLE apidrive.chunk_data IS
-    'One row per chunk: its bytes, in the partition chunk_data_<epoch>; 0 is for pinned chunks';
+    'One row per chunk: its bytes, in the partition chunk_data_<expiry_partition>; 0 is for pinned chunks';
 COMMENT ON COLUMN apidrive.chunk_data.id IS 'Id of the chunk';
-COMMENT ON COLUMN apidrive.chunk_data.epoch IS 'Number of the partition';
+COMMENT ON COLUMN apidrive.chunk_data.expiry_partition IS 'Number of the partition';
 COMMENT ON COLUMN apidrive.chunk_data.data IS 'The bytes of the chunk';
 
 -- Deleting a chunk frees its slot at once. A job deletes the bytes later, because that writes much WAL.
-CREATE TABLE apidrive.leftover (
+CREATE TABLE apidrive.deferred_delete (
     id    uuid    NOT NULL,
-    epoch integer NOT NULL,
-    PRIMARY KEY (id, epoch)
+    expiry_partition integer NOT NULL,
+    PRIMARY KEY (id, expiry_partition)
 );
 
-COMMENT ON TABLE apidrive.leftover IS 'One row per deleted chunk whose bytes are still in chunk_data';
-COMMENT ON COLUMN apidrive.leftover.id IS 'Id of the chunk';
-COMMENT ON COLUMN apidrive.leftover.epoch IS 'Number of the partition that holds the bytes';
+COMMENT ON TABLE apidrive.deferred_delete IS 'One row per deleted chunk whose bytes are still in chunk_data';
+COMMENT ON COLUMN apidrive.deferred_delete.id IS 'Id of the chunk';
+COMMENT ON COLUMN apidrive.deferred_delete.expiry_partition IS 'Number of the partition that holds the bytes';
 
 -- The count is split over rows so that concurrent transactions do not wait for each other. At every commit, the sums
 -- equal those over all rows of chunk. The low fillfactor keeps the updates HOT.
@@ -126,18 +126,18 @@ COMMENT ON COLUMN apidrive.slot_shard.bytes IS 'Part of the bytes of all chunks'
 -- Creates the expiry partition for leases that end in [from_time, until_time) and returns its number. If a partition
 -- overlaps that time, returns its number instead. Autovacuum ignores inserts: rows are written once and dropped with
 -- the partition, so marking them visible is wasted work.
-CREATE FUNCTION apidrive.open_epoch(from_time timestamptz, until_time timestamptz) RETURNS integer
+CREATE FUNCTION apidrive.create_expiry_partition(from_time timestamptz, until_time timestamptz) RETURNS integer
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
     number integer;
     privilege record;
 BEGIN
-    PERFORM pg_advisory_xact_lock(hashtext('apidrive.open_epoch'));
-    SELECT epoch INTO number FROM apidrive.chunk_epoch WHERE starts_at < until_time AND ends_at > from_time LIMIT 1;
+    PERFORM pg_advisory_xact_lock(hashtext('apidrive.create_expiry_partition'));
+    SELECT expiry_partition INTO number FROM apidrive.expiry_partition WHERE starts_at < until_time AND ends_at > from_time LIMIT 1;
     IF FOUND THEN
         RETURN number;
     END IF;
-    INSERT INTO apidrive.chunk_epoch (starts_at, ends_at) VALUES (from_time, until_time) RETURNING epoch INTO number;
+    INSERT INTO apidrive.expiry_partition (starts_at, ends_at) VALUES (from_time, until_time) RETURNING expiry_partition INTO number;
     EXECUTE format('CREATE TABLE apidrive.chunk_data_%s PARTITION OF apidrive.chunk_data FOR VALUES IN (%s)
                     WITH (autovacuum_vacuum_insert_threshold = -1, toast.autovacuum_vacuum_insert_threshold = -1)',
                    number, number);
@@ -155,24 +155,24 @@ $$;
 
 -- Drops an expiry partition with its bytes. Returns false, and drops nothing, while a chunk still has its bytes there, and
 -- for the partition of pinned chunks.
-CREATE FUNCTION apidrive.drop_epoch(number integer) RETURNS boolean
+CREATE FUNCTION apidrive.drop_expiry_partition(number integer) RETURNS boolean
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
 BEGIN
-    IF NOT EXISTS (SELECT 1 FROM apidrive.chunk_epoch WHERE epoch = number) THEN
+    IF NOT EXISTS (SELECT 1 FROM apidrive.expiry_partition WHERE expiry_partition = number) THEN
         RETURN false;
     END IF;
     EXECUTE format('LOCK TABLE apidrive.chunk_data_%s IN ACCESS EXCLUSIVE MODE', number);
-    IF EXISTS (SELECT 1 FROM apidrive.chunk WHERE epoch = number) THEN
+    IF EXISTS (SELECT 1 FROM apidrive.chunk WHERE expiry_partition = number) THEN
         RETURN false;
     END IF;
-    DELETE FROM apidrive.chunk_epoch WHERE epoch = number;
+    DELETE FROM apidrive.expiry_partition WHERE expiry_partition = number;
     EXECUTE format('DROP TABLE apidrive.chunk_data_%s', number);
     RETURN true;
 END
 $$;
 
-REVOKE ALL ON FUNCTION apidrive.open_epoch(timestamptz, timestamptz) FROM PUBLIC;
-REVOKE ALL ON FUNCTION apidrive.drop_epoch(integer) FROM PUBLIC;
+REVOKE ALL ON FUNCTION apidrive.create_expiry_partition(timestamptz, timestamptz) FROM PUBLIC;
+REVOKE ALL ON FUNCTION apidrive.drop_expiry_partition(integer) FROM PUBLIC;
 
 -- Flyway creates its own table before this migration, without comments.
 COMMENT ON TABLE apidrive.flyway_schema_history IS 'One row per migration of this schema; written by Flyway';

@@ -3,7 +3,7 @@
 CREATE TABLE apidrive.node (
     only_one   boolean     NOT NULL PRIMARY KEY DEFAULT true CHECK (only_one),
     id         uuid        NOT NULL DEFAULT gen_random_uuid(),
-    made_at    timestamptz NOT NULL DEFAULT now(),
+    created_at    timestamptz NOT NULL DEFAULT now(),
     started_at timestamptz NOT NULL DEFAULT now(),
     key        bytea       CHECK (octet_length(key) = 64),
     epoch      integer     NOT NULL DEFAULT 0,
@@ -17,7 +17,7 @@ INSERT INTO apidrive.node DEFAULT VALUES;
 COMMENT ON TABLE apidrive.node IS 'One row: the identity of this node, shared by all servers that use this database';
 COMMENT ON COLUMN apidrive.node.only_one IS 'Always true, so that the table has at most one row';
 COMMENT ON COLUMN apidrive.node.id IS 'Id of this node: a hash of its public key, random until the node first starts';
-COMMENT ON COLUMN apidrive.node.made_at IS 'When the row was created';
+COMMENT ON COLUMN apidrive.node.created_at IS 'When the row was created';
 COMMENT ON COLUMN apidrive.node.started_at IS
     'When a server last started on this database; tells it from a copy that is in use at the same time';
 COMMENT ON COLUMN apidrive.node.key IS 'Secret: Ed25519 seed and public key; null until the node first starts';
@@ -30,11 +30,11 @@ COMMENT ON COLUMN apidrive.node.directory IS
 
 -- Sets the key and id of this node if it has none. The role of the node may not update these columns, so that it can
 -- never turn this node into another one.
-CREATE FUNCTION apidrive.take_node_key(new_key bytea, new_id uuid) RETURNS void
+CREATE FUNCTION apidrive.init_node_key(new_key bytea, new_id uuid) RETURNS void
     LANGUAGE sql SECURITY DEFINER SET search_path = pg_catalog, pg_temp
     AS 'UPDATE apidrive.node SET key = new_key, id = new_id WHERE key IS NULL';
 
-REVOKE ALL ON FUNCTION apidrive.take_node_key(bytea, uuid) FROM PUBLIC;
+REVOKE ALL ON FUNCTION apidrive.init_node_key(bytea, uuid) FROM PUBLIC;
 
 -- A node that starts joins the network through these peers. Rows are written in batches and can be some seconds old.
 CREATE TABLE apidrive.peer (

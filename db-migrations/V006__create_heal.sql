@@ -7,7 +7,7 @@ CREATE TABLE apidrive.heal (
     node       uuid        NOT NULL,
     sources    uuid[]      NOT NULL DEFAULT '{}',
     attempts   integer     NOT NULL DEFAULT 0,
-    made_at    timestamptz NOT NULL,
+    created_at    timestamptz NOT NULL,
     due_at     timestamptz NOT NULL,
     last_error text,
     PRIMARY KEY (chunk, node)
@@ -22,7 +22,7 @@ COMMENT ON COLUMN apidrive.heal.chunk IS 'Id of the chunk';
 COMMENT ON COLUMN apidrive.heal.node IS 'Id of the node that lacks the chunk; may be this node';
 COMMENT ON COLUMN apidrive.heal.sources IS 'Other nodes known to have the chunk';
 COMMENT ON COLUMN apidrive.heal.attempts IS 'Number of attempts to make the copy';
-COMMENT ON COLUMN apidrive.heal.made_at IS 'When the missing copy was noted';
+COMMENT ON COLUMN apidrive.heal.created_at IS 'When the missing copy was noted';
 COMMENT ON COLUMN apidrive.heal.due_at IS 'When the next attempt may start; an attempt that runs moves it ahead';
 COMMENT ON COLUMN apidrive.heal.last_error IS 'Why the last attempt failed; null: none has failed';
 
@@ -42,13 +42,13 @@ COMMENT ON COLUMN apidrive.block_list.is_blocked IS 'False after the chunk was u
 COMMENT ON COLUMN apidrive.block_list.changed_at IS 'When this node learned of the change';
 COMMENT ON COLUMN apidrive.block_list.has_bytes IS 'Whether this node still has to delete the bytes if the chunk is blocked';
 
-CREATE TABLE apidrive.scrub_place (
+CREATE TABLE apidrive.scrub_cursor (
     only_one boolean     NOT NULL PRIMARY KEY DEFAULT true CHECK (only_one),
     after    uuid        NOT NULL,
     began    timestamptz NOT NULL
 ) WITH (fillfactor = 10);
 
-COMMENT ON TABLE apidrive.scrub_place IS 'At most one row: where the scrub continues after a restart';
-COMMENT ON COLUMN apidrive.scrub_place.only_one IS 'Always true, so that the table has at most one row';
-COMMENT ON COLUMN apidrive.scrub_place.after IS 'Id of the last chunk that was verified';
-COMMENT ON COLUMN apidrive.scrub_place.began IS 'When the scrub started with the first chunk';
+COMMENT ON TABLE apidrive.scrub_cursor IS 'At most one row: where the scrub continues after a restart';
+COMMENT ON COLUMN apidrive.scrub_cursor.only_one IS 'Always true, so that the table has at most one row';
+COMMENT ON COLUMN apidrive.scrub_cursor.after IS 'Id of the last chunk that was verified';
+COMMENT ON COLUMN apidrive.scrub_cursor.began IS 'When the scrub started with the first chunk';

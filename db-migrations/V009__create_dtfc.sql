@@ -9,17 +9,17 @@ COMMENT ON COLUMN apidrive.dtfc_switch.verb IS 'The HTTP method, in lower case';
 COMMENT ON COLUMN apidrive.dtfc_switch.off_at IS 'When an administrator disabled the method';
 
 -- A mark belongs to the hash and not to a file: an administrator can mark bytes that nobody has stored yet.
-CREATE TABLE apidrive.dtfc_mark (
+CREATE TABLE apidrive.dtfc_tombstone (
     sha512    bytea       NOT NULL PRIMARY KEY CHECK (octet_length(sha512) = 64),
     status    smallint    NOT NULL CHECK (status IN (403, 404, 410)),
     marked_at timestamptz NOT NULL DEFAULT now()
 );
 
-COMMENT ON TABLE apidrive.dtfc_mark IS 'One row per SHA-512 whose bytes clients of the dtfc protocol cannot read';
-COMMENT ON COLUMN apidrive.dtfc_mark.sha512 IS 'SHA-512 of the bytes';
-COMMENT ON COLUMN apidrive.dtfc_mark.status IS
+COMMENT ON TABLE apidrive.dtfc_tombstone IS 'One row per SHA-512 whose bytes clients of the dtfc protocol cannot read';
+COMMENT ON COLUMN apidrive.dtfc_tombstone.sha512 IS 'SHA-512 of the bytes';
+COMMENT ON COLUMN apidrive.dtfc_tombstone.status IS
     '403 or 404: clients get this status, as an administrator decided; 410: a client deleted the bytes';
-COMMENT ON COLUMN apidrive.dtfc_mark.marked_at IS 'When the row was written';
+COMMENT ON COLUMN apidrive.dtfc_tombstone.marked_at IS 'When the row was written';
 
 CREATE TABLE apidrive.dtfc_name (
     name   text COLLATE "C" NOT NULL PRIMARY KEY,

@@ -7,7 +7,7 @@ COMMENT ON SCHEMA apidrive_view IS 'A supported interface: views keep their colu
 CREATE VIEW apidrive_view.chunks AS
 SELECT id, size, encode(digest, 'hex') AS sha256, apidrive.real_time(stored_at) AS stored_at,
        apidrive.real_time(leased_until) AS leased_until, is_pinned, apidrive.real_time(damaged_at) AS damaged_at,
-       apidrive.real_time(checked_at) AS checked_at, epoch, copies
+       apidrive.real_time(checked_at) AS checked_at, expiry_partition, copies
   FROM apidrive.chunk;
 
 COMMENT ON VIEW apidrive_view.chunks IS
@@ -23,7 +23,7 @@ COMMENT ON COLUMN apidrive_view.chunks.is_pinned IS
 COMMENT ON COLUMN apidrive_view.chunks.damaged_at IS
     'When the bytes were found not to match the SHA-256; null: they match';
 COMMENT ON COLUMN apidrive_view.chunks.checked_at IS 'When the bytes last matched the SHA-256; null: not read yet';
-COMMENT ON COLUMN apidrive_view.chunks.epoch IS
+COMMENT ON COLUMN apidrive_view.chunks.expiry_partition IS
     'Number of the partition that holds the bytes; 0: that of pinned chunks';
 COMMENT ON COLUMN apidrive_view.chunks.copies IS 'Copies that the network should have';
 
@@ -40,29 +40,29 @@ COMMENT ON COLUMN apidrive_view.expiry_calendar.day IS 'Day in UTC';
 COMMENT ON COLUMN apidrive_view.expiry_calendar.chunks IS 'Number of chunks that expire on this day';
 COMMENT ON COLUMN apidrive_view.expiry_calendar.bytes IS 'Bytes of these chunks';
 
-CREATE VIEW apidrive_view.epochs AS
-SELECT epoch, apidrive.real_time(starts_at) AS starts_at, apidrive.real_time(ends_at) AS ends_at,
+CREATE VIEW apidrive_view.expiry_partitions AS
+SELECT expiry_partition, apidrive.real_time(starts_at) AS starts_at, apidrive.real_time(ends_at) AS ends_at,
        'apidrive.' || relname AS partition, pg_total_relation_size(pg_class.oid) AS bytes
-  FROM (SELECT epoch, starts_at, ends_at FROM apidrive.chunk_epoch UNION ALL SELECT 0, NULL, NULL) AS epochs
-  JOIN pg_class ON relname = 'chunk_data_' || epoch
+  FROM (SELECT expiry_partition, starts_at, ends_at FROM apidrive.expiry_partition UNION ALL SELECT 0, NULL, NULL) AS expiry_partitions
+  JOIN pg_class ON relname = 'chunk_data_' || expiry_partition
   JOIN pg_namespace ON pg_namespace.oid = relnamespace AND nspname = 'apidrive';
 
-COMMENT ON VIEW apidrive_view.epochs IS 'One row per partition of chunk_data';
-COMMENT ON COLUMN apidrive_view.epochs.epoch IS 'Number of the partition; 0: that of pinned chunks';
-COMMENT ON COLUMN apidrive_view.epochs.starts_at IS
+COMMENT ON VIEW apidrive_view.expiry_partitions IS 'One row per partition of chunk_data';
+COMMENT ON COLUMN apidrive_view.expiry_partitions.expiry_partition IS 'Number of the partition; 0: that of pinned chunks';
+COMMENT ON COLUMN apidrive_view.expiry_partitions.starts_at IS
     'The partition holds chunks whose lease ends at this time or later; null: that of pinned chunks';
-COMMENT ON COLUMN apidrive_view.epochs.ends_at IS 'The partition is dropped soon after this time; null: never';
-COMMENT ON COLUMN apidrive_view.epochs.partition IS 'Name of the table';
-COMMENT ON COLUMN apidrive_view.epochs.bytes IS 'Size on disk in bytes, indexes included';
+COMMENT ON COLUMN apidrive_view.expiry_partitions.ends_at IS 'The partition is dropped soon after this time; null: never';
+COMMENT ON COLUMN apidrive_view.expiry_partitions.partition IS 'Name of the table';
+COMMENT ON COLUMN apidrive_view.expiry_partitions.bytes IS 'Size on disk in bytes, indexes included';
 
 CREATE VIEW apidrive_view.slots AS
-SELECT sum(used)::bigint AS used, sum(bytes)::bigint AS bytes, (SELECT count(*) FROM apidrive.leftover) AS leftovers
+SELECT sum(used)::bigint AS used, sum(bytes)::bigint AS bytes, (SELECT count(*) FROM apidrive.deferred_delete) AS deferred_deletes
   FROM apidrive.slot_shard;
 
 COMMENT ON VIEW apidrive_view.slots IS 'One row: the slots in use; APIDRIVE_SLOTS sets how many there are';
 COMMENT ON COLUMN apidrive_view.slots.used IS 'Number of chunks on this node';
 COMMENT ON COLUMN apidrive_view.slots.bytes IS 'Bytes of these chunks';
-COMMENT ON COLUMN apidrive_view.slots.leftovers IS 'Deleted chunks whose bytes are still on disk';
+COMMENT ON COLUMN apidrive_view.slots.deferred_deletes IS 'Deleted chunks whose bytes are still on disk';
 
 CREATE VIEW apidrive_view.pins AS
 SELECT pin, chunk FROM apidrive.pin;
@@ -146,7 +146,7 @@ COMMENT ON COLUMN apidrive_view.blocks.has_bytes IS 'Whether the bytes are still
 
 CREATE VIEW apidrive_view.heal_queue AS
 SELECT heal.chunk, heal.node, cardinality(heal.sources) + (chunk.id IS NOT NULL)::integer AS copies_known,
-       heal.attempts, apidrive.real_time(heal.made_at) AS made_at, apidrive.real_time(heal.due_at) AS due_at,
+       heal.attempts, apidrive.real_time(heal.created_at) AS created_at, apidrive.real_time(heal.due_at) AS due_at,
        heal.last_error
   FROM apidrive.heal LEFT JOIN apidrive.chunk ON chunk.id = heal.chunk AND chunk.damaged_at IS NULL;
 
@@ -155,7 +155,7 @@ COMMENT ON COLUMN apidrive_view.heal_queue.chunk IS 'Id of the chunk';
 COMMENT ON COLUMN apidrive_view.heal_queue.node IS 'Id of the node that lacks the chunk';
 COMMENT ON COLUMN apidrive_view.heal_queue.copies_known IS 'Copies known on this and other nodes';
 COMMENT ON COLUMN apidrive_view.heal_queue.attempts IS 'Number of attempts to make the copy';
-COMMENT ON COLUMN apidrive_view.heal_queue.made_at IS 'When the missing copy was noted';
+COMMENT ON COLUMN apidrive_view.heal_queue.created_at IS 'When the missing copy was noted';
 COMMENT ON COLUMN apidrive_view.heal_queue.due_at IS 'When the next attempt may start';
 COMMENT ON COLUMN apidrive_view.heal_queue.last_error IS 'Why the last attempt failed; null: none has failed';
 
@@ -170,8 +170,8 @@ COMMENT ON COLUMN apidrive_view.under_replicated.missing IS 'Number of missing c
 COMMENT ON COLUMN apidrive_view.under_replicated.known IS 'Number of known copies';
 
 CREATE VIEW apidrive_view.copies AS
-SELECT wanted, known, chunks, survey.at
-  FROM apidrive.survey_copies CROSS JOIN apidrive.survey;
+SELECT wanted, known, chunks, replication_status.at
+  FROM apidrive.replication_status_copies CROSS JOIN apidrive.replication_status;
 
 COMMENT ON VIEW apidrive_view.copies IS
     'Number of chunks by wanted and known copies: chunks on this node, and others known to lack a copy';
@@ -182,10 +182,10 @@ COMMENT ON COLUMN apidrive_view.copies.chunks IS 'Number of chunks';
 COMMENT ON COLUMN apidrive_view.copies.at IS 'When the copies were counted';
 
 CREATE VIEW apidrive_view.risk AS
-SELECT COALESCE(peers.id, survey_risk.server) AS server, peers.url, peers.state,
-       COALESCE(survey_risk.chunks, 0) AS chunks, survey.at
-  FROM apidrive_view.peers FULL JOIN apidrive.survey_risk ON survey_risk.server = peers.id
- CROSS JOIN apidrive.survey;
+SELECT COALESCE(peers.id, replication_status_risk.server) AS server, peers.url, peers.state,
+       COALESCE(replication_status_risk.chunks, 0) AS chunks, replication_status.at
+  FROM apidrive_view.peers FULL JOIN apidrive.replication_status_risk ON replication_status_risk.server = peers.id
+ CROSS JOIN apidrive.replication_status;
 
 COMMENT ON VIEW apidrive_view.risk IS 'One row per node: the chunks that the network would lose with it';
 COMMENT ON COLUMN apidrive_view.risk.server IS 'Id of the node';
@@ -194,19 +194,19 @@ COMMENT ON COLUMN apidrive_view.risk.state IS 'As in apidrive_view.peers';
 COMMENT ON COLUMN apidrive_view.risk.chunks IS 'Chunks without a known copy on another node that answers';
 COMMENT ON COLUMN apidrive_view.risk.at IS 'When the copies were counted';
 
-CREATE VIEW apidrive_view.parts AS
-SELECT whole, parts, chunks, survey.at
-  FROM apidrive.survey_parts CROSS JOIN apidrive.survey;
+CREATE VIEW apidrive_view.partitions AS
+SELECT whole, parts, chunks, replication_status.at
+  FROM apidrive.replication_status_partitions CROSS JOIN apidrive.replication_status;
 
-COMMENT ON VIEW apidrive_view.parts IS
+COMMENT ON VIEW apidrive_view.partitions IS
     'Number of partitions of the id space that this node replicates, by complete copies';
-COMMENT ON COLUMN apidrive_view.parts.whole IS 'Copies of the partition known to be complete';
-COMMENT ON COLUMN apidrive_view.parts.parts IS 'Number of partitions';
-COMMENT ON COLUMN apidrive_view.parts.chunks IS 'Chunks of these partitions on this node';
-COMMENT ON COLUMN apidrive_view.parts.at IS 'When the copies were counted';
+COMMENT ON COLUMN apidrive_view.partitions.whole IS 'Copies of the partition known to be complete';
+COMMENT ON COLUMN apidrive_view.partitions.parts IS 'Number of partitions';
+COMMENT ON COLUMN apidrive_view.partitions.chunks IS 'Chunks of these partitions on this node';
+COMMENT ON COLUMN apidrive_view.partitions.at IS 'When the copies were counted';
 
 CREATE VIEW apidrive_view.comparisons AS
-SELECT server, at, different, error FROM apidrive.survey_comparison;
+SELECT server, at, different, error FROM apidrive.replication_status_comparison;
 
 COMMENT ON VIEW apidrive_view.comparisons IS 'One row per peer that answers: the result of the last sync with it';
 COMMENT ON COLUMN apidrive_view.comparisons.server IS 'Id of the peer';

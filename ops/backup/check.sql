@@ -21,9 +21,9 @@ BEGIN
         faults := faults || format('%s chunks, but %s slots are counted', chunks, counted);
     END IF;
     SELECT count(*) INTO lacking FROM apidrive.chunk
-     WHERE damaged_at IS NULL AND epoch <> 0 AND epoch NOT IN (SELECT epoch FROM apidrive.chunk_epoch);
+     WHERE damaged_at IS NULL AND expiry_partition <> 0 AND expiry_partition NOT IN (SELECT expiry_partition FROM apidrive.expiry_partition);
     IF lacking > 0 THEN
-        faults := faults || format('%s chunks name an epoch that is not there', lacking);
+        faults := faults || format('%s chunks name an expiry_partition that is not there', lacking);
     END IF;
     SELECT count(*) INTO lacking FROM apidrive.chunk
      WHERE is_pinned <> EXISTS (SELECT FROM apidrive.pin WHERE pin.chunk = chunk.id);
@@ -31,20 +31,20 @@ BEGIN
         faults := faults || format('%s chunks are not marked as their pins say', lacking);
     END IF;
     -- The partition 0 has the bytes of pinned chunks.
-    FOR number IN SELECT 0 UNION ALL SELECT epoch FROM apidrive.chunk_epoch ORDER BY 1 LOOP
+    FOR number IN SELECT 0 UNION ALL SELECT expiry_partition FROM apidrive.expiry_partition ORDER BY 1 LOOP
         EXECUTE format('SELECT count(*) FILTER (WHERE bytes.id IS NULL),
                                count(*) FILTER (WHERE bytes.id IS NOT NULL AND sha256(bytes.data) <> chunk.digest)
                           FROM apidrive.chunk LEFT JOIN apidrive.chunk_data_%s AS bytes USING (id)
-                         WHERE chunk.epoch = %s AND chunk.damaged_at IS NULL', number, number)
+                         WHERE chunk.expiry_partition = %s AND chunk.damaged_at IS NULL', number, number)
            INTO lacking, false_bytes;
         IF lacking > 0 OR false_bytes > 0 THEN
-            faults := faults || format('epoch %s: %s chunks lack their bytes, %s have others', number, lacking, false_bytes);
+            faults := faults || format('expiry_partition %s: %s chunks lack their bytes, %s have others', number, lacking, false_bytes);
         END IF;
         EXECUTE format('SELECT count(*) FROM apidrive.chunk_data_%s AS bytes
                          WHERE NOT EXISTS (SELECT FROM apidrive.chunk WHERE chunk.id = bytes.id)
-                           AND NOT EXISTS (SELECT FROM apidrive.leftover WHERE leftover.id = bytes.id)', number) INTO astray;
+                           AND NOT EXISTS (SELECT FROM apidrive.deferred_delete WHERE deferred_delete.id = bytes.id)', number) INTO astray;
         IF astray > 0 THEN
-            RAISE NOTICE 'epoch %: % bytes rows belong to no chunk; they are of no use', number, astray;
+            RAISE NOTICE 'expiry_partition %: % bytes rows belong to no chunk; they are of no use', number, astray;
         END IF;
     END LOOP;
     IF faults <> '{}' THEN

@@ -276,9 +276,9 @@ tests:
   - name: a job that fails always, and one that fails now and then
     interval: 1m
     input_series:
-      - series: apidrive_job_failures_total{job="apidrive", instance="a", node="a", exported_job="epoch"}
+      - series: apidrive_job_failures_total{job="apidrive", instance="a", node="a", exported_job="expiry"}
         values: 0+1x60
-      - series: apidrive_job_steps_total{job="apidrive", instance="a", node="a", exported_job="epoch"}
+      - series: apidrive_job_steps_total{job="apidrive", instance="a", node="a", exported_job="expiry"}
         values: 7x60
       - series: apidrive_job_failures_total{job="apidrive", instance="a", node="a", exported_job="quota"}
         values: 0+1x60
@@ -288,10 +288,10 @@ tests:
       - eval_time: 50m
         alertname: ApiDriveJobFailing
         exp_alerts:
-          - exp_labels: {job: apidrive, instance: a, node: a, exported_job: epoch, severity: page}
+          - exp_labels: {job: apidrive, instance: a, node: a, exported_job: expiry, severity: page}
             exp_annotations:
-              summary: Every step of job epoch at a has failed for half an hour
-              action: The log names the cause. Without the job epoch, expired chunks keep their slots and no new partition is made.
+              summary: Every step of job expiry at a has failed for half an hour
+              action: The log names the cause. Without the job expiry, expired chunks keep their slots and no new partition is made.
 
   - name: a heap that is nearly full, and one without a limit
     interval: 1m
@@ -433,14 +433,14 @@ tests:
               summary: 3 chunks are on no server that a can reach
               action: "Bring back the servers that are away: nobody else has these chunks. Forget none of them before."
 
-  - name: a survey that is old, one that is as old with millions of chunks, one of no chunk, and none yet
+  - name: a replication_status that is old, one that is as old with millions of chunks, one of no chunk, and none yet
     interval: 1m
     input_series:
-      - series: apidrive_survey_age_seconds{job="apidrive", instance="few", node="few"}
+      - series: apidrive_replication_status_age_seconds{job="apidrive", instance="few", node="few"}
         values: 30x10 100x20
       - series: apidrive_copies_chunks{job="apidrive", instance="few", node="few", wanted="3", known="3"}
         values: 999999x30
-      - series: apidrive_survey_age_seconds{job="apidrive", instance="many", node="many"}
+      - series: apidrive_replication_status_age_seconds{job="apidrive", instance="many", node="many"}
         values: 30x10 260x20
       - series: apidrive_copies_chunks{job="apidrive", instance="many", node="many", wanted="3", known="3"}
         values: 1500000x30
@@ -448,22 +448,22 @@ tests:
         values: 1500000x30
       - series: up{job="apidrive", instance="empty", node="empty"}
         values: 1x30
-      - series: apidrive_survey_age_seconds{job="apidrive", instance="empty", node="empty"}
+      - series: apidrive_replication_status_age_seconds{job="apidrive", instance="empty", node="empty"}
         values: 30x10 100x20
       - series: up{job="apidrive", instance="new", node="new"}
         values: 1x30
-      - series: apidrive_survey_age_seconds{job="apidrive", instance="new", node="new"}
+      - series: apidrive_replication_status_age_seconds{job="apidrive", instance="new", node="new"}
         values: NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN
     alert_rule_test:
-      - {eval_time: 9m, alertname: ApiDriveSurveyOld}
+      - {eval_time: 9m, alertname: ApiDriveReplicationStatusOld}
       - eval_time: 20m
-        alertname: ApiDriveSurveyOld
+        alertname: ApiDriveReplicationStatusOld
         exp_alerts:
           - exp_labels: {job: apidrive, node: few, severity: ticket}
             exp_annotations:
               summary: What few tells of copies is 1m 40s old
-              action: "Alerts of copies see nothing newer. The job survey in the admin page, and the log, tell why; a busy PostgreSQL may be all."
+              action: "Alerts of copies see nothing newer. The job replication-status in the admin page, and the log, tell why; a busy PostgreSQL may be all."
           - exp_labels: {job: apidrive, node: empty, severity: ticket}
             exp_annotations:
               summary: What empty tells of copies is 1m 40s old
-              action: "Alerts of copies see nothing newer. The job survey in the admin page, and the log, tell why; a busy PostgreSQL may be all."
+              action: "Alerts of copies see nothing newer. The job replication-status in the admin page, and the log, tell why; a busy PostgreSQL may be all."

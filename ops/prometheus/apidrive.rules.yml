@@ -162,7 +162,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "Every step of job {{ $labels.exported_job }} at {{ $labels.instance }} has failed for half an hour"
-          action: "The log names the cause. Without the job epoch, expired chunks keep their slots and no new partition is made."
+          action: "The log names the cause. Without the job expiry, expired chunks keep their slots and no new partition is made."
 
       - alert: ApiDriveHeapFull
         expr: >-
@@ -209,15 +209,15 @@ groups:
           summary: "{{ $value }} chunks are on no server that {{ $labels.node }} can reach"
           action: "Bring back the servers that are away: nobody else has these chunks. Forget none of them before."
 
-      # The survey runs every 10 seconds, plus 30 seconds for each million chunks. The alert allows 90 seconds, plus 90 for each full million.
-      - alert: ApiDriveSurveyOld
+      # The replication_status runs every 10 seconds, plus 30 seconds for each million chunks. The alert allows 90 seconds, plus 90 for each full million.
+      - alert: ApiDriveReplicationStatusOld
         expr: >-
           max by (job, node) (
-            apidrive_survey_age_seconds{job="apidrive"} > on (job, node, instance) 3 * 30 * (1 + floor(
+            apidrive_replication_status_age_seconds{job="apidrive"} > on (job, node, instance) 3 * 30 * (1 + floor(
             (sum by (job, node, instance) (apidrive_copies_chunks{job="apidrive"}) or 0 * sum by (job, node, instance) (up{job="apidrive"})) / 1e6))
           )
         for: 5m
         labels: {severity: ticket}
         annotations:
           summary: "What {{ $labels.node }} tells of copies is {{ $value | humanizeDuration }} old"
-          action: "Alerts of copies see nothing newer. The job survey in the admin page, and the log, tell why; a busy PostgreSQL may be all."
+          action: "Alerts of copies see nothing newer. The job replication-status in the admin page, and the log, tell why; a busy PostgreSQL may be all."

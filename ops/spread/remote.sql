@@ -7,7 +7,7 @@ GRANT USAGE ON SCHEMA apidrive_spread TO apidrive;
 
 -- The bytes are committed here a moment before the chunk's own row is on the node's server. A crash between the two leaves
 -- bytes of a chunk that was never acknowledged; when it is stored again they are in the way, and make way.
-CREATE OR REPLACE FUNCTION apidrive_spread.replace_leftover() RETURNS trigger
+CREATE OR REPLACE FUNCTION apidrive_spread.replace_deferred_delete() RETURNS trigger
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 BEGIN
     EXECUTE format('DELETE FROM apidrive_spread.%I WHERE id = $1', TG_TABLE_NAME) USING NEW.id;

@@ -22,7 +22,7 @@ export const access = {
     const list = card('In use', table('Tokens and links', [
       { title: 'Name', cell: (row) => row.Name },
       { title: 'Kind', cell: (row) => el('span', { class: 'pill' }, row.Kind) },
-      { title: 'Made', kind: 'nowrap', cell: (row) => at(row.MadeAt) },
+      { title: 'Made', kind: 'nowrap', cell: (row) => at(row.CreatedAt) },
       { title: 'Last used', kind: 'nowrap', cell: (row) => ago(row.UsedAt) },
       { title: 'Ends', kind: 'nowrap', cell: (row) => (row.ExpiresAt ? ago(row.ExpiresAt) : 'when revoked') },
       { title: 'Do', spoken: true, cell: (row) => el('button', { class: 'small quiet', type: 'button', 'aria-label': `Revoke ${row.Name}`, click: () => revoke(row) }, 'Revoke') },

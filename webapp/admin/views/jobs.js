@@ -14,7 +14,7 @@ export const jobs = {
     const refresh = async () => {
       const list = await api.get('jobs');
       box.replaceChildren(table('Jobs', [
-        { title: 'Job', cell: (job) => [el('strong', {}, job.Name), el('p', { class: 'hint' }, job.Duty)] },
+        { title: 'Job', cell: (job) => [el('strong', {}, job.Name), el('p', { class: 'hint' }, job.Description)] },
         { title: 'State', cell: state },
         { title: 'Last run', kind: 'nowrap', cell: (job) => el('span', { title: at(job.LastRun) }, `${ago(job.LastRun)}, ${ms(job.LastMs)}`) },
         { title: 'Next run', kind: 'nowrap', cell: (job) => el('span', { title: at(job.NextRun) }, job.Running ? 'now' : ago(job.NextRun)) },

@@ -56,7 +56,7 @@ export const network = {
     };
 
     /** What takes the server longer to tell. */
-    const survey = async () => {
+    const replicationStatus = async () => {
       const [all, parts, lost, silent, here] = await Promise.all([first(), api.get('network/partitions'), api.get('network/risk'),
         api.get('network/silent'), api.get('network')]);
       list = all;
@@ -84,7 +84,7 @@ export const network = {
             + 'unless it comes back with them.',
         })) {
           await did(() => api.remove(`network/servers/${id}`), `${name} is forgotten.`);
-          await attempt(survey);
+          await attempt(replicationStatus);
         }
       },
       'page-on': () => turnPage(true),
@@ -158,9 +158,9 @@ export const network = {
       card('Heal queue', el('label', { class: 'check' }, failing, 'Only those of which an attempt failed'), box.queue),
       card('Join a network', el('p', { class: 'hint' }, 'One server of it that answers is enough: the list of all the others comes from there.'),
         joinForm(join)));
-    await attempt(survey);
+    await attempt(replicationStatus);
     await attempt(refresh);
-    const ends = [keepFresh(refresh, OFTEN, onEnd('often')), keepFresh(survey, SELDOM, onEnd('seldom'))];
+    const ends = [keepFresh(refresh, OFTEN, onEnd('often')), keepFresh(replicationStatus, SELDOM, onEnd('seldom'))];
     return () => ends.forEach((end) => end());
   },
 };

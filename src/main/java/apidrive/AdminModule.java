@@ -92,7 +92,7 @@ final class AdminModule implements AutoCloseable {
     }
 
     /** The resources and providers of {@code /api/admin}. */
-    List<Object> doors(ChunkService chunks, ReplicationModule copies, StoreQuota quota, ClientLimits limits,
+    List<Object> resources(ChunkService chunks, ReplicationModule copies, StoreQuota quota, ClientLimits limits,
             Authenticator authenticator, JobRunner jobs, MembershipModule network, Database directory) {
         ChunkTable table = new ChunkTable(database);
         boolean isDirectoryHere = config.directory().node().isEmpty() && config.directory().jdbc().isEmpty();
@@ -112,9 +112,9 @@ final class AdminModule implements AutoCloseable {
     /** The resources of the network's copies. */
     List<Object> repair(MemberClusterView network, ReplicationModule copies, ObjectModule objects, Inventory inventory, JobRunner jobs,
             LeaseClock leaseClock) {
-        return List.of(new RepairResource(network, copies.repair(), objects.pins()::unsettled, copies.surveyor(),
+        return List.of(new RepairResource(network, copies.repair(), objects.pins()::unsettled, copies.statusCollector(),
                 inventory, jobs, audit, leaseClock, config.network().copies()),
-                new HealResource(new HealTable(database), copies.surveyor(), leaseClock));
+                new HealResource(new HealTable(database), copies.statusCollector(), leaseClock));
     }
 
     /** The resources of files. {@code directory} is the database that has the directory. */

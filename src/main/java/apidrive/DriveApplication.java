@@ -12,7 +12,7 @@ import org.glassfish.jersey.server.ResourceConfig;
 import org.glassfish.jersey.server.ServerProperties;
 import org.glassfish.jersey.servlet.ServletProperties;
 
-/** The JAX-RS application: the resources and providers of a node's doors, which the node made. */
+/** The JAX-RS application: the resources and providers of a node's resources, which the node made. */
 public final class DriveApplication extends ResourceConfig {
     /** Files of the webapp, which the container serves; every other path is a route. */
     private static final String STATIC_FILES = "/|/(index\\.html|style\\.css|favicon\\.svg)";

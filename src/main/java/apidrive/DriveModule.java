@@ -59,7 +59,7 @@ final class DriveModule implements AutoCloseable {
     private final Blobs blobs;
     private final DtfcModule dtfc;
     private final HifadhiModule hifadhi;
-    private final List<Protocol> doors;
+    private final List<Protocol> protocols;
     private final List<Job> jobs = new ArrayList<>();
 
     /**
@@ -80,25 +80,25 @@ final class DriveModule implements AutoCloseable {
         this.servlets = List.of(new FilesServlet(parts, traffic, admission),
                 new LinkServlet(parts, new Links(database, clock), traffic, admission));
         this.blobs = new Blobs(new Blobs.Parts(files, directory, listing, objects.writer(), objects.reader(),
-                objects.handout(), chunks, addresses), objects.downloading(), admission, config.doors().sosStrict());
+                objects.handout(), chunks, addresses), objects.downloading(), admission, config.protocols().sosStrict());
         this.dtfc = new DtfcModule(config, own, new Tombstones(database), this, objects, chunks, ownObjects, network.addresses(),
                 admission, addresses, isReady);
         Protocol cloudstrypeFiles = FilesProtocol.of(new FilesProtocol.Parts(files, directory, new Catalog(database),
                 new Annotations(directory, database), parts.trash(), access.shares(directory, database),
                 new Spaces(database), new Accounts(database), chunks, network::slots, objects.handout(), admission,
                 access.authenticator()));
-        this.doors = Stream.of(new UploadProtocol(blobs), new DownloadProtocol(blobs), new BlobProtocol(blobs), dtfc.door(),
+        this.protocols = Stream.of(new UploadProtocol(blobs), new DownloadProtocol(blobs), new BlobProtocol(blobs), dtfc.protocol(),
                         access.cloudstrype(database), cloudstrypeFiles)
-                .map(door -> proxy.<Protocol>map(to -> new ForwardedProtocol(door, to)).orElse(door)).toList();
+                .map(protocol -> proxy.<Protocol>map(to -> new ForwardedProtocol(protocol, to)).orElse(protocol)).toList();
         jobs.add(new TrashCleanupJob(database, config.directory().restoreWindow()));
         this.hifadhi = new HifadhiModule(config.hifadhi(), new HifadhiModule.Parts(files, directory,
                 new HifadhiSpace(directory, database, access.shares(directory, database)),
-                new HifadhiInstances(database), objects.handout(), objects.downloading(), chunks.wish(null, null),
+                new HifadhiInstances(database), objects.handout(), objects.downloading(), chunks.writeConcern(null, null),
                 admission, access.authenticator(), capacity), proxy, clock);
         jobs.addAll(hifadhi.jobs());
         if (proxy.isEmpty() && config.directory().jdbc().isEmpty()) {
             config.network().key().ifPresent(key ->
-                    jobs.add(new DumpJob(database, objects.writer(), objects.pins(), chunks.wish(null, null),
+                    jobs.add(new DumpJob(database, objects.writer(), objects.pins(), chunks.writeConcern(null, null),
                             key.bytes(), dumps, config.url())));
         }
         if (proxy.isPresent() && !listing.isEmpty()) {
@@ -138,8 +138,8 @@ final class DriveModule implements AutoCloseable {
     }
 
     /** The protocols of other systems. */
-    List<Protocol> doors() {
-        return Stream.concat(doors.stream(), Stream.of(hifadhi.door())).toList();
+    List<Protocol> protocols() {
+        return Stream.concat(protocols.stream(), Stream.of(hifadhi.protocol())).toList();
     }
 
     void start(JobRunner runner) {

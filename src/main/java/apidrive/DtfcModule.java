@@ -27,7 +27,7 @@ final class DtfcModule implements AutoCloseable {
     private final Tombstones marks;
     private final DtfcFiles contents;
     private final PeerReader peers;
-    private final Protocol door;
+    private final Protocol protocol;
 
     /**
      * {@code own} finds objects whose chunks are all on this node. {@code peers} decides which addresses this node may
@@ -36,7 +36,7 @@ final class DtfcModule implements AutoCloseable {
     DtfcModule(NodeConfig config, Database database, Tombstones marks, DriveModule drive, ObjectModule objects, ReplicatedChunks chunks,
             LocalObjects own, PeerAddress peers, StoreRateLimit admission, ClientAddresses addresses,
             BooleanSupplier isReady) {
-        NodeConfig.Dtfc settings = config.doors().dtfc();
+        NodeConfig.Dtfc settings = config.protocols().dtfc();
         this.switches = new MethodSwitches(database);
         this.marks = marks;
         this.contents = new DtfcFiles(drive.files(), drive.directory(), drive.listing(), objects.reader(), marks,
@@ -46,7 +46,7 @@ final class DtfcModule implements AutoCloseable {
         DownloadHandler giving = new DownloadHandler(objects.reader(), own, objects.handout());
         this.peers = new PeerReader(peers, PeerReader.Patience.USUAL, config.objects().most());
         PeerFetch loading = new PeerFetch(new PeerList(settings.peerFile(), config.url(), peers), this.peers, storing, contents);
-        this.door = new DtfcProtocol(storing, giving, loading, contents, switches, isReady, settings, addresses);
+        this.protocol = new DtfcProtocol(storing, giving, loading, contents, switches, isReady, settings, addresses);
     }
 
     Tombstones marks() {
@@ -61,8 +61,8 @@ final class DtfcModule implements AutoCloseable {
         return contents;
     }
 
-    Protocol door() {
-        return door;
+    Protocol protocol() {
+        return protocol;
     }
 
     @Override

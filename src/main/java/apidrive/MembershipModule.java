@@ -131,8 +131,8 @@ final class MembershipModule implements AutoCloseable {
         requireOnlyOne();
     }
 
-    /** The door of peers: the routes of membership, and {@code others}. */
-    PeerServlet door(List<PeerRoute> others, RequestMetrics traffic, StoreRateLimit admission) {
+    /** The protocol of peers: the routes of membership, and {@code others}. */
+    PeerServlet servlet(List<PeerRoute> others, RequestMetrics traffic, StoreRateLimit admission) {
         List<PeerRoute> routes = new ArrayList<>(membership.routes());
         routes.addAll(others);
         return new PeerServlet(envelope, routes, membership::isMember, membership.refusals(), traffic, admission);

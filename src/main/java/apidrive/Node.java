@@ -101,7 +101,7 @@ public final class Node implements AutoCloseable {
     private final List<ApiServlet> servlets;
     private final AccessModule access;
     private final List<Filter> filters = new ArrayList<>();
-    private final Set<Object> doors = new LinkedHashSet<>();
+    private final Set<Object> resources = new LinkedHashSet<>();
     private final Thread atExit = new Thread(this::stop, "apidrive-exit");
     private boolean stopped;
 
@@ -158,12 +158,12 @@ public final class Node implements AutoCloseable {
         checks.put("Partitions", () -> store.isReady(lease.from(leaseClock.instant())));
         checks.put("Identity", network::isOnlyOne);
         Readiness readiness = new Readiness(checks);
-        doors.add(new ContentNegotiation());
-        doors.add(new ProblemMapper());
-        doors.add(new DocumentWriter());
-        doors.add(new RequestDrainer());
-        doors.add(admission);
-        doors.add(traffic);
+        resources.add(new ContentNegotiation());
+        resources.add(new ProblemMapper());
+        resources.add(new DocumentWriter());
+        resources.add(new RequestDrainer());
+        resources.add(admission);
+        resources.add(traffic);
         MemberClusterView seen = new MemberClusterView(network.membership().id(), network.membership().table(),
                 config.network().partitionBits(), network.isClosed(),
                 () -> network.membership().self().profile().declared(), () -> !network.isOnlyOne());
@@ -172,17 +172,17 @@ public final class Node implements AutoCloseable {
         DumpList dumps = new DumpList(database, seen, network.client());
         this.copies = new ReplicationModule(config, database, store, chunks, lease, leaseClock, clock, seen, network.client(),
                 peer -> network.requireNoSuccessor(dumps, peer), metrics);
-        doors.add(new BatchResource(copies.chunks(), admission));
-        doors.add(new NodeResource(chunks, load, traffic, metrics));
-        doors.add(new ServersResource(network.membership(), chunks, load, clock));
-        doors.add(new NetworkInfoResource(config.network().name(), config.network().partitionBits(), config.network().copies(),
+        resources.add(new BatchResource(copies.chunks(), admission));
+        resources.add(new NodeResource(chunks, load, traffic, metrics));
+        resources.add(new ServersResource(network.membership(), chunks, load, clock));
+        resources.add(new NetworkInfoResource(config.network().name(), config.network().partitionBits(), config.network().copies(),
                 config.network().ack(), network.isClosed()));
-        doors.add(new HealthResource(readiness, metrics));
-        doors.addAll(administration.doors(chunks, copies, quota, limits, authenticator, jobs, network, directory));
+        resources.add(new HealthResource(readiness, metrics));
+        resources.addAll(administration.resources(chunks, copies, quota, limits, authenticator, jobs, network, directory));
         this.objects = new ObjectModule(config, database, copies.chunks(), seen, network.client(), clock, admission,
                 addresses, authenticator, metrics);
-        doors.addAll(objects.doors());
-        doors.addAll(administration.repair(seen, copies, objects, inventory, jobs, leaseClock));
+        resources.addAll(objects.resources());
+        resources.addAll(administration.repair(seen, copies, objects, inventory, jobs, leaseClock));
         this.drive = new DriveModule(config, directory, database, clock, objects, copies.chunks(),
                 new LocalObjects(objects.reader(chunks::retrieve), inventory, leaseClock), access, addresses, traffic,
                 admission, network, readiness::isReady, dumps,
@@ -195,14 +195,14 @@ public final class Node implements AutoCloseable {
         this.servlets = Stream.concat(drive.servlets().stream(), Stream.of(
                 new StoreRetrieveServlet(copies.chunks(), traffic, admission),
                 new RawChunkServlet(copies.chunks(), traffic, admission),
-                network.door(routes, traffic, admission))).toList();
-        doors.add(administration.objects(objects, copies));
-        doors.add(administration.fsck(objects, drive, copies, leaseClock));
-        doors.addAll(administration.drive(drive, directory));
-        doors.addAll(access.resources(directory, drive.directory()));
+                network.servlet(routes, traffic, admission))).toList();
+        resources.add(administration.objects(objects, copies));
+        resources.add(administration.fsck(objects, drive, copies, leaseClock));
+        resources.addAll(administration.drive(drive, directory));
+        resources.addAll(access.resources(directory, drive.directory()));
         filters.add(new AbortedResponseFilter());
         filters.add(access.forwardedVerifier());
-        filters.add(new ProtocolFilter(drive.doors(), config.doors(), PageFilter::isOurs, authenticator, traffic));
+        filters.add(new ProtocolFilter(drive.protocols(), config.protocols(), PageFilter::isOurs, authenticator, traffic));
         filters.add(new PageFilter());
         access.proxy().ifPresent(proxy -> filters.add(new ForwardingFilter(proxy, traffic)));
         filters.add(new AccessFilter(authenticator, traffic));
@@ -239,8 +239,8 @@ public final class Node implements AutoCloseable {
     }
 
     /** The JAX-RS resources and providers. */
-    Set<Object> doors() {
-        return doors;
+    Set<Object> resources() {
+        return resources;
     }
 
     /** Stores waiting data, stops the jobs, and closes the database; does nothing the second time. */
@@ -279,7 +279,7 @@ public final class Node implements AutoCloseable {
     }
 
     private LoadReport vitals(NodeLoad load) {
-        return new LoadReport(chunks.slots().used(), (float) load.score(), (float) copies.surveyor().share());
+        return new LoadReport(chunks.slots().used(), (float) load.score(), (float) copies.statusCollector().share());
     }
 
     private static Job clockJob(DatabaseClock clock, LeaseClock leaseClock) {
@@ -290,7 +290,7 @@ public final class Node implements AutoCloseable {
             }
 
             @Override
-            public String duty() {
+            public String description() {
                 return "Counts how long the node runs, and compares this host's clock with the database's";
             }
 

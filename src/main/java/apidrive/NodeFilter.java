@@ -87,7 +87,7 @@ final class NodeFilter implements Filter {
         if (node == null || config == null) {
             return;
         }
-        DriveApplication application = new DriveApplication(node.doors(), PageFilter.folders());
+        DriveApplication application = new DriveApplication(node.resources(), PageFilter.folders());
         ServletContainer resources = new ServletContainer(application);
         List<Filter> last = List.of(new Servlets(node.servlets()), resources);
         List<Filter> filters = new ArrayList<>(node.filters());

@@ -55,9 +55,9 @@ final class ObjectModule implements AutoCloseable {
     private final ObjectReader reader;
     private final TransferLimit downloading;
     private final ObjectResponder handout;
-    private final List<Object> doors;
+    private final List<Object> resources;
     private final ObjectCleanupJob cleaning;
-    private final ObjectHandoffJob handover;
+    private final ObjectHandoffJob handoff;
 
     ObjectModule(NodeConfig config, Database database, ReplicatedChunks chunks, MemberClusterView network, PeerClient client,
             InstantSource clock, StoreRateLimit admission, ClientAddresses addresses, Authenticator authenticator,
@@ -78,9 +78,9 @@ final class ObjectModule implements AutoCloseable {
                 new UploadAppend.Reading(chunks, bounds.readAhead(), fetching), clock,
                 uploading, bounds.most(), bounds.uploadLifetime());
         this.cleaning = new ObjectCleanupJob(uploads, pins);
-        this.handover = new ObjectHandoffJob(pins, reader, claim, network, client);
+        this.handoff = new ObjectHandoffJob(pins, reader, claim, network, client);
         this.handout = new ObjectResponder(downloading);
-        this.doors = List.of(new ObjectResource(writer, reader, pins, peers, chunks, new ObjectDownload(downloading),
+        this.resources = List.of(new ObjectResource(writer, reader, pins, peers, chunks, new ObjectDownload(downloading),
                 downloading, admission, addresses, authenticator),
                 new UploadResource(uploads, chunks, admission, authenticator), new TusFilter());
         measure(uploading, "apidrive.object.uploads", "Uploads of objects that run now", metrics);
@@ -88,8 +88,8 @@ final class ObjectModule implements AutoCloseable {
     }
 
     /** The resources and providers of objects. */
-    List<Object> doors() {
-        return doors;
+    List<Object> resources() {
+        return resources;
     }
 
     ObjectPins pins() {
@@ -98,7 +98,7 @@ final class ObjectModule implements AutoCloseable {
 
     /** The calls of other nodes about objects. */
     List<PeerRoute> routes() {
-        return Stream.concat(peers.routes().stream(), Stream.of(handover)).toList();
+        return Stream.concat(peers.routes().stream(), Stream.of(handoff)).toList();
     }
 
     ObjectPeers peers() {
@@ -134,7 +134,7 @@ final class ObjectModule implements AutoCloseable {
 
     void start(JobRunner jobs) {
         jobs.start(cleaning);
-        jobs.start(handover);
+        jobs.start(handoff);
     }
 
     @Override

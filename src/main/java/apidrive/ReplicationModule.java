@@ -68,10 +68,10 @@ final class ReplicationModule implements AutoCloseable {
     private final ReplicatedChunks chunks;
     private final RepairJobs repair;
     private final ReplicatedWriter spreading;
-    private final LocalReplicaStore shelf;
+    private final LocalReplicaStore replicaStore;
     private final PinReleaseJob releasing;
     private final PinCollectorJob collector;
-    private final ReplicationStatusCollector surveyor;
+    private final ReplicationStatusCollector statusCollector;
     private final ReplicaLocator whereabouts;
     private final RepairRequests orders;
     private final ChunkBlocker blocking;
@@ -95,17 +95,17 @@ final class ReplicationModule implements AutoCloseable {
         PostgresReleases releases = new PostgresReleases(database);
         ReplicaStores receivers = peer -> {
             beforeRelease.accept(peer);
-            return peers.shelf(peer);
+            return peers.replicaStore(peer);
         };
         this.releasing = new PinReleaseJob(releases, network, receivers, own::forget, () -> isFull(own.slots()), realTime,
                 clock, calls);
         this.collector = new PinCollectorJob(network, peers, new PostgresPins(database), releasing,
                 repair.heal()::takeMissedRelease);
-        this.shelf = new LocalReplicaStore(own, network, queue, releasing, lease, clock);
-        this.whereabouts = new ReplicaLocator(network, peers, shelf, calls);
+        this.replicaStore = new LocalReplicaStore(own, network, queue, releasing, lease, clock);
+        this.whereabouts = new ReplicaLocator(network, peers, replicaStore, calls);
         this.orders = new RepairRequests(network, queue, clock);
         this.blocking = new ChunkBlocker(network, peers, own.blocks(), clock);
-        this.surveyor = new ReplicationStatusCollector(network, new ChunkCounts(database, network.self()), repair.sync(),
+        this.statusCollector = new ReplicationStatusCollector(network, new ChunkCounts(database, network.self()), repair.sync(),
                 settings.copies());
         this.book = new ReplicationStatusTable(database, clock::real);
         this.surveyed = new ReplicationMetrics(metrics, clock);
@@ -121,8 +121,8 @@ final class ReplicationModule implements AutoCloseable {
         return repair;
     }
 
-    ReplicationStatusCollector surveyor() {
-        return surveyor;
+    ReplicationStatusCollector statusCollector() {
+        return statusCollector;
     }
 
     ReplicaLocator whereabouts() {
@@ -139,7 +139,7 @@ final class ReplicationModule implements AutoCloseable {
 
     /** What peers may ask of this node's chunks. */
     List<PeerRoute> routes() {
-        return Stream.of(ReplicaRpc.values()).map(route -> route.to(shelf)).toList();
+        return Stream.of(ReplicaRpc.values()).map(route -> route.to(replicaStore)).toList();
     }
 
     void start(JobRunner jobs) {
@@ -147,7 +147,7 @@ final class ReplicationModule implements AutoCloseable {
         jobs.start(releasing);
         jobs.start(collector, clock);
         repair.jobs().forEach(job -> jobs.start(job, clock));
-        jobs.start(new ReplicationStatusJob(surveyor, this::tell), clock);
+        jobs.start(new ReplicationStatusJob(statusCollector, this::tell), clock);
     }
 
     @Override
@@ -162,9 +162,9 @@ final class ReplicationModule implements AutoCloseable {
         return slots.free() * PART_FREE < slots.total();
     }
 
-    private void tell(ReplicationStatus survey) {
-        surveyed.show(survey);
-        book.write(survey);
+    private void tell(ReplicationStatus replicationStatus) {
+        surveyed.show(replicationStatus);
+        book.write(replicationStatus);
     }
 
     private void measure(MeterRegistry metrics) {
@@ -178,7 +178,7 @@ final class ReplicationModule implements AutoCloseable {
                 .description("Chunks that the scrub has read").register(metrics);
         FunctionCounter.builder("apidrive.scrub.damaged", repair, all -> all.scrub().damaged())
                 .description("Chunks that the scrub found damaged").register(metrics);
-        Gauge.builder("apidrive.spread.queue", spreading, ReplicatedWriter::waiting)
+        Gauge.builder("apidrive.replication.queue", spreading, ReplicatedWriter::waiting)
                 .description("Chunks that wait to be sent to other servers").register(metrics);
     }
 

@@ -36,7 +36,7 @@ class AbsenceTest {
             letYearPass(database);
             try (TestNode node = TestNode.start(database, Map.of())) {
                 AdminCaller admin = new AdminCaller(node).signedIn();
-                for (String job : List.of("epoch", "objects", "trash", "pins", "releases")) {
+                for (String job : List.of("expiry", "objects", "trash", "pins", "releases")) {
                     assertThat(admin.send("POST", "jobs/" + job + "/run", null).statusCode()).isEqualTo(204);
                 }
                 String end = call(node, "HEAD", chunk, new byte[0]).headers().firstValue("Lease-Expires").orElseThrow();

@@ -73,7 +73,7 @@ class CopiesIT {
     }
 
     @Test
-    void copies_and_acknowledgement_are_as_many_as_wished_for() throws Exception {
+    void copies_and_acknowledgement_are_as_many_as_write_concerned_for() throws Exception {
         network(5);
         Chunk five = chunk(1);
         assertThat(put(nodes.get(0), five, "?copies=5&ack=all").headers().firstValue("Chunk-Holders").orElseThrow().split(", "))

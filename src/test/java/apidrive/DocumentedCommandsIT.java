@@ -178,7 +178,7 @@ class DocumentedCommandsIT {
                     .replace("https://drive.example.org", network.node(1).uri("").toString());
             String out = DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL, String.join("\n", variables), lines);
 
-            assertThat(out).contains("\"Name\":\"epoch\"", "data:", "192.0.2.7", "\"Part\":\"files\"", "/admin/#");
+            assertThat(out).contains("\"Name\":\"expiry\"", "data:", "192.0.2.7", "\"Part\":\"files\"", "/admin/#");
             assertThat(web.call("GET", "/blob/note", null).statusCode()).isEqualTo(404);
             // its chunks are deleted soon afterwards
             Awaitility.await().atMost(Duration.ofSeconds(60)).untilAsserted(() ->

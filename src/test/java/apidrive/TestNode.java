@@ -69,7 +69,7 @@ public final class TestNode implements AutoCloseable {
         settings.forEach((key, value) -> environment.put(  // a key in upper case is the name of a variable
                 key.matches("[A-Z_]+") ? key : "APIDRIVE_" + key.toUpperCase().replace('-', '_'), value));
         NodeConfig config = NodeConfig.of(Settings.of(new Properties(), environment));
-        config.doors().ports().keySet().forEach(this::listening);
+        config.protocols().ports().keySet().forEach(this::listening);
 
         ServletContextHandler context = new ServletContextHandler();
         context.setContextPath("/");
@@ -105,7 +105,7 @@ public final class TestNode implements AutoCloseable {
     }
 
     /** Returns the servlets of the web application, and the resources and providers of its JAX-RS application. */
-    public List<Object> doors() {
+    public List<Object> resources() {
         return filter.parts();
     }
 

@@ -36,7 +36,7 @@ export function queue({ Needs, Next }, servers, own, isFirst) {
       { title: 'Needed by', kind: 'nowrap', cell: (need) => named(need.Node, servers, own) },
       { title: 'Copies known', kind: 'number', cell: (need) => count(need.Known) },
       { title: 'Attempts', kind: 'number', cell: (need) => count(need.Attempts) },
-      { title: 'Noted', kind: 'nowrap', cell: (need) => el('span', { title: at(need.MadeAt) }, ago(need.MadeAt)) },
+      { title: 'Noted', kind: 'nowrap', cell: (need) => el('span', { title: at(need.CreatedAt) }, ago(need.CreatedAt)) },
       { title: 'Due', kind: 'nowrap', cell: (need) => el('span', { title: at(need.DueAt) },
         Date.parse(need.DueAt) <= Date.now() ? 'now' : ago(need.DueAt)) },
       { title: 'Last error', kind: 'words', cell: (need) => (need.LastError

@@ -90,7 +90,7 @@ final class Databases implements AutoCloseable {
 
     /** Empties a node of its chunks. */
     void forget(String name) throws SQLException {
-        execute(name, "TRUNCATE apidrive.chunk, apidrive.chunk_data, apidrive.pin, apidrive.leftover",
+        execute(name, "TRUNCATE apidrive.chunk, apidrive.chunk_data, apidrive.pin, apidrive.deferred_delete",
                 "UPDATE apidrive.slot_shard SET used = 0, bytes = 0");
     }
 

@@ -21,15 +21,15 @@ final class DueChunks implements AutoCloseable {
             ALTER TABLE plain ALTER COLUMN data SET STORAGE EXTERNAL;
             CREATE INDEX plain_by_expiry ON plain (expires_at);
             INSERT INTO plain SELECT id, now() - interval '1 hour', data FROM apidrive.chunk_data""";
-    /** Chunks of twice the lifetime are in epochs of their own; a hundred days earlier those are due. */
+    /** Chunks of twice the lifetime are in expiry partitions of their own; a hundred days earlier those are due. */
     private static final String MAKE_DUE = """
             UPDATE apidrive.chunk SET leased_until = leased_until - interval '100 days'
              WHERE leased_until > now() + interval '45 days';
-            UPDATE apidrive.chunk_epoch SET starts_at = starts_at - interval '100 days', ends_at = ends_at - interval '100 days'
-             WHERE epoch IN (SELECT epoch FROM apidrive.chunk WHERE leased_until < now())""";
+            UPDATE apidrive.expiry_partition SET starts_at = starts_at - interval '100 days', ends_at = ends_at - interval '100 days'
+             WHERE expiry_partition IN (SELECT expiry_partition FROM apidrive.chunk WHERE leased_until < now())""";
     private static final String DUE_CHUNKS = """
-            SELECT count(*) FROM apidrive.chunk JOIN apidrive.chunk_epoch USING (epoch) WHERE ends_at <= now()""";
-    private static final String DUE_EPOCHS = "SELECT count(*) FROM apidrive.chunk_epoch WHERE ends_at <= now()";
+            SELECT count(*) FROM apidrive.chunk JOIN apidrive.expiry_partition USING (expiry_partition) WHERE ends_at <= now()""";
+    private static final String DUE_EXPIRY_PARTITIONS = "SELECT count(*) FROM apidrive.expiry_partition WHERE ends_at <= now()";
     private static final String WAL = "SELECT pg_current_wal_lsn() - '0/0'::pg_lsn";
 
     private final Stage stage;
@@ -49,7 +49,7 @@ final class DueChunks implements AutoCloseable {
         this.pool = databases.pool(NAME, 2);
     }
 
-    /** A node that stores into other epochs and retrieves from the database. */
+    /** A node that stores into other expiry partitions and retrieves from the database. */
     NodeProcess node(Path folder) throws Exception {
         return node(folder, "--lifetime=P30D", "--cache-bytes=0");
     }
@@ -67,12 +67,12 @@ final class DueChunks implements AutoCloseable {
     void sweep() throws Exception {
         PostgresChunkStore store = new PostgresChunkStore(new Database(pool), Long.MAX_VALUE, LEASE);
         Instant until = Instant.now().plus(PATIENCE);
-        while (databases.number(NAME, DUE_EPOCHS) > 0) {
+        while (databases.number(NAME, DUE_EXPIRY_PARTITIONS) > 0) {
             if (!store.sweep(Instant.now())) {
                 Thread.sleep(PAUSE_MILLIS);
             }
             if (Instant.now().isAfter(until)) {
-                throw new IllegalStateException("epochs that are due are still there");
+                throw new IllegalStateException("expiry_partitions that are due are still there");
             }
         }
     }

@@ -30,7 +30,7 @@ final class KeptObjects implements Section {
     private static final Lease LEASE = new Lease(Duration.ofDays(DAYS));
     private static final String WAL = "SELECT pg_current_wal_lsn() - '0/0'::pg_lsn";
     private static final String CHUNKS = """
-            INSERT INTO apidrive.chunk (id, stored_at, leased_until, epoch, size, is_pinned, digest)
+            INSERT INTO apidrive.chunk (id, stored_at, leased_until, expiry_partition, size, is_pinned, digest)
             SELECT gen_random_uuid(), now(), 'epoch', 0, 1, true, sha256('') FROM generate_series(1, %d)""".formatted(PINS / 10);
     /** Each chunk is in ten objects, and each object has a thousand chunks. */
     private static final String ADD_PINS = """

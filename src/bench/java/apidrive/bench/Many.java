@@ -24,7 +24,7 @@ final class Many implements Section {
     private static final byte[] SLOTS = HttpConnection.get("/api/drive/slots");
     private static final String IDS = "SELECT id FROM apidrive.chunk ORDER BY id";
     private static final String CALENDAR = """
-            SELECT ends_at, count(*) FROM apidrive.chunk JOIN apidrive.chunk_epoch USING (epoch) GROUP BY ends_at
+            SELECT ends_at, count(*) FROM apidrive.chunk JOIN apidrive.expiry_partition USING (expiry_partition) GROUP BY ends_at
              ORDER BY ends_at""";
 
     private final Stage stage;

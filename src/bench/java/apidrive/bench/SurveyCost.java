@@ -7,11 +7,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What it costs a node to survey a great many chunks, while it owes nobody a copy and while each of them lacks one. */
+/** What it costs a node to replication status a great many chunks, while it owes nobody a copy and while each of them lacks one. */
 final class SurveyCost implements Section {
-    private static final String NAME = "bench_survey";
+    private static final String NAME = "bench_replication_status";
     private static final String OWE = """
-            INSERT INTO apidrive.heal (chunk, node, sources, made_at, due_at)
+            INSERT INTO apidrive.heal (chunk, node, sources, created_at, due_at)
             SELECT id, 'a5a5a5a5-0000-8000-8000-000000000001', '{a5a5a5a5-0000-8000-8000-000000000002}', now(), now() + interval '1 day'
               FROM apidrive.chunk""";
     private static final String SPILLED = "SELECT temp_bytes FROM pg_stat_database WHERE datname = '" + NAME + "'";
@@ -26,7 +26,7 @@ final class SurveyCost implements Section {
 
     @Override
     public List<String> names() {
-        return List.of("survey: of a great many chunks, none of which lacks a copy, and each");
+        return List.of("replication_status: of a great many chunks, none of which lacks a copy, and each");
     }
 
     @Override
@@ -34,12 +34,12 @@ final class SurveyCost implements Section {
         Subject subject = new Subject(stage, NAME, plan.clients(), plan.many());
         Server node = subject.server.get();
         subject.chunks.fill();
-        Markdown table = new Markdown("survey of " + subject.count + " chunks", "s", "processor s of PostgreSQL", "of the node",
+        Markdown table = new Markdown("replication_status of " + subject.count + " chunks", "s", "processor s of PostgreSQL", "of the node",
                 "spilled to disk MB", "live heap before and after, MB");
         row(table, "none lacks a copy", node);
         stage.databases().execute(NAME, OWE);
         row(table, "each lacks a copy", node);
-        return "### The survey\n\n" + table;
+        return "### The replication_status\n\n" + table;
     }
 
     private void row(Markdown table, String what, Server node) throws Exception {

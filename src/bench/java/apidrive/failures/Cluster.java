@@ -94,8 +94,8 @@ final class Cluster implements AutoCloseable {
     }
 
     /** Where clients reach the nodes. */
-    URI[] doors() {
-        return nodes.stream().map(ClusterNode::door).toArray(URI[]::new);
+    URI[] protocols() {
+        return nodes.stream().map(ClusterNode::protocol).toArray(URI[]::new);
     }
 
     /** Returns when a node that was started is ready; from now on its calls are known as its own. */

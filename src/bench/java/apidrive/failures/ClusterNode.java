@@ -66,7 +66,7 @@ final class ClusterNode {
     }
 
     /** Where clients reach it, past everything that is between nodes. */
-    URI door() {
+    URI protocol() {
         return URI.create("http://127.0.0.1:" + port);
     }
 
@@ -119,14 +119,14 @@ final class ClusterNode {
     }
 
     HttpResponse<byte[]> get(String path) throws IOException, InterruptedException {
-        return http.send(HttpRequest.newBuilder(URI.create(door() + path)).header("Accept", "application/json")
+        return http.send(HttpRequest.newBuilder(URI.create(protocol() + path)).header("Accept", "application/json")
                 .timeout(ANSWER_PATIENCE).build(), HttpResponse.BodyHandlers.ofByteArray());
     }
 
     /** Presses the button that makes it compare its chunks with every other node's. */
     void askToSync() throws Exception {
         String token = Stock.adminToken(this);
-        HttpResponse<String> answer = http.send(HttpRequest.newBuilder(URI.create(door() + "/api/admin/network/sync"))
+        HttpResponse<String> answer = http.send(HttpRequest.newBuilder(URI.create(protocol() + "/api/admin/network/sync"))
                 .header("Authorization", "Bearer " + token).timeout(ANSWER_PATIENCE)
                 .POST(HttpRequest.BodyPublishers.noBody()).build(), HttpResponse.BodyHandlers.ofString());
         if (answer.statusCode() / 100 != 2) {

@@ -44,7 +44,7 @@ final class Ordeal implements AutoCloseable {
 
     /** The clients begin. */
     void begin() throws Exception {
-        clients.start(cluster.doors());
+        clients.start(cluster.protocols());
         row("what", "whom", "seconds", "stored", "refused", "read", "denied", "404");
         awaitProgress("the beginning");
     }
@@ -89,10 +89,10 @@ final class Ordeal implements AutoCloseable {
         demandCopies("at the end");
         long start = System.nanoTime();
         for (ClusterNode node : cluster.nodes()) {
-            List<String> missing = clients.missing(node.door());
+            List<String> missing = clients.missing(node.protocol());
             for (long until = System.nanoTime() + ANSWER_PATIENCE.toNanos(); !missing.isEmpty() && System.nanoTime() < until;) {
                 Thread.sleep(LOOK_MILLIS);
-                missing = clients.missing(node.door());
+                missing = clients.missing(node.protocol());
             }
             if (!missing.isEmpty()) {
                 faults.add("node " + node.number() + " does not give back " + missing.size() + " acknowledged chunks: " + some(missing));

@@ -40,7 +40,7 @@ final class PeerProxy implements AutoCloseable {
     private final int port;
     private final Ways ways;
     private final ToIntFunction<String> numberOf;
-    private final ServerSocket door;
+    private final ServerSocket protocol;
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
         Thread thread = new Thread(task, "peer-proxy");
@@ -57,30 +57,30 @@ final class PeerProxy implements AutoCloseable {
         this.port = port;
         this.ways = ways;
         this.numberOf = numberOf;
-        this.door = new ServerSocket(0, 256, InetAddress.getLoopbackAddress());
+        this.protocol = new ServerSocket(0, 256, InetAddress.getLoopbackAddress());
         ways.onChange(() -> connections.forEach(Connection::changed));
         threads.execute(this::accept);
     }
 
     URI url() {
-        return URI.create("http://127.0.0.1:" + door.getLocalPort());
+        return URI.create("http://127.0.0.1:" + protocol.getLocalPort());
     }
 
     @Override
     public void close() throws IOException {
-        door.close();
+        protocol.close();
         connections.forEach(Connection::close);
         threads.shutdownNow();
     }
 
     private void accept() {
-        while (!door.isClosed()) {
+        while (!protocol.isClosed()) {
             try {
-                Connection connection = new Connection(door.accept());
+                Connection connection = new Connection(protocol.accept());
                 connections.add(connection);
                 threads.execute(connection::run);
             } catch (IOException e) {
-                Thread.onSpinWait();  // the door is closed, or whoever knocked has gone
+                Thread.onSpinWait();  // the protocol is closed, or whoever knocked has gone
             }
         }
     }

@@ -26,7 +26,7 @@ record Stock(List<Set<String>> sound, long unsound, long owed) {
             SELECT chunk.id,
                    sha256(chunk_data.data) = chunk.digest
                    AND left(encode(chunk.digest, 'hex'), 12) = left(replace(chunk.id::text, '-', ''), 12) AS sound
-              FROM apidrive.chunk LEFT JOIN apidrive.chunk_data USING (id, epoch)
+              FROM apidrive.chunk LEFT JOIN apidrive.chunk_data USING (id, expiry_partition)
              WHERE (chunk.is_pinned OR chunk.leased_until > now()) AND chunk.damaged_at IS NULL""";
     private static final String OWED = "SELECT count(*) FROM apidrive.heal";
     private static final String SELF = "SELECT id FROM apidrive.node";

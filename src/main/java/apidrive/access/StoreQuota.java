@@ -90,7 +90,7 @@ public final class StoreQuota implements Job {
     }
 
     @Override
-    public String duty() {
+    public String description() {
         return "Saves what each address stored, and learns what was set for it";
     }
 

@@ -74,6 +74,6 @@ public final class ChunkAdminResource {
         return new Document().with("Id", row.id()).with("Size", row.size()).with("Sha256", row.digest().toString())
                 .with("StoredAt", row.storedAt()).with("LeasedUntil", row.leasedUntil().orElse(null))
                 .with("CheckedAt", row.checkedAt().orElse(null)).with("DamagedAt", row.damagedAt().orElse(null))
-                .with("Epoch", row.epoch()).with("Pinned", row.isPinned()).with("Blocked", row.isBlocked());
+                .with("ExpiryPartition", row.expiryPartition()).with("Pinned", row.isPinned()).with("Blocked", row.isBlocked());
     }
 }

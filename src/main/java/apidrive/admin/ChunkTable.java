@@ -18,7 +18,7 @@ import apidrive.wire.Digest;
 public final class ChunkTable {
     private static final String PAGE = """
             SELECT id, size, sha256, stored_at, CASE WHEN leased_until > now() THEN leased_until END,
-                   damaged_at, checked_at, epoch, is_pinned,
+                   damaged_at, checked_at, expiry_partition, is_pinned,
                    EXISTS (SELECT FROM apidrive_view.blocks WHERE blocks.chunk = id)
               FROM apidrive_view.chunks WHERE id > ? AND id <= ? ORDER BY id LIMIT ?""";
     private static final String BLOCKS = """
@@ -31,12 +31,12 @@ public final class ChunkTable {
      * @param leasedUntil end of its lease; empty if it has none, or it has ended
      * @param damagedAt   when its bytes failed their digest; empty while they are good
      * @param checkedAt   when they last matched it; empty until they were read for the first time
-     * @param epoch       the partition that holds them
+     * @param expiryPartition       the partition that holds them
      * @param isPinned    whether objects contain it
      * @param isBlocked   whether an administrator blocked it
      */
     public record Row(ChunkId id, int size, Digest digest, Instant storedAt, Optional<Instant> leasedUntil,
-            Optional<Instant> damagedAt, Optional<Instant> checkedAt, int epoch, boolean isPinned, boolean isBlocked) {
+            Optional<Instant> damagedAt, Optional<Instant> checkedAt, int expiryPartition, boolean isPinned, boolean isBlocked) {
     }
 
     /** A chunk that is blocked since then; {@code hasBytes}: its bytes are not deleted yet. */

@@ -18,10 +18,10 @@ public final class DatabaseStatistics {
                    current_setting('max_connections')::integer, pg_postmaster_start_time(), pg_is_in_recovery(),
                    current_setting('synchronous_commit'), current_setting('fsync')""";
     private static final String PARTITIONS = """
-            SELECT epochs.partition, epochs.starts_at, epochs.ends_at, epochs.bytes,
+            SELECT expiry_partitions.partition, expiry_partitions.starts_at, expiry_partitions.ends_at, expiry_partitions.bytes,
                    GREATEST(pg_class.reltuples, 0)::bigint
-              FROM apidrive_view.epochs AS epochs LEFT JOIN pg_class ON pg_class.oid = to_regclass(epochs.partition)
-             ORDER BY epochs.starts_at NULLS FIRST LIMIT ?""";
+              FROM apidrive_view.expiry_partitions AS expiry_partitions LEFT JOIN pg_class ON pg_class.oid = to_regclass(expiry_partitions.partition)
+             ORDER BY expiry_partitions.starts_at NULLS FIRST LIMIT ?""";
     private static final String CONNECTIONS = """
             SELECT COALESCE(application_name, ''), COALESCE(state, 'other'), count(*) FROM pg_stat_activity
              WHERE datname = current_database() GROUP BY 1, 2 ORDER BY 3 DESC, 1, 2""";

@@ -21,7 +21,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 
-/** Takes from the dtfc door what nobody tracks any more. */
+/** Takes from the dtfc protocol what nobody tracks any more. */
 @Path("/api/admin/dtfc/purge")
 @Produces(Format.JSON_TYPE)
 @AdminOnly

@@ -27,7 +27,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 
-/** What may be done at the dtfc door: verbs that are off on this node, and hashes that are marked on all. */
+/** What may be done at the dtfc protocol: verbs that are off on this node, and hashes that are marked on all. */
 @Path("/api/admin/dtfc")
 @Produces(Format.JSON_TYPE)
 @AdminOnly
@@ -71,7 +71,7 @@ public final class DtfcResource {
 
     /** The mark on a hash; null for none. */
     @GET
-    @Path("marks/{sha512}")
+    @Path("tombstones/{sha512}")
     public Document mark(@PathParam("sha512") String text) {
         String sha512 = sha512(text);
         return described(sha512, marks.find(sha512));
@@ -79,7 +79,7 @@ public final class DtfcResource {
 
     /** From now on everybody who asks for what has this hash is answered {@code Status}, 403 or 404, whether or not it is kept. */
     @PUT
-    @Path("marks/{sha512}")
+    @Path("tombstones/{sha512}")
     @Consumes(Format.JSON_TYPE)
     public Document mark(@PathParam("sha512") String text, Document wanted, @Context HttpServletRequest request) {
         String sha512 = sha512(text);
@@ -93,7 +93,7 @@ public final class DtfcResource {
     }
 
     @DELETE
-    @Path("marks/{sha512}")
+    @Path("tombstones/{sha512}")
     public void unmark(@PathParam("sha512") String text, @Context HttpServletRequest request) {
         String sha512 = sha512(text);
         deeds.audited(AdminAuthFilter.actor(request), "unmark-dtfc", sha512, () -> {

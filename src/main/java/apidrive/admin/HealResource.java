@@ -30,12 +30,12 @@ public final class HealResource {
     private static final int ID = 36;
 
     private final HealTable table;
-    private final ReplicationStatusCollector surveyor;
+    private final ReplicationStatusCollector statusCollector;
     private final InstantSource clock;
 
-    public HealResource(HealTable table, ReplicationStatusCollector surveyor, InstantSource clock) {
+    public HealResource(HealTable table, ReplicationStatusCollector statusCollector, InstantSource clock) {
         this.table = table;
-        this.surveyor = surveyor;
+        this.statusCollector = statusCollector;
         this.clock = clock;
     }
 
@@ -56,20 +56,20 @@ public final class HealResource {
 
     /**
      * For each server the chunks of which no other copy is known that can be reached, and how many have none such at all. The view
-     * {@code risk} tells the same, as of the last survey.
+     * {@code risk} tells the same, as of the last replication status.
      */
     @GET
     @Path("risk")
     public Document risk() {
-        ReplicationStatus survey = surveyor.look(clock.instant());
-        return new Document().with("Away", survey.away()).with("Servers", survey.only().entrySet().stream()
+        ReplicationStatus replicationStatus = statusCollector.look(clock.instant());
+        return new Document().with("Away", replicationStatus.away()).with("Servers", replicationStatus.only().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
                 .map(server -> new Document().with("Id", server.getKey().toString()).with("Chunks", server.getValue())).toList());
     }
 
     private static Document described(HealTable.Row row) {
         return new Document().with("Chunk", row.chunk()).with("Node", row.node().toString()).with("Known", row.known())
-                .with("Attempts", row.attempts()).with("MadeAt", row.madeAt()).with("DueAt", row.dueAt())
+                .with("Attempts", row.attempts()).with("CreatedAt", row.madeAt()).with("DueAt", row.dueAt())
                 .with("LastError", row.lastError().orElse(null));
     }
 

@@ -14,7 +14,7 @@ import apidrive.wire.NodeId;
 /** The copies that are still to be made as rows, by pages of their key. */
 public final class HealTable {
     private static final String PAGE = """
-            SELECT chunk, node, copies_known, attempts, made_at, due_at, last_error
+            SELECT chunk, node, copies_known, attempts, created_at, due_at, last_error
               FROM apidrive_view.heal_queue
              WHERE (chunk, node) > (?, ?) AND (last_error IS NOT NULL OR NOT ?)
              ORDER BY chunk, node LIMIT ?""";

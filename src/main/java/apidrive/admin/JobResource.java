@@ -36,7 +36,7 @@ public final class JobResource {
     @GET
     public List<Document> list() {
         return jobs.statuses().stream().map(job -> new Document().with("Name", job.name())
-                .with("Duty", job.duty()).with("Running", job.isRunning()).with("StepsInARow", job.inARow())
+                .with("Description", job.description()).with("Running", job.isRunning()).with("StepsInARow", job.inARow())
                 .with("Steps", job.steps()).with("Failures", job.failures()).with("LastRun", job.lastRun().orElse(null))
                 .with("LastMs", job.lastTook().map(Duration::toMillis).orElse(null))
                 .with("NextRun", job.nextRun().orElse(null)).with("LastError", job.lastError().orElse(null))

@@ -60,7 +60,7 @@ public final class MetricHistory implements Job, AutoCloseable {
     }
 
     @Override
-    public String duty() {
+    public String description() {
         return "Takes the samples of the last hour's charts";
     }
 

@@ -47,7 +47,7 @@ public final class RepairResource {
     private final MemberClusterView network;
     private final RepairJobs repair;
     private final LongSupplier unsettled;
-    private final ReplicationStatusCollector surveyor;
+    private final ReplicationStatusCollector statusCollector;
     private final Inventory inventory;
     private final JobRunner jobs;
     private final Audit audit;
@@ -58,12 +58,12 @@ public final class RepairResource {
      * {@code unsettled} counts objects and releases of this node that other nodes do not know yet. A chunk usually has
      * {@code copies} copies.
      */
-    public RepairResource(MemberClusterView network, RepairJobs repair, LongSupplier unsettled, ReplicationStatusCollector surveyor,
+    public RepairResource(MemberClusterView network, RepairJobs repair, LongSupplier unsettled, ReplicationStatusCollector statusCollector,
             Inventory inventory, JobRunner jobs, Audit audit, LeaseClock clock, int copies) {
         this.network = network;
         this.repair = repair;
         this.unsettled = unsettled;
-        this.surveyor = surveyor;
+        this.statusCollector = statusCollector;
         this.inventory = inventory;
         this.jobs = jobs;
         this.audit = audit;
@@ -79,7 +79,7 @@ public final class RepairResource {
         HealQueue.Backlog backlog = repair.backlog(now);
         double pace = repair.heal().pace(now);
         boolean isDraining = network.isDraining();
-        HandoffJob.Drain drain = repair.handover().drain();  // of the last look, which may have been before the state changed
+        HandoffJob.Drain drain = repair.handoff().drain();  // of the last look, which may have been before the state changed
         return new Document()
                 .with("Copies", copies())
                 .with("Heal", new Document().with("Chunks", backlog.chunks()).with("Copies", backlog.needs())
@@ -103,7 +103,7 @@ public final class RepairResource {
      * until the chunks of a dead server are copied to others, null if no dead server waits for that.
      */
     private Document copies() {
-        ReplicationStatusCollector.Lacking lacking = surveyor.lacking(clock.instant());
+        ReplicationStatusCollector.Lacking lacking = statusCollector.lacking(clock.instant());
         return new Document().with("Wanted", Math.min(copies, network.size()))
                 .with("Possible", Math.min(copies, network.placement().size()))
                 .with("Lacking", lacking.chunks()).with("IsCounted", lacking.isCounted()).with("Most", lacking.most())

@@ -79,7 +79,7 @@ final class LeaseRenewals implements Job {
     }
 
     @Override
-    public String duty() {
+    public String description() {
         return "Writes the leases that retrievals renewed";
     }
 

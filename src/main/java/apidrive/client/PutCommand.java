@@ -155,9 +155,9 @@ final class PutCommand implements Callable<Integer> {
     private void putObject(Path file, Http http, Report report) throws IOException, InterruptedException {
         long began = System.nanoTime();
         Path journal = file.resolveSibling(file.getFileName() + OBJECT_JOURNAL);
-        String wishes = Stream.of(copies == null ? "" : "copies=" + copies, ack == null ? "" : "ack=" + ack)
-                .filter(wish -> !wish.isEmpty()).collect(Collectors.joining("&"));
-        ObjectPut.Options options = new ObjectPut.Options(wishes.isEmpty() ? "" : "?" + wishes,
+        String writeConcerns = Stream.of(copies == null ? "" : "copies=" + copies, ack == null ? "" : "ack=" + ack)
+                .filter(writeConcern -> !writeConcern.isEmpty()).collect(Collectors.joining("&"));
+        ObjectPut.Options options = new ObjectPut.Options(writeConcerns.isEmpty() ? "" : "?" + writeConcerns,
                 Optional.ofNullable(lifetime), false);
         ObjectPut.Done done;
         try (Progress progress = transfer.progress("put " + file.getFileName(), Files.size(file), 0)) {

@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
 final class ConfigReader {
     private static final int LEAST_READERS = 2;  // on one core too, one reads while the other waits
     private static final Pattern SIZE = Pattern.compile("(\\d{1,15}) *(KiB|MiB|GiB)?");
-    private static final Pattern PORT_DOOR = Pattern.compile("(\\d{1,5}) *= *([a-z-]+)");
+    private static final Pattern PORT_PROTOCOL = Pattern.compile("(\\d{1,5}) *= *([a-z-]+)");
     private static final Pattern COPY_RULE = Pattern.compile("([^=\\s]+) *= *([1-9])");
     private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9._-]{1,64}");
     private static final Pattern ROLE_NAME = Pattern.compile("[A-Za-z0-9._@-]{1,63}");
@@ -68,7 +68,7 @@ final class ConfigReader {
         NodeConfig config = new NodeConfig(data, settings.text(HOST), port, optionalPath(ACCESS_LOG), url, label(ZONE),
                 jdbc(), directory(url), duration(DATABASE_WAIT, Duration.ZERO, Duration.ofHours(1)), pool,
                 slots, duration(LIFETIME, Duration.ofMinutes(1), Duration.ofDays(3_650)), size(CACHE_BYTES, 1L << 40),
-                store, read(pool - store.writers() - 1), objects(), doors(port),
+                store, read(pool - store.writers() - 1), objects(), protocols(port),
                 hifadhi(url, port), access(), number(RATE_CHUNKS, 0, Long.MAX_VALUE),
                 duration(RATE_PERIOD, Duration.ofSeconds(1), Duration.ofDays(366)),
                 ranges(TRUSTED_PROXIES), network(slots), settings);
@@ -134,24 +134,24 @@ final class ConfigReader {
                 duration(UPLOAD_LIFETIME, Duration.ofSeconds(1), Duration.ofDays(366)));
     }
 
-    private NodeConfig.Doors doors(int port) {
+    private NodeConfig.Protocols protocols(int port) {
         Set<ProtocolName> open = EnumSet.noneOf(ProtocolName.class);
-        if (!settings.text(DOORS).equals(NONE)) {
-            parts(DOORS).forEach(text -> open.addAll(named(DOORS, text)));
+        if (!settings.text(PROTOCOLS).equals(NONE)) {
+            parts(PROTOCOLS).forEach(text -> open.addAll(named(PROTOCOLS, text)));
         }
         Map<Integer, Set<ProtocolName>> ports = new TreeMap<>();
-        for (String text : parts(PORT_DOORS)) {
-            Matcher rule = PORT_DOOR.matcher(text);
+        for (String text : parts(PORT_PROTOCOLS)) {
+            Matcher rule = PORT_PROTOCOL.matcher(text);
             int number = rule.matches() ? Integer.parseInt(rule.group(1)) : 0;
             if (number < 1 || number > MOST_PORT) {
-                faults.add(name(PORT_DOORS) + ": " + text + " is no port and a way in, as 9991=sos-upload");
+                faults.add(name(PORT_PROTOCOLS) + ": " + text + " is no port and a way in, as 9991=sos-upload");
             } else if (number == port) {
-                faults.add(name(PORT_DOORS) + " must not name " + name(PORT) + ", by which other nodes come");
+                faults.add(name(PORT_PROTOCOLS) + " must not name " + name(PORT) + ", by which other nodes come");
             } else {
-                ports.computeIfAbsent(number, none -> EnumSet.noneOf(ProtocolName.class)).addAll(named(PORT_DOORS, rule.group(2)));
+                ports.computeIfAbsent(number, none -> EnumSet.noneOf(ProtocolName.class)).addAll(named(PORT_PROTOCOLS, rule.group(2)));
             }
         }
-        return new NodeConfig.Doors(open, ports, flag(SOS_STRICT), new NodeConfig.Dtfc(flag(DTFC_HTTPS), flag(DTFC_DELETED_STAYS),
+        return new NodeConfig.Protocols(open, ports, flag(SOS_STRICT), new NodeConfig.Dtfc(flag(DTFC_HTTPS), flag(DTFC_DELETED_STAYS),
                 (int) number(DTFC_TRANSFERS, 0, MOST_TRANSFERS), copyRules(), optionalPath(DTFC_PEER_FILE), couchdb()));
     }
 
@@ -200,11 +200,11 @@ final class ConfigReader {
     }
 
     private Set<ProtocolName> named(Setting setting, String text) {
-        Set<ProtocolName> doors = ProtocolName.named(text);
-        if (doors.isEmpty()) {
+        Set<ProtocolName> protocols = ProtocolName.named(text);
+        if (protocols.isEmpty()) {
             faults.add(name(setting) + ": there is no way in called " + text);
         }
-        return doors;
+        return protocols;
     }
 
     private List<String> parts(Setting setting) {

@@ -28,7 +28,7 @@ import java.util.Set;
  * @param store       bounds of storing
  * @param read        bounds of retrieving
  * @param objects     bounds of objects
- * @param doors       ways in for clients of other systems
+ * @param protocols       ways in for clients of other systems
  * @param access      what clients need in order to use the node
  * @param rateChunks  chunks an address may store a period; 0 for no limit
  * @param ratePeriod  that period
@@ -41,7 +41,7 @@ public record NodeConfig(
         Duration databaseWait,
         int pool,
         long slots, Duration lifetime, long cacheBytes, Store store, Read read, Objects objects,
-        Doors doors,
+        Protocols protocols,
         HifadhiConfig hifadhi, Access access, long rateChunks, Duration ratePeriod, List<AddressRange> trustedProxies,
         Network network, Settings settings) {
 
@@ -105,11 +105,11 @@ public record NodeConfig(
      * @param ports     those that are all there is on a port
      * @param sosStrict whether an SOS id of 40 hexadecimal digits is only ever that of its bytes
      */
-    public record Doors(Set<ProtocolName> open, Map<Integer, Set<ProtocolName>> ports, boolean sosStrict, Dtfc dtfc) {
+    public record Protocols(Set<ProtocolName> open, Map<Integer, Set<ProtocolName>> ports, boolean sosStrict, Dtfc dtfc) {
     }
 
     /**
-     * The dtfc door.
+     * The dtfc protocol.
      *
      * @param https        whether a GET without TLS is sent on to where there is some
      * @param deletedStays whether what was deleted stays so when it is stored again
@@ -134,7 +134,7 @@ public record NodeConfig(
      * @param joinFile  where more of them stand
      * @param weight    this node's share beside those of others; 0 takes no part in keeping chunks
      * @param healDelay how long a node may be dead before it is replaced
-     * @param copies    copies of a chunk, unless its store wishes for another number
+     * @param copies    copies of a chunk, unless its store write concerns for another number
      * @param ack       copies that are durable before the answer
      * @param partitionBits the parts of placement are two to the power of this
      * @param repairRate bytes a second for healing and scrub

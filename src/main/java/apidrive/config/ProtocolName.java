@@ -18,14 +18,14 @@ public enum ProtocolName {
         return name().toLowerCase(Locale.ROOT).replace("_", BETWEEN);
     }
 
-    /** The system whose clients come by it, as {@code sos}; a setting names all of its doors by that. */
+    /** The system whose clients come by it, as {@code sos}; a setting names all of its protocols by that. */
     public String system() {
         return text().split(BETWEEN, 2)[0];
     }
 
-    /** The doors that a setting names by {@code text}; empty where it names none. */
+    /** The protocols that a setting names by {@code text}; empty where it names none. */
     static Set<ProtocolName> named(String text) {
-        Predicate<ProtocolName> isMeant = door -> door.text().equals(text) || door.system().equals(text);
+        Predicate<ProtocolName> isMeant = protocol -> protocol.text().equals(text) || protocol.system().equals(text);
         return Arrays.stream(values()).filter(isMeant).collect(Collectors.toCollection(() -> EnumSet.noneOf(ProtocolName.class)));
     }
 }

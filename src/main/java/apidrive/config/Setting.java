@@ -54,10 +54,10 @@ public enum Setting {
     DOWNLOADS("64", "Downloads of files and objects at the same time, 1 to 10000, each with a thread of the "
             + "server; more are answered 503"),
     UPLOAD_LIFETIME("P1D", "How long a resumable upload is kept after its last request, PT1S to P366D"),
-    DOORS("sos,dtfc,hifadhi,cloudstrype", "Protocols of other systems on all ports except those in PORT_DOORS, "
+    PROTOCOLS("sos,dtfc,hifadhi,cloudstrype", "Protocols of other systems on all ports except those in PORT_PROTOCOLS, "
             + "comma-separated: sos (or sos-upload, sos-download, sos-blob), dtfc, hifadhi, cloudstrype (or "
             + "cloudstrype-auth, cloudstrype-files); or none"),
-    PORT_DOORS("", "Ports with one protocol only, such as 9991=sos-upload,9992=sos-download,3001=sos-blob; name a "
+    PORT_PROTOCOLS("", "Ports with one protocol only, such as 9991=sos-upload,9992=sos-download,3001=sos-blob; name a "
             + "port twice for two protocols; `serve` listens on them, Tomcat and Jetty need connectors for them"),
     SOS_STRICT("true", "Whether an SOS id of 40 hexadecimal digits must be the SHA-1 of the bytes"),
     DTFC_HTTPS("false", "Whether the dtfc protocol redirects a GET to https; not for health checks, servers of "

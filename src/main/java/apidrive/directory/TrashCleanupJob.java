@@ -50,7 +50,7 @@ public final class TrashCleanupJob implements Job {
     }
 
     @Override
-    public String duty() {
+    public String description() {
         return "Deletes files and folders that have been in the trash for 30 days";
     }
 

@@ -50,7 +50,7 @@ public final class Files {
      * @param admission runs before each chunk is stored, and throws if the client exceeds its limits
      */
     public record Upload(InputStream bytes, long length, Label label, Map<String, String> metadata, StorePreconditions condition,
-            WriteConcern wish, Runnable admission) {
+            WriteConcern writeConcern, Runnable admission) {
     }
 
     /**
@@ -116,7 +116,7 @@ public final class Files {
      */
     public WrittenVersion put(Function<StoredObject, FilePath> path, Caller caller, Precondition condition, Upload upload)
             throws IOException {
-        return writer.write(upload.bytes(), upload.condition(), upload.label(), upload.wish(), upload.admission(),
+        return writer.write(upload.bytes(), upload.condition(), upload.label(), upload.writeConcern(), upload.admission(),
                 keeper(Optional::empty, upload,
                         draft -> directory.put(path.apply(draft.object()), caller, condition, draft)));
     }
@@ -145,7 +145,7 @@ public final class Files {
         }
         try (OpenObject.Passage all = plain.passage(0, size)) {
             return put(path, caller, condition, new Upload(all.stream(), size, upload.label(), upload.metadata(),
-                    StorePreconditions.NONE, upload.wish(), upload.admission()));
+                    StorePreconditions.NONE, upload.writeConcern(), upload.admission()));
         }
     }
 
@@ -185,14 +185,14 @@ public final class Files {
     private WrittenVersion store(String space, long room, Upload upload, Function<VersionDraft, WrittenVersion> commit) throws IOException {
         InputStream bytes = new QuotaStream(upload.bytes(), room);
         if (FilePath.isPublic(space)) {
-            return writer.write(bytes, upload.condition(), upload.label(), upload.wish(), upload.admission(),
+            return writer.write(bytes, upload.condition(), upload.label(), upload.writeConcern(), upload.admission(),
                     keeper(Optional::empty, upload, commit));
         }
         SpaceSettings settings = directory.settings(space);
         ContentEncoding encoding = new ContentEncoding(ContentKey.random(), settings.isCompressed());
         MessageDigest md5 = md5();
         return writer.writeEncrypted(new DigestInputStream(bytes, md5), encoding, upload.condition(), upload.label(),
-                settings.copies().map(upload.wish()::withDefault).orElse(upload.wish()), upload.admission(),
+                settings.copies().map(upload.writeConcern()::withDefault).orElse(upload.writeConcern()), upload.admission(),
                 keeper(() -> Optional.of(privateContent(encoding, md5)), upload, commit));
     }
 

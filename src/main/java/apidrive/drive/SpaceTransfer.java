@@ -27,7 +27,7 @@ import apidrive.replication.write.WriteConcern;
  * @param admission   runs before each chunk is stored, and throws if the client exceeds its limits
  */
 public record SpaceTransfer(Files files, Directory directory, Listing listing, Caller caller, boolean isOverwrite,
-        WriteConcern wish, Runnable admission) {
+        WriteConcern writeConcern, Runnable admission) {
     private static final int PAGE = 1_000;
 
     /** Copies a version of a file, or a folder, with the parameters and errors of {@link Directory#copy}. */
@@ -78,7 +78,7 @@ public record SpaceTransfer(Files files, Directory directory, Listing listing, C
             Precondition isFree = existing -> existing.ifPresent(file -> requireOverwrite(to));
             directory.requirePut(to, caller, isFree);  // put stores small public files before it checks rights
             files.put(to, caller, isFree, new Files.Upload(all.stream(), object.size(), label,
-                    source.version().metadata(), StorePreconditions.NONE, wish, admission));
+                    source.version().metadata(), StorePreconditions.NONE, writeConcern, admission));
         }
     }
 

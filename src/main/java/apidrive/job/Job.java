@@ -10,7 +10,7 @@ public interface Job {
     String name();
 
     /** What it is for, in a sentence for administrators. */
-    String duty();
+    String description();
 
     /** Does at most one bounded piece of work and says how long to wait before the next; zero while more is at hand. */
     Duration step(Instant now);

@@ -27,7 +27,7 @@ public final class JobRunner implements AutoCloseable {
     /**
      * What is known of one job.
      *
-     * @param duty      what the job is for
+     * @param description      what the job is for
      * @param steps     steps that ended well since the start
      * @param failures  steps that threw since the start
      * @param inARow    steps since it last had nothing at hand: 0 at rest
@@ -38,31 +38,31 @@ public final class JobRunner implements AutoCloseable {
      * @param lastError why the last step failed; empty when it did not
      * @param progress  how far it has come, as of the last step; empty at rest
      */
-    public record Status(String name, String duty, long steps, long failures, long inARow, boolean isRunning,
+    public record Status(String name, String description, long steps, long failures, long inARow, boolean isRunning,
             Optional<Instant> lastRun, Optional<Duration> lastTook, Optional<Instant> nextRun,
             Optional<String> lastError, Optional<Progress> progress) {
         private static Status ofNew(Job job) {
-            return new Status(job.name(), job.duty(), 0, 0, 0, false, Optional.empty(), Optional.empty(), Optional.empty(),
+            return new Status(job.name(), job.description(), 0, 0, 0, false, Optional.empty(), Optional.empty(), Optional.empty(),
                     Optional.empty(), Optional.empty());
         }
 
         private Status began(Instant now) {
-            return new Status(name, duty, steps, failures, inARow, true, Optional.of(now), lastTook, Optional.empty(), lastError,
+            return new Status(name, description, steps, failures, inARow, true, Optional.of(now), lastTook, Optional.empty(), lastError,
                     progress);
         }
 
         private Status ended(Duration took, Duration wait, Optional<Progress> reached) {
-            return new Status(name, duty, steps + 1, failures, wait.isZero() ? inARow + 1 : 0, false, lastRun,
+            return new Status(name, description, steps + 1, failures, wait.isZero() ? inARow + 1 : 0, false, lastRun,
                     Optional.of(took), Optional.empty(), Optional.empty(), reached);
         }
 
         private Status failed(Duration took, Throwable why) {
-            return new Status(name, duty, steps, failures + 1, 0, false, lastRun, Optional.of(took), Optional.empty(),
+            return new Status(name, description, steps, failures + 1, 0, false, lastRun, Optional.of(took), Optional.empty(),
                     Optional.of(why.toString()), progress);
         }
 
         private Status due(Instant next) {
-            return new Status(name, duty, steps, failures, inARow, isRunning, lastRun, lastTook, Optional.of(next), lastError,
+            return new Status(name, description, steps, failures, inARow, isRunning, lastRun, lastTook, Optional.of(next), lastError,
                     progress);
         }
     }

@@ -41,7 +41,7 @@ public final class Main {
         System.setProperty("java.util.logging.manager", Logs.class.getName());
         Path war = war();
         Path unpacked = Files.createTempDirectory(FOLDER_PREFIX + ProcessHandle.current().pid() + "-");
-        deleteLeftovers(unpacked.getParent());
+        deleteDeferredDeletes(unpacked.getParent());
         Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(unpacked)));
         URLClassLoader loader = new URLClassLoader(unpack(war, unpacked, libraries(args)),
                 ClassLoader.getPlatformClassLoader());
@@ -89,7 +89,7 @@ public final class Main {
     }
 
     /** What processes that were killed have left; a folder of somebody else cannot be deleted and stays. */
-    private static void deleteLeftovers(Path parent) throws IOException {
+    private static void deleteDeferredDeletes(Path parent) throws IOException {
         try (DirectoryStream<Path> folders = Files.newDirectoryStream(parent, FOLDER_PREFIX + "*")) {
             for (Path folder : folders) {
                 Matcher name = FOLDER.matcher(folder.getFileName().toString());

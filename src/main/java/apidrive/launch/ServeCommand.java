@@ -52,14 +52,14 @@ final class ServeCommand {
         PATHS.setLevel(Level.SEVERE);
         try {
             NodeConfig config = NodeConfig.ofProcess();
-            JettyServer server = new JettyServer(war, unpacked, config.host(), config.port(), config.doors().ports().keySet(),
+            JettyServer server = new JettyServer(war, unpacked, config.host(), config.port(), config.protocols().ports().keySet(),
                     config.accessLog());
             server.start();
             IdleMemory.giveBack();
             PrintWriter out = parsed.commandSpec().commandLine().getOut();
             out.println("API Drive serves at " + server.url());
-            config.doors().ports().forEach((port, doors) -> out.println("Port " + port + ": "
-                    + doors.stream().map(ProtocolName::text).collect(Collectors.joining(", "))));
+            config.protocols().ports().forEach((port, protocols) -> out.println("Port " + port + ": "
+                    + protocols.stream().map(ProtocolName::text).collect(Collectors.joining(", "))));
             server.join();
             return CommandLine.ExitCode.OK;
         } catch (ConfigException e) {

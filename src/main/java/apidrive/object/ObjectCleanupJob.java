@@ -25,7 +25,7 @@ public final class ObjectCleanupJob implements Job {
     }
 
     @Override
-    public String duty() {
+    public String description() {
         return "Deletes uploads that have expired, and objects whose lifetime has ended";
     }
 

@@ -56,11 +56,11 @@ public final class ObjectHandoffJob implements Job, PeerRoute {
 
     @Override
     public String name() {
-        return "object-handover";
+        return "object-handoff";
     }
 
     @Override
-    public String duty() {
+    public String description() {
         return "While this server is drained, moves the objects that clients stored through it to other servers";
     }
 

@@ -50,7 +50,7 @@ final class MembershipPersister implements Job {
     }
 
     @Override
-    public String duty() {
+    public String description() {
         return "Writes what changed in the list of servers, and takes over what this node was told to be";
     }
 

@@ -26,7 +26,7 @@ import apidrive.wire.NodeId;
 public final class PeerStore {
     private static final int ROWS_AT_ONCE = 1_000;
     private static final String OWN = "SELECT key, sequence, declared FROM apidrive.node";
-    private static final String TAKE_KEY = "SELECT apidrive.take_node_key(?, ?)";
+    private static final String TAKE_KEY = "SELECT apidrive.init_node_key(?, ?)";
     private static final String ANNOUNCED = "UPDATE apidrive.node SET sequence = ? WHERE sequence < ?";
     private static final String DECLARE = "UPDATE apidrive.node SET declared = ?";
     private static final String START = """

@@ -36,7 +36,7 @@ public final class ChunkBlocker {
         if (network.isClosed()) {
             network.reachable().stream().filter(node -> !node.equals(network.self())).forEach(node -> {
                 try {
-                    peers.shelf(node).block(List.of(entry));
+                    peers.replicaStore(node).block(List.of(entry));
                 } catch (ProblemException e) {
                     LOG.info("block list not sent server={} cause={}", node, e.problem().title());
                 }

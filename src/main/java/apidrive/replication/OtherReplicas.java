@@ -48,9 +48,9 @@ final class OtherReplicas {
      */
     Map<ChunkId, Instant> renew(Collection<ChunkId> ids, Duration lifetime) {
         Map<ChunkId, Instant> renewed = new HashMap<>();
-        ask(ids, (shelf, part) -> {
-            shelf.renew(part.stream().map(id -> new LeaseInfo(id, 1, lifetime)).toList());
-            shelf.held(part).forEach(leased -> renewed.merge(leased.id(), clock.instant().plus(leased.left()),
+        ask(ids, (replicaStore, part) -> {
+            replicaStore.renew(part.stream().map(id -> new LeaseInfo(id, 1, lifetime)).toList());
+            replicaStore.held(part).forEach(leased -> renewed.merge(leased.id(), clock.instant().plus(leased.left()),
                     (one, other) -> one.isAfter(other) ? one : other));
         });
         return renewed;
@@ -61,8 +61,8 @@ final class OtherReplicas {
      */
     Set<ChunkId> pin(Collection<ChunkId> ids, UUID pin) {
         Set<ChunkId> pinned = new HashSet<>();
-        ask(ids, (shelf, part) ->
-                pinned.addAll(shelf.pin(part.stream().collect(Collectors.toMap(id -> id, id -> Set.of(pin))))));
+        ask(ids, (replicaStore, part) ->
+                pinned.addAll(replicaStore.pin(part.stream().collect(Collectors.toMap(id -> id, id -> Set.of(pin))))));
         return pinned;
     }
 
@@ -76,7 +76,7 @@ final class OtherReplicas {
                 byHolder.computeIfAbsent(holder, node -> new ArrayList<>()).add(id)));
         byHolder.forEach((holder, some) -> LocalReplicaStore.parts(some, ReplicaStore.MAX_IDS).forEach(part -> {
             try {
-                question.accept(peers.shelf(holder), part);
+                question.accept(peers.replicaStore(holder), part);
             } catch (ProblemException e) {
                 LOG.debug("server {} did not answer for its chunks: {}", holder, e.detail());
             }

@@ -83,7 +83,7 @@ public final class ReplicatedChunks {
     }
 
     /** Returns the write concern with these numbers; null stands for the usual number. */
-    public WriteConcern wish(Integer copies, Integer ack) {
+    public WriteConcern writeConcern(Integer copies, Integer ack) {
         return copies == null && ack == null ? usual
                 : new WriteConcern(copies == null ? usual.copies() : copies, ack == null ? usual.ack() : ack, copies != null);
     }
@@ -97,9 +97,9 @@ public final class ReplicatedChunks {
      * Stores the chunk, and returns when the promised copies are durable. Throws what {@link ReplicatedWriter#store} fails
      * with.
      */
-    public WriteResult store(Chunk chunk, WriteConcern wish) {
+    public WriteResult store(Chunk chunk, WriteConcern writeConcern) {
         try {
-            return submit(chunk, wish).get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            return submit(chunk, writeConcern).get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RuntimeException failure ? failure : new IllegalStateException(e.getCause());
         } catch (TimeoutException e) {
@@ -111,16 +111,16 @@ public final class ReplicatedChunks {
     }
 
     /** Stores the chunk like {@link #store}, without waiting. Throws BUSY at once. */
-    public CompletableFuture<WriteResult> submit(Chunk chunk, WriteConcern wish) {
-        return submit(chunk, wish, Optional.empty(), Optional.empty());
+    public CompletableFuture<WriteResult> submit(Chunk chunk, WriteConcern writeConcern) {
+        return submit(chunk, writeConcern, Optional.empty(), Optional.empty());
     }
 
     /**
      * Stores a chunk of an object, which is kept until the pin is released. Without a pin the chunk gets a lease.
      * {@code object} is given with the root only, so that all nodes find the object by its hashes. Throws BUSY at once.
      */
-    public CompletableFuture<WriteResult> submit(Chunk chunk, WriteConcern wish, Optional<UUID> pin, Optional<StoredObject> object) {
-        return spreading.store(chunk, wish, pin, object)
+    public CompletableFuture<WriteResult> submit(Chunk chunk, WriteConcern writeConcern, Optional<UUID> pin, Optional<StoredObject> object) {
+        return spreading.store(chunk, writeConcern, pin, object)
                 .thenApply(stored -> new WriteResult(forClients(stored.info()), stored.holders()));
     }
 

@@ -100,7 +100,7 @@ class AdminAnswersTest {
         done(done, new AdminCaller(node).with(token.text("Token").orElseThrow()).get("session"));
         done(done, admin.get("tokens"));
         done(done, admin.delete("tokens/" + documents(admin.get("tokens")).get(0).text("Id").orElseThrow()));
-        done(done, admin.send("POST", "jobs/epoch/run", null));
+        done(done, admin.send("POST", "jobs/expiry/run", null));
         done(done, admin.send("POST", "network/sync", null));
         done(done, admin.send("POST", "network/scrub", null));
         done(done, admin.send("POST", "network/release", null));
@@ -110,9 +110,9 @@ class AdminAnswersTest {
         done(done, admin.delete("limits?client=192.0.2.7"));
         done(done, admin.get("dtfc/verbs"));
         done(done, admin.put("dtfc/verbs/put", new Document().with("Off", false)));
-        done(done, admin.get("dtfc/marks/" + "0f".repeat(64)));
-        done(done, admin.put("dtfc/marks/" + "0f".repeat(64), new Document().with("Status", 404)));
-        done(done, admin.delete("dtfc/marks/" + "0f".repeat(64)));
+        done(done, admin.get("dtfc/tombstones/" + "0f".repeat(64)));
+        done(done, admin.put("dtfc/tombstones/" + "0f".repeat(64), new Document().with("Status", 404)));
+        done(done, admin.delete("dtfc/tombstones/" + "0f".repeat(64)));
         done(done, admin.send("POST", "dtfc/purge", null));
         for (String part : List.of("files", "objects", "chunks", "slots")) {
             done(done, admin.send("POST", "fsck", new Document().with("Part", part).with("After", "").with("Repair", true)));

@@ -214,14 +214,14 @@ class AdminApiTest {
 
     @Test
     void jobs_tell_what_they_did_and_run_when_they_are_told() {
-        Document epoch = value(documents(admin.get("jobs")), "epoch");
-        long steps = epoch.number("Steps").getAsLong();
+        Document expiryPartition = value(documents(admin.get("jobs")), "expiry");
+        long steps = expiryPartition.number("Steps").getAsLong();
 
-        assertThat(epoch.text("Duty")).isPresent();
-        assertThat(admin.send("POST", "jobs/epoch/run", null).statusCode()).isEqualTo(204);
-        Awaitility.await().untilAsserted(() -> assertThat(value(documents(admin.get("jobs")), "epoch").number("Steps")
+        assertThat(expiryPartition.text("Description")).isPresent();
+        assertThat(admin.send("POST", "jobs/expiry/run", null).statusCode()).isEqualTo(204);
+        Awaitility.await().untilAsserted(() -> assertThat(value(documents(admin.get("jobs")), "expiry").number("Steps")
                 .getAsLong()).isGreaterThan(steps));
-        assertThat(value(documents(admin.get("jobs")), "epoch").text("NextRun")).isPresent();
+        assertThat(value(documents(admin.get("jobs")), "expiry").text("NextRun")).isPresent();
         assertThat(admin.send("POST", "jobs/nonsense/run", null).statusCode()).isEqualTo(404);
     }
 

@@ -191,8 +191,8 @@ class AdminPageIT {
     @Test
     void a_job_is_run_and_a_token_is_made_shown_once_and_revoked() {
         browser.show("jobs");
-        browser.find("button[aria-label='Run epoch now']").click();
-        browser.awaitNotice("epoch was told to run");
+        browser.find("button[aria-label='Run expiry now']").click();
+        browser.awaitNotice("expiry was told to run");
 
         browser.show("access");
         browser.find("#view form input").sendKeys("of the page test", Keys.ENTER);

@@ -109,7 +109,7 @@ class HealQueueTest {
     }
 
     private static void need(String chunk, String needy, String sources, String error) {
-        node.database().execute("INSERT INTO apidrive.heal (chunk, node, sources, made_at, due_at, last_error) VALUES ('" + chunk + "', '"
+        node.database().execute("INSERT INTO apidrive.heal (chunk, node, sources, created_at, due_at, last_error) VALUES ('" + chunk + "', '"
                 + needy + "', '{" + sources + "}', now() - interval '1 minute', now() + interval '1 hour', "
                 + (error == null ? "NULL" : "'" + error + "'") + ")");
     }

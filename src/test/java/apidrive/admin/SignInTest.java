@@ -59,7 +59,7 @@ class SignInTest {
             assertThat(answer.headers().firstValue("WWW-Authenticate")).as(path).isPresent();
             assertThat(document(answer).text("type")).contains("urn:apidrive:problem:unauthenticated");
         }
-        assertThat(stranger.send("POST", "jobs/epoch/run", null).statusCode()).isEqualTo(401);
+        assertThat(stranger.send("POST", "jobs/expiry/run", null).statusCode()).isEqualTo(401);
         assertThat(stranger.send("PUT", "limits", new Document()).statusCode()).isEqualTo(401);
         assertThat(stranger.delete("blocks/00000000-0000-8000-8000-000000000000").statusCode()).isEqualTo(401);
         assertThat(stranger.send("POST", "tokens", new Document().with("Name", "mine")).statusCode()).isEqualTo(401);
@@ -101,11 +101,11 @@ class SignInTest {
         AdminCaller browser = new AdminCaller(node).signedIn();
 
         assertThat(browser.get(GUARDED).statusCode()).isEqualTo(200);
-        assertThat(browser.send("POST", "jobs/epoch/run", null).statusCode()).isEqualTo(204);
+        assertThat(browser.send("POST", "jobs/expiry/run", null).statusCode()).isEqualTo(204);
         assertThat(browser.withoutCsrf().get(GUARDED).statusCode()).isEqualTo(200);
-        HttpResponse<byte[]> forged = browser.send("POST", "jobs/epoch/run", null);
+        HttpResponse<byte[]> forged = browser.send("POST", "jobs/expiry/run", null);
         assertThat(forged.statusCode()).isEqualTo(403);
-        assertThat(browser.send("POST", "jobs/epoch/run", null, request -> request.header("X-CSRF-Token", "guess"))
+        assertThat(browser.send("POST", "jobs/expiry/run", null, request -> request.header("X-CSRF-Token", "guess"))
                 .statusCode()).isEqualTo(403);
     }
 
@@ -133,7 +133,7 @@ class SignInTest {
         HttpResponse<byte[]> signedIn = browser.signIn(made.text("Token").orElseThrow());
 
         assertThat(program.get(GUARDED).statusCode()).isEqualTo(200);
-        assertThat(program.send("POST", "jobs/epoch/run", null).statusCode()).isEqualTo(204);
+        assertThat(program.send("POST", "jobs/expiry/run", null).statusCode()).isEqualTo(204);
         assertThat(signedIn.statusCode()).isEqualTo(200);
         Document listed = documents(admin.get("tokens")).stream()
                 .filter(token -> token.text("Name").orElseThrow().equals("nightly report")).findFirst().orElseThrow();

@@ -66,7 +66,7 @@ class SurveyTest {
     void while_all_servers_are_there_every_chunk_has_its_copies_and_none_is_at_risk() throws SQLException {
         long alone = one.database().number("SELECT count(*) FROM apidrive.chunk WHERE copies = 1");
         soon(() -> {
-            survey();
+            replicationStatus();
             assertThat(rows("SELECT wanted || '/' || known || ': ' || chunks FROM apidrive_view.copies WHERE wanted = 3"))
                     .containsExactly("3/3: " + CHUNKS);
             assertThat(rows("SELECT state || ' ' || chunks FROM apidrive_view.risk JOIN apidrive_view.peers USING (url, state) "
@@ -75,7 +75,7 @@ class SurveyTest {
         assertThat(rows("SELECT chunks::text FROM apidrive_view.risk JOIN apidrive_view.peers ON id = server WHERE is_this_node"))
                 .as("what is kept here alone, as was wished").containsExactly(Long.toString(alone));
         tells("apidrive_copies_chunks{known=\"3\",wanted=\"3\"}", CHUNKS);
-        assertThat(metric("apidrive_survey_age_seconds")).isBetween(0.0, 40.0);
+        assertThat(metric("apidrive_replication_status_age_seconds")).isBetween(0.0, 40.0);
     }
 
     @Test
@@ -83,14 +83,14 @@ class SurveyTest {
     void once_compared_all_parts_are_whole() throws SQLException {
         soon(() -> {
             admin.send("POST", "network/sync", null);
-            survey();
-            assertThat(rows("SELECT whole || ' ' || parts FROM apidrive_view.parts")).containsExactly("3 1024");
+            replicationStatus();
+            assertThat(rows("SELECT whole || ' ' || parts FROM apidrive_view.partitions")).containsExactly("3 1024");
         });
         assertThat(rows("SELECT COALESCE(error, 'done') || ' ' || (now() - at < interval '1 minute') FROM apidrive_view.comparisons"))
                 .containsExactly("done true", "done true");
-        tells("apidrive_parts{whole=\"3\"}", 1_024);
+        tells("apidrive_partitions{whole=\"3\"}", 1_024);
         tells("apidrive_compared_servers{outcome=\"failed\"}", 0);
-        assertThat(rows("SELECT sum(chunks)::text FROM apidrive_view.parts"))
+        assertThat(rows("SELECT sum(chunks)::text FROM apidrive_view.partitions"))
                 .containsExactly(Long.toString(one.database().number("SELECT count(*) FROM apidrive.chunk")));
     }
 
@@ -101,15 +101,15 @@ class SurveyTest {
         network.stop(1);
         network.stop(2);
         soon(() -> {
-            survey();
+            replicationStatus();
             assertThat(rows("SELECT known || ': ' || chunks FROM apidrive_view.copies WHERE wanted = 3")).containsExactly("1: " + CHUNKS);
         });
         assertThat(rows("SELECT chunks::text FROM apidrive_view.risk WHERE chunks > 0")).containsExactly(Long.toString(kept));
-        assertThat(rows("SELECT DISTINCT whole::text FROM apidrive_view.parts")).containsExactly("1");
+        assertThat(rows("SELECT DISTINCT whole::text FROM apidrive_view.partitions")).containsExactly("1");
         String id = document(admin.get("node")).text("Id").orElseThrow();
         tells("apidrive_risk_chunks{server=\"" + id + "\"}", kept);
-        tells("apidrive_parts{whole=\"1\"}", 1_024);
-        assertThat(metrics()).noneMatch(line -> line.startsWith("apidrive_parts{whole=\"3\"}"));
+        tells("apidrive_partitions{whole=\"1\"}", 1_024);
+        assertThat(metrics()).noneMatch(line -> line.startsWith("apidrive_partitions{whole=\"3\"}"));
         assertThat(AdminCaller.text(admin.get("network/risk"))).contains("\"Away\":0", "\"Id\":\"" + id + "\",\"Chunks\":" + kept + "}");
     }
 
@@ -129,14 +129,14 @@ class SurveyTest {
                 .allSatisfy(line -> assertThat(jobs).contains("`" + line.replaceAll(".*job=\"([^\"]*)\".*", "$1") + "`"));
     }
 
-    /** Has a survey made now; it is done some time after. */
-    private static void survey() {
-        assertThat(admin.send("POST", "jobs/survey/run", null).statusCode()).isLessThan(300);
+    /** Has a replication status made now; it is done some time after. */
+    private static void replicationStatus() {
+        assertThat(admin.send("POST", "jobs/replication-status/run", null).statusCode()).isLessThan(300);
     }
 
     private static void store(String query, int number) throws Exception {
         assertThat(HTTP.send(HttpRequest.newBuilder(one.uri("/api/drive/chunk" + query))
-                .PUT(BodyPublishers.ofByteArray(("a chunk of the survey's test, number " + number).getBytes(UTF_8))).build(),
+                .PUT(BodyPublishers.ofByteArray(("a chunk of the replication_status's test, number " + number).getBytes(UTF_8))).build(),
                 BodyHandlers.discarding()).statusCode()).isEqualTo(200);
     }
 
@@ -144,7 +144,7 @@ class SurveyTest {
         await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(300)).untilAsserted(holds);
     }
 
-    /** Soon, for while a survey is being shown its series are not there. */
+    /** Soon, for while a replication status is being shown its series are not there. */
     private static void tells(String series, double value) {
         soon(() -> assertThat(metric(series)).isEqualTo(value));
     }

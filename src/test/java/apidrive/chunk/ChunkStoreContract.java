@@ -103,11 +103,11 @@ public abstract class ChunkStoreContract {
         Instant later = NOON.plus(Duration.ofDays(3));
         put(chunk("today's"), NOON);
         openUntil(later);
-        put(chunk("a later epoch's"), later);
-        Map<ChunkId, GetResult> found = chunks.get(List.of(chunk("a later epoch's").id(), chunk("never").id(),
+        put(chunk("a later expiry_partition's"), later);
+        Map<ChunkId, GetResult> found = chunks.get(List.of(chunk("a later expiry_partition's").id(), chunk("never").id(),
                 chunk("today's").id()), later);
 
-        assertThat(found).containsOnlyKeys(chunk("today's").id(), chunk("a later epoch's").id());
+        assertThat(found).containsOnlyKeys(chunk("today's").id(), chunk("a later expiry_partition's").id());
         found.forEach((id, result) -> assertThat(result.orThrow(id).chunk().id()).isEqualTo(id));
         assertThat(found.get(chunk("today's").id()).stored().leasedUntil()).isEqualTo(NOON.plus(MONTH.lifetime()));
     }
@@ -257,7 +257,7 @@ public abstract class ChunkStoreContract {
 
     @ParameterizedTest(name = "of {0} slots")
     @ValueSource(ints = {FEW, SLOTS})
-    void one_call_brings_users_and_peers_chunks_of_several_epochs_new_and_known(int slots) {
+    void one_call_brings_users_and_peers_chunks_of_several_expiry_partitions_new_and_known(int slots) {
         chunks = emptyStore(slots);
         put(chunk("known"), NOON);
         List<Put> mixed = new ArrayList<>(puts(chunk("a user's"), chunk("known"), chunk("both's")));

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class DamageTest {
     private static final Chunk HURT = chunk("hurt");
     private static final Chunk SOUND = chunk("sound");
-    /** A day and more after both were stored, when the epoch of new leases is another. */
+    /** A day and more after both were stored, when the expiry partition of new leases is another. */
     private static final Instant LATER = NOON.plus(Duration.ofDays(2));
 
     /** What may become of the rows of a chunk. */
@@ -48,7 +48,7 @@ class DamageTest {
         MISSING_BYTES("DELETE FROM apidrive.chunk_data WHERE id = '%s'"),
         FLIPPED_DIGEST("UPDATE apidrive.chunk SET digest = set_byte(digest, 31, get_byte(digest, 31) # 1) WHERE id = '%s'"),
         WRONG_SIZE("UPDATE apidrive.chunk SET size = size + 1 WHERE id = '%s'"),
-        WRONG_EPOCH("UPDATE apidrive.chunk SET epoch = (SELECT min(epoch) FROM apidrive.chunk_epoch) WHERE id = '%s'");
+        WRONG_EXPIRY_PARTITION("UPDATE apidrive.chunk SET expiry_partition = (SELECT min(expiry_partition) FROM apidrive.expiry_partition) WHERE id = '%s'");
 
         private final String sql;
 
@@ -99,8 +99,8 @@ class DamageTest {
     @Test
     void a_partition_that_somebody_dropped_is_damage_to_its_chunks_alone() {
         store.put(puts(chunk("elsewhere")), MONTH.from(LATER));
-        long epoch = database.number("SELECT epoch FROM apidrive.chunk WHERE id = '" + HURT.id() + "'");
-        database.execute("DROP TABLE apidrive.chunk_data_" + epoch);
+        long expiryPartition = database.number("SELECT expiry_partition FROM apidrive.chunk WHERE id = '" + HURT.id() + "'");
+        database.execute("DROP TABLE apidrive.chunk_data_" + expiryPartition);
 
         assertThat(get(store, chunk("elsewhere").id(), LATER)).isPresent();
         store.put(puts(SOUND), MONTH.from(LATER));

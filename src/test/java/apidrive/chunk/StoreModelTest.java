@@ -48,7 +48,7 @@ class StoreModelTest {
             SELECT count(*) FROM apidrive.chunk WHERE is_pinned <> EXISTS (SELECT FROM apidrive.pin WHERE pin.chunk = chunk.id)""";
     private static final String BYTES_BUT_CHUNKS = """
             SELECT (SELECT count(*) FROM apidrive.chunk_data) - (SELECT count(*) FROM apidrive.chunk)
-                 - (SELECT count(*) FROM apidrive.leftover)""";
+                 - (SELECT count(*) FROM apidrive.deferred_delete)""";
 
     private final long seed = Long.getLong("seed", System.nanoTime());
     private final Random random = new Random(seed);
@@ -65,7 +65,7 @@ class StoreModelTest {
             PostgresChunkStore store = new PostgresChunkStore(runner, SLOTS, MONTH);
             Inventory inventory = new PostgresInventory(runner);
             Releases releases = new PostgresReleases(runner);
-            DeferredDeletes leftovers = new DeferredDeletes(runner);
+            DeferredDeletes deferredDeletes = new DeferredDeletes(runner);
             Instant now = NOON;
             for (int step = 0; step < STEPS; step++) {
                 store.openAhead(now);
@@ -73,7 +73,7 @@ class StoreModelTest {
                 if (random.nextInt(3) == 0) {
                     stepOfPins(inventory, releases, now, "step " + step + " of seed " + seed);
                 } else {
-                    step(store, inventory, leftovers, now, "step " + step + " of seed " + seed);
+                    step(store, inventory, deferredDeletes, now, "step " + step + " of seed " + seed);
                 }
                 if (step % 20 == 0) {
                     assertThat(database.number(CHUNKS_BUT_SLOTS)).isZero();
@@ -85,7 +85,7 @@ class StoreModelTest {
         }
     }
 
-    private void step(ChunkStore store, Inventory inventory, DeferredDeletes leftovers, Instant now, String step) {
+    private void step(ChunkStore store, Inventory inventory, DeferredDeletes deferredDeletes, Instant now, String step) {
         Lease.Term term = MONTH.from(now);
         switch (random.nextInt(9)) {
             case 0, 1, 2, 3 -> {
@@ -106,7 +106,7 @@ class StoreModelTest {
                         : new InventoryEntry(held.id(), copies(), held.leasedUntil().plusMillis(random.nextInt(2)))).toList();
                 assertThat(inventory.release(some)).as(step).isEqualTo(model.release(some));
             }
-            case 7 -> leftovers.delete(1 + random.nextInt(9));
+            case 7 -> deferredDeletes.delete(1 + random.nextInt(9));
             default -> compareGet(store, now, step);
         }
         compareLists(inventory, now, step);

@@ -24,7 +24,7 @@ public final class FakeNetwork implements AutoCloseable {
     /** In the order of the list. */
     public final List<FakeServer> servers = new ArrayList<>();
     /** The members Copies and Ack of every store. */
-    public final Queue<String> wishes = new ConcurrentLinkedQueue<>();
+    public final Queue<String> writeConcerns = new ConcurrentLinkedQueue<>();
 
     private final Map<NodeId, FakeServer> byId = new LinkedHashMap<>();
     private final Set<FakeServer> dead = ConcurrentHashMap.newKeySet();
@@ -80,7 +80,7 @@ public final class FakeNetwork implements AutoCloseable {
     }
 
     void spread(ChunkId id, byte[] data, DriveRequest request) {
-        wishes.add(request.copies() + "/" + request.ack());
+        writeConcerns.add(request.copies() + "/" + request.ack());
         ranking(id).stream().limit(request.copies() == null ? COPIES : request.copies()).forEach(to -> to.chunks.put(id, data));
     }
 

@@ -68,12 +68,12 @@ class PartsTest {
     void a_store_contract_is_what_the_format_writes(int size) {
         byte[] data = Cli.bytes(size, 5);
         byte[] contract = StoreRequestBody.of(size, null, null);
-        byte[] withWishes = StoreRequestBody.of(size, 4, 2);
+        byte[] withWriteConcerns = StoreRequestBody.of(size, 4, 2);
         System.arraycopy(data, 0, contract, StoreRequestBody.OFFSET, size);
-        System.arraycopy(data, 0, withWishes, StoreRequestBody.OFFSET, size);
+        System.arraycopy(data, 0, withWriteConcerns, StoreRequestBody.OFFSET, size);
 
         assertThat(contract).isEqualTo(Format.BSON.write(new Document().with("Data", data)));
-        assertThat(withWishes).isEqualTo(Format.BSON.write(
+        assertThat(withWriteConcerns).isEqualTo(Format.BSON.write(
                 new Document().with("Data", data).with("Copies", 4).with("Ack", 2)));
     }
 

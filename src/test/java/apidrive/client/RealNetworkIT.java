@@ -99,7 +99,7 @@ class RealNetworkIT {
     }
 
     @Test
-    void all_copies_before_the_answer_are_made_where_they_are_wished_for() throws Exception {
+    void all_copies_before_the_answer_are_made_where_they_are_write_concerned_for() throws Exception {
         assertThat(Cli.run("put", file, "--server", nodes.get(0).uri(""), "--copies", 4, "--ack", "all").code()).isZero();
 
         assertThat(nodes).allSatisfy(node -> assertThat(node.database().number(COUNT)).isEqualTo(CHUNKS));

@@ -154,12 +154,12 @@ class ReplicateCommandTest {
             assertThat(Cli.run("put", file, "--server", network.servers.get(0).url()).code()).isZero();
             ChunkId lost = manifest().id(3);
             network.ranking(lost).subList(1, 5).forEach(server -> server.chunks.remove(lost));
-            network.wishes.clear();
+            network.writeConcerns.clear();
 
             Cli.Run run = replicate(3, "--json");
 
             assertThat(run.code()).as(run.err()).isZero();
-            assertThat(network.wishes).containsExactly("3/3");
+            assertThat(network.writeConcerns).containsExactly("3/3");
             assertThat(network.holders(lost)).hasSize(3);
             assertThat(run.file().number("CopiesMade")).hasValue(2);
         }

@@ -50,7 +50,7 @@ class NodeConfigTest {
         assertThat(config.read().queue()).isEqualTo(256);
         assertThat(config.read().readers()).isBetween(2, 7);
         assertThat(config.objects()).isEqualTo(new NodeConfig.Objects(1L << 40, 16, 32, 64, Duration.ofDays(1)));
-        assertThat(config.doors()).isEqualTo(new NodeConfig.Doors(
+        assertThat(config.protocols()).isEqualTo(new NodeConfig.Protocols(
                 Set.of(ProtocolName.values()), Map.of(), true,
                 new NodeConfig.Dtfc(false, false, 32, List.of(), Optional.empty(), Optional.empty())));
         assertThat(config.access())
@@ -110,11 +110,11 @@ class NodeConfigTest {
     }
 
     @Test
-    void the_dtfc_door_is_set_by_switches_a_number_and_rules_for_copies() {
+    void the_dtfc_protocol_is_set_by_switches_a_number_and_rules_for_copies() {
         NodeConfig config = NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_DTFC_HTTPS", "true", "APIDRIVE_DTFC_DELETED_STAYS", "true",
                 "APIDRIVE_DTFC_TRANSFERS", "0", "APIDRIVE_DTFC_COPIES", "video/*=2, *.log = 1", "APIDRIVE_DTFC_PEER_FILE", "/etc/peers",
                 "APIDRIVE_DTFC_COUCHDB", "https://couch.example.org/db/", "APIDRIVE_ACCESS_LOG", "/var/log/apidrive/yyyy_mm_dd.log")));
-        assertThat(config.doors().dtfc()).isEqualTo(new NodeConfig.Dtfc(true, true, 0,
+        assertThat(config.protocols().dtfc()).isEqualTo(new NodeConfig.Dtfc(true, true, 0,
                 List.of(new NodeConfig.CopyRule("video/*", 2), new NodeConfig.CopyRule("*.log", 1)),
                 Optional.of(Path.of("/etc/peers")), Optional.of(URI.create("https://couch.example.org/db"))));
         assertThat(config.accessLog()).contains(Path.of("/var/log/apidrive/yyyy_mm_dd.log"));
@@ -125,15 +125,15 @@ class NodeConfigTest {
     }
 
     @Test
-    void doors_are_open_on_all_ports_or_all_there_is_on_one_and_none_that_does_not_exist() {
-        NodeConfig config = NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_DOORS", "sos-blob", "APIDRIVE_PORT_DOORS",
+    void protocols_are_open_on_all_ports_or_all_there_is_on_one_and_none_that_does_not_exist() {
+        NodeConfig config = NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_PROTOCOLS", "sos-blob", "APIDRIVE_PORT_PROTOCOLS",
                 "9991=sos-upload, 9992 = sos-download,3001=sos-blob,9991=sos-blob", "APIDRIVE_SOS_STRICT", "false")));
-        assertThat(config.doors()).isEqualTo(new NodeConfig.Doors(Set.of(ProtocolName.SOS_BLOB), Map.of(3001, Set.of(ProtocolName.SOS_BLOB),
+        assertThat(config.protocols()).isEqualTo(new NodeConfig.Protocols(Set.of(ProtocolName.SOS_BLOB), Map.of(3001, Set.of(ProtocolName.SOS_BLOB),
                 9991, Set.of(ProtocolName.SOS_UPLOAD, ProtocolName.SOS_BLOB), 9992, Set.of(ProtocolName.SOS_DOWNLOAD)), false,
                 new NodeConfig.Dtfc(false, false, 32, List.of(), Optional.empty(), Optional.empty())));
-        assertThat(NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_DOORS", "none"))).doors().open()).isEmpty();
+        assertThat(NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_PROTOCOLS", "none"))).protocols().open()).isEmpty();
 
-        assertThatThrownBy(() -> NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_DOORS", "sos-", "APIDRIVE_PORT_DOORS",
+        assertThatThrownBy(() -> NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_PROTOCOLS", "sos-", "APIDRIVE_PORT_PROTOCOLS",
                 "0=sos,65536=sos,sos,8080=sos,1=ftp,1=", "APIDRIVE_SOS_STRICT", "yes"))))
                 .isInstanceOfSatisfying(ConfigException.class, failure -> {
                     assertThat(failure.faults()).hasSize(8);

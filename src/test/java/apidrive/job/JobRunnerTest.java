@@ -161,7 +161,7 @@ class JobRunnerTest {
 
     private record Told(String name, Function<Instant, Duration> work, Optional<Progress> progress) implements Job {
         @Override
-        public String duty() {
+        public String description() {
             return "does " + name;
         }
 

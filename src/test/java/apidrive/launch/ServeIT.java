@@ -73,10 +73,10 @@ class ServeIT {
     }
 
     @Test
-    void the_ports_of_doors_are_listened_on_too_each_for_its_doors_alone() throws Exception {
+    void the_ports_of_protocols_are_listened_on_too_each_for_its_protocols_alone() throws Exception {
         int port = Ports.next();
         try (WarProcess node = WarProcess.begin(folder.resolve("log"), "--port", "0", "--data", folder.resolve("data").toString(),
-                "--port-doors", port + "=sos-blob,")) {
+                "--port-protocols", port + "=sos-blob,")) {
             URI url = node.awaitUrl();
             assertThat(node.awaitOutput("Port ")).contains("Port " + port + ": sos-blob");
             assertThat(get(url + "/alive")).isEqualTo("200 alive");

@@ -48,7 +48,7 @@ final class Life {
     private static final long LONGEST_DELAY = 5_000;
 
     final SimulatedNode node;
-    final HandoffJob handover;
+    final HandoffJob handoff;
     final SyncJob sync;
     final ScrubJob scrub;
     private final World world;
@@ -60,7 +60,7 @@ final class Life {
     private final HedgedReader fetching;
     private final OtherReplicas others;
     private final ChunkBlocker blocking;
-    private final LocalReplicaStore shelf;
+    private final LocalReplicaStore replicaStore;
     private final Releases releases;
     private final PinReleaseJob releasing;
     private final HealQueue queue;
@@ -80,17 +80,17 @@ final class Life {
         RepairThrottle budget = new RepairThrottle(world.bytesPerSecond(), () -> Double.NaN);
         this.releases = mortal(Releases.class, disk.chunks.releases());
         this.releasing = new PinReleaseJob(releases, view, peers, disk::forget, () -> false, node, node, Runnable::run);
-        this.shelf = new LocalReplicaStore(own, view, queue, releasing, lease, node);
+        this.replicaStore = new LocalReplicaStore(own, view, queue, releasing, lease, node);
         this.spreading = new ReplicatedWriter(view, own, peers, queue, lease, node, this::soon,
                 task -> later(ReplicatedWriter.LEISURE.toMillis(), task), task -> later(ReplicatedWriter.HURRY.toMillis(), task));
         this.fetching = new HedgedReader(view, peers, world.copies(), this::soon, task -> later(HedgedReader.HEDGE.toMillis(), task), random);
         this.others = new OtherReplicas(view, peers, node, world.copies());
         this.blocking = new ChunkBlocker(view, peers, own.blocks(), node);
         this.sync = new SyncJob(view, peers, own, queue, lease, random);
-        this.handover = new HandoffJob(view, peers, own, queue);
+        this.handoff = new HandoffJob(view, peers, own, queue);
         this.scrub = new ScrubJob(view, own, (ids, now) -> disk.get(ids, now), queue, budget, mortal(ScrubJob.Bookmark.class, disk));
         HealJob heal = new HealJob(view, peers, own, queue, lease, budget);
-        this.jobs = new ArrayList<>(List.of(sync, heal, handover, scrub, spreading.receipts(),
+        this.jobs = new ArrayList<>(List.of(sync, heal, handoff, scrub, spreading.receipts(),
                 new Expiry()));
         if (world.hasObjects()) {
             jobs.add(releasing);
@@ -132,8 +132,8 @@ final class Life {
         }
     }
 
-    ReplicaStore shelf() {
-        return node.isLying ? new LyingReplicaStore(shelf, world.timeline) : shelf;
+    ReplicaStore replicaStore() {
+        return node.isLying ? new LyingReplicaStore(replicaStore, world.timeline) : replicaStore;
     }
 
     View view() {
@@ -146,9 +146,9 @@ final class Life {
     }
 
     /** As a client's store here, for the object with this pin where there is one. */
-    CompletableFuture<WriteResult> store(Chunk chunk, WriteConcern wish, Optional<UUID> pin) {
+    CompletableFuture<WriteResult> store(Chunk chunk, WriteConcern writeConcern, Optional<UUID> pin) {
         try {
-            return spreading.store(chunk, wish, pin, Optional.empty());
+            return spreading.store(chunk, writeConcern, pin, Optional.empty());
         } catch (ProblemException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -260,7 +260,7 @@ final class Life {
         }
 
         @Override
-        public String duty() {
+        public String description() {
             return "Frees what has run out";
         }
 

@@ -69,7 +69,7 @@ final class Nemesis {
     /** Those that say that they are drained are switched off. */
     void switchOff() {
         for (SimulatedNode node : world.up()) {
-            if (node.isDraining && node.life.handover.drain().isDone() && !node.isLying) {
+            if (node.isDraining && node.life.handoff.drain().isDone() && !node.isLying) {
                 timeline.tell(node + " is drained and switched off");
                 world.oracle.switchedOff(node);
                 node.stop();

@@ -132,7 +132,7 @@ final class Oracle {
      * The store that {@code begun} tells of was acknowledged: invariant 1 is checked here. Its lease is promised from then on, for
      * days may pass before the answer does, and clocks jump.
      */
-    void acknowledged(Chunk chunk, WriteConcern wish, int promised, WriteResult stored, Begun begun) {
+    void acknowledged(Chunk chunk, WriteConcern writeConcern, int promised, WriteResult stored, Begun begun) {
         long at = begun.at();
         count("acknowledged");
         Book book = book(chunk);
@@ -153,8 +153,8 @@ final class Oracle {
         if (sound == 0) {
             return;  // who said so lied: what was promised before holds still
         }
-        boolean isMoreWished = book.state == State.LIVE && book.copies > wish.copies() && book.copiesUntil.isAfter(world.timeline.time());
-        book.copies = isMoreWished ? book.copies : wish.copies();
+        boolean isMoreWished = book.state == State.LIVE && book.copies > writeConcern.copies() && book.copiesUntil.isAfter(world.timeline.time());
+        book.copies = isMoreWished ? book.copies : writeConcern.copies();
         book.copiesUntil = isMoreWished ? book.copiesUntil : begun.time().plus(world.lease().lifetime());
         book.credit = book.state == State.LIVE ? Math.max(book.credit, (int) sound) : (int) sound;
         book.state = State.LIVE;

@@ -57,8 +57,8 @@ final class Owners {
         world.pins.storing(pin, at, some);
         boolean[] isRefused = {false};
         int[] left = {some.size()};
-        WriteConcern wish = new WriteConcern(world.copies(), 2);
-        some.forEach(chunk -> life.store(chunk, wish, Optional.of(pin)).whenComplete((answer, thrown) -> {
+        WriteConcern writeConcern = new WriteConcern(world.copies(), 2);
+        some.forEach(chunk -> life.store(chunk, writeConcern, Optional.of(pin)).whenComplete((answer, thrown) -> {
             if (thrown == null) {
                 world.pins.acknowledged(pin, chunk, answer);
             }

@@ -38,11 +38,11 @@ final class SimulatedPeers implements ReplicaStores {
     }
 
     @Override
-    public ReplicaStore shelf(NodeId node) {
+    public ReplicaStore replicaStore(NodeId node) {
         return new RemoteReplicaStore((route, body, mostBytes) -> {
             byte[] joined = Parts.joined(body);
             return post(world.node(node),
-                    new Request(route.name(), life -> route.answer(life.shelf(), caller.node.id, joined)), mostBytes);
+                    new Request(route.name(), life -> route.answer(life.replicaStore(), caller.node.id, joined)), mostBytes);
         });
     }
 

@@ -75,15 +75,15 @@ final class Users {
 
     private void store(SimulatedNode at, Chunk chunk) {
         int copies = timeline.chance(0.7) ? world.copies() : 1 + timeline.random.nextInt(5);
-        WriteConcern wish = new WriteConcern(copies, timeline.chance(0.7) ? 2 : 1 + timeline.random.nextInt(copies));
-        int promised = Math.min(wish.ack(), at.life.size());
-        timeline.tell(Oracle.name(chunk.id()) + " is stored at " + at + ", " + wish);
+        WriteConcern writeConcern = new WriteConcern(copies, timeline.chance(0.7) ? 2 : 1 + timeline.random.nextInt(copies));
+        int promised = Math.min(writeConcern.ack(), at.life.size());
+        timeline.tell(Oracle.name(chunk.id()) + " is stored at " + at + ", " + writeConcern);
         Oracle.Begun begun = world.oracle.storing(chunk);
-        at.life.store(chunk, wish, Optional.empty()).whenComplete((stored, thrown) -> {
+        at.life.store(chunk, writeConcern, Optional.empty()).whenComplete((stored, thrown) -> {
             timeline.tell(Oracle.name(chunk.id()) + (thrown == null ? " is acknowledged by " + at + ": "
                     + stored.holders().stream().map(world::node).toList() : " is refused by " + at + ": " + thrown));
             if (thrown == null) {
-                world.oracle.acknowledged(chunk, wish, promised, stored, begun);
+                world.oracle.acknowledged(chunk, writeConcern, promised, stored, begun);
             }
         });
     }

@@ -54,7 +54,7 @@ class SchemaTest {
         "DELETE FROM apidrive.slot_shard",
         "TRUNCATE apidrive.heal",
         "DROP TABLE apidrive.block_list",
-        "DELETE FROM apidrive.chunk_epoch",
+        "DELETE FROM apidrive.expiry_partition",
         "UPDATE apidrive.node SET id = gen_random_uuid()",
         "UPDATE apidrive.node SET key = NULL",
         "DELETE FROM apidrive.flyway_schema_history",
@@ -69,22 +69,22 @@ class SchemaTest {
 
     @Test
     void the_runner_makes_and_drops_partitions_and_nothing_else_in_the_owners_name() {
-        long epoch = database.number("SELECT COALESCE(max(epoch), 0) FROM apidrive.chunk_epoch");
-        run("SELECT apidrive.open_epoch('2030-01-01Z', '2030-01-02Z')");
-        long opened = database.number("SELECT max(epoch) FROM apidrive.chunk_epoch");
-        assertThat(opened).isGreaterThan(epoch);
+        long expiryPartition = database.number("SELECT COALESCE(max(expiry_partition), 0) FROM apidrive.expiry_partition");
+        run("SELECT apidrive.create_expiry_partition('2030-01-01Z', '2030-01-02Z')");
+        long opened = database.number("SELECT max(expiry_partition) FROM apidrive.expiry_partition");
+        assertThat(opened).isGreaterThan(expiryPartition);
         run("INSERT INTO apidrive.chunk_data_" + opened + " VALUES (gen_random_uuid(), " + opened + ", 'x')");
-        run("SELECT apidrive.drop_epoch(" + opened + ")");
+        run("SELECT apidrive.drop_expiry_partition(" + opened + ")");
 
-        assertThat(database.number("SELECT count(*) FROM apidrive.chunk_epoch WHERE epoch = " + opened)).isZero();
+        assertThat(database.number("SELECT count(*) FROM apidrive.expiry_partition WHERE expiry_partition = " + opened)).isZero();
         assertThatThrownBy(() -> run("DROP TABLE apidrive.chunk_data")).isInstanceOf(SqlFailure.class);
     }
 
     @ParameterizedTest
     @CsvSource({"heal, attempts", "block_list, version", "object, file_name", "object_pin, ends_at",
             "upload, expires_at", "pin, chunk", "released_pin, is_sent", "pending_release, due_at",
-            "unknown_pin, since", "silent_owner, since", "leftover, epoch",
-        "dtfc_mark, status", "dtfc_name, sha512"})
+            "unknown_pin, since", "silent_owner, since", "deferred_delete, expiry_partition",
+        "dtfc_tombstone, status", "dtfc_name, sha512"})
     void the_runner_reads_and_writes_the_rows_of(String table, String column) {
         run("SELECT * FROM apidrive." + table);
         run("INSERT INTO apidrive." + table + " OVERRIDING SYSTEM VALUE SELECT * FROM apidrive." + table);
@@ -96,7 +96,7 @@ class SchemaTest {
     @ValueSource(ints = {0, 9, -1})
     void a_chunk_has_one_to_eight_copies_and_not(int copies) {
         assertThatThrownBy(() -> run("""
-                INSERT INTO apidrive.chunk (id, stored_at, leased_until, epoch, size, digest, copies)
+                INSERT INTO apidrive.chunk (id, stored_at, leased_until, expiry_partition, size, digest, copies)
                 VALUES (gen_random_uuid(), now(), now(), 1, 1, sha256('x'), %d)""".formatted(copies)))
                 .isInstanceOfSatisfying(SqlFailure.class, failure -> assertThat(failure.is("23514")).isTrue());
     }
@@ -104,7 +104,7 @@ class SchemaTest {
     @Test
     void a_chunk_has_three_copies_by_default() {
         run("""
-                INSERT INTO apidrive.chunk (id, stored_at, leased_until, epoch, size, digest)
+                INSERT INTO apidrive.chunk (id, stored_at, leased_until, expiry_partition, size, digest)
                 VALUES (gen_random_uuid(), now(), now(), 1, 1, sha256('x'))""");
 
         assertThat(database.number("SELECT copies FROM apidrive.chunk")).isEqualTo(3);
@@ -112,13 +112,13 @@ class SchemaTest {
 
     @Test
     void a_partition_that_a_chunk_still_needs_is_not_dropped() {
-        run("SELECT apidrive.open_epoch('2030-01-01Z', '2030-01-02Z')");
+        run("SELECT apidrive.create_expiry_partition('2030-01-01Z', '2030-01-02Z')");
         database.execute("""
-                INSERT INTO apidrive.chunk (id, stored_at, leased_until, epoch, size, digest)
-                SELECT gen_random_uuid(), now(), now(), max(epoch), 1, sha256('x') FROM apidrive.chunk_epoch""");
-        run("SELECT apidrive.drop_epoch((SELECT max(epoch) FROM apidrive.chunk_epoch))");
+                INSERT INTO apidrive.chunk (id, stored_at, leased_until, expiry_partition, size, digest)
+                SELECT gen_random_uuid(), now(), now(), max(expiry_partition), 1, sha256('x') FROM apidrive.expiry_partition""");
+        run("SELECT apidrive.drop_expiry_partition((SELECT max(expiry_partition) FROM apidrive.expiry_partition))");
 
-        assertThat(database.number("SELECT count(*) FROM apidrive.chunk_epoch WHERE ends_at = '2030-01-02Z'")).isOne();
+        assertThat(database.number("SELECT count(*) FROM apidrive.expiry_partition WHERE ends_at = '2030-01-02Z'")).isOne();
     }
 
     @Test

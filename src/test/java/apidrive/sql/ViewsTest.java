@@ -29,19 +29,19 @@ class ViewsTest {
     private static final String READER = "views_reader";
     private static final Map<String, String> COLUMNS = Map.ofEntries(
             entry("chunks", "id uuid, size int4, sha256 text, stored_at timestamptz, leased_until timestamptz, is_pinned bool, "
-                    + "damaged_at timestamptz, checked_at timestamptz, epoch int4, copies int2"),
+                    + "damaged_at timestamptz, checked_at timestamptz, expiry_partition int4, copies int2"),
             entry("expiry_calendar", "day date, chunks int8, bytes int8"),
-            entry("epochs", "epoch int4, starts_at timestamptz, ends_at timestamptz, partition text, bytes int8"),
-            entry("slots", "used int8, bytes int8, leftovers int8"),
+            entry("expiry_partitions", "expiry_partition int4, starts_at timestamptz, ends_at timestamptz, partition text, bytes int8"),
+            entry("slots", "used int8, bytes int8, deferred_deletes int8"),
             entry("pins", "pin uuid, chunk uuid"),
             entry("shared", "chunks int8, bytes int8, logical_bytes int8"),
             entry("blocks", "chunk uuid, since timestamptz, has_bytes bool"),
-            entry("heal_queue", "chunk uuid, node uuid, copies_known int4, attempts int4, made_at timestamptz, due_at timestamptz, "
+            entry("heal_queue", "chunk uuid, node uuid, copies_known int4, attempts int4, created_at timestamptz, due_at timestamptz, "
                     + "last_error text"),
             entry("under_replicated", "chunk uuid, missing int8, known int4"),
             entry("copies", "wanted int2, known int2, chunks int8, at timestamptz"),
             entry("risk", "server uuid, url text, state text, chunks int8, at timestamptz"),
-            entry("parts", "whole int2, parts int4, chunks int8, at timestamptz"),
+            entry("partitions", "whole int2, parts int4, chunks int8, at timestamptz"),
             entry("comparisons", "server uuid, at timestamptz, different int4, error text"),
             entry("consumers", "client cidr, period_start timestamptz, chunks int8, has_own_limit bool, own_limit int8"),
             entry("audit", "number int8, at timestamptz, actor text, client cidr, action text, subject text, outcome text"),
@@ -90,8 +90,8 @@ class ViewsTest {
                 .containsExactly("3 false 64", "7 false 64");
         assertThat(rows("SELECT chunks || ' ' || bytes FROM apidrive_view.expiry_calendar")).containsExactly("2 10");
         assertThat(rows("SELECT used || ' ' || bytes FROM apidrive_view.slots")).containsExactly("2 10");
-        assertThat(rows("SELECT partition FROM apidrive_view.epochs WHERE ends_at > now() AND bytes > 0")).isNotEmpty();
-        assertThat(rows("SELECT partition FROM apidrive_view.epochs WHERE ends_at IS NULL")).containsExactly("apidrive.chunk_data_0");
+        assertThat(rows("SELECT partition FROM apidrive_view.expiry_partitions WHERE ends_at > now() AND bytes > 0")).isNotEmpty();
+        assertThat(rows("SELECT partition FROM apidrive_view.expiry_partitions WHERE ends_at IS NULL")).containsExactly("apidrive.chunk_data_0");
         assertThat(rows("SELECT action FROM apidrive_view.audit")).containsExactly("make-link");
         Awaitility.await().untilAsserted(() -> assertThat(rows("SELECT client || ' ' || chunks || ' ' || has_own_limit "
                 + "FROM apidrive_view.consumers")).containsExactly("127.0.0.1/32 2 false"));
@@ -118,7 +118,7 @@ class ViewsTest {
     void show_which_chunks_lack_copies_and_how_many_are_known_of() throws SQLException {
         // none is due, so that the node's own healing leaves them alone
         node.database().execute("""
-                INSERT INTO apidrive.heal (chunk, node, sources, attempts, made_at, due_at, last_error)
+                INSERT INTO apidrive.heal (chunk, node, sources, attempts, created_at, due_at, last_error)
                 SELECT id, gen_random_uuid(), '{}', 2, now(), now() + '1 hour', 'away' FROM apidrive.chunk WHERE size = 3
                  UNION ALL
                 SELECT id, gen_random_uuid(), ARRAY[gen_random_uuid()], 0, now(), now() + '1 hour', NULL FROM apidrive.chunk WHERE size = 3

@@ -53,7 +53,7 @@ public final class TokenResource {
         return credentials.list(Optional.empty()).stream().map(token -> new Document()
                 .with("Id", token.id().toString()).with("Name", token.name())
                 .with("Kind", token.identity().isAdministrator() ? token.kind().text() : WRITER)
-                .with("MadeAt", token.createdAt()).with("UsedAt", token.usedAt().orElse(null))
+                .with("CreatedAt", token.createdAt()).with("UsedAt", token.usedAt().orElse(null))
                 .with("ExpiresAt", token.endsAt().orElse(null))).toList();
     }
 

@@ -125,7 +125,7 @@ public final class BatchResource {
             admission.admit(sender);
             while (true) {
                 try {
-                    return chunks.submit(chunk, chunks.wish(request.copies(), request.ack()))
+                    return chunks.submit(chunk, chunks.writeConcern(request.copies(), request.ack()))
                             .handle((stored, thrown) -> result(chunk.id(), stored, thrown));
                 } catch (ProblemException failure) {
                     if (failure.problem() != BUSY || underWay.isEmpty()) {

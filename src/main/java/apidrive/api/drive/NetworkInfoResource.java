@@ -14,7 +14,7 @@ public final class NetworkInfoResource {
 
     /**
      * {@code partitionBits}: ids fall into two to the power of this parts; {@code copies} and {@code ack} hold for stores that
-     * wish for nothing else.
+     * write concern for nothing else.
      */
     public NetworkInfoResource(String name, int partitionBits, int copies, int ack, boolean isClosed) {
         this.facts = new Document().with("Network", name).with("PartitionBits", partitionBits).with("Copies", copies)

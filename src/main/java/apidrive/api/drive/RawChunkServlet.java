@@ -109,11 +109,11 @@ public final class RawChunkServlet extends ApiServlet {
             throw DIGEST_MISMATCH.because("these bytes have the id " + chunk.id() + ", not " + wanted.get());
         }
         admit(request);
-        return ReplicaHeader.name(chunks, chunks.store(chunk, wish(request)), ContentNegotiation.type(request));
+        return ReplicaHeader.name(chunks, chunks.store(chunk, writeConcern(request)), ContentNegotiation.type(request));
     }
 
-    private WriteConcern wish(HttpServletRequest request) {
-        return chunks.wish(parameter(request, "copies").map(DriveRequest::copies).orElse(null),
+    private WriteConcern writeConcern(HttpServletRequest request) {
+        return chunks.writeConcern(parameter(request, "copies").map(DriveRequest::copies).orElse(null),
                 parameter(request, "ack").map(DriveRequest::ack).orElse(null));
     }
 

@@ -60,7 +60,7 @@ public final class StoreRetrieveServlet extends ApiServlet {
         }
         Chunk chunk = Chunk.of(contract.requireData());
         admit(request);
-        return ReplicaHeader.name(chunks, chunks.store(chunk, chunks.wish(contract.copies(), contract.ack())), ContentNegotiation.type(request));
+        return ReplicaHeader.name(chunks, chunks.store(chunk, chunks.writeConcern(contract.copies(), contract.ack())), ContentNegotiation.type(request));
     }
 
     private StoredChunk retrieve(DriveRequest contract) {

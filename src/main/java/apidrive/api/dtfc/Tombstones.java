@@ -10,12 +10,12 @@ import apidrive.sql.Sql;
 
 /** Which SHA-512s clients of dtfc cannot read, and which bytes they last stored under a file name. Thread-safe. */
 public final class Tombstones {
-    private static final String FIND = "SELECT status FROM apidrive.dtfc_mark WHERE sha512 = ?";
+    private static final String FIND = "SELECT status FROM apidrive.dtfc_tombstone WHERE sha512 = ?";
     private static final String SET = """
-            INSERT INTO apidrive.dtfc_mark (sha512, status) VALUES (?, ?)
+            INSERT INTO apidrive.dtfc_tombstone (sha512, status) VALUES (?, ?)
                 ON CONFLICT (sha512) DO UPDATE SET status = excluded.status, marked_at = now()""";
-    private static final String AMONG = "SELECT encode(sha512, 'hex') FROM apidrive.dtfc_mark WHERE sha512 = ANY (?)";
-    private static final String REMOVE = "DELETE FROM apidrive.dtfc_mark WHERE sha512 = ? AND (status = 410) = ?";
+    private static final String AMONG = "SELECT encode(sha512, 'hex') FROM apidrive.dtfc_tombstone WHERE sha512 = ANY (?)";
+    private static final String REMOVE = "DELETE FROM apidrive.dtfc_tombstone WHERE sha512 = ? AND (status = 410) = ?";
     private static final String SET_NAME = """
             INSERT INTO apidrive.dtfc_name (name, sha512) VALUES (?, ?) ON CONFLICT (name) DO UPDATE SET sha512 = excluded.sha512""";
     private static final String DELETE_NAMES = "DELETE FROM apidrive.dtfc_name WHERE sha512 = ?";

@@ -61,9 +61,9 @@ public final class UploadHandler {
 
     private DtfcFile write(InputStream in, StorePreconditions condition, Label label, String fileName, HttpServletRequest sender) throws IOException {
         String plain = FileNames.plain(fileName);
-        WriteConcern wish = chunks.wish(rules.of(plain, label.plainType()), null);
+        WriteConcern writeConcern = chunks.writeConcern(rules.of(plain, label.plainType()), null);
         return contents.put(caller(sender), new Files.Upload(in, -1, label, Map.of(DtfcFiles.FILE_NAME, plain),
-                condition, wish, () -> admission.admit(sender)));
+                condition, writeConcern, () -> admission.admit(sender)));
     }
 
     Optional<DtfcFile> delete(String sha512, HttpServletRequest sender) {

@@ -77,12 +77,12 @@ public abstract class FileRoutes extends ApiServlet {
         StoreRequest sent = StoreRequest.of(http, null);
         return new Files.Upload(new LazyBody(http), sent.length(),
                 new Label(sent.label().mediaType(), Optional.of(request.path().name())), MetadataHeaders.read(http),
-                StorePreconditions.ofSha256(sent.condition().expected()), wish(request), () -> admit(http));
+                StorePreconditions.ofSha256(sent.condition().expected()), writeConcern(request), () -> admit(http));
     }
 
     /** The write concern that the client asks for with the parameters {@code copies} and {@code ack}. */
-    final WriteConcern wish(FileRequest request) {
-        return parts.chunks().wish(request.has("copies") ? DriveRequest.copies(request.text("copies")) : null,
+    final WriteConcern writeConcern(FileRequest request) {
+        return parts.chunks().writeConcern(request.has("copies") ? DriveRequest.copies(request.text("copies")) : null,
                 request.has("ack") ? DriveRequest.ack(request.text("ack")) : null);
     }
 

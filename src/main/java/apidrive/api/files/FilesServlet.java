@@ -161,7 +161,7 @@ public final class FilesServlet extends FileRoutes {
 
     private SpaceTransfer transfer(FileRequest request, Caller caller) {
         return new SpaceTransfer(parts.files(), parts.directory(), parts.listing(), caller, request.isSet("overwrite"),
-                wish(request), () -> admit(request.http()));
+                writeConcern(request), () -> admit(request.http()));
     }
 
     private Answer delete(FileRequest request, Caller caller) {

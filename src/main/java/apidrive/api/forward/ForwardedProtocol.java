@@ -6,32 +6,32 @@ import apidrive.api.route.Protocol;
 import apidrive.config.ProtocolName;
 import jakarta.servlet.http.HttpServletRequest;
 
-/** Forwards the requests of another protocol. {@code door} decides which these are, and words the errors. */
-public record ForwardedProtocol(Protocol door, DirectoryProxy proxy) implements Protocol {
+/** Forwards the requests of another protocol. {@code protocol} decides which these are, and words the errors. */
+public record ForwardedProtocol(Protocol protocol, DirectoryProxy proxy) implements Protocol {
     @Override
     public ProtocolName name() {
-        return door.name();
+        return protocol.name();
     }
 
     @Override
     public boolean authenticatesItself() {
-        return door.authenticatesItself();
+        return protocol.authenticatesItself();
     }
 
     @Override
     public boolean claims(String verb, String path) {
-        return door.claims(verb, path);
+        return protocol.claims(verb, path);
     }
 
     @Override
     public Answer refusal(RuntimeException why, HttpServletRequest request) {
-        return door.refusal(why, request);
+        return protocol.refusal(why, request);
     }
 
     /** Adds the prefix of the protocol, such as {@code /sos}: no other protocol uses paths that begin with it. */
     @Override
     public Answer answer(HttpServletRequest request, String path) {
-        String prefix = "/" + door.name().system();
+        String prefix = "/" + protocol.name().system();
         try {
             return proxy.forward(request, RequestPath.of(request).startsWith(prefix + "/") ? "" : prefix);
         } catch (RuntimeException e) {

@@ -17,7 +17,7 @@ record CleanupJob(HifadhiSpace space, FileCache cache) implements Job {
     }
 
     @Override
-    public String duty() {
+    public String description() {
         return "Deletes Hifadhi's expired signatures and grants, and resets the read counters of its cache";
     }
 

@@ -25,7 +25,7 @@ import jakarta.servlet.http.HttpServletRequestWrapper;
  *
  * @param instance empty to use the instance of the node with the directory
  */
-record ForwardedInstance(ForwardedProtocol door, Optional<String> instance) implements Protocol {
+record ForwardedInstance(ForwardedProtocol protocol, Optional<String> instance) implements Protocol {
     private static final String HEADER = "Apidrive-Instance";  // INSTANCE@ADDRESS, percent-encoded
 
     /** Returns the instance of the node that forwarded the request. */
@@ -42,28 +42,28 @@ record ForwardedInstance(ForwardedProtocol door, Optional<String> instance) impl
 
     @Override
     public ProtocolName name() {
-        return door.name();
+        return protocol.name();
     }
 
     @Override
     public boolean authenticatesItself() {
-        return door.authenticatesItself();
+        return protocol.authenticatesItself();
     }
 
     @Override
     public boolean claims(String verb, String path) {
-        return door.claims(verb, path);
+        return protocol.claims(verb, path);
     }
 
     @Override
     public Answer refusal(RuntimeException why, HttpServletRequest request) {
-        return door.refusal(why, request);
+        return protocol.refusal(why, request);
     }
 
     @Override
     public Answer answer(HttpServletRequest request, String path) {
         String value = URLEncoder.encode(instance.orElse("") + "@" + address(request, path), UTF_8);
-        return door.answer(new HttpServletRequestWrapper(request) {
+        return protocol.answer(new HttpServletRequestWrapper(request) {
             @Override
             public Enumeration<String> getHeaderNames() {
                 List<String> names = Collections.list(super.getHeaderNames());

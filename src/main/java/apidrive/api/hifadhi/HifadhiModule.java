@@ -25,12 +25,12 @@ import apidrive.replication.write.WriteConcern;
 public final class HifadhiModule implements AutoCloseable {
     /** What the protocol needs of the drive. */
     public record Parts(Files files, Directory directory, HifadhiSpace space, HifadhiInstances instances,
-            ObjectResponder handout, TransferLimit downloads, WriteConcern wish, StoreRateLimit admission, Authenticator authenticator,
+            ObjectResponder handout, TransferLimit downloads, WriteConcern writeConcern, StoreRateLimit admission, Authenticator authenticator,
             Supplier<Capacity> capacity) {
     }
 
     private final Shard shard;
-    private final Protocol door;
+    private final Protocol protocol;
     private final List<Job> jobs;
 
     /** {@code proxy} is present if another node has the directory; that node then answers all requests. */
@@ -52,14 +52,14 @@ public final class HifadhiModule implements AutoCloseable {
                 new StatusRoutes(parts.space(), registration, figures, parts.capacity(), log).routes())
                 .flatMap(List::stream).toList();
         Protocol own = new HifadhiProtocol(routes, config, parts.authenticator(), log);
-        this.door = proxy.<Protocol>map(to -> new ForwardedInstance(new ForwardedProtocol(own, to), config.instance()))
+        this.protocol = proxy.<Protocol>map(to -> new ForwardedInstance(new ForwardedProtocol(own, to), config.instance()))
                 .orElse(own);
         this.jobs = proxy.isPresent() || config.key().isEmpty() ? List.of()
                 : List.of(new ShardJob(registration, shard), new CleanupJob(parts.space(), cache));
     }
 
-    public Protocol door() {
-        return door;
+    public Protocol protocol() {
+        return protocol;
     }
 
     public List<Job> jobs() {

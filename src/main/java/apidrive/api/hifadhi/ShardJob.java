@@ -16,7 +16,7 @@ record ShardJob(Registration registration, Shard shard) implements Job {
     }
 
     @Override
-    public String duty() {
+    public String description() {
         return "Registers with Hifadhi's gossip instance, and checks the health of the other instances";
     }
 

@@ -38,7 +38,7 @@ public final class MetadataHeaders {
     public static Map<String, String> fields(Map<String, String> metadata) {
         Map<String, String> fields = new HashMap<>();
         metadata.forEach((name, value) -> {
-            if (name.matches("[!#$%&'*+.^_`|~0-9a-z-]+")) {  // others put it by another door; a field cannot be named so
+            if (name.matches("[!#$%&'*+.^_`|~0-9a-z-]+")) {  // others put it by another protocol; a field cannot be named so
                 fields.put(META + name, encoded(value));
             }
         });

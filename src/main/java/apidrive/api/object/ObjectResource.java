@@ -82,7 +82,7 @@ public final class ObjectResource {
     public Response put(InputStream body, @QueryParam("name") String name, @QueryParam("copies") String copies,
             @QueryParam("ack") String ack, @QueryParam("lifetime") String lifetime, @Context HttpServletRequest sender)
             throws IOException {
-        return store(body, name, wish(chunks, copies, ack), lifetime(lifetime), sender);
+        return store(body, name, writeConcern(chunks, copies, ack), lifetime(lifetime), sender);
     }
 
     @POST
@@ -90,7 +90,7 @@ public final class ObjectResource {
     public Response post(InputStream body, @QueryParam("name") String name, @QueryParam("copies") String copies,
             @QueryParam("ack") String ack, @QueryParam("lifetime") String lifetime, @Context HttpServletRequest sender)
             throws IOException {
-        return store(body, name, wish(chunks, copies, ack), lifetime(lifetime), sender);
+        return store(body, name, writeConcern(chunks, copies, ack), lifetime(lifetime), sender);
     }
 
     /**
@@ -143,8 +143,8 @@ public final class ObjectResource {
     }
 
     /** Returns the write concern that a client asks for; null stands for the default. */
-    static WriteConcern wish(ReplicatedChunks chunks, String copies, String ack) {
-        return chunks.wish(copies == null ? null : DriveRequest.copies(copies), ack == null ? null : DriveRequest.ack(ack));
+    static WriteConcern writeConcern(ReplicatedChunks chunks, String copies, String ack) {
+        return chunks.writeConcern(copies == null ? null : DriveRequest.copies(copies), ack == null ? null : DriveRequest.ack(ack));
     }
 
     /** Returns how long to keep an object; empty: until a client deletes it. */
@@ -157,13 +157,13 @@ public final class ObjectResource {
         return asked.getContextPath() + PATH + root;
     }
 
-    private Response store(InputStream body, String name, WriteConcern wish, Optional<Duration> lifetime, HttpServletRequest sender)
+    private Response store(InputStream body, String name, WriteConcern writeConcern, Optional<Duration> lifetime, HttpServletRequest sender)
             throws IOException {
         StoreRequest request = StoreRequest.of(sender, name);
         writer.requireAllowed(request.length(), request.condition());
         admission.foresee(sender, ObjectWriter.chunks(Math.max(0, request.length())));
         NewUploader client = NewUploader.of(sender, authenticator);
-        ObjectPins.Stored stored = writer.write(body, request.condition(), request.label(), wish,
+        ObjectPins.Stored stored = writer.write(body, request.condition(), request.label(), writeConcern,
                 () -> admission.admit(sender), pins.keeper(lifetime, client.uploader()));
         StoredObject object = stored.object();
         return Response.status(Response.Status.CREATED)

@@ -87,7 +87,7 @@ public final class UploadResource {
         String metadata = Optional.ofNullable(sender.getHeader(METADATA)).orElse("");
         NewUploader client = NewUploader.of(sender, authenticator);
         String id = uploads.create(length, UploadMetadata.label(metadata), metadata,
-                ObjectResource.wish(chunks, copies, ack), client.uploader());
+                ObjectResource.writeConcern(chunks, copies, ack), client.uploader());
         boolean isPart = isPart(sender);
         boolean isEmpty = length.isPresent() && length.getAsLong() == 0;
         Upload upload = isPart || isEmpty

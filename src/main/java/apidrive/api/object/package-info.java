@@ -12,7 +12,7 @@
  * apidrive.api.http.AbortedResponseFilter} ends it). The first bytes are therefore fetched before the status is sent, so that what
  * is missing from the start is a plain problem.
  *
- * <p>The doors of other systems give objects out by {@link apidrive.api.object.ObjectResponder}, in the same way.
+ * <p>The protocols of other systems give objects out by {@link apidrive.api.object.ObjectResponder}, in the same way.
  *
  * <p>{@link apidrive.api.object.ByteRanges} is ours since JAX-RS has none, and {@link apidrive.wire.Disposition} since
  * theirs comes with a multipart library that nothing else here needs; the conditions of a GET are those of JAX-RS.

@@ -26,18 +26,18 @@ import jakarta.servlet.http.HttpFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
-/** Leads each request to the door that it is meant for: by the port it came in on, by its folder, else by who claims it. */
+/** Leads each request to the protocol that it is meant for: by the port it came in on, by its folder, else by who claims it. */
 public final class ProtocolFilter extends HttpFilter {
     private static final long serialVersionUID = 1L;
 
-    /** A door, and what it is asked for. */
-    private record Way(Protocol door, String path) {
+    /** A protocol, and what it is asked for. */
+    private record Way(Protocol protocol, String path) {
     }
 
-    /** Doors that stand beside others, and the same by the folders of their systems. */
-    private record Entrance(List<Protocol> doors, Map<String, List<Protocol>> folders) {
-        private Entrance(List<Protocol> doors) {
-            this(doors, doors.stream().collect(Collectors.groupingBy(door -> door.name().system())));
+    /** Protocols that stand beside others, and the same by the folders of their systems. */
+    private record Entrance(List<Protocol> protocols, Map<String, List<Protocol>> folders) {
+        private Entrance(List<Protocol> protocols) {
+            this(protocols, protocols.stream().collect(Collectors.groupingBy(protocol -> protocol.name().system())));
         }
     }
 
@@ -49,17 +49,17 @@ public final class ProtocolFilter extends HttpFilter {
     private final transient RequestMetrics traffic;
 
     /**
-     * Of {@code doors} those are reached that the settings name, where they name them. A request that none of them
-     * claims, and that is not this node's own by {@code isOurs}, the dtfc door refuses if it is open, as the original
+     * Of {@code protocols} those are reached that the settings name, where they name them. A request that none of them
+     * claims, and that is not this node's own by {@code isOurs}, the dtfc protocol refuses if it is open, as the original
      * refused unknown paths.
      */
-    public ProtocolFilter(Collection<Protocol> doors, NodeConfig.Doors settings, Predicate<HttpServletRequest> isOurs,
+    public ProtocolFilter(Collection<Protocol> protocols, NodeConfig.Protocols settings, Predicate<HttpServletRequest> isOurs,
             Authenticator authenticator, RequestMetrics traffic) {
-        this.open = new Entrance(named(doors, settings.open()));
-        this.rest = open.doors().stream().filter(door -> door.name() == ProtocolName.DTFC).findFirst();
+        this.open = new Entrance(named(protocols, settings.open()));
+        this.rest = open.protocols().stream().filter(protocol -> protocol.name() == ProtocolName.DTFC).findFirst();
         this.isOurs = isOurs;
         this.authenticator = authenticator;
-        settings.ports().forEach((port, names) -> ports.put(port, new Entrance(named(doors, names))));
+        settings.ports().forEach((port, names) -> ports.put(port, new Entrance(named(protocols, names))));
         this.traffic = traffic;
     }
 
@@ -72,7 +72,7 @@ public final class ProtocolFilter extends HttpFilter {
         String path = RequestPath.of(request);
         Entrance only = ports.get(request.getLocalPort());
         Optional<Way> way = only == null ? way(open, request.getMethod(), path).or(() -> refused(request, path))
-                : way(only, request.getMethod(), path).or(() -> Optional.of(new Way(last(only.doors()), path)));
+                : way(only, request.getMethod(), path).or(() -> Optional.of(new Way(last(only.protocols()), path)));
         if (way.isEmpty()) {
             chain.doFilter(request, response);
         } else {
@@ -93,42 +93,42 @@ public final class ProtocolFilter extends HttpFilter {
 
     private Answer answered(Way way, HttpServletRequest request) {
         try {
-            if (!way.door().authenticatesItself()) {
+            if (!way.protocol().authenticatesItself()) {
                 authenticator.requireSignInUnlessPublic(request);
             }
         } catch (RuntimeException e) {
-            return way.door().refusal(e, request);
+            return way.protocol().refusal(e, request);
         }
-        return way.door().answer(request, way.path());
+        return way.protocol().answer(request, way.path());
     }
 
     private Optional<Way> refused(HttpServletRequest request, String path) {
-        return isOurs.test(request) ? Optional.empty() : rest.map(door -> new Way(door, path));
+        return isOurs.test(request) ? Optional.empty() : rest.map(protocol -> new Way(protocol, path));
     }
 
-    /** Empty where the path is in no door's folder, and none claims it. */
+    /** Empty where the path is in no protocol's folder, and none claims it. */
     private static Optional<Way> way(Entrance entrance, String verb, String path) {
         int end = path.indexOf('/', 1);
         List<Protocol> within = end < 0 ? null : entrance.folders().get(path.substring(1, end));
-        return within == null ? claimed(entrance.doors(), verb, path)
+        return within == null ? claimed(entrance.protocols(), verb, path)
                 : claimed(within, verb, path.substring(end)).or(() -> Optional.of(new Way(last(within), path.substring(end))));
     }
 
-    private static Optional<Way> claimed(List<Protocol> doors, String verb, String path) {
-        for (Protocol door : doors) {  // every request to the node comes by here
-            if (door.claims(verb, path)) {
-                return Optional.of(new Way(door, path));
+    private static Optional<Way> claimed(List<Protocol> protocols, String verb, String path) {
+        for (Protocol protocol : protocols) {  // every request to the node comes by here
+            if (protocol.claims(verb, path)) {
+                return Optional.of(new Way(protocol, path));
             }
         }
         return Optional.empty();
     }
 
-    /** The door that refuses what no other of them claims. */
-    private static Protocol last(List<Protocol> doors) {
-        return doors.get(doors.size() - 1);
+    /** The protocol that refuses what no other of them claims. */
+    private static Protocol last(List<Protocol> protocols) {
+        return protocols.get(protocols.size() - 1);
     }
 
-    private static List<Protocol> named(Collection<Protocol> doors, Set<ProtocolName> names) {
-        return doors.stream().filter(door -> names.contains(door.name())).sorted(Comparator.comparing(Protocol::name)).toList();
+    private static List<Protocol> named(Collection<Protocol> protocols, Set<ProtocolName> names) {
+        return protocols.stream().filter(protocol -> names.contains(protocol.name())).sorted(Comparator.comparing(Protocol::name)).toList();
     }
 }

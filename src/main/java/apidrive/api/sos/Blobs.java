@@ -84,7 +84,7 @@ public final class Blobs {
                 .put(object -> path(id.orElse(object.digests().sha1())), caller(request), Precondition.NONE,
                 new Files.Upload(request.getInputStream(), request.getContentLengthLong(), Metadata.label(metadata),
                         metadata, condition,
-                        parts.chunks().wish(null, null), () -> admission.admit(request)));
+                        parts.chunks().writeConcern(null, null), () -> admission.admit(request)));
         StoredObject object = written.version().object();
         return new Stored(id.orElse(object.digests().sha1()), object.size());
     }

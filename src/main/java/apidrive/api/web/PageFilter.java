@@ -50,7 +50,7 @@ public final class PageFilter extends HttpFilter {
             "Cross-Origin-Resource-Policy", "same-origin",
             "Permissions-Policy", "camera=(), display-capture=(), geolocation=(), microphone=(), payment=(), usb=()");
 
-    /** Folders whose files are sent here, below the context; other doors are to leave them alone. */
+    /** Folders whose files are sent here, below the context; other protocols are to leave them alone. */
     public static Set<String> folders() {
         return Set.of("/page", "/view", "/admin", "/account", "/link", "/lib");
     }

@@ -21,13 +21,13 @@ import apidrive.wire.NodeId;
 /** Inserts the rows of new chunks within a transaction: the chunks, their bytes, and the nodes that lack a copy. */
 final class ChunkInserter {
     private static final String INSERT = """
-            INSERT INTO apidrive.chunk (id, digest, size, copies, epoch, leased_until, is_pinned, pins, stored_at)
-            SELECT id, digest, size, copies, epoch, leased_until, is_pinned, pins, ?
-              FROM unnest(?, ?, ?, ?, ?, ?, ?, ?) AS fresh (id, digest, size, copies, epoch, leased_until, is_pinned, pins)
+            INSERT INTO apidrive.chunk (id, digest, size, copies, expiry_partition, leased_until, is_pinned, pins, stored_at)
+            SELECT id, digest, size, copies, expiry_partition, leased_until, is_pinned, pins, ?
+              FROM unnest(?, ?, ?, ?, ?, ?, ?, ?) AS fresh (id, digest, size, copies, expiry_partition, leased_until, is_pinned, pins)
                 ON CONFLICT (id) DO NOTHING
             RETURNING id, size""";
     private static final String OWE = """
-            INSERT INTO apidrive.heal (chunk, node, made_at, due_at)
+            INSERT INTO apidrive.heal (chunk, node, created_at, due_at)
             SELECT owed.chunk, owed.node, ?, ? FROM unnest(?, ?) AS owed (chunk, node)""";
     private static final String UNLESS_KNOWN = " ON CONFLICT DO NOTHING";
     /**
@@ -48,12 +48,12 @@ final class ChunkInserter {
             SELECT added.id, (SELECT shard FROM counted) FROM added;
             SELECT COALESCE(sum(used), 0),
                    EXISTS (SELECT FROM unnest(?) AS stored (id)
-                            WHERE EXISTS (SELECT FROM apidrive.leftover WHERE leftover.id = stored.id OFFSET 0))
+                            WHERE EXISTS (SELECT FROM apidrive.deferred_delete WHERE deferred_delete.id = stored.id OFFSET 0))
               FROM apidrive.slot_shard""";
     private static final String INSERT_OWING_NOTHING = INSERT_BESIDE_OTHERS.formatted(INSERT, "");
     private static final String INSERT_OWING = INSERT_BESIDE_OTHERS.formatted(INSERT,
             "noted AS (" + OWE + " JOIN added ON added.id = owed.chunk" + UNLESS_KNOWN + "),");
-    private static final String INSERT_BYTES = "INSERT INTO %s (id, epoch, data) VALUES (?, ?, ?)";
+    private static final String INSERT_BYTES = "INSERT INTO %s (id, expiry_partition, data) VALUES (?, ?, ?)";
 
     /**
      * The result of an insert.
@@ -117,12 +117,12 @@ final class ChunkInserter {
         }
     }
 
-    /** Inserts the bytes of chunks into the partitions of their epochs. */
+    /** Inserts the bytes of chunks into the partitions of their expiry partitions. */
     void insertBytes(Collection<PreparedPut> arrivals) throws SQLException {
-        Map<Integer, List<PreparedPut>> byEpoch = arrivals.stream()
-                .collect(Collectors.groupingBy(PreparedPut::epoch, TreeMap::new, Collectors.toList()));
-        for (Map.Entry<Integer, List<PreparedPut>> epoch : byEpoch.entrySet()) {
-            insertBytes(epoch.getKey(), epoch.getValue());
+        Map<Integer, List<PreparedPut>> byExpiryPartition = arrivals.stream()
+                .collect(Collectors.groupingBy(PreparedPut::expiryPartition, TreeMap::new, Collectors.toList()));
+        for (Map.Entry<Integer, List<PreparedPut>> expiryPartition : byExpiryPartition.entrySet()) {
+            insertBytes(expiryPartition.getKey(), expiryPartition.getValue());
         }
     }
 
@@ -133,10 +133,10 @@ final class ChunkInserter {
         }
     }
 
-    private void insertBytes(int epoch, List<PreparedPut> arrivals) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(INSERT_BYTES.formatted(ExpiryPartitions.table(epoch)))) {
+    private void insertBytes(int expiryPartition, List<PreparedPut> arrivals) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(INSERT_BYTES.formatted(ExpiryPartitions.table(expiryPartition)))) {
             for (PreparedPut arrival : arrivals) {
-                Sql.bind(statement, arrival.id().uuid(), epoch, arrival.chunk().data());
+                Sql.bind(statement, arrival.id().uuid(), expiryPartition, arrival.chunk().data());
                 statement.addBatch();
             }
             statement.executeBatch();
@@ -150,7 +150,7 @@ final class ChunkInserter {
                         arrivals.stream().map(one -> one.chunk().digest().bytes()).toArray(byte[][]::new)),
                 Columns.integers(connection, arrivals.stream().map(one -> one.chunk().size()).toList()),
                 Columns.smallints(connection, arrivals.stream().map(one -> one.put().copies()).toList()),
-                Columns.integers(connection, arrivals.stream().map(PreparedPut::epoch).toList()),
+                Columns.integers(connection, arrivals.stream().map(PreparedPut::expiryPartition).toList()),
                 Columns.instants(connection, arrivals.stream().map(one -> one.put().leasedUntil()).toList()),
                 connection.createArrayOf("boolean",
                         arrivals.stream().map(one -> !one.put().pins().isEmpty()).toArray()),

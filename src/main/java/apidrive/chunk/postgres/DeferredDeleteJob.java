@@ -11,24 +11,24 @@ public final class DeferredDeleteJob implements Job {
     private static final Duration PAUSE = Duration.ofMillis(20);  // between batches, so that clients do not wait
     private static final Duration IDLE = Duration.ofSeconds(1);
 
-    private final DeferredDeletes leftovers;
+    private final DeferredDeletes deferredDeletes;
 
-    public DeferredDeleteJob(DeferredDeletes leftovers) {
-        this.leftovers = leftovers;
+    public DeferredDeleteJob(DeferredDeletes deferredDeletes) {
+        this.deferredDeletes = deferredDeletes;
     }
 
     @Override
     public String name() {
-        return "leftover";
+        return "deferred-delete";
     }
 
     @Override
-    public String duty() {
+    public String description() {
         return "Deletes the bytes of chunks that were deleted";
     }
 
     @Override
     public Duration step(Instant now) {
-        return leftovers.delete(BATCH) == BATCH ? PAUSE : IDLE;
+        return deferredDeletes.delete(BATCH) == BATCH ? PAUSE : IDLE;
     }
 }

@@ -22,20 +22,20 @@ public final class DeferredDeletes {
     /** Number of chunks, up to 2 GiB. */
     public static final int MOST = 32_768;
 
-    private static final String COUNT = "SELECT count(*) FROM (SELECT FROM apidrive.leftover LIMIT ?) AS bounded";
+    private static final String COUNT = "SELECT count(*) FROM (SELECT FROM apidrive.deferred_delete LIMIT ?) AS bounded";
     private static final String LEAVE = """
-            INSERT INTO apidrive.leftover (id, epoch) SELECT id, epoch FROM unnest(?, ?) AS gone (id, epoch) ON CONFLICT DO NOTHING""";
+            INSERT INTO apidrive.deferred_delete (id, expiry_partition) SELECT id, expiry_partition FROM unnest(?, ?) AS gone (id, expiry_partition) ON CONFLICT DO NOTHING""";
     private static final String TAKE = """
-            WITH taken AS (SELECT id, epoch FROM apidrive.leftover LIMIT ? FOR UPDATE SKIP LOCKED)
-            DELETE FROM apidrive.leftover USING taken WHERE leftover.id = taken.id AND leftover.epoch = taken.epoch
-            RETURNING leftover.id, leftover.epoch""";
-    private static final String TAKE_THESE = "DELETE FROM apidrive.leftover WHERE id = ANY (?) RETURNING id, epoch";
+            WITH taken AS (SELECT id, expiry_partition FROM apidrive.deferred_delete LIMIT ? FOR UPDATE SKIP LOCKED)
+            DELETE FROM apidrive.deferred_delete USING taken WHERE deferred_delete.id = taken.id AND deferred_delete.expiry_partition = taken.expiry_partition
+            RETURNING deferred_delete.id, deferred_delete.expiry_partition""";
+    private static final String TAKE_THESE = "DELETE FROM apidrive.deferred_delete WHERE id = ANY (?) RETURNING id, expiry_partition";
     private static final String DELETE_BYTES = "DELETE FROM %s WHERE id = ANY (?) RETURNING id";
-    private static final String ALL_EPOCHS = "apidrive.chunk_data";
+    private static final String ALL_EXPIRY_PARTITIONS = "apidrive.chunk_data";
     private static final String IS_THERE = "SELECT to_regclass(?) IS NOT NULL";
 
-    /** A deleted chunk, and the epoch of its bytes. */
-    record Leftover(ChunkId id, int epoch) {
+    /** A deleted chunk, and the expiry partition of its bytes. */
+    record DeferredDelete(ChunkId id, int expiryPartition) {
     }
 
     private final Database database;
@@ -53,13 +53,13 @@ public final class DeferredDeletes {
      * Notes that this transaction deletes the rows of these chunks. If many bytes are left already, deletes the bytes
      * as well.
      */
-    static void leave(Connection connection, List<Leftover> gone) throws SQLException {
+    static void leave(Connection connection, List<DeferredDelete> gone) throws SQLException {
         if (count(connection) + gone.size() > MOST) {
             deleteBytes(connection, gone);
             return;
         }
-        Sql.run(connection, LEAVE, Columns.uuids(connection, gone.stream().map(Leftover::id).toList()),
-                Columns.integers(connection, gone.stream().map(Leftover::epoch).toList()));
+        Sql.run(connection, LEAVE, Columns.uuids(connection, gone.stream().map(DeferredDelete::id).toList()),
+                Columns.integers(connection, gone.stream().map(DeferredDelete::expiryPartition).toList()));
     }
 
     /** Deletes old bytes of chunks that this transaction stores again. */
@@ -72,23 +72,23 @@ public final class DeferredDeletes {
     }
 
     private static int take(Connection connection, String sql, Object which) throws SQLException {
-        List<Leftover> taken = Sql.rows(connection, sql, row -> new Leftover(Columns.id(row, 1), row.getInt(2)), which);
+        List<DeferredDelete> taken = Sql.rows(connection, sql, row -> new DeferredDelete(Columns.id(row, 1), row.getInt(2)), which);
         deleteBytes(connection, taken);
         return taken.size();
     }
 
-    private static void deleteBytes(Connection connection, List<Leftover> some) throws SQLException {
-        Map<Integer, Set<ChunkId>> byEpoch = some.stream().collect(Collectors.groupingBy(Leftover::epoch,
-                Collectors.mapping(Leftover::id, Collectors.toSet())));
-        Set<ChunkId> left = some.stream().map(Leftover::id).collect(Collectors.toCollection(TreeSet::new));
-        for (Map.Entry<Integer, Set<ChunkId>> epoch : byEpoch.entrySet()) {
-            String table = ExpiryPartitions.table(epoch.getKey());
+    private static void deleteBytes(Connection connection, List<DeferredDelete> some) throws SQLException {
+        Map<Integer, Set<ChunkId>> byExpiryPartition = some.stream().collect(Collectors.groupingBy(DeferredDelete::expiryPartition,
+                Collectors.mapping(DeferredDelete::id, Collectors.toSet())));
+        Set<ChunkId> left = some.stream().map(DeferredDelete::id).collect(Collectors.toCollection(TreeSet::new));
+        for (Map.Entry<Integer, Set<ChunkId>> expiryPartition : byExpiryPartition.entrySet()) {
+            String table = ExpiryPartitions.table(expiryPartition.getKey());
             if (isThere(connection, table)) {
-                left.removeAll(deleteBytes(connection, epoch.getValue(), table));
+                left.removeAll(deleteBytes(connection, expiryPartition.getValue(), table));
             }
         }
-        if (!left.isEmpty()) {  // the row had the wrong epoch
-            deleteBytes(connection, left, ALL_EPOCHS);
+        if (!left.isEmpty()) {  // the row had the wrong expiry partition
+            deleteBytes(connection, left, ALL_EXPIRY_PARTITIONS);
         }
     }
 

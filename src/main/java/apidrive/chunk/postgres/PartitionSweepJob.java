@@ -11,7 +11,7 @@ import apidrive.job.Progress;
 
 /** Creates partitions in advance, and deletes those that are due. */
 public final class PartitionSweepJob implements Job {
-    private static final int LOOKS_AN_EPOCH = 8;  // so that a slot is freed at most an eighth of an epoch late
+    private static final int LOOKS_AN_EXPIRY_PARTITION = 8;  // so that a slot is freed at most an eighth of an expiry partition late
     private static final Duration OFTENEST = Duration.ofSeconds(1);
     private static final Duration SELDOMEST = Duration.ofMinutes(10);
     private static final Duration COUNT_AGAIN = Duration.ofSeconds(10);  // counting reads an index entry for each due chunk
@@ -24,17 +24,17 @@ public final class PartitionSweepJob implements Job {
     /** Sweeps {@code store}, whose leases are {@code lease}. */
     public PartitionSweepJob(ChunkStore store, Lease lease) {
         this.store = store;
-        Duration part = lease.lifetime().dividedBy(30L * LOOKS_AN_EPOCH);
+        Duration part = lease.lifetime().dividedBy(30L * LOOKS_AN_EXPIRY_PARTITION);
         this.interval = part.compareTo(OFTENEST) < 0 ? OFTENEST : part.compareTo(SELDOMEST) > 0 ? SELDOMEST : part;
     }
 
     @Override
     public String name() {
-        return "epoch";
+        return "expiry";
     }
 
     @Override
-    public String duty() {
+    public String description() {
         return "Makes partitions ahead, frees the slots of expired chunks and drops partitions that are due";
     }
 

@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes epochs that are due: it deletes the rows of chunks that nothing keeps, moves the bytes of the others to the
+ * Deletes expiry partitions that are due: it deletes the rows of chunks that nothing keeps, moves the bytes of the others to the
  * partitions where they belong now, and drops the partition. Processes on one database take turns.
  */
 final class PartitionSweeper {
@@ -34,56 +34,56 @@ final class PartitionSweeper {
     private static final String LOCK_PARTITION = "LOCK TABLE %s IN ACCESS EXCLUSIVE MODE";
     private static final String SHORT_LOCKS = "SET LOCAL lock_timeout = '200ms'";
     private static final String ANY_KEPT = """
-            SELECT is_pinned, leased_until FROM apidrive.chunk WHERE epoch = ? AND (is_pinned OR leased_until > ?) LIMIT 1""";
+            SELECT is_pinned, leased_until FROM apidrive.chunk WHERE expiry_partition = ? AND (is_pinned OR leased_until > ?) LIMIT 1""";
     /** The ids are one array, so that a partition on another server sends only the bytes of these chunks. */
     private static final String CARRY = """
             WITH kept AS (
                 SELECT id FROM apidrive.chunk
-                 WHERE epoch = ? AND is_pinned = ? AND (is_pinned OR leased_until >= ? AND leased_until < ?)
+                 WHERE expiry_partition = ? AND is_pinned = ? AND (is_pinned OR leased_until >= ? AND leased_until < ?)
                  LIMIT ? FOR UPDATE SKIP LOCKED),
             copied AS (
-                INSERT INTO %s (id, epoch, data)
+                INSERT INTO %s (id, expiry_partition, data)
                 SELECT id, ?, data FROM %s WHERE id = ANY (ARRAY(SELECT id FROM kept)))
-            UPDATE apidrive.chunk SET epoch = ? FROM kept WHERE chunk.id = kept.id""";
+            UPDATE apidrive.chunk SET expiry_partition = ? FROM kept WHERE chunk.id = kept.id""";
     private static final String DELETE_EXPIRED = """
             WITH expired AS (
-                SELECT id FROM apidrive.chunk WHERE epoch = ? AND NOT is_pinned AND leased_until <= ?
+                SELECT id FROM apidrive.chunk WHERE expiry_partition = ? AND NOT is_pinned AND leased_until <= ?
                  LIMIT ? FOR UPDATE SKIP LOCKED),
             gone AS (
                 DELETE FROM apidrive.chunk USING expired WHERE chunk.id = expired.id RETURNING size)
             SELECT count(*), COALESCE(sum(size), 0) FROM gone""";
     /** Chunks whose last pin was released while they had a lease: the index contains only these. */
     private static final String UNPINNED = """
-            SELECT id FROM apidrive.chunk WHERE epoch = 0 AND NOT is_pinned AND leased_until <= ? LIMIT ? FOR UPDATE SKIP LOCKED""";
-    /** False if another process has dropped the epoch meanwhile. */
-    private static final String IS_THERE = "SELECT EXISTS (SELECT FROM apidrive.chunk_epoch WHERE epoch = ?)";
-    private static final String DROP = "SELECT apidrive.drop_epoch(?)";
+            SELECT id FROM apidrive.chunk WHERE expiry_partition = 0 AND NOT is_pinned AND leased_until <= ? LIMIT ? FOR UPDATE SKIP LOCKED""";
+    /** False if another process has dropped the expiry partition meanwhile. */
+    private static final String IS_THERE = "SELECT EXISTS (SELECT FROM apidrive.expiry_partition WHERE expiry_partition = ?)";
+    private static final String DROP = "SELECT apidrive.drop_expiry_partition(?)";
 
     private record Count(long chunks, long bytes) {
     }
 
     private final Database database;
-    private final ExpiryPartitions epochs;
-    private final Set<Integer> inVain = ConcurrentHashMap.newKeySet();  // locked epochs since a step last did nothing
+    private final ExpiryPartitions expiryPartitions;
+    private final Set<Integer> inVain = ConcurrentHashMap.newKeySet();  // locked expiry partitions since a step last did nothing
 
-    PartitionSweeper(Database database, ExpiryPartitions epochs) {
+    PartitionSweeper(Database database, ExpiryPartitions expiryPartitions) {
         this.database = database;
-        this.epochs = epochs;
+        this.expiryPartitions = expiryPartitions;
     }
 
     /**
-     * Creates epochs in advance, then deletes or moves one batch of the first due epoch that allows it. Returns whether
+     * Creates expiry partitions in advance, then deletes or moves one batch of the first due expiry partition that allows it. Returns whether
      * there is more to do.
      *
-     * <p>If an epoch cannot be changed now, because its table is in use or the disk is full, the next one is tried. The
-     * failure is thrown only if no epoch could be changed. A step waits long for at most one table in use, and for the
+     * <p>If an expiry partition cannot be changed now, because its table is in use or the disk is full, the next one is tried. The
+     * failure is thrown only if no expiry partition could be changed. A step waits long for at most one table in use, and for the
      * same one again only after a step that could do nothing.
      */
     boolean step(Instant now) {
-        epochs.openAhead(now);
+        expiryPartitions.openAhead(now);
         SqlFailure first = null;
         boolean hasWaited = false;
-        for (ExpiryPartitions.Epoch due : epochs.due(now)) {
+        for (ExpiryPartitions.ExpiryPartition due : expiryPartitions.due(now)) {
             boolean isPatient = !hasWaited && !inVain.contains(due.number());
             try {
                 if (database.inTransaction(connection -> work(connection, due, now, isPatient))) {
@@ -108,21 +108,21 @@ final class PartitionSweeper {
     }
 
     /**
-     * Deletes or moves one batch of this epoch. Returns false if another process does this or has done it, or a row is
+     * Deletes or moves one batch of this expiry partition. Returns false if another process does this or has done it, or a row is
      * locked.
      */
-    private boolean work(Connection connection, ExpiryPartitions.Epoch due, Instant now, boolean isPatient) throws SQLException {
+    private boolean work(Connection connection, ExpiryPartitions.ExpiryPartition due, Instant now, boolean isPatient) throws SQLException {
         if (!is(connection, TAKE_TURN, LOCK) || !is(connection, IS_THERE, due.number())) {
             return false;
         }
         long deleted = deleteExpired(connection, due, now);
         if (deleted > 0) {
-            LOG.debug("chunks expired epoch={} count={}", due.number(), deleted);
+            LOG.debug("chunks expired expiry_partition={} count={}", due.number(), deleted);
             return true;
         }
         int carried = carry(connection, due, now);
         if (carried > 0) {
-            LOG.debug("chunks carried epoch={} count={}", due.number(), carried);
+            LOG.debug("chunks carried expiry_partition={} count={}", due.number(), carried);
             return true;
         }
         return drop(connection, due, isPatient);
@@ -133,7 +133,7 @@ final class PartitionSweeper {
     }
 
     /** Deletes expired chunks and frees their slots; returns how many. */
-    private static long deleteExpired(Connection connection, ExpiryPartitions.Epoch due, Instant now) throws SQLException {
+    private static long deleteExpired(Connection connection, ExpiryPartitions.ExpiryPartition due, Instant now) throws SQLException {
         Count gone = Sql.first(connection, DELETE_EXPIRED, row -> new Count(row.getLong(1), row.getLong(2)),
                 due.number(), now, DELETED).orElseThrow();
         SlotCounter.free(connection, gone.chunks(), gone.bytes());
@@ -149,12 +149,12 @@ final class PartitionSweeper {
         return !expired.isEmpty() && !PostgresInventory.delete(connection, expired).isEmpty();
     }
 
-    private int carry(Connection connection, ExpiryPartitions.Epoch due, Instant now) throws SQLException {
-        Optional<ExpiryPartitions.Epoch> target = target(connection, due, now);
+    private int carry(Connection connection, ExpiryPartitions.ExpiryPartition due, Instant now) throws SQLException {
+        Optional<ExpiryPartitions.ExpiryPartition> target = target(connection, due, now);
         if (target.isEmpty()) {
             return 0;
         }
-        ExpiryPartitions.Epoch to = target.get();
+        ExpiryPartitions.ExpiryPartition to = target.get();
         boolean isPinned = to.number() == ExpiryPartitions.PINNED;
         Instant from = to.starts().isAfter(now) ? to.starts() : now;
         String sql = CARRY.formatted(ExpiryPartitions.table(to.number()), ExpiryPartitions.table(due.number()));
@@ -162,22 +162,22 @@ final class PartitionSweeper {
     }
 
     /**
-     * Returns the partition for one of the chunks that are still kept; empty if there is none, or if its epoch does not
+     * Returns the partition for one of the chunks that are still kept; empty if there is none, or if its expiry partition does not
      * exist yet.
      */
-    private Optional<ExpiryPartitions.Epoch> target(Connection connection, ExpiryPartitions.Epoch due, Instant now) throws SQLException {
+    private Optional<ExpiryPartitions.ExpiryPartition> target(Connection connection, ExpiryPartitions.ExpiryPartition due, Instant now) throws SQLException {
         return Sql.first(connection, ANY_KEPT, row -> row.getBoolean(1)
-                ? Optional.of(new ExpiryPartitions.Epoch(ExpiryPartitions.PINNED, now, now)) : epochs.find(Instants.instant(row, 2)),
+                ? Optional.of(new ExpiryPartitions.ExpiryPartition(ExpiryPartitions.PINNED, now, now)) : expiryPartitions.find(Instants.instant(row, 2)),
                 due.number(), now).orElse(Optional.empty());
     }
 
-    private static boolean drop(Connection connection, ExpiryPartitions.Epoch due, boolean isPatient) throws SQLException {
+    private static boolean drop(Connection connection, ExpiryPartitions.ExpiryPartition due, boolean isPatient) throws SQLException {
         Sql.run(connection, isPatient ? PATIENT_LOCKS : SHORT_LOCKS);
         Sql.run(connection, LOCK_PARTITION.formatted(ExpiryPartitions.table(due.number())));
         Sql.run(connection, SHORT_LOCKS);
         boolean isDropped = is(connection, DROP, due.number());
         if (isDropped) {
-            LOG.info("epoch dropped epoch={} ended_at={}", due.number(), due.ends());
+            LOG.info("expiry_partition dropped expiry_partition={} ended_at={}", due.number(), due.ends());
         }
         return isDropped;
     }

@@ -107,7 +107,7 @@ public final class PostgresBlockList implements BlockList, Job {
     }
 
     @Override
-    public String duty() {
+    public String description() {
         return "Deletes the bytes of chunks that were blocked a day ago";
     }
 

@@ -40,19 +40,19 @@ public final class PostgresChunkStore implements ChunkStore {
             SELECT id, leased_until FROM apidrive.chunk WHERE id = ANY (?) AND leased_until > ? AND damaged_at IS NULL""";
     private static final String COUNT_DUE = """
             SELECT count(*) FROM apidrive.chunk
-             WHERE epoch IN (SELECT epoch FROM apidrive.chunk_epoch WHERE ends_at <= ?)""";
+             WHERE expiry_partition IN (SELECT expiry_partition FROM apidrive.expiry_partition WHERE ends_at <= ?)""";
 
     private final Database database;
     private final SlotCounter ledger;
-    private final ExpiryPartitions epochs;
+    private final ExpiryPartitions expiryPartitions;
     private final PartitionSweeper sweep;
 
     /** Creates a store with {@code slots} slots. The length of its partitions depends on {@code lease}. */
     public PostgresChunkStore(Database database, long slots, Lease lease) {
         this.database = database;
         this.ledger = new SlotCounter(slots);
-        this.epochs = new ExpiryPartitions(database, lease);
-        this.sweep = new PartitionSweeper(database, epochs);
+        this.expiryPartitions = new ExpiryPartitions(database, lease);
+        this.sweep = new PartitionSweeper(database, expiryPartitions);
     }
 
     @Override
@@ -109,12 +109,12 @@ public final class PostgresChunkStore implements ChunkStore {
 
     /** Creates the partitions that stores need. A node calls this before it serves requests. */
     public void openAhead(Instant now) {
-        epochs.openAhead(now);
+        expiryPartitions.openAhead(now);
     }
 
     /** Whether there is a partition for chunks that are stored at {@code term}. */
     public boolean isReady(Lease.Term term) {
-        return epochs.at(term.until()).isPresent();
+        return expiryPartitions.at(term.until()).isPresent();
     }
 
     private Function<Put, PutResult> store(Map<ChunkId, PreparedPut> arrivals, Lease.Term term) {
@@ -133,7 +133,7 @@ public final class PostgresChunkStore implements ChunkStore {
     }
 
     private PreparedPut arrival(Put put) {
-        return new PreparedPut(put, !put.pins().isEmpty() ? ExpiryPartitions.PINNED : epochs.at(put.leasedUntil()).orElseThrow(() ->
+        return new PreparedPut(put, !put.pins().isEmpty() ? ExpiryPartitions.PINNED : expiryPartitions.at(put.leasedUntil()).orElseThrow(() ->
                 NOT_READY.because("no partition was made yet for leases that end " + put.leasedUntil(), OUTAGE_RETRY)).number());
     }
 }

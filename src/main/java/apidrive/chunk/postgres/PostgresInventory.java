@@ -58,7 +58,7 @@ public final class PostgresInventory implements Inventory {
     private static final String DELETE = """
             WITH gone AS (SELECT id FROM apidrive.chunk WHERE id = ANY (?) ORDER BY id FOR UPDATE)
             DELETE FROM apidrive.chunk USING gone WHERE chunk.id = gone.id
-            RETURNING chunk.id, chunk.epoch, chunk.size""";
+            RETURNING chunk.id, chunk.expiry_partition, chunk.size""";
 
     private final Database database;
     private final ObjectTable objects;
@@ -177,16 +177,16 @@ public final class PostgresInventory implements Inventory {
 
     /** Deletes the rows and frees their slots; the bytes follow later. */
     private static Set<ChunkId> deleteRows(Connection connection, Collection<ChunkId> ids) throws SQLException {
-        List<DeferredDeletes.Leftover> gone = new ArrayList<>();
+        List<DeferredDeletes.DeferredDelete> gone = new ArrayList<>();
         AtomicLong size = new AtomicLong();
         Sql.each(connection, DELETE, row -> {
-            gone.add(new DeferredDeletes.Leftover(Columns.id(row, 1), row.getInt(2)));
+            gone.add(new DeferredDeletes.DeferredDelete(Columns.id(row, 1), row.getInt(2)));
             size.addAndGet(row.getInt(3));
         }, Columns.uuids(connection, ids));
         if (!gone.isEmpty()) {
             DeferredDeletes.leave(connection, gone);
             SlotCounter.free(connection, gone.size(), size.get());
         }
-        return gone.stream().map(DeferredDeletes.Leftover::id).collect(Collectors.toSet());
+        return gone.stream().map(DeferredDeletes.DeferredDelete::id).collect(Collectors.toSet());
     }
 }

@@ -5,7 +5,7 @@ import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 
 /** A put, and the number of the partition that its bytes go to if they are new. */
-record PreparedPut(Put put, int epoch) {
+record PreparedPut(Put put, int expiryPartition) {
     Chunk chunk() {
         return put.chunk();
     }

@@ -39,7 +39,7 @@ final class PutTransaction {
     private static final String SELECT_ALL = """
             SELECT id, digest, copies, leased_until, damaged_at IS NOT NULL, size FROM apidrive.chunk WHERE id = ANY (?)""";
     private static final String REPAIR = """
-            UPDATE apidrive.chunk SET epoch = ?, damaged_at = NULL, digest = ?, size = ? WHERE id = ?""";
+            UPDATE apidrive.chunk SET expiry_partition = ?, damaged_at = NULL, digest = ?, size = ? WHERE id = ?""";
     /** In all partitions: the row of a damaged chunk may name a wrong one, or one that was dropped. */
     private static final String DELETE_BYTES = "DELETE FROM apidrive.chunk_data WHERE id = ?";
 
@@ -125,7 +125,7 @@ final class PutTransaction {
         }
         Map<ChunkId, PreparedPut> left = new TreeMap<>();
         brought.forEach((id, arrival) -> arrival.put().without(released, term.now())
-                .ifPresent(put -> left.put(id, new PreparedPut(put, arrival.epoch()))));
+                .ifPresent(put -> left.put(id, new PreparedPut(put, arrival.expiryPartition()))));
         return left;
     }
 
@@ -200,7 +200,7 @@ final class PutTransaction {
     }
 
     private void repair(PreparedPut arrival, Known row) throws SQLException {
-        Sql.run(connection, REPAIR, arrival.epoch(), arrival.chunk().digest().bytes(), arrival.chunk().size(),
+        Sql.run(connection, REPAIR, arrival.expiryPartition(), arrival.chunk().digest().bytes(), arrival.chunk().size(),
                 arrival.id().uuid());
         Sql.run(connection, DELETE_BYTES, arrival.id().uuid());
         rows.insertBytes(List.of(arrival));

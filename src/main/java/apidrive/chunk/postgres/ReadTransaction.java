@@ -23,14 +23,14 @@ import apidrive.wire.Digest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads chunks on one connection, with one statement for the rows and one for the bytes of each epoch. */
+/** Reads chunks on one connection, with one statement for the rows and one for the bytes of each expiry partition. */
 final class ReadTransaction {
     private static final Logger LOG = LoggerFactory.getLogger(ReadTransaction.class);
-    /** Between the two statements of a read its bytes may move to another epoch, or be repaired. */
+    /** Between the two statements of a read its bytes may move to another expiry partition, or be repaired. */
     private static final int ATTEMPTS = 3;
 
     private static final String SELECT_LIVE = """
-            SELECT id, digest, size, epoch, leased_until, damaged_at IS NOT NULL, copies, is_pinned
+            SELECT id, digest, size, expiry_partition, leased_until, damaged_at IS NOT NULL, copies, is_pinned
               FROM apidrive.chunk WHERE id %s AND (is_pinned OR leased_until > ?)""".formatted(Columns.AMONG);
     private static final String SELECT_BYTES = "SELECT id, data FROM %s WHERE id " + Columns.AMONG;
     private static final String MARK_DAMAGED = """
@@ -63,21 +63,21 @@ final class ReadTransaction {
 
     /** Returns those whose bytes did not match their row. */
     private List<ChunkId> attempt(Collection<ChunkId> ids) throws SQLException {
-        Map<Integer, Map<ChunkId, Row>> byEpoch = new TreeMap<>();
+        Map<Integer, Map<ChunkId, Row>> byExpiryPartition = new TreeMap<>();
         Sql.each(connection, SELECT_LIVE, row -> {
             ChunkId id = Columns.id(row, 1);
             if (row.getBoolean(6)) {
                 results.put(id, GetResult.refused(CHUNK_DAMAGED));
             } else {
-                byEpoch.computeIfAbsent(row.getInt(4), epoch -> new HashMap<>()).put(id, new Row(
+                byExpiryPartition.computeIfAbsent(row.getInt(4), expiryPartition -> new HashMap<>()).put(id, new Row(
                         Digest.ofBytes(row.getBytes(2)), row.getInt(3), row.getInt(7), Instants.instant(row, 5),
                         row.getBoolean(8)));
             }
         }, Columns.uuids(connection, ids), now);
         List<ChunkId> unmatched = new ArrayList<>();
-        for (Map.Entry<Integer, Map<ChunkId, Row>> epoch : byEpoch.entrySet()) {
-            Map<ChunkId, byte[]> bytes = bytes(epoch.getKey(), epoch.getValue().keySet());
-            epoch.getValue().forEach((id, row) -> {
+        for (Map.Entry<Integer, Map<ChunkId, Row>> expiryPartition : byExpiryPartition.entrySet()) {
+            Map<ChunkId, byte[]> bytes = bytes(expiryPartition.getKey(), expiryPartition.getValue().keySet());
+            expiryPartition.getValue().forEach((id, row) -> {
                 if (!matches(id, row, bytes.get(id))) {
                     unmatched.add(id);
                 }
@@ -102,16 +102,16 @@ final class ReadTransaction {
      * Returns bytes by id. Leaves out missing bytes, also if the whole partition is missing, and those that PostgreSQL
      * reports as corrupt.
      */
-    private Map<ChunkId, byte[]> bytes(int epoch, Collection<ChunkId> ids) throws SQLException {
+    private Map<ChunkId, byte[]> bytes(int expiryPartition, Collection<ChunkId> ids) throws SQLException {
         Map<ChunkId, byte[]> bytes = new HashMap<>();
         try {
-            Sql.each(connection, SELECT_BYTES.formatted(ExpiryPartitions.table(epoch)),
+            Sql.each(connection, SELECT_BYTES.formatted(ExpiryPartitions.table(expiryPartition)),
                     row -> bytes.put(Columns.id(row, 1), row.getBytes(2)), Columns.uuids(connection, ids));
         } catch (SQLException e) {
             SqlFailure failure = new SqlFailure(e);
             if (failure.isCorruption() && ids.size() > 1) {  // only some are corrupt
                 for (ChunkId id : ids) {
-                    bytes.putAll(bytes(epoch, List.of(id)));
+                    bytes.putAll(bytes(expiryPartition, List.of(id)));
                 }
             } else if (!failure.isCorruption() && !failure.is(SqlFailure.UNDEFINED_TABLE)) {
                 throw e;

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * The BSON of a store contract, laid out so that a file's bytes are read straight into it: what
- * {@code Format.BSON.write(new Document().with("Data", bytes))} makes, and wishes after it, without copying 64 KiB three times.
+ * {@code Format.BSON.write(new Document().with("Data", bytes))} makes, and write concerns after it, without copying 64 KiB three times.
  */
 public final class StoreRequestBody {
     /** Where the data begins. */
@@ -25,10 +25,10 @@ public final class StoreRequestBody {
      * @param ack    how many of them it is to make before it answers; null likewise
      */
     public static byte[] of(int size, Integer copies, Integer ack) {
-        byte[] wishes = concatenated(member("Copies", copies), member("Ack", ack));
-        ByteBuffer contract = ByteBuffer.allocate(OFFSET + size + wishes.length + 1).order(ByteOrder.LITTLE_ENDIAN);
+        byte[] writeConcerns = concatenated(member("Copies", copies), member("Ack", ack));
+        ByteBuffer contract = ByteBuffer.allocate(OFFSET + size + writeConcerns.length + 1).order(ByteOrder.LITTLE_ENDIAN);
         contract.putInt(contract.capacity()).put(BINARY).put("Data\0".getBytes(StandardCharsets.US_ASCII)).putInt(size)
-                .put(GENERIC).position(OFFSET + size).put(wishes);
+                .put(GENERIC).position(OFFSET + size).put(writeConcerns);
         return contract.array();
     }
 

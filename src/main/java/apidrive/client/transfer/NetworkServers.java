@@ -28,7 +28,7 @@ public final class NetworkServers implements Destination {
     private final Map<ServerUrl, Integer> numbers = new HashMap<>();
     private final int listed;
 
-    /** What a store wishes for is null where the network's own rule is to hold. */
+    /** What a store write concerns for is null where the network's own rule is to hold. */
     public NetworkServers(NetworkView network, List<ServerUrl> named, Integer copies, Integer ack) {
         this.network = network;
         this.copies = copies;

@@ -25,7 +25,7 @@ public final class SessionExpiry implements Job {
     }
 
     @Override
-    public String duty() {
+    public String description() {
         return "Deletes tokens, sessions and lock-outs that have ended";
     }
 

@@ -42,20 +42,20 @@ public final class DumpJob implements Job {
     private final Listing listing;
     private final ObjectWriter writer;
     private final ObjectPins pins;
-    private final WriteConcern wish;
+    private final WriteConcern writeConcern;
     private final byte[] networkKey;
     private final DumpList list;
     private final URI url;
     private final Deque<UUID> stored = new ArrayDeque<>();
 
     /** {@code url} is that of this node. */
-    public DumpJob(Database database, ObjectWriter writer, ObjectPins pins, WriteConcern wish, byte[] networkKey, DumpList list,
+    public DumpJob(Database database, ObjectWriter writer, ObjectPins pins, WriteConcern writeConcern, byte[] networkKey, DumpList list,
             URI url) {
         this.database = database;
         this.listing = new Listing(database);
         this.writer = writer;
         this.pins = pins;
-        this.wish = wish;
+        this.writeConcern = writeConcern;
         this.networkKey = networkKey;
         this.list = list;
         this.url = url;
@@ -67,7 +67,7 @@ public final class DumpJob implements Job {
     }
 
     @Override
-    public String duty() {
+    public String description() {
         return "Stores a dump of all folders and files in the network, from which another server can continue";
     }
 
@@ -86,7 +86,7 @@ public final class DumpJob implements Job {
                 database.inTransaction(connection -> write(connection, file));
                 Label label = new Label("application/octet-stream", Optional.empty());
                 try (InputStream in = Files.newInputStream(file)) {
-                    ObjectPins.Stored dump = writer.write(in, StorePreconditions.NONE, label, wish, () -> { },
+                    ObjectPins.Stored dump = writer.write(in, StorePreconditions.NONE, label, writeConcern, () -> { },
                             pins.keeper(Optional.of(LONGEST), Uploader.unknown()));
                     list.add(dump.object().id(), url, now);
                     stored.add(dump.pin());

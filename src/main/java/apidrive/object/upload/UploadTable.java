@@ -68,7 +68,7 @@ final class UploadTable {
      *
      * @param pin pin of the chunks; empty once the upload is complete
      */
-    record Row(Upload upload, Label label, WriteConcern wish, ObjectChunker.State state, Instant createdAt, Optional<UUID> pin,
+    record Row(Upload upload, Label label, WriteConcern writeConcern, ObjectChunker.State state, Instant createdAt, Optional<UUID> pin,
             Uploader uploader) {
     }
 
@@ -86,8 +86,8 @@ final class UploadTable {
     void create(Digest id, Row row) {
         Upload upload = row.upload();
         database.autocommit(connection -> Sql.run(connection, CREATE, id.bytes(), nullable(upload.length()),
-                upload.metadata(), row.label().mediaType(), row.label().fileName().orElse(null), row.wish().copies(),
-                row.wish().ack(), row.state().tree(), row.state().tail(), row.createdAt(), upload.expiresAt(),
+                upload.metadata(), row.label().mediaType(), row.label().fileName().orElse(null), row.writeConcern().copies(),
+                row.writeConcern().ack(), row.state().tree(), row.state().tail(), row.createdAt(), upload.expiresAt(),
                 row.pin().orElse(null),
                 row.uploader().subject()));
     }

@@ -83,7 +83,7 @@ public final class Uploads {
      *
      * @param length size of the object in bytes; empty if the client sends it later
      */
-    public String create(OptionalLong length, Label label, String metadata, WriteConcern wish, Uploader uploader) {
+    public String create(OptionalLong length, Label label, String metadata, WriteConcern writeConcern, Uploader uploader) {
         requireSize(length.orElse(0));
         if (metadata.length() > MOST_METADATA) {
             throw MALFORMED.because("the metadata has more than " + MOST_METADATA + " characters");
@@ -96,7 +96,7 @@ public final class Uploads {
         Upload upload = new Upload(0, length, metadata, expiry(now), Optional.empty());
         Label stored = contentKey(secret, upload).map(ContentKey::label).orElse(label);
         table.create(key(secret), new UploadTable.Row(upload, stored,
-                wish, ObjectChunker.State.EMPTY, now, Optional.of(PinId.create(self)), uploader));
+                writeConcern, ObjectChunker.State.EMPTY, now, Optional.of(PinId.create(self)), uploader));
         return secret;
     }
 
@@ -135,7 +135,7 @@ public final class Uploads {
                 if (before.root().isPresent()) {
                     return before;
                 }
-                ChunkUploader pipe = new ChunkUploader(chunks, claim.row().wish(), admission, claim.row().pin().orElseThrow());
+                ChunkUploader pipe = new ChunkUploader(chunks, claim.row().writeConcern(), admission, claim.row().pin().orElseThrow());
                 return new UploadAppend(table, claim, whole, most, pipe, hashes, reading, clock, this::expiry)
                         .run(in, checksum, contentKey(secret, before));
             } catch (ProblemException failure) {

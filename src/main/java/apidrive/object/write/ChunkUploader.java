@@ -37,7 +37,7 @@ public final class ChunkUploader {
     }
 
     private final ReplicatedChunks chunks;
-    private final WriteConcern wish;
+    private final WriteConcern writeConcern;
     private final Runnable admission;
     private final UUID pin;
     private final Deque<Errand> underWay = new ArrayDeque<>();
@@ -47,9 +47,9 @@ public final class ChunkUploader {
      * {@code admission} runs before each chunk, and throws if the client exceeds its limits; all chunks get {@code
      * pin}.
      */
-    public ChunkUploader(ReplicatedChunks chunks, WriteConcern wish, Runnable admission, UUID pin) {
+    public ChunkUploader(ReplicatedChunks chunks, WriteConcern writeConcern, Runnable admission, UUID pin) {
         this.chunks = chunks;
-        this.wish = wish;
+        this.writeConcern = writeConcern;
         this.admission = admission;
         this.pin = pin;
     }
@@ -93,7 +93,7 @@ public final class ChunkUploader {
         long begun = System.nanoTime();
         while (true) {
             try {
-                return new Errand(chunk, object, chunks.submit(chunk, wish, Optional.of(pin), object));
+                return new Errand(chunk, object, chunks.submit(chunk, writeConcern, Optional.of(pin), object));
             } catch (ProblemException refused) {
                 requirePatience(refused, begun);
                 if (underWay.isEmpty()) {

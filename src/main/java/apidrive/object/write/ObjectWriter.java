@@ -58,10 +58,10 @@ public final class ObjectWriter {
      *
      * @param admission runs before each chunk
      */
-    public <T> T write(InputStream in, StorePreconditions condition, Label label, WriteConcern wish, Runnable admission,
+    public <T> T write(InputStream in, StorePreconditions condition, Label label, WriteConcern writeConcern, Runnable admission,
             ObjectCommitter<T> keeper)
             throws IOException {
-        return write(in, wish, admission, keeper,
+        return write(in, writeConcern, admission, keeper,
                 intake -> intake.finish(label, digests -> require(digests, condition)));
     }
 
@@ -69,7 +69,7 @@ public final class ObjectWriter {
      * Encrypts all bytes of {@code in}, and stores them like {@link #write}. Only {@code keeper} gets the label and the
      * hashes of the plain bytes.
      */
-    public <T> T writeEncrypted(InputStream in, ContentEncoding encoding, StorePreconditions condition, Label label, WriteConcern wish,
+    public <T> T writeEncrypted(InputStream in, ContentEncoding encoding, StorePreconditions condition, Label label, WriteConcern writeConcern,
             Runnable admission, ObjectCommitter<T> keeper) throws IOException {
         ObjectHasher plain = new ObjectHasher();
         InputStream hashed = BlockStream.map(in, data -> {
@@ -78,7 +78,7 @@ public final class ObjectWriter {
             return data;
         });
         InputStream bytes = encoding.isCompressed() ? BlockCompression.compress(hashed) : hashed;
-        return write(encoding.key().encrypt(bytes, 0), wish, admission, keeper, intake -> {
+        return write(encoding.key().encrypt(bytes, 0), writeConcern, admission, keeper, intake -> {
             ObjectDigests digests = plain.digests();
             StoredObject stored = intake.finish(Label.NONE, encrypted -> require(digests, condition));
             return new StoredObject(stored.root(), plain.bytes(), digests, label);
@@ -104,12 +104,12 @@ public final class ObjectWriter {
         }
     }
 
-    private <T> T write(InputStream in, WriteConcern wish, Runnable admission, ObjectCommitter<T> keeper,
+    private <T> T write(InputStream in, WriteConcern writeConcern, Runnable admission, ObjectCommitter<T> keeper,
             Function<ObjectChunker, StoredObject> finish) throws IOException {
         TransferLimit.Place place = places.take();
         try (place) {
             UUID pin = keeper.newPin();
-            return write(in, new ChunkUploader(chunks, wish, admission, pin), pin, keeper, finish);
+            return write(in, new ChunkUploader(chunks, writeConcern, admission, pin), pin, keeper, finish);
         }
     }
 

@@ -106,7 +106,7 @@ public final class HedgedReader {
     }
 
     private CompletableFuture<Map<ChunkId, Replica>> ask(NodeId node, List<ChunkId> ids, boolean forUser) {
-        return CompletableFuture.supplyAsync(() -> peers.shelf(node).ask(ids, forUser), executor).thenCompose(Function.identity());
+        return CompletableFuture.supplyAsync(() -> peers.replicaStore(node).ask(ids, forUser), executor).thenCompose(Function.identity());
     }
 
     /** Returns the nodes to ask, those first that should have the chunk. */

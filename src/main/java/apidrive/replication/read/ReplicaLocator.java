@@ -41,7 +41,7 @@ public final class ReplicaLocator {
     private final ReplicaStore own;
     private final Executor executor;
 
-    /** {@code own} is the shelf of this node; {@code executor} runs calls to the others. */
+    /** {@code own} is the replica store of this node; {@code executor} runs calls to the others. */
     public ReplicaLocator(ClusterView network, ReplicaStores peers, ReplicaStore own, Executor executor) {
         this.network = network;
         this.peers = peers;
@@ -64,7 +64,7 @@ public final class ReplicaLocator {
         Map<NodeId, CompletableFuture<List<LeaseInfo>>> calls = new HashMap<>();
         questions.forEach((node, asked) -> {
             if (node.equals(network.self()) || network.isReachable(node)) {
-                calls.put(node, CompletableFuture.supplyAsync(() -> shelf(node).held(asked), executor));
+                calls.put(node, CompletableFuture.supplyAsync(() -> replicaStore(node).held(asked), executor));
             } else {
                 silent.add(node);
             }
@@ -89,7 +89,7 @@ public final class ReplicaLocator {
         return new Answer(keepers, lacking, silent);
     }
 
-    private ReplicaStore shelf(NodeId node) {
-        return node.equals(network.self()) ? own : peers.shelf(node);
+    private ReplicaStore replicaStore(NodeId node) {
+        return node.equals(network.self()) ? own : peers.replicaStore(node);
     }
 }

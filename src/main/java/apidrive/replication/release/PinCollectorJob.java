@@ -63,7 +63,7 @@ public final class PinCollectorJob implements Job {
     }
 
     @Override
-    public String duty() {
+    public String description() {
         return "Asks other servers whether chunks here are still needed for their files and objects";
     }
 
@@ -119,7 +119,7 @@ public final class PinCollectorJob implements Job {
 
     private Collection<UUID> released(NodeId owner, List<UUID> some) {
         return owner.equals(network.self()) ? releasing.released(some)
-                : peers.shelf(owner).released(some).stream().filter(Set.copyOf(some)::contains).toList();
+                : peers.replicaStore(owner).released(some).stream().filter(Set.copyOf(some)::contains).toList();
     }
 
     private boolean isDue(long owner, Instant now) {

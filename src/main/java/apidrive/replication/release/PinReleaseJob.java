@@ -94,7 +94,7 @@ public final class PinReleaseJob implements Job {
     }
 
     @Override
-    public String duty() {
+    public String description() {
         return "Deletes the chunks of deleted files and objects that nothing else needs, and tells the other servers";
     }
 
@@ -150,7 +150,7 @@ public final class PinReleaseJob implements Job {
 
     private boolean isSentToAll(List<UUID> pins) {
         CompletableFuture<?>[] calls = network.reachable().stream().filter(node -> !node.equals(network.self()))
-                .map(node -> CompletableFuture.runAsync(() -> peers.shelf(node).release(pins), executor))
+                .map(node -> CompletableFuture.runAsync(() -> peers.replicaStore(node).release(pins), executor))
                 .toArray(CompletableFuture[]::new);
         try {
             CompletableFuture.allOf(calls).get(SENDING.toMillis(), TimeUnit.MILLISECONDS);

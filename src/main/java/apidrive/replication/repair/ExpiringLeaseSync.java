@@ -53,7 +53,7 @@ final class ExpiringLeaseSync {
         }
         byHolder.forEach((holder, leases) -> {
             try {
-                peers.shelf(holder).renew(leases);
+                peers.replicaStore(holder).renew(leases);
             } catch (ProblemException e) {
                 LOG.debug("late leases not sent yet server={} cause={}", holder, e.detail());
                 own.renewedLate(leases.stream().map(LeaseInfo::id).toList());

@@ -78,11 +78,11 @@ public final class HandoffJob implements Job {
 
     @Override
     public String name() {
-        return "handover";
+        return "handoff";
     }
 
     @Override
-    public String duty() {
+    public String description() {
         return "Sends chunks to the servers that should have them, and deletes them here once all have a copy";
     }
 
@@ -154,7 +154,7 @@ public final class HandoffJob implements Job {
                     } else {
                         needs.add(new HealQueue.Need(held.id(), holder, Set.of(network.self())));
                     }
-                }), () -> LOG.debug("handover waits for server {}", holder)));
+                }), () -> LOG.debug("handoff waits for server {}", holder)));
         if (!needs.isEmpty()) {
             queue.add(needs, now);
         }
@@ -182,11 +182,11 @@ public final class HandoffJob implements Job {
             return Optional.empty();
         }
         try {
-            ReplicaStore shelf = peers.shelf(holder);
+            ReplicaStore replicaStore = peers.replicaStore(holder);
             Map<ChunkId, LeaseInfo> there = new HashMap<>();
-            shelf.held(chunks.stream().map(InventoryEntry::id).toList()).forEach(leased -> there.put(leased.id(), leased));
+            replicaStore.held(chunks.stream().map(InventoryEntry::id).toList()).forEach(leased -> there.put(leased.id(), leased));
             Set<ChunkId> complete = new HashSet<>(there.keySet());
-            complete.removeAll(pins.update(shelf, chunks, there, Duration.ZERO, now));
+            complete.removeAll(pins.update(replicaStore, chunks, there, Duration.ZERO, now));
             return Optional.of(complete);
         } catch (ProblemException e) {
             return Optional.empty();

@@ -102,7 +102,7 @@ public final class HealJob implements Job {
     }
 
     @Override
-    public String duty() {
+    public String description() {
         return "Makes missing copies, here and on other servers";
     }
 
@@ -183,8 +183,8 @@ public final class HealJob implements Job {
 
     /** Fetches chunks from a node, and begins to store them; returns those that it got. */
     private Map<HealQueue.Task, Keeping> pull(NodeId source, List<HealQueue.Task> tasks, Instant now) {
-        ReplicaStore shelf = peers.shelf(source);
-        Map<ChunkId, Replica> got = shelf.fetch(chunks(tasks), false);
+        ReplicaStore replicaStore = peers.replicaStore(source);
+        Map<ChunkId, Replica> got = replicaStore.fetch(chunks(tasks), false);
         List<HealQueue.Task> found = tasks.stream().filter(task -> got.containsKey(task.need().chunk())).toList();
         tasks.stream().filter(task -> !got.containsKey(task.need().chunk())).forEach(task -> giveUpOrAskAnother(task, source, now));
         List<Put> puts = found.stream().map(task -> got.get(task.need().chunk()).put(lease, now)).toList();
@@ -195,7 +195,7 @@ public final class HealJob implements Job {
             CompletableFuture<PutResult> result = kept.next();
             if (replica.pins().size() == Replica.MOST_PINS) {
                 Futures.join(result);
-                pullPins(shelf, replica.chunk().id());
+                pullPins(replicaStore, replica.chunk().id());
             }
             keeping.put(task, new Keeping(result, replica.chunk().size()));
         });
@@ -249,21 +249,21 @@ public final class HealJob implements Job {
     }
 
     private void send(NodeId node, List<HealQueue.Task> tasks, Instant now) {
-        ReplicaStore shelf = peers.shelf(node);
+        ReplicaStore replicaStore = peers.replicaStore(node);
         Map<ChunkId, LeaseInfo> there = new HashMap<>();
-        shelf.held(chunks(tasks)).forEach(held -> there.put(held.id(), held));
+        replicaStore.held(chunks(tasks)).forEach(held -> there.put(held.id(), held));
         Set<ChunkId> incomplete = there.isEmpty() ? Set.of()
-                : pins.update(shelf, own.inventory().held(there.keySet(), now), there, WORTH_TELLING, now);
+                : pins.update(replicaStore, own.inventory().held(there.keySet(), now), there, WORTH_TELLING, now);
         List<ChunkId> lacking = chunks(tasks).stream().filter(id -> !there.containsKey(id)).toList();
         Map<ChunkId, Replica> replicas = LocalReplicaStore.withPins(LocalReplicaStore.read(lacking, own, now), own);
         List<HealQueue.Task> sent = tasks.stream().filter(task -> replicas.containsKey(task.need().chunk())).toList();
         done(tasks.stream().filter(task -> !replicas.containsKey(task.need().chunk())  // there already, or gone here
                 && !incomplete.contains(task.need().chunk())).toList());
         if (!sent.isEmpty()) {
-            List<Optional<Problem>> answers = shelf.keep(sent.stream().map(task -> replicas.get(task.need().chunk())).toList());
+            List<Optional<Problem>> answers = replicaStore.keep(sent.stream().map(task -> replicas.get(task.need().chunk())).toList());
             List<HealQueue.Task> settled = IntStream.range(0, sent.size()).filter(i -> isSettled(sent.get(i), answers.get(i),
                     replicas.get(sent.get(i).need().chunk()).chunk().size(), now)).mapToObj(sent::get).toList();
-            pins.send(shelf, chunks(settled).stream().filter(id -> replicas.get(id).pins().size() == Replica.MOST_PINS).toList());
+            pins.send(replicaStore, chunks(settled).stream().filter(id -> replicas.get(id).pins().size() == Replica.MOST_PINS).toList());
             done(settled);
         }
     }

@@ -35,28 +35,28 @@ public final class PinSender {
      * chunks that still lack pins there. A lease that is longer by at most {@code little} is not sent. Throws
      * ProblemException.
      */
-    Set<ChunkId> update(ReplicaStore shelf, Collection<InventoryEntry> chunks, Map<ChunkId, LeaseInfo> there, Duration little,
+    Set<ChunkId> update(ReplicaStore replicaStore, Collection<InventoryEntry> chunks, Map<ChunkId, LeaseInfo> there, Duration little,
             Instant now) {
         List<LeaseInfo> both = chunks.stream().filter(held -> there.containsKey(held.id()))
                 .map(held -> LeaseInfo.of(held, now)).toList();
         List<LeaseInfo> more = both.stream().filter(mine -> mine.isMore(there.get(mine.id()), little)).toList();
         if (!more.isEmpty()) {
-            shelf.renew(more);
+            replicaStore.renew(more);
         }
         Set<ChunkId> incomplete = both.stream().filter(mine -> mine.hasOtherPins(there.get(mine.id()))).map(LeaseInfo::id)
                 .collect(Collectors.toSet());
-        incomplete.removeAll(send(shelf, incomplete));
+        incomplete.removeAll(send(replicaStore, incomplete));
         return incomplete;
     }
 
     /** Returns the chunks that the peer has with all pins that are not released. Throws ProblemException. */
-    Set<ChunkId> send(ReplicaStore shelf, Collection<ChunkId> ids) {
+    Set<ChunkId> send(ReplicaStore replicaStore, Collection<ChunkId> ids) {
         Set<ChunkId> complete = new HashSet<>(ids);
         for (List<ChunkId> some : LocalReplicaStore.parts(ids, CHUNKS)) {
             Map<ChunkId, Set<UUID>> first = own.inventory().pins(some, FIRST, PINS);
-            Set<ChunkId> there = shelf.pin(first);
+            Set<ChunkId> there = replicaStore.pin(first);
             first.forEach((id, pins) -> {
-                if (!there.contains(id) || pins.size() == PINS && !sendRest(shelf, id, pins)) {
+                if (!there.contains(id) || pins.size() == PINS && !sendRest(replicaStore, id, pins)) {
                     complete.remove(id);
                 }
             });
@@ -65,14 +65,14 @@ public final class PinSender {
     }
 
     /** Sends the pins of a chunk after these; returns whether the peer still has the chunk. */
-    private boolean sendRest(ReplicaStore shelf, ChunkId id, Set<UUID> sent) {
+    private boolean sendRest(ReplicaStore replicaStore, ChunkId id, Set<UUID> sent) {
         Set<UUID> page = sent;
         while (page.size() == PINS) {
             Map<ChunkId, Set<UUID>> next = own.inventory().pins(List.of(id), last(page), PINS);
             if (next.isEmpty()) {
                 return true;
             }
-            if (!shelf.pin(next).contains(id)) {
+            if (!replicaStore.pin(next).contains(id)) {
                 return false;
             }
             page = next.get(id);

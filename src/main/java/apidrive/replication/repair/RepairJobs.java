@@ -21,7 +21,7 @@ public final class RepairJobs {
     private final RepairThrottle budget;
     private final SyncJob sync;
     private final HealJob heal;
-    private final HandoffJob handover;
+    private final HandoffJob handoff;
     private final ScrubJob scrub;
     private HealQueue.Backlog backlog;
     private Instant counted;
@@ -36,13 +36,13 @@ public final class RepairJobs {
         this.budget = new RepairThrottle(bytesPerSecond, latencyMillis);
         this.sync = new SyncJob(network, peers, own, queue, lease, new Random());
         this.heal = new HealJob(network, peers, own, queue, lease, budget);
-        this.handover = new HandoffJob(network, peers, own, queue);
+        this.handoff = new HandoffJob(network, peers, own, queue);
         this.scrub = new ScrubJob(network, own, reader, queue, budget, bookmark);
     }
 
     /** Returns the jobs. */
     public List<Job> jobs() {
-        return List.of(sync, heal, handover, scrub);
+        return List.of(sync, heal, handoff, scrub);
     }
 
     /** Returns the size of the heal queue, which is a few seconds old because counting reads the whole queue. */
@@ -66,8 +66,8 @@ public final class RepairJobs {
         return heal;
     }
 
-    public HandoffJob handover() {
-        return handover;
+    public HandoffJob handoff() {
+        return handoff;
     }
 
     public ScrubJob scrub() {

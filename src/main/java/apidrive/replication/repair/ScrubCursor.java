@@ -8,11 +8,11 @@ import apidrive.sql.Instants;
 import apidrive.sql.Sql;
 import apidrive.wire.ChunkId;
 
-/** Saves the position of a scrub in {@code scrub_place}. */
+/** Saves the position of a scrub in {@code scrub_cursor}. */
 public final class ScrubCursor implements ScrubJob.Bookmark {
-    private static final String SELECT = "SELECT after, began FROM apidrive.scrub_place";
+    private static final String SELECT = "SELECT after, began FROM apidrive.scrub_cursor";
     private static final String UPSERT = """
-            INSERT INTO apidrive.scrub_place (after, began) VALUES (?, ?)
+            INSERT INTO apidrive.scrub_cursor (after, began) VALUES (?, ?)
                 ON CONFLICT (only_one) DO UPDATE SET after = excluded.after, began = excluded.began""";
 
     private final Database database;

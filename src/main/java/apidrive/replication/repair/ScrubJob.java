@@ -75,7 +75,7 @@ public final class ScrubJob implements Job {
     }
 
     @Override
-    public String duty() {
+    public String description() {
         return "Reads every chunk again and checks it against its digest";
     }
 

@@ -107,7 +107,7 @@ public final class SyncJob implements Job {
     }
 
     @Override
-    public String duty() {
+    public String description() {
         return "Compares this server's chunks with every other server's, and notes which are missing here";
     }
 
@@ -179,12 +179,12 @@ public final class SyncJob implements Job {
 
     /** Returns the parts in which this node or the peer lacks something. */
     private Set<IdPrefix> compare(NodeId peer, Instant now) {
-        ReplicaStore shelf = peers.shelf(peer);
+        ReplicaStore replicaStore = peers.replicaStore(peer);
         int bits = compared.bits();
         if (network.isClosed()) {
-            readBlocks(shelf);
+            readBlocks(replicaStore);
         }
-        List<Summary> there = shelf.summaries(List.of(IdPrefix.ALL), bits);
+        List<Summary> there = replicaStore.summaries(List.of(IdPrefix.ALL), bits);
         List<IdPrefix> different = difference(here, there, peer);
         Set<IdPrefix> filled = new HashSet<>();
         here.forEach(summary -> filled.add(summary.prefix()));
@@ -202,11 +202,11 @@ public final class SyncJob implements Job {
                 listed.add(prefix);
             }
         }
-        look(shelf, peer, listed, now);
+        look(replicaStore, peer, listed, now);
         for (List<IdPrefix> parts : LocalReplicaStore.parts(narrowed, PARTS_A_CALL)) {
             Instant settled = now.minus(LocalReplicaStore.SETTLING);
-            look(shelf, peer, difference(inventory.summaries(parts, bits + FINER_BITS, now, settled),
-                    shelf.summaries(parts, bits + FINER_BITS), peer), now);
+            look(replicaStore, peer, difference(inventory.summaries(parts, bits + FINER_BITS, now, settled),
+                    replicaStore.summaries(parts, bits + FINER_BITS), peer), now);
         }
         Set<IdPrefix> all = new HashSet<>(different);
         all.addAll(SummaryDiff.between(there, here, prefix -> rank(prefix, peer),
@@ -223,22 +223,22 @@ public final class SyncJob implements Job {
     }
 
     /** Compares ids and leases within these prefixes of one length, a page at a time. */
-    private void look(ReplicaStore shelf, NodeId peer, Collection<IdPrefix> within, Instant now) {
+    private void look(ReplicaStore replicaStore, NodeId peer, Collection<IdPrefix> within, Instant now) {
         if (within.isEmpty()) {
             return;
         }
         ChunkId after = ChunkId.LOWEST;
         List<LeaseInfo> page;
         do {
-            page = shelf.list(within, after);
+            page = replicaStore.list(within, after);
             if (!page.isEmpty()) {
                 after = page.get(page.size() - 1).id();
-                take(shelf, peer, page, own.now());
+                take(replicaStore, peer, page, own.now());
             }
         } while (page.size() == ReplicaStore.MAX_IDS);
     }
 
-    private void take(ReplicaStore shelf, NodeId peer, List<LeaseInfo> theirs, Instant now) {
+    private void take(ReplicaStore replicaStore, NodeId peer, List<LeaseInfo> theirs, Instant now) {
         Map<ChunkId, InventoryEntry> mine = new HashMap<>();
         inventory.held(theirs.stream().map(LeaseInfo::id).toList(), now).forEach(held -> mine.put(held.id(), held));
         List<HealQueue.Need> missing = new ArrayList<>();
@@ -258,7 +258,7 @@ public final class SyncJob implements Job {
         if (!later.isEmpty()) {
             own.merge(later);
         }
-        pins.send(shelf, pinned);
+        pins.send(replicaStore, pinned);
         if (!missing.isEmpty()) {
             queue.add(missing, now);
         }
@@ -269,11 +269,11 @@ public final class SyncJob implements Job {
     }
 
     /** Adds the peer's block list to this node's. */
-    private void readBlocks(ReplicaStore shelf) {
-        List<BlockList.Entry> page = shelf.blocks(ChunkId.LOWEST);
+    private void readBlocks(ReplicaStore replicaStore) {
+        List<BlockList.Entry> page = replicaStore.blocks(ChunkId.LOWEST);
         own.blocks().merge(page, own.now());
         while (page.size() == ReplicaStore.MAX_IDS) {
-            page = shelf.blocks(page.get(page.size() - 1).id());
+            page = replicaStore.blocks(page.get(page.size() - 1).id());
             own.blocks().merge(page, own.now());
         }
     }

@@ -30,7 +30,7 @@ import apidrive.wire.NodeId;
  */
 public final class PostgresHealQueue implements HealQueue {
     private static final String ADD = """
-            INSERT INTO apidrive.heal (chunk, node, sources, made_at, due_at)
+            INSERT INTO apidrive.heal (chunk, node, sources, created_at, due_at)
             SELECT chunk, node, sources::uuid[], ?, ? FROM unnest(?, ?, ?) AS need (chunk, node, sources)
                 ON CONFLICT (chunk, node) DO UPDATE
                SET sources = ARRAY(SELECT DISTINCT unnest(heal.sources || EXCLUDED.sources))
@@ -56,7 +56,7 @@ public final class PostgresHealQueue implements HealQueue {
     private static final String HASTEN = "UPDATE apidrive.heal SET due_at = ? WHERE due_at > ?";
     private static final String BACKLOG = """
             SELECT (SELECT count(*) FROM (SELECT DISTINCT chunk FROM apidrive.heal) AS chunks), count(*),
-                   count(last_error), min(made_at)
+                   count(last_error), min(created_at)
               FROM apidrive.heal""";
 
     /** A task, and the time since which it has been due. */

@@ -36,7 +36,7 @@ public record Replica(Chunk chunk, int copies, Duration left, boolean isFresh, C
 
     /** A chunk that a client stores now, with a lease or for an object. */
     public static Replica ofFresh(PendingWrite fresh, Duration left, Collection<NodeId> owed) {
-        return new Replica(fresh.chunk(), fresh.wish().copies(), left, true, owed,
+        return new Replica(fresh.chunk(), fresh.writeConcern().copies(), left, true, owed,
                 fresh.pin().map(Set::of).orElse(Set.of()), fresh.object());
     }
 

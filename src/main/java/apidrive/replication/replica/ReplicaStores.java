@@ -2,8 +2,8 @@ package apidrive.replication.replica;
 
 import apidrive.wire.NodeId;
 
-/** Returns the shelves of other nodes. */
+/** Returns the replica stores of other nodes. */
 public interface ReplicaStores {
-    /** Returns the shelf of a node. Only its methods show whether the node answers. */
-    ReplicaStore shelf(NodeId node);
+    /** Returns the replica store of a node. Only its methods show whether the node answers. */
+    ReplicaStore replicaStore(NodeId node);
 }

@@ -16,7 +16,7 @@ import apidrive.replication.replica.ReplicaStore;
 import apidrive.replication.replica.ReplicaStores;
 import apidrive.wire.NodeId;
 
-/** The shelves of other nodes, over HTTP. */
+/** The replica stores of other nodes, over HTTP. */
 public final class RemoteReplicaStores implements ReplicaStores {
     private static final Duration LIMIT = Duration.ofSeconds(30);  // enough for 4 MiB and a commit on a busy node
     private static final Duration SHORT_LIMIT = Duration.ofSeconds(10);
@@ -30,7 +30,7 @@ public final class RemoteReplicaStores implements ReplicaStores {
     }
 
     @Override
-    public ReplicaStore shelf(NodeId node) {
+    public ReplicaStore replicaStore(NodeId node) {
         return new RemoteReplicaStore(new Calls(node));
     }
 

@@ -29,16 +29,16 @@ import apidrive.wire.NodeId;
 public enum ReplicaRpc {
     KEEP(RemoteReplicaStore.mostBytes(ReplicaStore.MAX_CHUNKS), body -> {
         List<Replica> replicas = body.replicas(ReplicaStore.MAX_CHUNKS);
-        return shelf -> new ReplicaEncoder().answers(shelf.keep(replicas));
+        return replicaStore -> new ReplicaEncoder().answers(replicaStore.keep(replicas));
     }),
     FETCH(16 * 1024, body -> {
         boolean forUser = body.flag();
         List<ChunkId> ids = body.ids(ReplicaStore.MAX_CHUNKS);
-        return shelf -> new ReplicaEncoder().replicas(shelf.fetch(ids, forUser).values());
+        return replicaStore -> new ReplicaEncoder().replicas(replicaStore.fetch(ids, forUser).values());
     }),
     HELD(256 * 1024, body -> {
         List<ChunkId> ids = body.ids(ReplicaStore.MAX_IDS);
-        return shelf -> new ReplicaEncoder().leased(shelf.held(ids));
+        return replicaStore -> new ReplicaEncoder().leased(replicaStore.held(ids));
     }),
     SUMMARIES(4 * 1024 * 1024, body -> {
         List<IdPrefix> within = body.prefixes();
@@ -47,45 +47,45 @@ public enum ReplicaRpc {
                 || within.stream().anyMatch(prefix -> prefix.bits() > bits || bits - prefix.bits() > 20)) {
             throw MALFORMED.because("no parts of these parts have " + bits + " bits");
         }
-        return shelf -> new ReplicaEncoder().summaries(shelf.summaries(within, bits));
+        return replicaStore -> new ReplicaEncoder().summaries(replicaStore.summaries(within, bits));
     }),
     LIST(4 * 1024 * 1024, body -> {
         List<IdPrefix> within = body.prefixes();
         ChunkId after = only(body.ids(1));
-        return shelf -> new ReplicaEncoder().leased(shelf.list(within, after));
+        return replicaStore -> new ReplicaEncoder().leased(replicaStore.list(within, after));
     }),
     RENEW(256 * 1024, body -> {
         List<LeaseInfo> leases = body.leased(ReplicaStore.MAX_IDS);
-        return done(shelf -> shelf.renew(leases));
+        return done(replicaStore -> replicaStore.renew(leases));
     }),
     PIN(256 * 1024, body -> {
         Map<ChunkId, Set<UUID>> pins = body.pinned(ReplicaStore.MAX_IDS);
-        return shelf -> new ReplicaEncoder().ids(shelf.pin(pins));
+        return replicaStore -> new ReplicaEncoder().ids(replicaStore.pin(pins));
     }),
     PINS(256, body -> {
         ChunkId id = only(body.ids(1));
         UUID after = only(body.pins(1));
-        return shelf -> new ReplicaEncoder().pins(shelf.pins(id, after));
+        return replicaStore -> new ReplicaEncoder().pins(replicaStore.pins(id, after));
     }),
     BLOCK(256 * 1024, body -> {
         List<BlockList.Entry> entries = body.blocks(ReplicaStore.MAX_IDS);
-        return done(shelf -> shelf.block(entries));
+        return done(replicaStore -> replicaStore.block(entries));
     }),
     BLOCKS(256, body -> {
         ChunkId after = body.ids(1).stream().findFirst().orElse(ChunkId.LOWEST);
-        return shelf -> new ReplicaEncoder().blocks(shelf.blocks(after));
+        return replicaStore -> new ReplicaEncoder().blocks(replicaStore.blocks(after));
     }),
     RELEASE(256 * 1024, body -> {
         List<UUID> pins = body.pinsOfSender(ReplicaStore.MAX_IDS);
-        return done(shelf -> shelf.release(pins));
+        return done(replicaStore -> replicaStore.release(pins));
     }),
     RELEASED(256 * 1024, body -> {
         List<UUID> pins = body.pins(ReplicaStore.MAX_IDS);
-        return shelf -> new ReplicaEncoder().pins(shelf.released(pins));
+        return replicaStore -> new ReplicaEncoder().pins(replicaStore.released(pins));
     }),
     MADE(256 * 1024, body -> {
         List<HintAck> made = body.made(ReplicaStore.MAX_IDS);
-        return done(shelf -> shelf.made(made));
+        return done(replicaStore -> replicaStore.made(made));
     });
 
     private final int mostBytes;
@@ -101,22 +101,22 @@ public enum ReplicaRpc {
         return "/api/peer/" + name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the route by which peers call {@code shelf}. */
-    public PeerRoute to(ReplicaStore shelf) {
-        return new PeerRoute.Of(path(), mostBytes, true, (sender, body) -> answer(shelf, sender, body));
+    /** Returns the route by which peers call {@code replicaStore}. */
+    public PeerRoute to(ReplicaStore replicaStore) {
+        return new PeerRoute.Of(path(), mostBytes, true, (sender, body) -> answer(replicaStore, sender, body));
     }
 
-    /** Returns the answer of {@code shelf} to the body. Throws MALFORMED, and what the shelf throws. */
-    public List<ByteBuffer> answer(ReplicaStore shelf, NodeId sender, byte[] body) {
+    /** Returns the answer of {@code replicaStore} to the body. Throws MALFORMED, and what the replica store throws. */
+    public List<ByteBuffer> answer(ReplicaStore replicaStore, NodeId sender, byte[] body) {
         ReplicaDecoder reader = new ReplicaDecoder(body, Optional.of(sender));
         Function<ReplicaStore, ReplicaEncoder> read = call.apply(reader);
         reader.end();
-        return read.apply(shelf).parts();
+        return read.apply(replicaStore).parts();
     }
 
     private static Function<ReplicaStore, ReplicaEncoder> done(Consumer<ReplicaStore> call) {
-        return shelf -> {
-            call.accept(shelf);
+        return replicaStore -> {
+            call.accept(replicaStore);
             return new ReplicaEncoder();
         };
     }

@@ -32,7 +32,7 @@ public final class ChunkCounts {
                 SELECT chunk AS id, array_agg(node) AS nodes,
                        coalesce(array_agg(source) FILTER (WHERE source IS NOT NULL), '{}') AS sources
                   FROM apidrive.heal LEFT JOIN LATERAL unnest(sources) AS source ON true
-                 WHERE node = ? OR made_at <= ?
+                 WHERE node = ? OR created_at <= ?
                  GROUP BY chunk),
             kept AS (
                 SELECT id, copies, is_pinned, leased_until FROM apidrive.chunk WHERE damaged_at IS NULL)

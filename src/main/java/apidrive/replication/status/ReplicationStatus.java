@@ -12,7 +12,7 @@ import apidrive.wire.NodeId;
  * copies are on this node, on the sources in the heal queue, and on each node that should have the chunk and is not in
  * the heal queue. They count while their server answers.
  *
- * @param at          time of the survey
+ * @param at          time of the replication status
  * @param copies      number of chunks by wanted and known copies
  * @param only        by server, the number of chunks that would be lost with it
  * @param parts       the parts of the id space that this node replicates, by the number of complete copies
@@ -42,7 +42,7 @@ public record ReplicationStatus(Instant at, Map<Copies, Long> copies, Map<NodeId
         return copies.entrySet().stream().filter(some -> some.getKey().known() == 0).mapToLong(Map.Entry::getValue).sum();
     }
 
-    /** Returns the number of all chunks in the survey. */
+    /** Returns the number of all chunks in the replication status. */
     public long chunks() {
         return copies.values().stream().mapToLong(Long::longValue).sum();
     }

@@ -43,7 +43,7 @@ public final class ReplicationStatusCollector {
 
     /**
      * Counts the copies. When servers come or go, chunks get new holders, and only the next comparison shows what
-     * these lack: until then the last survey stands, because a new one would find no missing copies.
+     * these lack: until then the last replication status stands, because a new one would find no missing copies.
      */
     public synchronized ReplicationStatus look(Instant now) {
         if (last == null || sync.isCurrent()) {
@@ -59,7 +59,7 @@ public final class ReplicationStatusCollector {
     }
 
     /**
-     * Returns this node's share of the chunks that have fewer copies than wanted, at the last survey; 0 before the
+     * Returns this node's share of the chunks that have fewer copies than wanted, at the last replication status; 0 before the
      * first.
      */
     public double share() {

@@ -14,31 +14,31 @@ import apidrive.sql.Database;
 import apidrive.sql.Sql;
 import apidrive.wire.NodeId;
 
-/** Stores the newest survey as rows, for the SQL views. */
+/** Stores the newest replication status as rows, for the SQL views. */
 public final class ReplicationStatusTable {
     /** Runs first, so that several processes write one after the other. */
     private static final String AT = """
-            INSERT INTO apidrive.survey (at) VALUES (?) ON CONFLICT (only_one) DO UPDATE SET at = excluded.at""";
-    private static final List<String> FORGET = List.of("DELETE FROM apidrive.survey_copies", "DELETE FROM apidrive.survey_risk",
-            "DELETE FROM apidrive.survey_parts");
+            INSERT INTO apidrive.replication_status (at) VALUES (?) ON CONFLICT (only_one) DO UPDATE SET at = excluded.at""";
+    private static final List<String> FORGET = List.of("DELETE FROM apidrive.replication_status_copies", "DELETE FROM apidrive.replication_status_risk",
+            "DELETE FROM apidrive.replication_status_partitions");
     private static final String COPIES = """
-            INSERT INTO apidrive.survey_copies (wanted, known, chunks)
+            INSERT INTO apidrive.replication_status_copies (wanted, known, chunks)
             SELECT * FROM unnest(?::smallint[], ?::smallint[], ?::bigint[])""";
     private static final String RISK = """
-            INSERT INTO apidrive.survey_risk (server, chunks)
+            INSERT INTO apidrive.replication_status_risk (server, chunks)
             SELECT * FROM unnest(?::uuid[], ?::bigint[])""";
     private static final String PARTS = """
-            INSERT INTO apidrive.survey_parts (whole, parts, chunks)
+            INSERT INTO apidrive.replication_status_partitions (whole, parts, chunks)
             SELECT * FROM unnest(?::smallint[], ?::integer[], ?::bigint[])""";
     private static final String FORGET_COMPARISONS = """
-            DELETE FROM apidrive.survey_comparison WHERE NOT server = ANY (?::uuid[])""";
+            DELETE FROM apidrive.replication_status_comparison WHERE NOT server = ANY (?::uuid[])""";
     /** Only changed rows are written, because there may be many. */
     private static final String COMPARISONS = """
-            INSERT INTO apidrive.survey_comparison (server, at, different, error)
+            INSERT INTO apidrive.replication_status_comparison (server, at, different, error)
             SELECT * FROM unnest(?::uuid[], ?::timestamptz[], ?::integer[], ?::text[])
                 ON CONFLICT (server) DO UPDATE
                SET at = excluded.at, different = excluded.different, error = excluded.error
-             WHERE survey_comparison.at <> excluded.at""";
+             WHERE replication_status_comparison.at <> excluded.at""";
 
     private final Database database;
     private final UnaryOperator<Instant> real;
@@ -49,15 +49,15 @@ public final class ReplicationStatusTable {
         this.real = real;
     }
 
-    /** Replaces the previous survey. */
-    public void write(ReplicationStatus survey) {
-        List<Map.Entry<ReplicationStatus.Copies, Long>> copies = List.copyOf(survey.copies().entrySet());
-        List<Map.Entry<NodeId, Long>> only = List.copyOf(survey.only().entrySet());
-        List<Map.Entry<Integer, ReplicationStatus.Parts>> parts = List.copyOf(survey.parts().entrySet());
-        List<Map.Entry<NodeId, SyncJob.Compared>> compared = List.copyOf(survey.comparisons().entrySet());
+    /** Replaces the previous replication status. */
+    public void write(ReplicationStatus replicationStatus) {
+        List<Map.Entry<ReplicationStatus.Copies, Long>> copies = List.copyOf(replicationStatus.copies().entrySet());
+        List<Map.Entry<NodeId, Long>> only = List.copyOf(replicationStatus.only().entrySet());
+        List<Map.Entry<Integer, ReplicationStatus.Parts>> parts = List.copyOf(replicationStatus.parts().entrySet());
+        List<Map.Entry<NodeId, SyncJob.Compared>> compared = List.copyOf(replicationStatus.comparisons().entrySet());
         Object[] servers = column(compared, one -> one.getKey().toString());
         database.inTransaction(connection -> {
-            Sql.run(connection, AT, real.apply(survey.at()));
+            Sql.run(connection, AT, real.apply(replicationStatus.at()));
             for (String forget : FORGET) {
                 run(connection, forget);
             }

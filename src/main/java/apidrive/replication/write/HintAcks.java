@@ -46,11 +46,11 @@ final class HintAcks implements Job {
 
     @Override
     public String name() {
-        return "receipts";
+        return "hint-acks";
     }
 
     @Override
-    public String duty() {
+    public String description() {
         return "Removes copies that other servers have confirmed from the heal queue";
     }
 
@@ -81,7 +81,7 @@ final class HintAcks implements Job {
             return;
         }
         try {
-            peers.shelf(noter).made(batch);
+            peers.replicaStore(noter).made(batch);
         } catch (ProblemException e) {
             LOG.debug("receipts lost server={} cause={}", noter, e.detail());
         }

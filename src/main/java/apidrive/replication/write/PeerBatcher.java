@@ -134,7 +134,7 @@ final class PeerBatcher {
             }
             CompletableFuture<List<Optional<Problem>>> answers;
             try {
-                answers = peers.shelf(node).send(load.stream().map(Parcel::replica).toList());
+                answers = peers.replicaStore(node).send(load.stream().map(Parcel::replica).toList());
             } catch (RuntimeException | Error e) {
                 answers = CompletableFuture.failedFuture(e);
             }

@@ -53,7 +53,7 @@ final class ReplicatedWrite {
      * answered when {@code later} runs its task.
      */
     CompletableFuture<WriteResult> to(List<NodeId> targets, List<NodeId> standIns, Executor later) {
-        int promised = Math.min(fresh.wish().ack(), network.size());
+        int promised = Math.min(fresh.writeConcern().ack(), network.size());
         spread = new WriteQuorum(promised, standIns, this::send);
         selfFirst(targets).stream().skip(promised).forEach(unawaited::add);
         noting = targets.contains(network.self()) || targets.isEmpty() ? network.self() : targets.get(0);

@@ -82,14 +82,14 @@ public final class ReplicatedWriter {
      * with its root only. The future fails with ID_TAKEN, CHUNK_BLOCKED, NO_FREE_SLOT, BUSY, OBJECT_DELETED if the pin
      * is released, or with the failure of the database. May throw BUSY at once.
      */
-    public CompletableFuture<WriteResult> store(Chunk chunk, WriteConcern wish, Optional<UUID> pin, Optional<StoredObject> object) {
+    public CompletableFuture<WriteResult> store(Chunk chunk, WriteConcern writeConcern, Optional<UUID> pin, Optional<StoredObject> object) {
         NodeId self = network.self();
         Placement placement = network.placement();
         List<NodeId> ranking = placement.ranking(placement.part(chunk.id()));
-        List<NodeId> holders = ranking.subList(0, Math.min(wish.copies(), ranking.size()));
+        List<NodeId> holders = ranking.subList(0, Math.min(writeConcern.copies(), ranking.size()));
         boolean isAlone = holders.isEmpty() ? network.takesChunks() : holders.equals(List.of(self));
-        if (isAlone && Math.min(wish.ack(), network.size()) == 1) {
-            return keepAlone(chunk, wish, pin, object);
+        if (isAlone && Math.min(writeConcern.ack(), network.size()) == 1) {
+            return keepAlone(chunk, writeConcern, pin, object);
         }
         List<NodeId> targets = holders.stream().filter(network::isReachable)
                 .filter(node -> !node.equals(self) || network.takesChunks()).toList();
@@ -97,14 +97,14 @@ public final class ReplicatedWriter {
         if (!targets.contains(self) && !standIns.contains(self) && network.takesChunks()) {
             standIns.add(self);
         }
-        PendingWrite fresh = new PendingWrite(chunk, wish, pin, object, clock.instant());
+        PendingWrite fresh = new PendingWrite(chunk, writeConcern, pin, object, clock.instant());
         return new ReplicatedWrite(fresh, lease, holders, network, delivery, receipts).to(targets, standIns, later);
     }
 
-    private CompletableFuture<WriteResult> keepAlone(Chunk chunk, WriteConcern wish, Optional<UUID> pin,
+    private CompletableFuture<WriteResult> keepAlone(Chunk chunk, WriteConcern writeConcern, Optional<UUID> pin,
             Optional<StoredObject> object) {
-        Put put = pin.map(one -> Put.pinned(chunk, wish.copies(), Set.of(), one, object))
-                .orElseGet(() -> Put.leased(chunk, wish.copies(), Set.of()));
+        Put put = pin.map(one -> Put.pinned(chunk, writeConcern.copies(), Set.of(), one, object))
+                .orElseGet(() -> Put.leased(chunk, writeConcern.copies(), Set.of()));
         return own.keep(put).thenApply(result -> {
             result.refusal().ifPresent(problem -> {
                 throw ChunkProblems.of(problem, chunk.id());

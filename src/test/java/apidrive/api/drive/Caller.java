@@ -11,7 +11,7 @@ import apidrive.TestNode;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 
-/** Speaks HTTP to a node, for the tests of its doors. */
+/** Speaks HTTP to a node, for the tests of its protocols. */
 final class Caller {
     private final HttpClient http = HttpClient.newHttpClient();
     private final TestNode node;

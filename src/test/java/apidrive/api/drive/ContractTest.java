@@ -201,7 +201,7 @@ class ContractTest {
                 "apidrive_store_seconds", "apidrive_retrieve_seconds", "apidrive_store_queue", "apidrive_retrieve_queue",
                 "apidrive_renewal_queue", "apidrive_cache_hits_total", "apidrive_cache_misses_total",
                 "apidrive_chunks_damaged_total", "apidrive_http_requests_seconds", "apidrive_http_requests_active",
-                "apidrive_job_steps_total{job=\"epoch\"", "apidrive_job_failures_total{job=\"quota\"");
+                "apidrive_job_steps_total{job=\"expiry\"", "apidrive_job_failures_total{job=\"quota\"");
         assertThat(text(caller.call("GET", "/", null))).contains("API Drive</title>");
     }
 

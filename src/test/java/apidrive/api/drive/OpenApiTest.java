@@ -102,18 +102,18 @@ class OpenApiTest {
 
     private static TreeSet<String> routes() throws ServletException {
         TreeSet<String> routes = new TreeSet<>();
-        for (Object door : node.doors()) {
-            if (door instanceof PeerServlet) {
+        for (Object protocol : node.resources()) {
+            if (protocol instanceof PeerServlet) {
                 continue;  // what nodes say to each other is no API for others
             }
-            if (door instanceof ApiServlet servlet) {
+            if (protocol instanceof ApiServlet servlet) {
                 for (String path : servlet.paths()) {
                     servlet.verbs(path, null).forEach(verb -> routes.add(route(verb, path, false)));
                     servlet.below().ifPresent(below ->
                             servlet.verbs(path, below).forEach(verb -> routes.add(route(verb, path + below, false))));
                 }
-            } else if (door.getClass().isAnnotationPresent(Path.class)) {
-                addRoutes(Resource.from(door.getClass()), "", routes);
+            } else if (protocol.getClass().isAnnotationPresent(Path.class)) {
+                addRoutes(Resource.from(protocol.getClass()), "", routes);
             }
         }
         return routes;

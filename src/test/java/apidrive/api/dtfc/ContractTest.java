@@ -124,8 +124,8 @@ class ContractTest {
     }
 
     @Test
-    void dt_6_deletion_is_this_doors_alone() {
-        byte[] data = bytes("also kept by another door");
+    void dt_6_deletion_is_this_protocols_alone() {
+        byte[] data = bytes("also kept by another protocol");
         String root = web.stored(data);
         String hash = put("/also.txt", data);
         web.call("DELETE", "/" + hash, null);
@@ -141,7 +141,7 @@ class ContractTest {
         assertNotFound(web.call("DELETE", "/" + hash, null));
 
         web.stored(data);
-        assertThat(web.call("GET", "/" + hash, null).body()).as("which came by another door").isEqualTo(data);
+        assertThat(web.call("GET", "/" + hash, null).body()).as("which came by another protocol").isEqualTo(data);
     }
 
     @Test
@@ -249,7 +249,7 @@ class ContractTest {
     }
 
     @Test
-    void c_1_what_came_by_another_door_is_found_by_its_hash_under_its_own_name() {
+    void c_1_what_came_by_another_protocol_is_found_by_its_hash_under_its_own_name() {
         byte[] data = random(200_000);
         web.call("PUT", "/api/drive/object?name=Film%20(2).mp4", data, "Content-Type", "video/mp4");
         HttpResponse<byte[]> got = web.call("GET", "/" + Sha512.of(data), null);
@@ -270,7 +270,7 @@ class ContractTest {
     @ParameterizedTest
     @CsvSource({"GET,/nothing", "GET,/nothing/at/all", "POST,/nothing", "OPTIONS,/nothing", "DELETE,/nothing", "PUT,/a/b",
         "GET,/robots.txt", "DELETE,/x.html", "GET,/refreshpeers.html", "GET,/apidrive", "GET,/healthy"})
-    void c2b_what_no_door_claims_at_the_shared_root_is_404_in_its_words(String verb, String path) {
+    void c2b_what_no_protocol_claims_at_the_shared_root_is_404_in_its_words(String verb, String path) {
         assertNotFound(web.call(verb, path, verb.equals("PUT") || verb.equals("POST") ? bytes("x") : null));
     }
 
@@ -283,7 +283,7 @@ class ContractTest {
     }
 
     @Test
-    void the_root_keeps_what_is_not_this_doors() {
+    void the_root_keeps_what_is_not_this_protocols() {
         for (String path : List.of("/health/live", "/", "/index.html", "/style.css", "/favicon.svg", "/page/page.js", "/admin/", "/lib/chart.js",
                 "/metrics")) {
             assertThat(web.call("GET", path, null).statusCode()).as(path).isEqualTo(200);
@@ -292,8 +292,8 @@ class ContractTest {
     }
 
     @Test
-    void c2b_where_this_door_is_shut_what_is_missing_at_the_root_is_told_in_our_own_words() {
-        try (TestNode shut = TestNode.start(Map.of("doors", "sos"))) {
+    void c2b_where_this_protocol_is_shut_what_is_missing_at_the_root_is_told_in_our_own_words() {
+        try (TestNode shut = TestNode.start(Map.of("protocols", "sos"))) {
             assertThat(Web.problem(new Web(shut).call("GET", "/nothing", null))).isEqualTo("not-found");
         }
     }

@@ -25,13 +25,13 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What the dtfc door bounds and refuses, and that it never gives out what is not what was asked for. */
+/** What the dtfc protocol bounds and refuses, and that it never gives out what is not what was asked for. */
 @Timeout(120)
 class DtfcBoundsTest {
     private static final String BUSY = "Service Unavailable. Try again in 2 minutes.\n";
 
     @Test
-    void dt_28_a_get_without_tls_is_sent_on_where_that_is_wished_but_never_health_nor_a_peer() throws Exception {
+    void dt_28_a_get_without_tls_is_sent_on_where_that_is_write_concerned_but_never_health_nor_a_peer() throws Exception {
         try (TestNode node = TestNode.start(Map.of("dtfc-https", "true", "trusted-proxies", "127.0.0.1"))) {
             Web web = new Web(node);
             String hash = put(web, "/a.txt", bytes("a"));

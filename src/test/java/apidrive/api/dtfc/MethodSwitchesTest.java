@@ -75,8 +75,8 @@ class MethodSwitchesTest {
     void what_is_switched_and_marked_stands_in_the_audit_table() {
         set("put", true);
         set("put", false);
-        admin.put("dtfc/marks/" + hash.toUpperCase(), new Document().with("Status", 403));
-        admin.delete("dtfc/marks/" + hash);
+        admin.put("dtfc/tombstones/" + hash.toUpperCase(), new Document().with("Status", 403));
+        admin.delete("dtfc/tombstones/" + hash);
         List<String> subjects = List.of("put off", "put on", hash + " 403", hash);
         for (String subject : subjects) {
             assertThat(node.database().number("SELECT count(*) FROM apidrive.audit WHERE subject = '" + subject + "' AND outcome = 'done'"))
@@ -88,8 +88,8 @@ class MethodSwitchesTest {
     void what_is_no_verb_no_hash_or_no_status_is_refused() {
         assertThat(admin.put("dtfc/verbs/patch", new Document().with("Off", true)).statusCode()).isEqualTo(404);
         assertThat(admin.put("dtfc/verbs/put", new Document().with("Off", "yes")).statusCode()).isEqualTo(400);
-        assertThat(admin.put("dtfc/marks/abc", new Document().with("Status", 403)).statusCode()).isEqualTo(400);
-        assertThat(admin.put("dtfc/marks/" + hash, new Document().with("Status", 500)).statusCode()).isEqualTo(400);
+        assertThat(admin.put("dtfc/tombstones/abc", new Document().with("Status", 403)).statusCode()).isEqualTo(400);
+        assertThat(admin.put("dtfc/tombstones/" + hash, new Document().with("Status", 500)).statusCode()).isEqualTo(400);
     }
 
     private static String set(String verb, boolean isOff) {

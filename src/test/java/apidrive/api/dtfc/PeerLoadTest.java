@@ -105,7 +105,7 @@ class PeerLoadTest {
             Web web = new Web(node);
             assertThat(web.call("GET", "/" + deleted, null).statusCode()).isEqualTo(200);
             assertThat(web.call("DELETE", "/" + deleted, null).statusCode()).isEqualTo(200);
-            new AdminCaller(node).signedIn().put("dtfc/marks/" + marked, new Document().with("Status", 404));
+            new AdminCaller(node).signedIn().put("dtfc/tombstones/" + marked, new Document().with("Status", 404));
             int asked = original.asked().size();
             assertThat(web.call("GET", "/" + deleted, null).statusCode()).isEqualTo(404);
             assertThat(web.call("GET", "/" + marked, null).statusCode()).isEqualTo(404);

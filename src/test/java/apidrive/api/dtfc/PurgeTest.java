@@ -81,10 +81,10 @@ class PurgeTest {
     }
 
     @Test
-    void what_came_by_other_doors_or_is_marked_is_left_alone() {
+    void what_came_by_other_protocols_or_is_marked_is_left_alone() {
         web.stored(random(5_000));
         List<String> hashes = stored(1);
-        admin.put("dtfc/marks/" + hashes.get(0), new Document().with("Status", 403));
+        admin.put("dtfc/tombstones/" + hashes.get(0), new Document().with("Status", 403));
         age("P30D");
         assertThat(purge("?most=10", "").number("Untracked")).hasValue(0);
         assertThat(web.call("GET", "/" + Sha512.of(random(5_000)), null).statusCode()).isEqualTo(200);

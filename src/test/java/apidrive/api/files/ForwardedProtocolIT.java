@@ -119,18 +119,18 @@ class ForwardedProtocolIT {
         byte[] data = {1, 2, 3};
         String hash = hash("SHA-512", data);
         AdminCaller admin = new AdminCaller(directory).signedIn();
-        admin.put("dtfc/marks/" + hash, new Document().with("Status", 403));
+        admin.put("dtfc/tombstones/" + hash, new Document().with("Status", 403));
         for (Web web : List.of(near, far)) {
             assertThat(text(web.call("GET", "/" + hash, null))).isEqualTo("403 Forbidden.\n");
             assertThat(web.call("HEAD", "/" + hash, null).statusCode()).isEqualTo(403);
             assertThat(web.call("DELETE", "/" + hash, null).statusCode()).isEqualTo(403);
             assertThat(web.call("PUT", "/marked.txt", data).statusCode()).isEqualTo(403);
         }
-        admin.put("dtfc/marks/" + hash, new Document().with("Status", 404));
+        admin.put("dtfc/tombstones/" + hash, new Document().with("Status", 404));
         assertThat(text(far.call("GET", "/" + hash, null))).isEqualTo("404 Not Found.\n");
         assertThat(far.call("PUT", "/marked.txt", data).statusCode()).isEqualTo(410);
 
-        admin.delete("dtfc/marks/" + hash);
+        admin.delete("dtfc/tombstones/" + hash);
         assertThat(far.call("PUT", "/marked.txt", data).statusCode()).isEqualTo(200);
         assertThat(near.call("GET", "/" + hash, null).body()).isEqualTo(data);
     }

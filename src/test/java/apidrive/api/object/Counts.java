@@ -17,11 +17,11 @@ public final class Counts {
               FROM apidrive_view.slots LEFT JOIN apidrive_view.chunks ON true GROUP BY used, slots.bytes""";
     static final String CHUNKS = "SELECT count(*) FROM apidrive.chunk";
     static final String PINS = "SELECT count(*) FROM apidrive.pin";
-    static final String LEFTOVERS = "SELECT leftovers FROM apidrive_view.slots";
+    static final String DEFERRED_DELETES = "SELECT deferred_deletes FROM apidrive_view.slots";
     /** Bytes without a chunk, or chunks without bytes. */
     static final String STRAY = """
             SELECT count(*) FROM apidrive.chunk FULL JOIN apidrive.chunk_data USING (id)
-             WHERE chunk.id IS NULL AND NOT EXISTS (SELECT FROM apidrive.leftover WHERE leftover.id = chunk_data.id)
+             WHERE chunk.id IS NULL AND NOT EXISTS (SELECT FROM apidrive.deferred_delete WHERE deferred_delete.id = chunk_data.id)
                 OR chunk_data.id IS NULL""";
 
     private final Path data;

@@ -46,7 +46,7 @@ class KilledFreeingIT {
             pins = counts.number(Counts.PINS);  // of its chunks, one each
             String deleted = stored(url, SIZE);
             assertThat(send(url, deleted, "DELETE", BodyPublishers.noBody())).isEqualTo(204);
-            soon().until(() -> counts.number(Counts.LEFTOVERS) > 0);
+            soon().until(() -> counts.number(Counts.DEFERRED_DELETES) > 0);
             node.kill();
         }
         try (WarProcess node = begin("between")) {
@@ -65,7 +65,7 @@ class KilledFreeingIT {
             soon().untilAsserted(() -> {
                 assertThat(counts.number(Counts.PINS)).isEqualTo(pins);
                 assertThat(counts.number(Counts.CHUNKS)).isEqualTo(pins);
-                assertThat(counts.number(Counts.LEFTOVERS)).isZero();
+                assertThat(counts.number(Counts.DEFERRED_DELETES)).isZero();
             });
             assertThat(counts.number(Counts.DIFFERENCE)).isZero();
             assertThat(counts.number(Counts.STRAY)).isZero();
@@ -77,7 +77,7 @@ class KilledFreeingIT {
 
     /** Chunks whose bytes are left, and pins beside the {@code kept} ones. */
     private static long toBeFreed(Counts counts, long kept) throws SQLException {
-        return counts.number(Counts.LEFTOVERS) + counts.number(Counts.PINS) - kept;
+        return counts.number(Counts.DEFERRED_DELETES) + counts.number(Counts.PINS) - kept;
     }
 
     /** Where the object is. */

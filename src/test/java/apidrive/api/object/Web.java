@@ -15,7 +15,7 @@ import apidrive.TestNode;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 
-/** Speaks HTTP to a node, for the tests of objects and of the doors they come by. */
+/** Speaks HTTP to a node, for the tests of objects and of the protocols they come by. */
 public final class Web {
     /** The header with which a client stores an object that it deletes later. */
     public static final String[] UPLOADER = {"Apidrive-Secret", "a-secret-that-is-long-enough-for-this-test-0"};

@@ -48,7 +48,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The door and the client on the two ends of a real connection. */
+/** The protocol and the client on the two ends of a real connection. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class PeerServletTest {
     private static final Duration LIMIT = Duration.ofSeconds(20);
@@ -86,7 +86,7 @@ class PeerServletTest {
                 }), new Route("/api/peer/broken", true, body -> {
                     throw new IllegalStateException("a secret of the node");
                 }));
-        PeerServlet door = new PeerServlet(new RequestSigner("net", 10, KEY, SERVER, InstantSource.system()), routes,
+        PeerServlet protocol = new PeerServlet(new RequestSigner("net", 10, KEY, SERVER, InstantSource.system()), routes,
                 id -> id.equals(SERVER.id()) || id.equals(MEMBER.id()), refusals,
                 new RequestMetrics(new SimpleMeterRegistry()), null);  // nothing is admitted to storing here
         server = new Server();
@@ -95,8 +95,8 @@ class PeerServletTest {
         server.addConnector(connector);
         ServletContextHandler context = new ServletContextHandler();
         context.setContextPath("/drive");
-        ServletHolder holder = new ServletHolder(door);
-        door.paths().forEach(path -> context.addServlet(holder, path));
+        ServletHolder holder = new ServletHolder(protocol);
+        protocol.paths().forEach(path -> context.addServlet(holder, path));
         server.setHandler(context);
         server.start();
         peer = URI.create("http://127.0.0.1:" + connector.getLocalPort() + "/drive");

@@ -26,7 +26,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What came in by any door, at any node, is found by every other that can name it, at every node. */
+/** What came in by any protocol, at any node, is found by every other that can name it, at every node. */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class EveryProtocolIT {
     private static final int NODES = 5;
@@ -55,7 +55,7 @@ class EveryProtocolIT {
     }
 
     @Test
-    void what_came_in_by_any_door_at_any_node_is_found_by_every_other_at_every_node_also_with_two_of_five_down() {
+    void what_came_in_by_any_protocol_at_any_node_is_found_by_every_other_at_every_node_also_with_two_of_five_down() {
         try (TestNetwork network = TestNetwork.start(NODES, Map.of("gossip-period", "PT0.2S", "allow-private-peers", "true"))) {
             List<Stored> files = new ArrayList<>();
             for (Way way : Way.values()) {

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** DT-25 and C9a: one switch has every write, by every door, bring a token. */
+/** DT-25 and C9a: one switch has every write, by every protocol, bring a token. */
 @Timeout(120)
 class WriteTokensTest {
     private static final String ENTRIES = "SELECT count(*) FROM apidrive.entry";
@@ -72,7 +72,7 @@ class WriteTokensTest {
         "POST,/upload,{\"error\":\"upload failed\"}", "POST,/sos/upload,{\"error\":\"upload failed\"}",
         "POST,/blob/abc,sign in", "POST,/sos/blob/abc,sign in", "PUT,/a.txt,401 Unauthorized.",
         "PUT,/dtfc/a.txt,401 Unauthorized.", "DELETE,/dtfc/a.txt,401 Unauthorized.", "PUT,/refreshpeers.html,401 Unauthorized."})
-    void whoever_writes_without_a_token_is_refused_in_the_form_of_the_door(String verb, String path, String words) {
+    void whoever_writes_without_a_token_is_refused_in_the_form_of_the_protocol(String verb, String path, String words) {
         HttpResponse<byte[]> refused = web.call(verb, path, DATA);
         assertThat(refused.statusCode()).isEqualTo(401);
         assertThat(header(refused, "WWW-Authenticate")).startsWith("Basic realm=").contains("Bearer realm=");
@@ -87,7 +87,7 @@ class WriteTokensTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Bearer", "bearer", "Basic"})
-    void a_writers_token_opens_every_door(String scheme) {
+    void a_writers_token_opens_every_protocol(String scheme) {
         String[] proof = {"Authorization", proof(scheme, writer)};
         byte[] data = random(2_000 + scheme.hashCode() % 100);
         assertThat(web.call("PUT", "/api/drive/chunk", data, proof).statusCode()).isEqualTo(200);

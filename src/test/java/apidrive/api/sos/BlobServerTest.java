@@ -230,7 +230,7 @@ class BlobServerTest {
     }
 
     @Test
-    void fault_6_what_came_by_another_door_is_found_by_its_sha_1_with_the_type_that_was_told_there() {
+    void fault_6_what_came_by_another_protocol_is_found_by_its_sha_1_with_the_type_that_was_told_there() {
         byte[] data = random(80_000);
         web.stored(data, "Content-Type", "image/png");
         HttpResponse<byte[]> got = web.call("GET", "/blob/" + Sha1.of(data), null);

@@ -71,7 +71,7 @@ class DeletionTest {
     }
 
     @Test
-    void what_nobody_stored_by_these_doors_cannot_be_deleted_and_the_deed_stands_in_the_audit_table() {
+    void what_nobody_stored_by_these_protocols_cannot_be_deleted_and_the_deed_stands_in_the_audit_table() {
         byte[] data = random(90_000);
         web.stored(data);
         assertThat(admin.delete("sos/" + Sha1.of(data)).statusCode()).isEqualTo(404);

@@ -37,7 +37,7 @@ class PortsTest {
 
     @BeforeAll
     static void start() {
-        node = TestNode.start(Map.of("doors", "none", "port-doors",
+        node = TestNode.start(Map.of("protocols", "none", "port-protocols",
                 UPLOAD + "=sos-upload," + DOWNLOAD + "=sos-download," + BLOB + "=sos-blob"));
     }
 
@@ -79,7 +79,7 @@ class PortsTest {
 
     @ParameterizedTest
     @CsvSource({"POST,/upload", "GET,/fetch/x", "GET,/blobs", "GET,/sos/blobs"})
-    void a_door_that_is_not_open_on_all_ports_is_not_on_the_others(String verb, String path) {
+    void a_protocol_that_is_not_open_on_all_ports_is_not_on_the_others(String verb, String path) {
         Web web = new Web(node);
         assertThat(problem(web.call(verb, path, verb.equals("POST") ? DATA : null))).isEqualTo("not-found");
         assertThat(web.call("GET", "/health/ready", null).statusCode()).isEqualTo(200);

@@ -40,21 +40,21 @@ class DeferredDeletesTest {
     private static final Chunk B = chunk("b");
     private static final Chunk C = chunk("c");
     private static final String BYTES = "SELECT count(*) FROM apidrive.chunk_data";
-    private static final String LEFT = "SELECT count(*) FROM apidrive.leftover";
+    private static final String LEFT = "SELECT count(*) FROM apidrive.deferred_delete";
     private static final String UNEQUAL = """
             SELECT (SELECT abs(sum(used) - (SELECT count(*) FROM apidrive.chunk)) FROM apidrive.slot_shard)
                  + (SELECT abs(sum(bytes) - (SELECT COALESCE(sum(size), 0) FROM apidrive.chunk)) FROM apidrive.slot_shard)
-                 + (SELECT count(*) FROM apidrive.leftover WHERE EXISTS (SELECT FROM apidrive.chunk WHERE chunk.id = leftover.id))
+                 + (SELECT count(*) FROM apidrive.deferred_delete WHERE EXISTS (SELECT FROM apidrive.chunk WHERE chunk.id = deferred_delete.id))
                  + (SELECT count(*) FROM apidrive.chunk_data
-                     WHERE NOT EXISTS (SELECT FROM apidrive.chunk WHERE (chunk.id, chunk.epoch) = (chunk_data.id, chunk_data.epoch))
-                       AND NOT EXISTS (SELECT FROM apidrive.leftover
-                                        WHERE (leftover.id, leftover.epoch) = (chunk_data.id, chunk_data.epoch)))""";
+                     WHERE NOT EXISTS (SELECT FROM apidrive.chunk WHERE (chunk.id, chunk.expiry_partition) = (chunk_data.id, chunk_data.expiry_partition))
+                       AND NOT EXISTS (SELECT FROM apidrive.deferred_delete
+                                        WHERE (deferred_delete.id, deferred_delete.expiry_partition) = (chunk_data.id, chunk_data.expiry_partition)))""";
 
     private final TestDatabase tenant = TestDatabase.opened(NOON);
     private final Database database = new Database(tenant.runner());
     private final PostgresChunkStore store = new PostgresChunkStore(database, 10_000, MONTH);
     private final Inventory inventory = new PostgresInventory(database);
-    private final DeferredDeletes leftovers = new DeferredDeletes(database);
+    private final DeferredDeletes deferredDeletes = new DeferredDeletes(database);
 
     @BeforeEach
     void open() {
@@ -74,7 +74,7 @@ class DeferredDeletesTest {
         assertThat(store.slots().used()).isOne();
         assertThat(get(store, A.id(), NOON)).isEmpty();
         assertThat(tenant.number(BYTES)).isEqualTo(3);
-        assertThat(tenant.number("SELECT leftovers FROM apidrive_view.slots")).isEqualTo(2);
+        assertThat(tenant.number("SELECT deferred_deletes FROM apidrive_view.slots")).isEqualTo(2);
         assertThat(tenant.number(UNEQUAL)).isZero();
     }
 
@@ -83,10 +83,10 @@ class DeferredDeletesTest {
         store.put(puts(A, B, C), MONTH.from(NOON));
         release(A, B);
 
-        assertThat(leftovers.delete(1)).isOne();
+        assertThat(deferredDeletes.delete(1)).isOne();
         assertThat(tenant.number(BYTES)).isEqualTo(2);
-        assertThat(leftovers.delete(ALL)).isOne();
-        assertThat(leftovers.delete(ALL)).isZero();
+        assertThat(deferredDeletes.delete(ALL)).isOne();
+        assertThat(deferredDeletes.delete(ALL)).isZero();
         assertThat(tenant.number(BYTES)).isOne();
         assertThat(get(store, C.id(), NOON).orElseThrow().chunk().data()).isEqualTo(C.data());
     }
@@ -100,7 +100,7 @@ class DeferredDeletesTest {
         tenant.execute("UPDATE apidrive.chunk_data SET data = '\\x00' WHERE id = '" + A.id() + "'");
         assertThat(some.put(puts(A, B), MONTH.from(NOON))).allSatisfy(result -> assertThat(result.refusal()).isEmpty());
 
-        assertThat(leftovers.delete(ALL)).isZero();
+        assertThat(deferredDeletes.delete(ALL)).isZero();
         assertThat(get(some, A.id(), NOON).orElseThrow().chunk().data()).isEqualTo(A.data());
         assertThat(get(some, B.id(), NOON)).isPresent();
         assertThat(tenant.number(UNEQUAL)).isZero();
@@ -122,16 +122,16 @@ class DeferredDeletesTest {
     void a_partition_that_is_dropped_takes_its_bytes_along() {
         store.put(puts(A), MONTH.from(NOON));
         release(A);
-        tenant.execute("SELECT apidrive.drop_epoch((SELECT epoch FROM apidrive.leftover))");
+        tenant.execute("SELECT apidrive.drop_expiry_partition((SELECT expiry_partition FROM apidrive.deferred_delete))");
 
-        assertThat(leftovers.delete(ALL)).isOne();
+        assertThat(deferredDeletes.delete(ALL)).isOne();
         assertThat(tenant.number(LEFT)).isZero();
     }
 
     @Test
     void where_many_are_left_already_bytes_go_with_the_deletion() {
         store.put(puts(A), MONTH.from(NOON));
-        tenant.execute("INSERT INTO apidrive.leftover SELECT gen_random_uuid(), 1 FROM generate_series(1, " + DeferredDeletes.MOST + ")");
+        tenant.execute("INSERT INTO apidrive.deferred_delete SELECT gen_random_uuid(), 1 FROM generate_series(1, " + DeferredDeletes.MOST + ")");
         release(A);
 
         assertThat(tenant.number(BYTES)).isZero();
@@ -146,12 +146,12 @@ class DeferredDeletesTest {
         release(A, B);
         try (Connection other = tenant.runner().getConnection(); Statement statement = other.createStatement()) {
             other.setAutoCommit(false);
-            statement.execute("SELECT FROM apidrive.leftover WHERE id = '" + A.id() + "' FOR UPDATE");
-            assertThat(leftovers.delete(ALL)).isOne();
+            statement.execute("SELECT FROM apidrive.deferred_delete WHERE id = '" + A.id() + "' FOR UPDATE");
+            assertThat(deferredDeletes.delete(ALL)).isOne();
             other.rollback();
         }
         assertThat(tenant.number("SELECT count(*) FROM apidrive.chunk_data WHERE id = '" + A.id() + "'")).isOne();
-        assertThat(leftovers.delete(ALL)).isOne();
+        assertThat(deferredDeletes.delete(ALL)).isOne();
     }
 
     @Test
@@ -170,7 +170,7 @@ class DeferredDeletesTest {
             Future<?> release = executor.submit(() -> release(after(start), deleted));
             Future<?> delete = executor.submit(() -> {
                 after(start);
-                return leftovers.delete(6);
+                return deferredDeletes.delete(6);
             });
             for (Future<?> future : List.of(one, other, release, delete)) {
                 future.get(20, TimeUnit.SECONDS);

@@ -35,7 +35,7 @@ class KeptForAYearTest {
             Database database = new Database(tenant.runner());
             PostgresChunkStore store = new PostgresChunkStore(database, 2L * OBJECTS, MONTH);
             Releases releases = new PostgresReleases(database);
-            DeferredDeletes leftovers = new DeferredDeletes(database);
+            DeferredDeletes deferredDeletes = new DeferredDeletes(database);
             store.openAhead(NOON);
             for (int from = 0; from < OBJECTS; from += ChunkStore.MAX_PUT) {
                 store.put(IntStream.range(from, Math.min(OBJECTS, from + ChunkStore.MAX_PUT)).mapToObj(i -> object(i, 1)).toList(), MONTH.from(NOON));
@@ -54,11 +54,11 @@ class KeptForAYearTest {
                 while (store.sweep(now)) {
                     assertThat(store.slots().used()).isNotNegative();
                 }
-                leftovers.delete(100);
+                deferredDeletes.delete(100);
             }
 
             assertThat(tenant.number("SELECT count(*) FROM apidrive.chunk WHERE is_pinned")).isEqualTo(OBJECTS);
-            assertThat(tenant.number("SELECT count(*) FROM apidrive.chunk JOIN apidrive.chunk_data USING (id, epoch) WHERE is_pinned"))
+            assertThat(tenant.number("SELECT count(*) FROM apidrive.chunk JOIN apidrive.chunk_data USING (id, expiry_partition) WHERE is_pinned"))
                     .isEqualTo(OBJECTS);
             assertThat(store.slots().used()).as("single chunks of the last month").isBetween(OBJECTS + 30L / STEP - 1, OBJECTS + 30L / STEP + 3);
             Random random = new Random(3);

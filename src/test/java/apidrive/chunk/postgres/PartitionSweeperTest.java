@@ -171,7 +171,7 @@ class PartitionSweeperTest {
     @Test
     void a_node_that_was_off_for_two_months_keeps_what_has_still_a_lease_and_takes_new_chunks() {
         put("old");
-        database.execute("UPDATE apidrive.chunk SET leased_until = '2027-01-01'");  // renewed far beyond its epoch
+        database.execute("UPDATE apidrive.chunk SET leased_until = '2027-01-01'");  // renewed far beyond its expiry partition
         now = NOON.plus(Duration.ofDays(60));
         PostgresChunkStore year = storeOf(SLOTS, new Lease(Duration.ofDays(365)));
         sweepAll(year);
@@ -181,15 +181,15 @@ class PartitionSweeperTest {
     }
 
     @Test
-    void another_lifetime_leaves_no_gap_between_epochs() {
+    void another_lifetime_leaves_no_gap_between_expiry_partitions() {
         for (int days : List.of(30, 60, 1, 365, 30)) {
             storeOf(SLOTS, new Lease(Duration.ofDays(days))).openAhead(now);
             now = now.plus(Duration.ofHours(7));
         }
         assertThat(database.number("""
-                SELECT count(*) FROM apidrive.chunk_epoch AS one
-                 WHERE NOT EXISTS (SELECT FROM apidrive.chunk_epoch AS next WHERE next.starts_at = one.ends_at)"""))
-                .as("only the last epoch has no successor").isEqualTo(1);
+                SELECT count(*) FROM apidrive.expiry_partition AS one
+                 WHERE NOT EXISTS (SELECT FROM apidrive.expiry_partition AS next WHERE next.starts_at = one.ends_at)"""))
+                .as("only the last expiry_partition has no successor").isEqualTo(1);
     }
 
     @Test
@@ -210,7 +210,7 @@ class PartitionSweeperTest {
 
     @Test
     void a_gap_that_lies_in_the_past_is_not_filled_again_and_again() {
-        database.execute("TRUNCATE apidrive.chunk_epoch");
+        database.execute("TRUNCATE apidrive.expiry_partition");
         now = NOON.plusSeconds(1);
         storeOf(SLOTS, new Lease(Duration.ofMinutes(5))).openAhead(now);
         sweepAll(store);
@@ -218,7 +218,7 @@ class PartitionSweeperTest {
         sweepAll(store);
 
         assertThat(put("new").refusal()).isEmpty();
-        assertThat(database.number("SELECT min(extract(epoch FROM starts_at)) FROM apidrive.chunk_epoch"))
+        assertThat(database.number("SELECT min(extract(epoch FROM starts_at)) FROM apidrive.expiry_partition"))
                 .isGreaterThanOrEqualTo(NOON.getEpochSecond());
     }
 
@@ -239,7 +239,7 @@ class PartitionSweeperTest {
                         RETURN data;
                     END $$;
                     ALTER TABLE bytes RENAME TO kept;
-                    CREATE VIEW bytes AS SELECT id, epoch, fetched(data) AS data FROM kept""");
+                    CREATE VIEW bytes AS SELECT id, expiry_partition, fetched(data) AS data FROM kept""");
             now = NOON.plus(Duration.ofDays(31));
             sweepAll(store);
 
@@ -317,25 +317,25 @@ class PartitionSweeperTest {
     }
 
     /** As ops/spread/lay does. */
-    private void layOut(long epoch, TestDatabase other) {
-        other.execute("CREATE TABLE bytes (id uuid PRIMARY KEY, epoch integer, data bytea)");
+    private void layOut(long expiryPartition, TestDatabase other) {
+        other.execute("CREATE TABLE bytes (id uuid PRIMARY KEY, expiry_partition integer, data bytea)");
         URI server = URI.create(other.jdbcUrl().substring("jdbc:".length()));
-        String table = "apidrive.chunk_data_" + epoch;
+        String table = "apidrive.chunk_data_" + expiryPartition;
         database.execute("""
                 CREATE EXTENSION postgres_fdw;
                 CREATE SERVER other FOREIGN DATA WRAPPER postgres_fdw OPTIONS (host '%1$s', port '%2$s', dbname '%3$s');
                 CREATE USER MAPPING FOR PUBLIC SERVER other OPTIONS (user 'postgres', password_required 'false');
-                CREATE TABLE fresh (id uuid, epoch integer, data bytea) PARTITION BY LIST (epoch);
+                CREATE TABLE fresh (id uuid, expiry_partition integer, data bytea) PARTITION BY LIST (expiry_partition);
                 CREATE FOREIGN TABLE at_other PARTITION OF fresh FOR VALUES IN (%4$s) SERVER other
                     OPTIONS (schema_name 'public', table_name 'bytes');
-                INSERT INTO fresh SELECT id, epoch, data FROM %5$s;
+                INSERT INTO fresh SELECT id, expiry_partition, data FROM %5$s;
                 DROP TABLE %5$s;
                 ALTER TABLE fresh SET SCHEMA apidrive;
                 ALTER TABLE apidrive.fresh RENAME TO chunk_data_%4$s;
                 GRANT SELECT, INSERT, DELETE ON %5$s TO %6$s;
                 ALTER TABLE %5$s OWNER TO %7$s;
                 ALTER FOREIGN TABLE at_other OWNER TO %7$s""".formatted(server.getHost(), server.getPort(),
-                other.name(), epoch, table, TestDatabase.RUNNER, TestDatabase.OWNER));
+                other.name(), expiryPartition, table, TestDatabase.RUNNER, TestDatabase.OWNER));
     }
 
     private PostgresChunkStore storeOf(int slots, Lease lease) {
@@ -357,11 +357,11 @@ class PartitionSweeperTest {
     }
 
     private long due() {
-        return database.number("SELECT count(*) FROM apidrive.chunk_epoch WHERE ends_at <= '" + now + "'");
+        return database.number("SELECT count(*) FROM apidrive.expiry_partition WHERE ends_at <= '" + now + "'");
     }
 
     private long partitionOf(String text) {
-        return database.number("SELECT epoch FROM apidrive.chunk WHERE id = '" + chunk(text).id() + "'");
+        return database.number("SELECT expiry_partition FROM apidrive.chunk WHERE id = '" + chunk(text).id() + "'");
     }
 
     private long tables(String name) {

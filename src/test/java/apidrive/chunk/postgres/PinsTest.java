@@ -159,7 +159,7 @@ class PinsTest {
         sweepAll(YEARS_LATER);
 
         assertThat(get(store, A.id(), YEARS_LATER).orElseThrow().chunk().data()).isEqualTo(A.data());
-        assertThat(tenant.number("SELECT epoch FROM apidrive.chunk")).isZero();
+        assertThat(tenant.number("SELECT expiry_partition FROM apidrive.chunk")).isZero();
     }
 
     @Test
@@ -369,7 +369,7 @@ class PinsTest {
         executor.shutdown();
         assertThat(tenant.number(WRONG)).isZero();
         assertThat(tenant.number("SELECT count(*) FROM apidrive.chunk_data")).isEqualTo(tenant.number("SELECT count(*) FROM apidrive.chunk")
-                + tenant.number("SELECT count(*) FROM apidrive.leftover"));
+                + tenant.number("SELECT count(*) FROM apidrive.deferred_delete"));
     }
 
     @Test

@@ -26,7 +26,7 @@ class PlansTest {
     private static final int EXECUTIONS = 20;
     private static final int TRIED_FIRST = 5;  // executions that PostgreSQL plans for their values, to compare
     private static final NodeId OTHER = new NodeId(new UUID(1, 1));
-    private static final String READ = "SELECT seq_tup_read + coalesce(idx_tup_fetch, 0) FROM pg_stat_user_tables WHERE relname = 'leftover'";
+    private static final String READ = "SELECT seq_tup_read + coalesce(idx_tup_fetch, 0) FROM pg_stat_user_tables WHERE relname = 'deferred_delete'";
 
     private final TestDatabase tenant = TestDatabase.migrated();
     private final Database database = new Database(tenant.runner());
@@ -68,7 +68,7 @@ class PlansTest {
         for (int i = 0; i < EXECUTIONS; i++) {
             store.put(List.of(Put.leased(chunk("before", i), 3, List.of())), MONTH.from(NOON));
         }
-        tenant.execute("INSERT INTO apidrive.leftover (id, epoch) SELECT gen_random_uuid(), 1 FROM generate_series(1, 5000)");
+        tenant.execute("INSERT INTO apidrive.deferred_delete (id, expiry_partition) SELECT gen_random_uuid(), 1 FROM generate_series(1, 5000)");
         for (int i = 0; i < EXECUTIONS; i++) {
             store.put(List.of(Put.leased(chunk("after", i), 3, List.of()), Put.leased(chunk("and", i), 3, List.of())), MONTH.from(NOON));
         }

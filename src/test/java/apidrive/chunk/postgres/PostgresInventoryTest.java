@@ -59,8 +59,8 @@ class PostgresInventoryTest extends InventoryContract {
         store.put(puts(chunk("here"), chunk("elsewhere"), chunk("lost")), MONTH.from(NOON));
         store.openAhead(NOON.plus(Duration.ofDays(2)));
         store.put(puts(chunk("later"), chunk("nowhere")), MONTH.from(NOON.plus(Duration.ofDays(2))));
-        database.execute("UPDATE apidrive.chunk SET epoch = 1 + epoch WHERE id = '" + chunk("elsewhere").id() + "'");
-        database.execute("UPDATE apidrive.chunk SET epoch = 1000000 WHERE id = '" + chunk("nowhere").id() + "'");
+        database.execute("UPDATE apidrive.chunk SET expiry_partition = 1 + expiry_partition WHERE id = '" + chunk("elsewhere").id() + "'");
+        database.execute("UPDATE apidrive.chunk SET expiry_partition = 1000000 WHERE id = '" + chunk("nowhere").id() + "'");
         database.execute("DELETE FROM apidrive.chunk_data WHERE id = '" + chunk("lost").id() + "'");
         List<ChunkId> ids = List.of(chunk("here").id(), chunk("elsewhere").id(), chunk("lost").id(), chunk("later").id(),
                 chunk("nowhere").id());

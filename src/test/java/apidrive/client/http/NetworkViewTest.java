@@ -55,7 +55,7 @@ class NetworkViewTest {
                 assertThat(server.stored.contains(id)).isEqualTo(server == network.ranking(id).get(0));
             }
         }
-        assertThat(network.wishes).hasSize(CHUNKS).containsOnly("null/null");
+        assertThat(network.writeConcerns).hasSize(CHUNKS).containsOnly("null/null");
     }
 
     @Test
@@ -108,7 +108,7 @@ class NetworkViewTest {
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(30));
         assertThat(stuck.stored).isEmpty();
-        assertThat(network.wishes).as("chunks of its own, sent to their second holder").hasSize(CHUNKS);
+        assertThat(network.writeConcerns).as("chunks of its own, sent to their second holder").hasSize(CHUNKS);
     }
 
     @Test
@@ -121,15 +121,15 @@ class NetworkViewTest {
     }
 
     @Test
-    void copies_and_ack_are_wishes_that_the_network_is_told() throws Exception {
+    void copies_and_ack_are_write_concerns_that_the_network_is_told() throws Exception {
         put(network.servers.get(0), "--copies", 4, "--ack", "all");
 
-        assertThat(network.wishes).hasSize(CHUNKS).containsOnly("4/8");
+        assertThat(network.writeConcerns).hasSize(CHUNKS).containsOnly("4/8");
         assertThat(manifest().urls(7)).hasSize(4);
     }
 
     @Test
-    void wishes_that_no_network_can_fulfil_are_refused() throws Exception {
+    void write_concerns_that_no_network_can_fulfil_are_refused() throws Exception {
         assertThat(put(network.servers.get(0), "--copies", 9).code()).isEqualTo(2);
         assertThat(put(network.servers.get(0), "--ack", "most").code()).isEqualTo(2);
         assertThat(manifestPath).doesNotExist();
@@ -148,7 +148,7 @@ class NetworkViewTest {
     void several_servers_of_one_network_are_that_network() throws Exception {
         assertThat(put(network.servers.get(0), "--server", network.servers.get(4).url()).code()).isZero();
 
-        assertThat(network.wishes).hasSize(CHUNKS);
+        assertThat(network.writeConcerns).hasSize(CHUNKS);
     }
 
     @Test
@@ -186,14 +186,14 @@ class NetworkViewTest {
             });
         }
         assertThat(put(network.servers.get(0), "--connections", 1).code()).isEqualTo(3);
-        int before = network.wishes.size();
+        int before = network.writeConcerns.size();
         network.servers.forEach(server -> server.with((route, exchange) -> false));
 
         Cli.Run run = put(network.servers.get(0), "--json");
 
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(before).isPositive();
-        assertThat(network.wishes).hasSize(CHUNKS);
+        assertThat(network.writeConcerns).hasSize(CHUNKS);
         assertThat(manifest().urls(0)).hasSize(3);
     }
 

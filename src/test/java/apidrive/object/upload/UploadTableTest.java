@@ -100,7 +100,7 @@ class UploadTableTest {
         UploadTable.Row row = uploads.claim(digest(1), 7, NOON, NOON).row();
         assertThat(row.state().tree()).containsExactly(1);
         assertThat(row.state().tail()).containsExactly(2, 3);
-        assertThat(row.wish()).isEqualTo(new WriteConcern(4, 2));
+        assertThat(row.writeConcern()).isEqualTo(new WriteConcern(4, 2));
         assertThat(row.label()).isEqualTo(LABEL);
     }
 
@@ -117,7 +117,7 @@ class UploadTableTest {
 
     private static UploadTable.Row pinned(UUID pin, Instant expiresAt) {
         UploadTable.Row row = upload(0, expiresAt);
-        return new UploadTable.Row(row.upload(), row.label(), row.wish(), row.state(), row.createdAt(),
+        return new UploadTable.Row(row.upload(), row.label(), row.writeConcern(), row.state(), row.createdAt(),
                 Optional.of(pin), Uploader.unknown());
     }
 

@@ -187,7 +187,7 @@ class MemberExchangeTest {
     }
 
     @Test
-    void a_stranger_of_another_network_is_shown_the_door() {
+    void a_stranger_of_another_network_is_shown_the_protocol() {
         Solo host = new Solo(1, 2, 3);
         byte[] greeting = MemberExchange.begun(MemberExchange.GREET).putBytes(Announcement.sign(SimKeys.get(0), "other",
                 SimNode.profile(0), 1).toBytes()).putCount(1).put64(0).toBytes();

@@ -40,7 +40,7 @@ class HedgedReaderTest {
     private final Set<NodeId> broken = new TreeSet<>();
     private final SmallNetwork network = new SmallNetwork();
     private final List<NodeId> ranking = network.ranking();
-    private final HedgedReader fetching = new HedgedReader(network, this::shelf, 3, calls::add, hedges::add, new Random(1));
+    private final HedgedReader fetching = new HedgedReader(network, this::replicaStore, 3, calls::add, hedges::add, new Random(1));
 
     @BeforeEach
     void count() {
@@ -170,7 +170,7 @@ class HedgedReaderTest {
         }
     }
 
-    private ReplicaStore shelf(NodeId node) {
+    private ReplicaStore replicaStore(NodeId node) {
         return (ReplicaStore) Proxy.newProxyInstance(ReplicaStore.class.getClassLoader(), new Class<?>[] {ReplicaStore.class}, (proxy, method, arguments) -> {
             if (method.isDefault()) {
                 return InvocationHandler.invokeDefault(proxy, method, arguments);

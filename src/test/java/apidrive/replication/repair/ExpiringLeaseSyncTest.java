@@ -40,10 +40,10 @@ class ExpiringLeaseSyncTest {
     private final MemoryChunkStore store = new MemoryChunkStore(10);
     private final ChunkService service = new ChunkService(store, store, new MemoryBlockList(), () -> NOON, MONTH,
             new ChunkService.Bounds(1, 10, Duration.ofSeconds(5), 1, 1, 10, 1_000_000), new SimpleMeterRegistry());
-    private final LocalReplicaStore shelf = new LocalReplicaStore(service, network, new MemoryHealQueue(), null, MONTH, () -> NOON);
+    private final LocalReplicaStore replicaStore = new LocalReplicaStore(service, network, new MemoryHealQueue(), null, MONTH, () -> NOON);
     private final Map<NodeId, List<LeaseInfo>> told = new HashMap<>();
     private final Set<NodeId> broken = new TreeSet<>();
-    private final ExpiringLeaseSync late = new ExpiringLeaseSync(network, this::shelf, service);
+    private final ExpiringLeaseSync late = new ExpiringLeaseSync(network, this::replicaStore, service);
 
     @AfterEach
     void close() {
@@ -65,7 +65,7 @@ class ExpiringLeaseSyncTest {
     @Test
     void also_of_one_that_a_retrieval_through_another_server_renewed() {
         keep(Duration.ofDays(2));
-        shelf.fetch(List.of(CHUNK.id()), true);
+        replicaStore.fetch(List.of(CHUNK.id()), true);
         late.tell(NOON);
 
         assertThat(told).containsOnlyKeys(holders).allSatisfy((node, leases) -> assertThat(leases).containsExactly(RENEWED));
@@ -74,7 +74,7 @@ class ExpiringLeaseSyncTest {
     @Test
     void nobody_is_told_of_what_all_find_out_in_time() {
         keep(Duration.ofDays(4));
-        shelf.fetch(List.of(CHUNK.id()), true);
+        replicaStore.fetch(List.of(CHUNK.id()), true);
         late.tell(NOON);
         keep(Duration.ofDays(4));
         service.retrieve(CHUNK.id());
@@ -89,7 +89,7 @@ class ExpiringLeaseSyncTest {
         keep(Duration.ofDays(2));
         broken.add(holders.get(0));
         network.away.add(holders.get(1));
-        shelf.fetch(List.of(CHUNK.id()), true);
+        replicaStore.fetch(List.of(CHUNK.id()), true);
         late.tell(NOON);
         assertThat(told).containsOnlyKeys(holders.get(2));
 
@@ -102,7 +102,7 @@ class ExpiringLeaseSyncTest {
         assertThat(service.keep(Put.copy(CHUNK, 3, NOON.plus(left), Set.of())).join().refusal()).isEmpty();
     }
 
-    private ReplicaStore shelf(NodeId node) {
+    private ReplicaStore replicaStore(NodeId node) {
         return (ReplicaStore) Proxy.newProxyInstance(ReplicaStore.class.getClassLoader(), new Class<?>[] {ReplicaStore.class}, (proxy, method, arguments) -> {
             if (broken.contains(node)) {
                 throw Problem.PEER_FAILED.because("broken");

@@ -36,7 +36,7 @@ class HealJobTest {
     private LeaseInfo there = new LeaseInfo(CHUNK.id(), 3, Duration.ofDays(30));
     private final LocalChunks own = (LocalChunks) Proxy.newProxyInstance(LocalChunks.class.getClassLoader(), new Class<?>[] {LocalChunks.class},
             (proxy, method, arguments) -> store);
-    private final HealJob heal = new HealJob(network, this::shelf, own, queue, MONTH, new RepairThrottle(1e9, () -> Double.NaN));
+    private final HealJob heal = new HealJob(network, this::replicaStore, own, queue, MONTH, new RepairThrottle(1e9, () -> Double.NaN));
 
     @Test
     void a_node_that_has_what_it_is_owed_already_is_told_the_longer_lease() {
@@ -69,7 +69,7 @@ class HealJobTest {
         assertThat(queue.backlog(NOON).needs()).isZero();
     }
 
-    private ReplicaStore shelf(NodeId node) {
+    private ReplicaStore replicaStore(NodeId node) {
         return (ReplicaStore) Proxy.newProxyInstance(ReplicaStore.class.getClassLoader(), new Class<?>[] {ReplicaStore.class}, (proxy, method, arguments) -> {
             if (method.getName().equals("held")) {
                 return List.of(there);

@@ -52,13 +52,13 @@ class SyncJobTest {
 
     /** From one start to its end, without a difference that would have ids listed. */
     private void run(Instant from, Duration time) {
-        SyncJob sync = new SyncJob(network, this::shelf, service, new MemoryHealQueue(), MONTH, new Random(1));
+        SyncJob sync = new SyncJob(network, this::replicaStore, service, new MemoryHealQueue(), MONTH, new Random(1));
         for (Instant now = from; now.isBefore(from.plus(time)); now = now.plusSeconds(30)) {
             sync.step(now);
         }
     }
 
-    private ReplicaStore shelf(NodeId node) {
+    private ReplicaStore replicaStore(NodeId node) {
         return (ReplicaStore) Proxy.newProxyInstance(ReplicaStore.class.getClassLoader(), new Class<?>[] {ReplicaStore.class}, (proxy, method, arguments) -> {
             switch (method.getName()) {
                 case "summaries":

@@ -76,7 +76,7 @@ class ChunkCountsTest {
         keep("a1", 3, "NULL", "13:00");
         need("a1", OSLO, "{}");
         need("a2", SELF, "{" + ROME + "}");
-        database.execute("UPDATE apidrive.heal SET made_at = '2026-03-01T11:59:55Z'");
+        database.execute("UPDATE apidrive.heal SET created_at = '2026-03-01T11:59:55Z'");
 
         assertThat(told(4)).containsExactlyInAnyOrder(group(0xa, Set.of(), Set.of(), 3, 1),
                 group(0xa, Set.of(SELF), Set.of(ROME), null, 1));
@@ -95,7 +95,7 @@ class ChunkCountsTest {
 
     @Test
     void all_of_them_where_they_are_more_than_are_read_at_once() {
-        database.execute("INSERT INTO apidrive.chunk (id, stored_at, leased_until, epoch, size, digest, copies) "
+        database.execute("INSERT INTO apidrive.chunk (id, stored_at, leased_until, expiry_partition, size, digest, copies) "
                 + "SELECT (lpad(to_hex(i), 5, '0') || repeat('0', 27))::uuid, '2026-03-01Z', '2026-03-02Z', 1, 1, sha256(''), 3 "
                 + "FROM generate_series(1, 3500) AS i");
 
@@ -113,12 +113,12 @@ class ChunkCountsTest {
     }
 
     private void keep(String begin, int copies, String damagedAt, String until) {
-        database.execute("INSERT INTO apidrive.chunk (id, stored_at, leased_until, damaged_at, epoch, size, digest, copies) VALUES ('"
+        database.execute("INSERT INTO apidrive.chunk (id, stored_at, leased_until, damaged_at, expiry_partition, size, digest, copies) VALUES ('"
                 + id(begin) + "', '2026-03-01Z', '2026-03-01T" + until + "Z', " + damagedAt + ", 1, 1, sha256(''), " + copies + ")");
     }
 
     private void need(String begin, NodeId node, String sources) {
-        database.execute("INSERT INTO apidrive.heal (chunk, node, sources, made_at, due_at) VALUES ('" + id(begin) + "', '" + node
+        database.execute("INSERT INTO apidrive.heal (chunk, node, sources, created_at, due_at) VALUES ('" + id(begin) + "', '" + node
                 + "', '" + sources + "', '2026-03-01Z', '2026-03-01Z')");
     }
 

@@ -32,7 +32,7 @@ class PeerBatcherTest {
     private final List<Integer> loads = new ArrayList<>();
     private boolean isBroken;
     private Runnable whileCalled = () -> { };
-    private final PeerBatcher couriers = new PeerBatcher(this::shelf, workers::add, timers::add);
+    private final PeerBatcher couriers = new PeerBatcher(this::replicaStore, workers::add, timers::add);
 
     @Test
     void a_chunk_goes_at_once_and_its_answer_comes_back() {
@@ -152,7 +152,7 @@ class PeerBatcherTest {
         }
     }
 
-    private ReplicaStore shelf(NodeId node) {
+    private ReplicaStore replicaStore(NodeId node) {
         return (ReplicaStore) Proxy.newProxyInstance(ReplicaStore.class.getClassLoader(), new Class<?>[] {ReplicaStore.class}, (proxy, method, arguments) -> {
             if (method.isDefault()) {
                 return InvocationHandler.invokeDefault(proxy, method, arguments);

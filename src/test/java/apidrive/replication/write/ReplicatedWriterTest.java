@@ -51,7 +51,7 @@ class ReplicatedWriterTest {
     private final Map<NodeId, List<HintAck>> struck = new HashMap<>();
     private final Set<NodeId> refusing = new TreeSet<>();
     private Instant now = Instant.parse("2030-01-01T12:00:00Z");
-    private final ReplicatedWriter spreading = new ReplicatedWriter(network, null, this::shelf, new MemoryHealQueue(), MONTH, () -> now, calls::add,
+    private final ReplicatedWriter spreading = new ReplicatedWriter(network, null, this::replicaStore, new MemoryHealQueue(), MONTH, () -> now, calls::add,
             leisurely::add, hurry -> { });
 
     @Test
@@ -145,7 +145,7 @@ class ReplicatedWriterTest {
         }
     }
 
-    private ReplicaStore shelf(NodeId node) {
+    private ReplicaStore replicaStore(NodeId node) {
         return (ReplicaStore) Proxy.newProxyInstance(ReplicaStore.class.getClassLoader(), new Class<?>[] {ReplicaStore.class}, (proxy, method, arguments) -> {
             if (method.isDefault()) {
                 return InvocationHandler.invokeDefault(proxy, method, arguments);

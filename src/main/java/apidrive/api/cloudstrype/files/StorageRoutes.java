@@ -39,7 +39,7 @@ record StorageRoutes(FilesProtocol.Parts parts) {
         long level = parts.catalog().find(hiddenFolder(call), call.caller())
                 .flatMap(folder -> folder.attributes().get(LEVEL, Long.class)).orElse(DEFAULT_LEVEL);
         int copies = parts.spaces().settings(call.account()).copies()
-                .orElse(Math.min(DEFAULT_COPIES, parts.chunks().wish(null, null).copies()));
+                .orElse(Math.min(DEFAULT_COPIES, parts.chunks().writeConcern(null, null).copies()));
         return call.ok(new Document().with(LEVEL, level).with(REPLICAS, copies - 1));
     }
 

@@ -53,8 +53,8 @@ record Transfers(FilesProtocol.Parts parts) {
     }
 
     private Files.Upload content(Call call, UploadBody body, String name) {
-        WriteConcern wish = parts.chunks().wish(body.durability().copies().orElse(null), null);
+        WriteConcern writeConcern = parts.chunks().writeConcern(body.durability().copies().orElse(null), null);
         return new Files.Upload(body.bytes(), -1, new Label(body.mediaType(name), Optional.empty()), Map.of(),
-                StorePreconditions.NONE, wish, () -> parts.admission().admit(call.request()));
+                StorePreconditions.NONE, writeConcern, () -> parts.admission().admit(call.request()));
     }
 }

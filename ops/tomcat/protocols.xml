@@ -1,8 +1,8 @@
     <!--
-      Connectors of API Drive's doors, each for a kind of client that a firewall can then tell from others. Copy them into <Service> of
+      Connectors of API Drive's protocols, each for a kind of client that a firewall can then tell from others. Copy them into <Service> of
       conf/server.xml, leave out what you do not want, and set the node's
-        APIDRIVE_PORT_DOORS=9991=sos-upload,9992=sos-download,3001=sos-blob
-      or the whole of the node would answer on them too; APIDRIVE_DOORS=none takes the doors off the other connectors. Without one name
+        APIDRIVE_PORT_PROTOCOLS=9991=sos-upload,9992=sos-download,3001=sos-blob
+      or the whole of the node would answer on them too; APIDRIVE_PROTOCOLS=none takes the protocols off the other connectors. Without one name
       the address to serve on. The rest is as server.xml explains it. Tried by ops/tomcat/try.
     -->
     <Connector port="9991" address="127.0.0.1" protocol="org.apache.coyote.http11.Http11NioProtocol"

@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!DOCTYPE Configure PUBLIC "-//Jetty//Configure//EN" "https://jetty.org/configure_10_0.dtd">
-<!-- One connector for each of start.d/doors.ini's ports; leave out what you do not want. -->
+<!-- One connector for each of start.d/protocols.ini's ports; leave out what you do not want. -->
 <Configure id="Server" class="org.eclipse.jetty.server.Server">
   <Call name="addConnector">
     <Arg>
@@ -15,7 +15,7 @@
             </Item>
           </Array>
         </Arg>
-        <Set name="host"><Property name="apidrive.doors.host"/></Set>
+        <Set name="host"><Property name="apidrive.protocols.host"/></Set>
         <Set name="port"><Property name="apidrive.upload.port" default="9991"/></Set>
         <Set name="idleTimeout"><Property name="jetty.http.idleTimeout" default="30000"/></Set>
       </New>
@@ -34,7 +34,7 @@
             </Item>
           </Array>
         </Arg>
-        <Set name="host"><Property name="apidrive.doors.host"/></Set>
+        <Set name="host"><Property name="apidrive.protocols.host"/></Set>
         <Set name="port"><Property name="apidrive.download.port" default="9992"/></Set>
         <Set name="idleTimeout"><Property name="jetty.http.idleTimeout" default="30000"/></Set>
       </New>
@@ -53,7 +53,7 @@
             </Item>
           </Array>
         </Arg>
-        <Set name="host"><Property name="apidrive.doors.host"/></Set>
+        <Set name="host"><Property name="apidrive.protocols.host"/></Set>
         <Set name="port"><Property name="apidrive.blob.port" default="3001"/></Set>
         <Set name="idleTimeout"><Property name="jetty.http.idleTimeout" default="30000"/></Set>
       </New>
