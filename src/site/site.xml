@@ -8,8 +8,41 @@
     <version>2.1.0</version>
   </skin>
   <body>
-    <menu name="API Drive">
-      <item name="All pages" href="index.html"/>
+    <menu name="Files and links">
+      <item name="Web page" href="web-page.html"/>
+      <item name="Command line" href="command-line.html"/>
+      <item name="Sharing" href="sharing.html"/>
+      <item name="Deleted files" href="deletion.html"/>
+    </menu>
+    <menu name="Run a node">
+      <item name="Install" href="install.html"/>
+      <item name="Run a network" href="network.html"/>
+      <item name="Settings" href="settings.html"/>
+      <item name="Accounts and groups" href="accounts.html"/>
+      <item name="Security" href="security.html"/>
+      <item name="Public access" href="write-access.html"/>
+      <item name="Operations" href="operations.html"/>
+      <item name="Administration" href="administration.html"/>
+      <item name="Metrics" href="metrics.html"/>
+      <item name="SQL views" href="sql-views.html"/>
+    </menu>
+    <menu name="Write a client">
+      <item name="Native API" href="api.html"/>
+      <item name="Files" href="files.html"/>
+      <item name="Objects" href="objects.html"/>
+    </menu>
+    <menu name="Use an older client">
+      <item name="Protocols" href="protocols.html"/>
+      <item name="SOS" href="sos.html"/>
+      <item name="dtfc" href="dtfc.html"/>
+      <item name="Hifadhi" href="hifadhi.html"/>
+      <item name="Cloudstrype" href="cloudstrype.html"/>
+      <item name="Cloudstrype accounts" href="cloudstrype-accounts.html"/>
+    </menu>
+    <menu name="Understand and change it">
+      <item name="How it works" href="how-it-works.html"/>
+      <item name="Glossary" href="glossary.html"/>
+      <item name="Development" href="development.html"/>
     </menu>
   </body>
 </site>

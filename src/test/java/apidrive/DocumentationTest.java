@@ -3,15 +3,15 @@ package apidrive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-import org.junit.jupiter.api.Test;
-
 import apidrive.config.Setting;
 import apidrive.problem.Problem;
+import org.junit.jupiter.api.Test;
 
 /** The documentation agrees with the code, and its links lead somewhere. */
 class DocumentationTest {
@@ -41,6 +41,21 @@ class DocumentationTest {
             assertThat(LINK.matcher(DocumentedCommands.page(page)).results().map(link -> link.group(1))).as(page)
                     .allSatisfy(link -> assertThat(DocumentedCommands.path(page).resolveSibling(link)).exists());
         }
+    }
+
+    @Test
+    void the_install_page_and_the_readme_have_the_same_tomcat_steps() throws IOException {
+        assertThat(DocumentedCommands.blocks(DocumentedCommands.README))
+                .contains(DocumentedCommands.blocks("install.md").get(1));
+    }
+
+    @Test
+    void the_classes_named_in_the_guides_exist() throws IOException {
+        String guides = DocumentedCommands.page("how-it-works.md") + DocumentedCommands.page("development.md");
+
+        assertThat(Pattern.compile("`(?!apidrive)([a-z.]+\\.[A-Z]\\w+)`").matcher(guides).results()
+                .map(name -> Path.of("src/main/java/apidrive", name.group(1).replace('.', '/') + ".java")))
+                .isNotEmpty().allSatisfy(file -> assertThat(file).exists());
     }
 
     @Test

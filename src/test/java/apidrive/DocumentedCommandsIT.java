@@ -35,7 +35,7 @@ class DocumentedCommandsIT {
             entry("cloudstrype.md", 1),
             entry("hifadhi.md", 2),
             entry("README.md", 4), entry("administration.md", 1), entry("api.md", 1), entry("command-line.md", 1),
-            entry("dtfc.md", 2), entry("files.md", 1), entry("install.md", 2), entry("network.md", 3),
+            entry("dtfc.md", 2), entry("files.md", 1), entry("install.md", 3), entry("network.md", 3),
             entry("objects.md", 2), entry("sos.md", 1), entry("write-access.md", 1), entry("accounts.md", 1),
             entry("sharing.md", 1));
 
@@ -169,7 +169,7 @@ class DocumentedCommandsIT {
             assertThat(web.call("PUT", "/api/drive/files/public/photos/one", "a photo".getBytes(UTF_8)).statusCode())
                     .isEqualTo(201);
             String root = web.stored("an object".getBytes(UTF_8));
-            String id = keptElsewhere(node);
+            String id = storeOnOtherNodes(node);
             network.stop(3);
             String server = dead(web);
             List<String> variables = List.of("url=" + node.uri(""), "root=" + root, "id=" + id, "server=" + server, "blob=note");
@@ -201,8 +201,8 @@ class DocumentedCommandsIT {
         assertThat(blocks).isEqualTo(TESTED);
     }
 
-    /** A chunk that all its holders have, and this node is none of them. */
-    private static String keptElsewhere(TestNode node) {
+    /** Stores a chunk whose replicas are all on other nodes, and returns its id. */
+    private static String storeOnOtherNodes(TestNode node) {
         return IntStream.range(0, 200).mapToObj(i -> Web.document(new Web(node).call("PUT", "/api/drive/chunk?ack=all",
                 ("a chunk " + i).getBytes(UTF_8))).text("Id").orElseThrow()).filter(id -> copies(node, id) == 0).findFirst().orElseThrow();
     }

@@ -52,7 +52,7 @@ public final class PageFilter extends HttpFilter {
 
     /** Folders whose files are sent here, below the context; other protocols are to leave them alone. */
     public static Set<String> folders() {
-        return Set.of("/page", "/view", "/admin", "/account", "/link", "/lib");
+        return Set.of("/page", "/view", "/admin", "/account", "/link", "/lib", "/docs");
     }
 
     /** Whether the request is for the API, or for a page, which may be unknown: a browser gets a page that says so. */
@@ -121,6 +121,9 @@ public final class PageFilter extends HttpFilter {
 
     /** The bytes, read anew each time, for the files are small and one may be edited while a developer runs the node; or null. */
     private byte[] read(String path) throws IOException {
+        if (path.startsWith("/docs/")) {
+            return Documentation.render(path).map(html -> html.getBytes(StandardCharsets.UTF_8)).orElse(null);
+        }
         if (!TYPES.containsKey(suffix(path)) || path.contains("..")) {
             return null;
         }
