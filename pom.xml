@@ -543,12 +543,35 @@
         </configuration>
       </plugin>
       <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.2.0</version>
+        <executions>
+          <execution>
+            <id>add-ops-to-site</id>
+            <phase>pre-site</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <copy todir="target/site-source"><fileset dir="src/site"/></copy>
+                <copy todir="target/site-source/markdown/ops"><fileset dir="ops" includes="**/*.md"/></copy>
+                <copy todir="target/site-source/resources/ops"><fileset dir="ops" excludes="**/*.md **/secrets/"/></copy>
+                <replace dir="target/site-source/markdown" encoding="UTF-8">
+                  <replacefilter token="(../../../ops" value="(ops"/>
+                  <replacefilter token="../src/site/markdown/" value="../"/>
+                </replace>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-site-plugin</artifactId>
         <version>3.22.0</version>
         <configuration>
           <generateReports>false</generateReports>
-          <!-- As deep as src/site/markdown, so that links from the pages into ops/ work in both -->
-          <outputDirectory>${project.build.directory}/site/html</outputDirectory>
+          <siteDirectory>target/site-source</siteDirectory>
         </configuration>
       </plugin>
       <plugin>

@@ -8,6 +8,12 @@
     <version>2.1.0</version>
   </skin>
   <body>
+    <!-- The pages link to anchors as GitHub writes them (what-is-private); Maven writes What_is_private. -->
+    <head><![CDATA[<script>
+      addEventListener('DOMContentLoaded', () => document.querySelectorAll('main a[id]').forEach((anchor) => {
+        anchor.name = anchor.id.toLowerCase().replaceAll('_', '-');
+      }));
+    </script>]]></head>
     <menu name="Files and links">
       <item name="Web page" href="web-page.html"/>
       <item name="Command line" href="command-line.html"/>

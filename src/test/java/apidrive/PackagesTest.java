@@ -59,7 +59,7 @@ class PackagesTest {
             .whereLayer("placement")
             .mayOnlyBeAccessedByLayers("node", "admin", "api", "object", "replication", "peer", "client")
             .whereLayer("wire").mayOnlyBeAccessedByLayers("node", "admin", "api", "drive", "directory",
-                    "object", "replication", "peer", "chunk", "access", "client", "manifest", "placement");
+                    "object", "replication", "peer", "chunk", "access", "client", "manifest", "placement", "fsck");
 
     @ArchTest
     static final ArchRule THE_LOWEST_IMPORT_NONE_OF_OURS = noClasses()
