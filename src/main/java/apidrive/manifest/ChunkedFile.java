@@ -11,7 +11,7 @@ import java.nio.file.attribute.FileTime;
 
 import apidrive.wire.Chunk;
 
-/** A file cut into chunks of 65,536 bytes, the last one shorter. Threads may share it. */
+/** A file read as chunks of 65,536 bytes; the last may be shorter. Thread-safe. */
 public final class ChunkedFile implements Closeable {
     private final Path path;
     private final FileChannel channel;
@@ -25,7 +25,7 @@ public final class ChunkedFile implements Closeable {
         this.modified = Files.getLastModifiedTime(path);
     }
 
-    /** Opens a regular file; a link to one will do. */
+    /** Opens a regular file, following symbolic links. */
     public static ChunkedFile open(Path path) throws IOException {
         if (Files.exists(path) && !Files.isRegularFile(path)) {
             throw new IOException(path + " is not a regular file, so its length is not known beforehand");
@@ -33,12 +33,12 @@ public final class ChunkedFile implements Closeable {
         return new ChunkedFile(path, FileChannel.open(path, StandardOpenOption.READ));
     }
 
-    /** Bytes when it was opened. */
+    /** The length in bytes when the file was opened. */
     public long length() {
         return length;
     }
 
-    /** Chunks; none of an empty file. */
+    /** The number of chunks; 0 for an empty file. */
     public int count() {
         return (int) ((length + Chunk.MAX_BYTES - 1) / Chunk.MAX_BYTES);
     }
@@ -61,7 +61,7 @@ public final class ChunkedFile implements Closeable {
         }
     }
 
-    /** Whether length and time of the last change are still those of when it was opened. */
+    /** Whether the length and modification time are the same as when the file was opened. */
     public boolean isUnchanged() throws IOException {
         return channel.size() == length && Files.getLastModifiedTime(path).equals(modified);
     }

@@ -6,21 +6,21 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
-/** Turns a name from a manifest, which anybody may have written, into a path of exactly one segment. */
+/** Turns an untrusted name from a manifest into a path of exactly one segment. */
 public final class FileName {
-    private static final int MOST_BYTES = 240;  // what file systems take, less what a partial file has behind its name
+    private static final int MAX_BYTES = 240;  // the file system limit, less room for a partial file's suffixes
 
     private FileName() {
     }
 
-    /** The path; throws MALFORMED for a name that could lead out of the folder it is resolved in, or is no name. */
+    /** Returns the path; throws MALFORMED if the name is invalid or could escape its folder. */
     public static Path of(String name) {
-        boolean lawful = !name.isBlank() && !name.equals(".") && !name.equals("..")
+        boolean isValid = !name.isBlank() && !name.equals(".") && !name.equals("..")
                 && name.chars().noneMatch(c -> c == '/' || c == '\\' || Character.isISOControl(c))
-                && name.getBytes(StandardCharsets.UTF_8).length <= MOST_BYTES;
+                && name.getBytes(StandardCharsets.UTF_8).length <= MAX_BYTES;
         try {
-            Path path = Path.of(lawful ? name : "");
-            if (lawful && !path.isAbsolute() && path.getNameCount() == 1 && path.getRoot() == null) {
+            Path path = Path.of(isValid ? name : "");
+            if (isValid && !path.isAbsolute() && path.getNameCount() == 1 && path.getRoot() == null) {
                 return path;
             }
         } catch (InvalidPathException e) {

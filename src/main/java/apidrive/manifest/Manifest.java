@@ -15,22 +15,22 @@ import java.util.UUID;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Digest;
 
-/** The chunks of one file, by order from 0 without a gap. Never changed; about 80 bytes a chunk. */
+/** The chunks of one file, numbered from 0 without gaps. Immutable; uses about 80 bytes per chunk. */
 public final class Manifest {
     static final int UNKNOWN_SIZE = -1;
     private static final int ID_VERSION_OF_DERIVED = 8;
 
     private final String name;
-    private final long[] ids;         // two a chunk
-    private final int[] sizes;        // UNKNOWN_SIZE where not given
-    private final byte[] digests;     // Digest.BYTES a chunk; zeros where not given
+    private final long[] ids;         // two per chunk
+    private final int[] sizes;        // UNKNOWN_SIZE if not given
+    private final byte[] digests;     // Digest.BYTES per chunk; zeros if not given
     private final BitSet digested;
     private final int[] firstUrl;     // where a chunk's urls begin in urls; one more at the end
-    private final int[] urls;         // numbers of places
-    private final List<URI> places;
+    private final int[] urls;         // indices into the list of endpoints
+    private final List<URI> endpoints;
 
     Manifest(String name, long[] ids, int[] sizes, byte[] digests, BitSet digested, int[] firstUrl, int[] urls,
-            List<URI> places) {
+            List<URI> endpoints) {
         this.name = name;
         this.ids = ids;
         this.sizes = sizes;
@@ -38,10 +38,10 @@ public final class Manifest {
         this.digested = digested;
         this.firstUrl = firstUrl;
         this.urls = urls;
-        this.places = List.copyOf(places);
+        this.endpoints = List.copyOf(endpoints);
     }
 
-    /** The file's name as it stands in the manifest: untrusted, see {@link FileName}. */
+    /** The file name as written in the manifest. Untrusted: see {@link FileName}. */
     public String name() {
         return name;
     }
@@ -66,41 +66,41 @@ public final class Manifest {
                 Arrays.copyOfRange(digests, Digest.BYTES * order, Digest.BYTES * (order + 1)))) : Optional.empty();
     }
 
-    /** Every retrieve endpoint that any chunk names, each once. */
+    /** The distinct retrieve endpoints of all chunks. */
     public List<URI> places() {
-        return places;
+        return endpoints;
     }
 
-    /** Where the chunk is kept: indices into {@link #places}, none twice, in the manifest's sequence. */
+    /** The chunk's endpoints as distinct indices into {@link #places}, in manifest order. */
     public int[] placesOf(int order) {
         return Arrays.copyOfRange(urls, firstUrl[order], firstUrl[order + 1]);
     }
 
-    /** As {@link #placesOf}, as addresses. */
+    /** The chunk's distinct retrieve URLs, in manifest order. */
     public List<URI> urls(int order) {
         List<URI> found = new ArrayList<>();
-        for (int place : placesOf(order)) {
-            found.add(places.get(place));
+        for (int index : placesOf(order)) {
+            found.add(endpoints.get(index));
         }
         return found;
     }
 
-    /** Whether all sizes are known, so that every chunk's place in the file is. */
+    /** Whether all chunk sizes are known, and therefore all offsets in the file. */
     public boolean isSized() {
         return Arrays.stream(sizes).noneMatch(size -> size == UNKNOWN_SIZE);
     }
 
-    /** Bytes of the file, where {@link #isSized()}; else what the known sizes sum up to. */
+    /** The sum of the known chunk sizes: the file's length if {@link #isSized()}. */
     public long length() {
         return Arrays.stream(sizes).filter(size -> size != UNKNOWN_SIZE).asLongStream().sum();
     }
 
-    /** Whether {@link #accepts} can tell right bytes from wrong ones: by a digest, or by an id derived from one. */
+    /** Whether {@link #accepts} can detect corrupt bytes, using a digest or an id derived from one. */
     public boolean isVerifiable(int order) {
         return digested.get(order) || isDerived(order);
     }
 
-    /** Whether these bytes are the chunk, as far as the manifest can tell: size, digest and a derived id. */
+    /** Whether the bytes match the chunk's size, digest and derived id, as far as the manifest has them. */
     public boolean accepts(int order, byte[] data) {
         if (sizes[order] != UNKNOWN_SIZE && sizes[order] != data.length) {
             return false;
@@ -113,7 +113,7 @@ public final class Manifest {
                 && digest(order).map(digest::equals).orElse(true);
     }
 
-    /** Equal for manifests that describe the same bytes, wherever these are kept. */
+    /** A hash that is equal for manifests of the same chunks, whatever their URLs. */
     Digest fingerprint() {
         try {
             MessageDigest sha256 = MessageDigest.getInstance("SHA-256");

@@ -17,15 +17,15 @@ import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Digest;
 
-/** Collects the chunks of one file in any sequence and checks that they make a whole. */
+/** Collects the chunks of one file in any order and checks that they are complete. */
 public final class ManifestBuilder {
-    /** The most chunks of a file: one TiB, so that a hostile manifest does not fill the memory. */
+    /** Limits a file to one TiB, so that a hostile manifest cannot exhaust memory. */
     public static final int MOST_CHUNKS = 1 << 24;
     private static final int FIRST_CAPACITY = 64;
 
     private final String name;
-    private final Map<URI, Integer> placeNumbers = new HashMap<>();
-    private final List<URI> places = new ArrayList<>();
+    private final Map<URI, Integer> endpointIndices = new HashMap<>();
+    private final List<URI> endpoints = new ArrayList<>();
     private final BitSet digested = new BitSet();
     private int count;
     private int urlCount;
@@ -44,34 +44,36 @@ public final class ManifestBuilder {
      * Adds one chunk. Throws MALFORMED for an order below 0, a size outside 0 to 65,536, no url, too many chunks, and
      * for a derived id that contradicts the digest.
      */
-    public ManifestBuilder add(long order, ChunkId id, List<URI> at, OptionalInt size, Optional<Digest> digest) {
+    public ManifestBuilder add(long order, ChunkId id, List<URI> chunkUrls, OptionalInt size,
+            Optional<Digest> digest) {
         if (order < 0 || order >= MOST_CHUNKS) {
-            throw fault("order " + order + " is not one of 0 to " + (MOST_CHUNKS - 1));
+            throw malformed("order " + order + " is not one of 0 to " + (MOST_CHUNKS - 1));
         }
         if (size.isPresent() && (size.getAsInt() < 0 || size.getAsInt() > Chunk.MAX_BYTES)) {
-            throw fault("the chunk of order " + order + " has size " + size.getAsInt() + ", not 0 to " + Chunk.MAX_BYTES);
+            throw malformed("the chunk of order " + order + " has size " + size.getAsInt() + ", not 0 to "
+                    + Chunk.MAX_BYTES);
         }
-        if (at.isEmpty()) {
-            throw fault("the chunk of order " + order + " has no URL");
+        if (chunkUrls.isEmpty()) {
+            throw malformed("the chunk of order " + order + " has no URL");
         }
         if (digest.isPresent() && id.uuid().version() == 8 && !ChunkId.of(digest.get()).equals(id)) {
-            throw fault("the chunk of order " + order + " has an Id that is derived from another Digest than its own");
+            throw malformed("the chunk of order " + order + " has an Id that does not match its Digest");
         }
         if (count == MOST_CHUNKS) {
-            throw fault("it has more than " + MOST_CHUNKS + " chunks");
+            throw malformed("it has more than " + MOST_CHUNKS + " chunks");
         }
         grow();
         orders[count] = (int) order;
         ids[2 * count] = id.uuid().getMostSignificantBits();
         ids[2 * count + 1] = id.uuid().getLeastSignificantBits();
         sizes[count] = size.orElse(Manifest.UNKNOWN_SIZE);
-        digest.ifPresent(this::keep);
-        at.stream().distinct().forEach(this::keep);
+        digest.ifPresent(this::addDigest);
+        chunkUrls.stream().distinct().forEach(this::addUrl);
         firstUrl[++count] = urlCount;
         return this;
     }
 
-    /** The file; throws MALFORMED when an order is missing or stands twice. */
+    /** Builds the manifest; throws MALFORMED if an order is missing or occurs twice. */
     public Manifest build() {
         int[] entryOf = entries();
         long[] sortedIds = new long[2 * count];
@@ -88,21 +90,22 @@ public final class ManifestBuilder {
                 sortedDigested.set(order);
                 System.arraycopy(digests, Digest.BYTES * entry, sortedDigests, Digest.BYTES * order, Digest.BYTES);
             }
-            int own = firstUrl[entry + 1] - firstUrl[entry];
-            System.arraycopy(urls, firstUrl[entry], sortedUrls, sortedFirst[order], own);
-            sortedFirst[order + 1] = sortedFirst[order] + own;
+            int length = firstUrl[entry + 1] - firstUrl[entry];
+            System.arraycopy(urls, firstUrl[entry], sortedUrls, sortedFirst[order], length);
+            sortedFirst[order + 1] = sortedFirst[order] + length;
         }
-        return new Manifest(name, sortedIds, sortedSizes, sortedDigests, sortedDigested, sortedFirst, sortedUrls, places);
+        return new Manifest(name, sortedIds, sortedSizes, sortedDigests, sortedDigested, sortedFirst, sortedUrls,
+                endpoints);
     }
 
-    /** Which entry has which order. */
+    /** Maps each order to the index of its entry. */
     private int[] entries() {
         int[] entryOf = new int[count];
         Arrays.fill(entryOf, -1);
         for (int entry = 0; entry < count; entry++) {
             int order = orders[entry];
             if (order < count && entryOf[order] >= 0) {
-                throw fault("order " + order + " stands twice");
+                throw malformed("order " + order + " occurs twice");
             }
             if (order < count) {
                 entryOf[order] = entry;
@@ -110,7 +113,7 @@ public final class ManifestBuilder {
         }
         for (int order = 0; order < count; order++) {
             if (entryOf[order] < 0) {
-                throw fault("order " + order + " is missing or another stands twice: " + count
+                throw malformed("order " + order + " is missing or another occurs twice: " + count
                         + " chunks have the orders 0 to " + (count - 1));
             }
         }
@@ -126,7 +129,7 @@ public final class ManifestBuilder {
         }
     }
 
-    private void keep(Digest digest) {
+    private void addDigest(Digest digest) {
         int from = Digest.BYTES * count;
         if (digests.length < from + Digest.BYTES) {
             digests = Arrays.copyOf(digests, Digest.BYTES * orders.length);
@@ -135,17 +138,17 @@ public final class ManifestBuilder {
         digested.set(count);
     }
 
-    private void keep(URI url) {
+    private void addUrl(URI url) {
         if (urlCount == urls.length) {
             urls = Arrays.copyOf(urls, 2 * urlCount);
         }
-        urls[urlCount++] = placeNumbers.computeIfAbsent(url, unknown -> {
-            places.add(unknown);
-            return places.size() - 1;
+        urls[urlCount++] = endpointIndices.computeIfAbsent(url, unknown -> {
+            endpoints.add(unknown);
+            return endpoints.size() - 1;
         });
     }
 
-    private ProblemException fault(String what) {
-        return MALFORMED.because("the manifest of '" + name + "' cannot be used: " + what);
+    private ProblemException malformed(String reason) {
+        return MALFORMED.because("the manifest of '" + name + "' cannot be used: " + reason);
     }
 }

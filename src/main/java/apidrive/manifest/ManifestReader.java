@@ -28,61 +28,61 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.Digest;
 
 /**
- * Reads {@code .apidrive} files, also such as are written by hand: members in any case and sequence, entries in any
- * order, ids in any spelling, any number of URLs, with or without sizes and digests; what is unknown is passed over.
+ * Reads {@code .apidrive} files, including handwritten ones. Accepts members in any case and order, entries in any
+ * order, ids in any spelling and any number of URLs. Sizes and digests are optional; unknown members are ignored.
  */
 public final class ManifestReader {
     private static final JsonFactory JSON = new JsonFactory();
     private static final String URL_MEMBER = "url";
-    private static final int MOST_URLS = 64;
-    private static final int MOST_URL_DIGITS = 6;
+    private static final int MAX_URLS = 64;
+    private static final int MAX_URL_DIGITS = 6;
 
     private final JsonParser parser;
-    private final Map<String, URI> known = new HashMap<>();
+    private final Map<String, URI> urlCache = new HashMap<>();
     private String file;
 
     private ManifestReader(JsonParser parser) {
         this.parser = parser;
     }
 
-    /** The files in {@code in}, which is closed, in their sequence; throws MALFORMED with words for the user. */
+    /** Reads all files in order and closes {@code in}; throws MALFORMED with a message for the user. */
     public static List<Manifest> read(InputStream in) throws IOException {
         try (JsonParser parser = JSON.createParser(in)) {
             return new ManifestReader(parser).files();
         } catch (JsonParseException | StreamConstraintsException e) {
-            throw MALFORMED.because("this is no manifest: " + e.getOriginalMessage(), e);
+            throw MALFORMED.because("this is not a manifest: " + e.getOriginalMessage(), e);
         }
     }
 
     private List<Manifest> files() throws IOException {
         if (parser.nextToken() != JsonToken.START_OBJECT) {
-            throw MALFORMED.because("this is no manifest: it is not a JSON object with a member for each file");
+            throw MALFORMED.because("this is not a manifest: it is not a JSON object with a member for each file");
         }
         List<Manifest> files = new ArrayList<>();
         Set<String> names = new HashSet<>();
         while (parser.nextToken() != JsonToken.END_OBJECT) {
             file = parser.currentName();
             if (!names.add(file)) {
-                throw fault("the name stands twice");
+                throw malformed("the name occurs twice");
             }
             if (parser.nextToken() != JsonToken.START_ARRAY) {
-                throw fault("its value is not an array of chunks");
+                throw malformed("its value is not an array of chunks");
             }
             ManifestBuilder builder = new ManifestBuilder(file);
             while (parser.nextToken() != JsonToken.END_ARRAY) {
-                entry(builder);
+                readEntry(builder);
             }
             files.add(builder.build());
         }
         if (parser.nextToken() != null) {
-            throw MALFORMED.because("this is no manifest: something follows the JSON object");
+            throw MALFORMED.because("this is not a manifest: something follows the JSON object");
         }
         return files;
     }
 
-    private void entry(ManifestBuilder builder) throws IOException {
+    private void readEntry(ManifestBuilder builder) throws IOException {
         if (parser.currentToken() != JsonToken.START_OBJECT) {
-            throw fault("an entry is not an object");
+            throw malformed("an entry is not an object");
         }
         ChunkId id = null;
         Long order = null;
@@ -95,55 +95,56 @@ public final class ManifestReader {
                 continue;
             }
             switch (member) {
-                case "id" -> id = ChunkId.parse(text("Id")).orElseThrow(() -> fault("an Id is not a GUID"));
+                case "id" -> id = ChunkId.parse(text("Id")).orElseThrow(() -> malformed("an Id is not a GUID"));
                 case "order" -> order = number("Order");
                 case "size" -> size = number("Size");
                 case "digest" -> digest = Digest.parse(text("Digest"))
-                        .orElseThrow(() -> fault("a Digest is not a SHA-256 of 64 hexadecimal digits"));
-                default -> other(member, urls);
+                        .orElseThrow(() -> malformed("a Digest is not a SHA-256 of 64 hexadecimal digits"));
+                default -> readUrlOrSkip(member, urls);
             }
         }
         if (id == null || order == null) {
-            throw fault("an entry has no " + (id == null ? "Id" : "Order"));
+            throw malformed("an entry has no " + (id == null ? "Id" : "Order"));
         }
         builder.add(order, id, List.copyOf(urls.values()), size == null ? OptionalInt.empty()
                 : OptionalInt.of((int) Math.max(Integer.MIN_VALUE, Math.min(Integer.MAX_VALUE, size))),
                 Optional.ofNullable(digest));
     }
 
-    /** {@code URL1}, {@code URL2} and so on; anything else is skipped. */
-    private void other(String member, Map<Integer, URI> urls) throws IOException {
+    /** Reads {@code URL1}, {@code URL2} and so on; skips any other member. */
+    private void readUrlOrSkip(String member, Map<Integer, URI> urls) throws IOException {
         String digits = member.startsWith(URL_MEMBER) ? member.substring(URL_MEMBER.length()) : "";
-        if (digits.isEmpty() || digits.length() > MOST_URL_DIGITS || !digits.chars().allMatch(c -> c >= '0' && c <= '9')) {
+        if (digits.isEmpty() || digits.length() > MAX_URL_DIGITS
+                || !digits.chars().allMatch(c -> c >= '0' && c <= '9')) {
             parser.skipChildren();
             return;
         }
         String url = text("URL" + digits);
         if (url.isBlank()) {
-            return;  // the original's shape has exactly three; who has fewer leaves one empty
+            return;  // the original format has exactly three URLs; unused ones are empty
         }
-        if (urls.size() == MOST_URLS) {
-            throw fault("an entry has more than " + MOST_URLS + " URLs");
+        if (urls.size() == MAX_URLS) {
+            throw malformed("an entry has more than " + MAX_URLS + " URLs");
         }
-        urls.put(Integer.valueOf(digits), known.computeIfAbsent(url, this::url));
+        urls.put(Integer.valueOf(digits), urlCache.computeIfAbsent(url, this::url));
     }
 
     private URI url(String text) {
         try {
             URI url = new URI(text.strip());
-            boolean web = "http".equalsIgnoreCase(url.getScheme()) || "https".equalsIgnoreCase(url.getScheme());
-            if (web && url.getHost() != null && url.getRawUserInfo() == null && url.getRawFragment() == null) {
+            boolean isHttp = "http".equalsIgnoreCase(url.getScheme()) || "https".equalsIgnoreCase(url.getScheme());
+            if (isHttp && url.getHost() != null && url.getRawUserInfo() == null && url.getRawFragment() == null) {
                 return url;
             }
         } catch (URISyntaxException e) {
-            throw fault("'" + text + "' is not a URL: " + e.getReason());
+            throw malformed("'" + text + "' is not a URL: " + e.getReason());
         }
-        throw fault("'" + text + "' is not an absolute http or https URL");
+        throw malformed("'" + text + "' is not an absolute http or https URL");
     }
 
     private String text(String member) throws IOException {
         if (parser.currentToken() != JsonToken.VALUE_STRING) {
-            throw fault("a value of " + member + " is not a string");
+            throw malformed("a value of " + member + " is not a string");
         }
         return parser.getText();
     }
@@ -151,12 +152,12 @@ public final class ManifestReader {
     private long number(String member) throws IOException {
         if (parser.currentToken() != JsonToken.VALUE_NUMBER_INT
                 || parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER) {
-            throw fault("a value of " + member + " is not an integer in the range");
+            throw malformed("a value of " + member + " is not an integer in the allowed range");
         }
         return parser.getLongValue();
     }
 
-    private ProblemException fault(String what) {
-        return MALFORMED.because("the manifest of '" + file + "' cannot be used: " + what);
+    private ProblemException malformed(String reason) {
+        return MALFORMED.because("the manifest of '" + file + "' cannot be used: " + reason);
     }
 }

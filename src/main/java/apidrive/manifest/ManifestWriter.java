@@ -15,14 +15,17 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Digest;
 
-/** Writes {@code .apidrive} files: the original's members, then {@code Size} and {@code Digest}; a line a chunk. */
+/**
+ * Writes {@code .apidrive} files, one line per chunk: the members of the original format, then {@code Size} and
+ * {@code Digest}.
+ */
 public final class ManifestWriter {
     private static final JsonFactory JSON = new JsonFactory();
 
     private ManifestWriter() {
     }
 
-    /** Writes the files onto {@code out}, which is flushed and stays open. */
+    /** Writes the files to {@code out}, which is flushed and stays open. */
     public static void write(List<Manifest> files, OutputStream out) throws IOException {
         JsonGenerator generator = JSON.createGenerator(out);
         generator.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
@@ -32,7 +35,8 @@ public final class ManifestWriter {
                 generator.writeArrayFieldStart(file.name());
                 for (int order = 0; order < file.count(); order++) {
                     generator.writeRaw('\n');
-                    entry(generator, order, file.id(order), file.urls(order), file.size(order), file.digest(order));
+                    writeEntry(generator, order, file.id(order), file.urls(order), file.size(order),
+                            file.digest(order));
                 }
                 generator.writeEndArray();
             }
@@ -42,10 +46,11 @@ public final class ManifestWriter {
     }
 
     /**
-     * As the other for one file whose chunks come one after another, none of them held; each is retrieved at all of {@code urls}. What
-     * ends early, since a chunk is not to be had, is no JSON.
+     * Streams the manifest of one file without buffering its chunks; each chunk gets all of {@code urls}. If
+     * {@code chunks} fails midway, the output is left as invalid JSON.
      */
-    public static void write(String name, Iterator<TreeWalk.Leaf> chunks, List<URI> urls, OutputStream out) throws IOException {
+    public static void write(String name, Iterator<TreeWalk.Leaf> chunks, List<URI> urls, OutputStream out)
+            throws IOException {
         JsonGenerator generator = JSON.createGenerator(out);
         generator.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
         generator.disable(JsonGenerator.Feature.AUTO_CLOSE_JSON_CONTENT);
@@ -55,7 +60,8 @@ public final class ManifestWriter {
             for (int order = 0; chunks.hasNext(); order++) {
                 TreeWalk.Leaf chunk = chunks.next();
                 generator.writeRaw('\n');
-                entry(generator, order, ChunkId.of(chunk.digest()), urls, OptionalInt.of(chunk.size()), Optional.of(chunk.digest()));
+                writeEntry(generator, order, ChunkId.of(chunk.digest()), urls, OptionalInt.of(chunk.size()),
+                        Optional.of(chunk.digest()));
             }
             generator.writeEndArray();
             generator.writeEndObject();
@@ -63,7 +69,7 @@ public final class ManifestWriter {
         }
     }
 
-    private static void entry(JsonGenerator generator, int order, ChunkId id, List<URI> urls, OptionalInt size,
+    private static void writeEntry(JsonGenerator generator, int order, ChunkId id, List<URI> urls, OptionalInt size,
             Optional<Digest> digest) throws IOException {
         generator.writeStartObject();
         generator.writeStringField("Id", id.toString().toUpperCase(Locale.ROOT));

@@ -5,12 +5,12 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** What an object's bytes hash to (FIPS 180-4), each in lower-case hexadecimal digits. */
+/** The hashes of an object's bytes (FIPS 180-4), in lower-case hexadecimal. */
 public record ObjectDigests(String sha1, String sha256, String sha512) {
     public static final int SHA1_BYTES = 20;
     public static final int SHA256_BYTES = 32;
     public static final int SHA512_BYTES = 64;
-    /** Of all three, one after another. */
+    /** The combined length of the three digests. */
     static final int BYTES = SHA1_BYTES + SHA256_BYTES + SHA512_BYTES;
 
     public ObjectDigests {
@@ -24,7 +24,7 @@ public record ObjectDigests(String sha1, String sha256, String sha512) {
         return new ObjectDigests(hex.formatHex(sha1), hex.formatHex(sha256), hex.formatHex(sha512));
     }
 
-    /** Of all bytes of an object. */
+    /** Hashes a whole object. */
     static ObjectDigests of(byte[] data) {
         return of(digest("SHA-1", data), digest("SHA-256", data), digest("SHA-512", data));
     }
@@ -33,7 +33,7 @@ public record ObjectDigests(String sha1, String sha256, String sha512) {
         try {
             return MessageDigest.getInstance(algorithm).digest(data);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has " + algorithm, e);
+            throw new IllegalStateException("every Java platform has " + algorithm, e);
         }
     }
 
@@ -54,7 +54,8 @@ public record ObjectDigests(String sha1, String sha256, String sha512) {
 
     private static void require(String hex, int bytes) {
         if (hex.length() != 2 * bytes) {
-            throw new IllegalArgumentException("a digest of " + bytes + " bytes has other than " + hex.length() + " digits");
+            throw new IllegalArgumentException("a digest of " + bytes + " bytes cannot have " + hex.length()
+                    + " digits");
         }
     }
 }

@@ -16,9 +16,9 @@ import java.util.BitSet;
 import apidrive.wire.Chunk;
 
 /**
- * A file that grows from its chunks in any sequence: written in place into {@code TARGET.part}, noted in
- * {@code TARGET.part.journal}, renamed when whole. What an interrupted run left is verified and kept. Threads may share
- * it.
+ * A file assembled from chunks that arrive in any order. Chunks are written in place to {@code TARGET.part} and
+ * recorded in {@code TARGET.part.journal}; the file is renamed when complete. Chunks from an interrupted run are
+ * verified and reused. Thread-safe.
  */
 public final class PartialFile implements Closeable {
     private static final String PART = ".part";
@@ -31,10 +31,10 @@ public final class PartialFile implements Closeable {
     private final Path journalPath;
     private final PartialFileJournal journal;
     private final FileChannel channel;
-    private final WriteBehind behind;
-    private final long[] positions;  // null while sizes are unknown: then chunk i stands at i × 65,536
+    private final WriteBehind writeBehind;
+    private final long[] positions;  // null while sizes are unknown: then chunk i starts at i × 65,536
     private final int[] sizes;
-    private final BitSet held = new BitSet();
+    private final BitSet written = new BitSet();
     private long heldBytes;
 
     private PartialFile(Manifest manifest, Path target, Path part, Path journalPath, PartialFileJournal journal,
@@ -45,12 +45,12 @@ public final class PartialFile implements Closeable {
         this.journalPath = journalPath;
         this.journal = journal;
         this.channel = channel;
-        this.behind = new WriteBehind(channel);
+        this.writeBehind = new WriteBehind(channel);
         this.sizes = new int[manifest.count()];
         this.positions = manifest.isSized() ? positions(manifest) : null;
     }
 
-    /** Begins or goes on; fails when files of these names are there that no interrupted run left. */
+    /** Starts or resumes the file; fails if unrelated files already have the temporary names. */
     public static PartialFile open(Manifest manifest, Path target) throws IOException {
         Path part = target.resolveSibling(target.getFileName() + PART);
         Path journalPath = part.resolveSibling(part.getFileName() + JOURNAL);
@@ -61,13 +61,13 @@ public final class PartialFile implements Closeable {
         try {
             FileChannel channel = FileChannel.open(part, StandardOpenOption.CREATE, StandardOpenOption.READ,
                     StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
-            PartialFile assembly = new PartialFile(manifest, target, part, journalPath, journal, channel);
+            PartialFile file = new PartialFile(manifest, target, part, journalPath, journal, channel);
             if (journal.continues()) {
-                journal.forEach(assembly::recall);
+                journal.forEach(file::recover);
             } else {
                 channel.truncate(0);
             }
-            return assembly;
+            return file;
         } catch (IOException e) {
             journal.close();
             throw e;
@@ -75,20 +75,20 @@ public final class PartialFile implements Closeable {
     }
 
     public synchronized boolean has(int order) {
-        return held.get(order);
+        return written.get(order);
     }
 
-    /** Chunks that are written. */
+    /** The number of chunks written. */
     public synchronized int heldChunks() {
-        return held.cardinality();
+        return written.cardinality();
     }
 
-    /** Bytes of the chunks that are written. */
+    /** The number of bytes written. */
     public synchronized long heldBytes() {
         return heldBytes;
     }
 
-    /** Keeps the chunk, whose bytes the caller has checked by {@link Manifest#accepts}. A second time does nothing. */
+    /** Writes a chunk that the caller has checked with {@link Manifest#accepts}. Idempotent. */
     public void write(int order, byte[] data) throws IOException {
         if (has(order)) {
             return;
@@ -98,14 +98,14 @@ public final class PartialFile implements Closeable {
         while (buffer.hasRemaining()) {
             position += channel.write(buffer, position);
         }
-        behind.wrote(data.length);
+        writeBehind.wrote(data.length);
         journal.append(order, data.length, crc(order, data));
-        hold(order, data.length);
+        markWritten(order, data.length);
     }
 
     /**
-     * Makes the whole file durable under its name and removes what was beside it. Throws
-     * {@link FileAlreadyExistsException} when there is a file of that name and it is not to be replaced.
+     * Makes the complete file durable under its final name and deletes the temporary files. Throws
+     * {@link FileAlreadyExistsException} if the target exists and {@code replace} is false.
      */
     public void finish(boolean replace) throws IOException {
         if (heldChunks() != manifest.count()) {
@@ -114,9 +114,9 @@ public final class PartialFile implements Closeable {
         Path whole = part;
         if (isCompact()) {
             channel.truncate(Arrays.stream(sizes).asLongStream().sum());
-            behind.finish();
+            writeBehind.finish();
         } else {
-            whole = compacted();
+            whole = copyWithoutGaps();
         }
         rename(whole, replace);
         Files.deleteIfExists(part);
@@ -126,7 +126,7 @@ public final class PartialFile implements Closeable {
     @Override
     public void close() throws IOException {
         try (journal; channel) {
-            behind.close();
+            writeBehind.close();
         }
     }
 
@@ -148,22 +148,22 @@ public final class PartialFile implements Closeable {
         return manifest.isVerifiable(order) ? 0 : PartialFileJournal.crc(data, 0, data.length);
     }
 
-    private synchronized void hold(int order, int size) {
-        if (!held.get(order)) {
-            held.set(order);
+    private synchronized void markWritten(int order, int size) {
+        if (!written.get(order)) {
+            written.set(order);
             sizes[order] = size;
             heldBytes += size;
         }
     }
 
-    /** Takes over a chunk that the journal names, if its bytes are still right. */
-    private void recall(int order, int size, int crc) throws IOException {
-        if (order < 0 || order >= sizes.length || size < 0 || size > Chunk.MAX_BYTES || held.get(order)) {
+    /** Reuses a chunk listed in the journal if its bytes are intact. */
+    private void recover(int order, int size, int crc) throws IOException {
+        if (order < 0 || order >= sizes.length || size < 0 || size > Chunk.MAX_BYTES || written.get(order)) {
             return;
         }
         byte[] data = new byte[size];
         if (read(position(order), data) && manifest.accepts(order, data) && crc(order, data) == crc) {
-            hold(order, size);
+            markWritten(order, size);
         }
     }
 
@@ -177,14 +177,14 @@ public final class PartialFile implements Closeable {
         return true;
     }
 
-    /** Whether the chunks stand one behind another as they are: only the last may be shorter than its room. */
+    /** Whether there are no gaps between the chunks. */
     private boolean isCompact() {
         return positions != null
                 || Arrays.stream(sizes, 0, Math.max(0, sizes.length - 1)).allMatch(size -> size == Chunk.MAX_BYTES);
     }
 
-    /** A copy without the gaps: moving within the partial file would spoil it for another run. */
-    private Path compacted() throws IOException {
+    /** Copies the chunks without the gaps. Moving them in place would make the partial file impossible to resume. */
+    private Path copyWithoutGaps() throws IOException {
         Path whole = part.resolveSibling(part.getFileName() + COMPACT);
         Files.deleteIfExists(whole);
         try (FileChannel out = FileChannel.open(whole, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {

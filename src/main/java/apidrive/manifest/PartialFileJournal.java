@@ -15,8 +15,8 @@ import java.util.zip.CRC32C;
 import apidrive.wire.Digest;
 
 /**
- * Which chunks stand in a partial file: a header with the manifest's fingerprint, then 16 bytes a chunk, appended after
- * its bytes were written. A torn last record is cut off. The file is locked while it is open.
+ * Records which chunks a partial file contains. A header with the manifest's fingerprint is followed by 16 bytes per
+ * chunk, appended after the chunk was written. A torn last record is truncated. The file is locked while it is open.
  */
 final class PartialFileJournal implements Closeable {
     private static final byte[] MAGIC = "apidrive get 1\n\0".getBytes(StandardCharsets.US_ASCII);
@@ -24,7 +24,7 @@ final class PartialFileJournal implements Closeable {
     private static final int RECORD_BYTES = 4 * Integer.BYTES;
     private static final int READ_BYTES = RECORD_BYTES * 4_096;
 
-    /** One chunk that was written; {@code crc} is its bytes' CRC-32C, 0 where the manifest itself can verify them. */
+    /** Receives one record; {@code crc} is the chunk's CRC-32C, or 0 if the manifest can verify the chunk. */
     interface Reader {
         void record(int order, int size, int crc) throws IOException;
     }
@@ -36,13 +36,13 @@ final class PartialFileJournal implements Closeable {
         this.channel = channel;
     }
 
-    /** Opens or makes the journal; fails when another process has it, or when the file is something else. */
+    /** Opens or creates the journal; fails if another process has locked it or the file is not a journal. */
     static PartialFileJournal open(Path path, Digest fingerprint) throws IOException {
         FileChannel channel = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ,
                 StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
         PartialFileJournal journal = new PartialFileJournal(channel);
         try {
-            if (!locks(channel)) {
+            if (!tryLock(channel)) {
                 throw new IOException("another get is writing this file: " + path + " is locked");
             }
             journal.begin(path, fingerprint);
@@ -58,12 +58,12 @@ final class PartialFileJournal implements Closeable {
         return continues;
     }
 
-    /** Every whole record, in the order written; cuts off what follows the last of them. */
+    /** Reads every complete record in the order written, then truncates the rest. */
     void forEach(Reader reader) throws IOException {
-        long good = HEADER_BYTES;
+        long validBytes = HEADER_BYTES;
         ByteBuffer buffer = ByteBuffer.allocate(READ_BYTES);
         boolean torn = false;
-        while (!torn && channel.read(buffer.clear(), good) > 0) {
+        while (!torn && channel.read(buffer.clear(), validBytes) > 0) {
             buffer.flip();
             torn = buffer.remaining() < RECORD_BYTES;
             while (!torn && buffer.remaining() >= RECORD_BYTES) {
@@ -74,12 +74,12 @@ final class PartialFileJournal implements Closeable {
                 torn = buffer.getInt() != check;
                 if (!torn) {
                     reader.record(order, size, crc);
-                    good += RECORD_BYTES;
+                    validBytes += RECORD_BYTES;
                 }
             }
         }
-        channel.truncate(good);
-        channel.position(good);
+        channel.truncate(validBytes);
+        channel.position(validBytes);
     }
 
     synchronized void append(int order, int size, int crc) throws IOException {
@@ -101,7 +101,7 @@ final class PartialFileJournal implements Closeable {
         channel.close();
     }
 
-    private static boolean locks(FileChannel channel) throws IOException {
+    private static boolean tryLock(FileChannel channel) throws IOException {
         try {
             FileLock lock = channel.tryLock();
             return lock != null;
@@ -119,7 +119,7 @@ final class PartialFileJournal implements Closeable {
         if (continues) {
             return;
         }
-        int compared = Math.min(found.remaining(), MAGIC.length);  // fewer bytes: a run that ended as it began
+        int compared = Math.min(found.remaining(), MAGIC.length);  // a run may have died while writing the header
         if (!found.slice(0, compared).equals(ByteBuffer.wrap(MAGIC, 0, compared))) {
             throw new IOException(path + " is in the way: it was not left by an interrupted get");
         }

@@ -4,12 +4,12 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.Digest;
 
 /**
- * An object that is kept.
+ * The root, size, digests and label of a stored object.
  *
- * @param root SHA-256 of its root chunk, from which its id follows
+ * @param root SHA-256 of its root chunk, from which its id is derived
  */
 public record StoredObject(Digest root, long size, ObjectDigests digests, Label label) {
-    /** By which it is asked for. */
+    /** The id with which clients request the object. */
     public ChunkId id() {
         return ChunkId.of(root);
     }

@@ -7,24 +7,25 @@ import java.util.function.Consumer;
 import apidrive.wire.Digest;
 
 /**
- * Builds an object's Merkle tree from its leaves as they come. Of each level it holds one node, so that memory grows with the
- * tree's depth alone; a node is handed out once something follows it, bottom up, and the root last.
+ * Builds an object's Merkle tree from a stream of leaves. Buffers one node per level, so memory grows only with the
+ * tree's depth. A full node is emitted when the next child arrives: bottom up, the root last.
  */
 public final class TreeBuilder {
     private final TreeShape shape;
     private final Consumer<byte[]> nodes;
-    private final byte[][] pending = new byte[TreeShape.MOST_LEVELS + 1][];  // by level: SHA-256s of children, one after another
+    // per level: the concatenated SHA-256s of the children
+    private final byte[][] pending = new byte[TreeShape.MOST_LEVELS + 1][];
     private final int[] counts = new int[TreeShape.MOST_LEVELS + 1];
     private long bytes;
-    private boolean isWhole;
+    private boolean isComplete;
 
-    /** {@code nodes} is given the chunk of each node but the root, those below a node before it. */
+    /** Starts a tree. {@code nodes} receives the chunk of each node except the root, children before parents. */
     public TreeBuilder(TreeShape shape, Consumer<byte[]> nodes) {
         this.shape = shape;
         this.nodes = nodes;
     }
 
-    /** One that goes on from where {@link #state} was taken. */
+    /** Resumes from a saved {@link #state}. */
     public TreeBuilder(TreeShape shape, Consumer<byte[]> nodes, byte[] state) {
         this(shape, nodes);
         ByteBuffer from = ByteBuffer.wrap(state);
@@ -41,30 +42,36 @@ public final class TreeBuilder {
         return bytes;
     }
 
-    /** The next leaf, of 1 to as many bytes as the shape's leaves have; one of fewer is the last. Throws MALFORMED beyond any root. */
+    /**
+     * Adds a leaf of 1 to {@link TreeShape#leafBytes} bytes; only the last may be short. Throws MALFORMED if the
+     * object becomes too large for a tree.
+     */
     public void leaf(Digest digest, int size) {
-        if (isWhole || size < 1 || size > shape.leafBytes()) {
+        if (isComplete || size < 1 || size > shape.leafBytes()) {
             throw new IllegalStateException("a leaf of " + size + " bytes cannot follow " + bytes);
         }
         shape.rootLevel(bytes + size);
-        isWhole = size < shape.leafBytes();
+        isComplete = size < shape.leafBytes();
         add(1, digest);
         bytes += size;
     }
 
-    /** Hands out what is left of the tree but its root, which it returns: the chunk. There is nothing more to be done then. */
+    /** Emits the remaining inner nodes and returns the root's chunk. The builder must not be used afterwards. */
     public byte[] root(ObjectDigests digests) {
         int level = 1;
         while (level < TreeShape.MOST_LEVELS && counts[level + 1] > 0) {
             long full = shape.capacity(level);
             long rest = bytes % full;
-            handOut(level, rest == 0 ? full : rest);
+            emit(level, rest == 0 ? full : rest);
             level++;
         }
         return TreeNode.encodeRoot(shape, bytes, digests, children(level));
     }
 
-    /** What {@link #TreeBuilder(TreeShape, Consumer, byte[])} takes; everything handed out so far has to be kept by then. */
+    /**
+     * A snapshot for {@link #TreeBuilder(TreeShape, Consumer, byte[])}. All nodes emitted so far must be stored before
+     * it is used.
+     */
     public byte[] state() {
         int levels = 0;
         int length = Long.BYTES;
@@ -84,16 +91,16 @@ public final class TreeBuilder {
             pending[level] = new byte[shape.fanOut() * Digest.BYTES];
         }
         if (counts[level] == shape.fanOut()) {
-            handOut(level, shape.capacity(level));
+            emit(level, shape.capacity(level));
             counts[level] = 0;
         }
         System.arraycopy(child.bytes(), 0, pending[level], counts[level] * Digest.BYTES, Digest.BYTES);
         counts[level]++;
     }
 
-    /** The node of that level, which has something beside it and so is below another. */
-    private void handOut(int level, long below) {
-        byte[] node = TreeNode.encodeInner(level, below, children(level));
+    /** Emits the pending inner node of this level and adds it to its parent. */
+    private void emit(int level, long bytesBelow) {
+        byte[] node = TreeNode.encodeInner(level, bytesBelow, children(level));
         nodes.accept(node);
         add(level + 1, Digest.of(node));
     }

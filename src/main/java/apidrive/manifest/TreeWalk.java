@@ -10,27 +10,28 @@ import java.util.NoSuchElementException;
 import apidrive.wire.Digest;
 
 /**
- * The leaves of an object that hold a range of its bytes, in order. Nodes are asked for on the way, each once, and checked: they
- * hash to what their parent says and have the level and size that follow from their place, so that a walk ends.
+ * Iterates in order over the leaves that hold a byte range of an object. Each node on the way is fetched once and
+ * verified: it must have the hash that its parent lists, and the level and size that its position implies. This
+ * guarantees that the walk ends.
  */
 public final class TreeWalk implements Iterator<TreeWalk.Leaf> {
     /**
-     * A leaf.
+     * A data chunk of the object.
      *
      * @param digest SHA-256 of its chunk
-     * @param offset where its first byte stands in the object
-     * @param size   its bytes
+     * @param offset the position of its first byte in the object
+     * @param size   its length in bytes
      */
     public record Leaf(Digest digest, long offset, int size) {
     }
 
-    /** Where nodes come from. What they throw comes out of the walk. */
+    /** The source of tree nodes. Its exceptions propagate to the caller of the walk. */
     @FunctionalInterface
     public interface Nodes {
         /** The chunk with this SHA-256. */
         byte[] chunk(Digest digest);
 
-        /** The node that it is; throws MALFORMED when the chunk hashes to something else, or is no node below a root. */
+        /** Fetches and decodes an inner node; throws MALFORMED if the hash is wrong or it is not an inner node. */
         default TreeNode node(TreeShape shape, Digest digest) {
             byte[] chunk = chunk(digest);
             if (!Digest.of(chunk).equals(digest)) {
@@ -40,7 +41,7 @@ public final class TreeWalk implements Iterator<TreeWalk.Leaf> {
         }
     }
 
-    /** A node on the way to the next leaf; {@code offset} is that of its first byte, {@code next} the child to go on with. */
+    /** A node on the path to the next leaf, with the offset of its first byte and the next child to visit. */
     private static final class Step {
         private final TreeNode node;
         private final long offset;
@@ -57,26 +58,27 @@ public final class TreeWalk implements Iterator<TreeWalk.Leaf> {
     private final Nodes nodes;
     private final long to;
     private final Deque<Step> path = new ArrayDeque<>();
-    private long place;  // of the next leaf, or of the first byte wanted
+    private long position;  // of the next leaf, or of the first byte wanted
 
-    /** Of the bytes from {@code from} up to but without {@code to}, which lie in the object. */
+    /** Walks the bytes from {@code from} (inclusive) to {@code to} (exclusive), which must be within the object. */
     public TreeWalk(TreeShape shape, TreeNode root, long from, long to, Nodes nodes) {
         if (from < 0 || from > to || to > root.bytes()) {
-            throw new IllegalArgumentException("bytes " + from + " to " + to + " do not lie in " + root.bytes());
+            throw new IllegalArgumentException("bytes " + from + " to " + to + " are outside an object of size "
+                    + root.bytes());
         }
         this.shape = shape;
         this.nodes = nodes;
         this.to = to;
-        this.place = from;
+        this.position = from;
         enter(root, 0);
     }
 
     @Override
     public boolean hasNext() {
-        return place < to;
+        return position < to;
     }
 
-    /** The next leaf; throws MALFORMED when the tree on the way to it is not sound. */
+    /** The next leaf; throws MALFORMED if a node on the path to it is invalid. */
     @Override
     public Leaf next() {
         if (!hasNext()) {
@@ -92,7 +94,7 @@ public final class TreeWalk implements Iterator<TreeWalk.Leaf> {
             long offset = step.offset + child * shape.capacity(node.level() - 1);
             if (node.level() == 1) {
                 int size = (int) node.childBytes(child);
-                place = offset + size;
+                position = offset + size;
                 return new Leaf(node.child(child), offset, size);
             }
             enter(child(node, child), offset);
@@ -104,6 +106,6 @@ public final class TreeWalk implements Iterator<TreeWalk.Leaf> {
     }
 
     private void enter(TreeNode node, long offset) {
-        path.push(new Step(node, offset, (int) ((place - offset) / shape.capacity(node.level() - 1))));
+        path.push(new Step(node, offset, (int) ((position - offset) / shape.capacity(node.level() - 1))));
     }
 }

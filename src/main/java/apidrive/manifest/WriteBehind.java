@@ -8,11 +8,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Has the system write a growing file to disk while more comes, so that the last flush is short. Threads may share it.
- * A failure is kept for {@link #finish}: the system tells of a page that it could not write only once.
+ * Flushes a growing file in the background, so that the final flush is short. Thread-safe. A failure is saved for
+ * {@link #finish}, because the operating system reports a failed write only once.
  */
 final class WriteBehind implements Closeable {
-    private static final long BYTES_A_FLUSH = 64 << 20;
+    private static final long BYTES_PER_FLUSH = 64 << 20;
     private static final long STOP_SECONDS = 60;
 
     private final FileChannel channel;
@@ -30,17 +30,17 @@ final class WriteBehind implements Closeable {
         });
     }
 
-    /** So many bytes were written. */
+    /** Counts written bytes, and starts a flush once there are enough. */
     synchronized void wrote(int bytes) {
         unflushed += bytes;
-        if (unflushed >= BYTES_A_FLUSH && !isFlushing) {
+        if (unflushed >= BYTES_PER_FLUSH && !isFlushing) {
             unflushed = 0;
             isFlushing = true;
             flusher.execute(this::flush);
         }
     }
 
-    /** Makes all that was written durable; throws what kept any of it from being so. */
+    /** Makes all written bytes durable; throws if this or any earlier flush failed. */
     void finish() throws IOException {
         close();
         channel.force(true);
@@ -51,7 +51,7 @@ final class WriteBehind implements Closeable {
         }
     }
 
-    /** Waits for a flush that is under way; does nothing the second time. */
+    /** Waits for a running flush. Idempotent. */
     @Override
     public void close() throws IOException {
         flusher.shutdown();

@@ -1,19 +1,17 @@
 /**
- * What a client knows of a file: its chunks in order, and where each is kept.
+ * Describes files and objects as sequences of chunks. Nothing here depends on HTTP.
  *
- * <p>{@link apidrive.manifest.ChunkedFile} cuts a file, {@link apidrive.manifest.Manifest} describes it,
- * {@link apidrive.manifest.PartialFile} puts it together again, in place and resumable. {@link
- * apidrive.manifest.ManifestReader} and {@link apidrive.manifest.ManifestWriter} stream the JSON of {@code .apidrive}
- * files, the original's shape with two more members per chunk ({@code Size}, {@code Digest}). Everything in such a file
- * is untrusted: it is checked whole before anything is fetched, and a name in it becomes a path only through
- * {@link apidrive.manifest.FileName}. A list of entry objects was rejected: a file of 10 GB has 152,588 chunks, which as
- * arrays take 12 MB, as objects more than ten times that, and a client is to run in 256 MB. Nothing here knows HTTP.
+ * <p>{@link ChunkedFile} splits a file, a {@link Manifest} lists its chunks and their URLs, and {@link PartialFile}
+ * reassembles it, in place and resumably. {@link ManifestReader} and {@link ManifestWriter} stream {@code .apidrive}
+ * files: the JSON of the original API Drive, plus {@code Size} and {@code Digest} for each chunk. These files are
+ * untrusted: they are fully validated before any download, and a name becomes a path only through {@link FileName}. A
+ * manifest uses arrays because the client must run in 256 MB: the 152,588 chunks of a 10 GB file need 12 MB as arrays,
+ * and over ten times that as objects.
  *
- * <p>An object has no file beside it: its manifest is a Merkle tree of chunks. {@link apidrive.manifest.TreeBuilder} makes it from
- * leaves as they come, {@link apidrive.manifest.TreeNode} is the format, {@link apidrive.manifest.TreeShape} its arithmetic, and
- * {@link apidrive.manifest.TreeWalk} finds the leaves of a range. One flat list of ids was rejected: that of a TiB is half a GiB, which
- * whoever wants a byte of the object would have to read. Offsets in the nodes were rejected: where all leaves but the last are
- * full, they follow from the place. {@link apidrive.manifest.StoredObject} is what is known of an object that is kept,
- * {@link apidrive.manifest.Label} what its uploader says it is.
+ * <p>An object needs no manifest file: it is a Merkle tree of chunks. {@link TreeBuilder} builds the tree,
+ * {@link TreeNode} defines the format, {@link TreeShape} computes positions, and {@link TreeWalk} finds the leaves of
+ * a byte range. {@link StoredObject} and {@link Label} hold an object's metadata. A flat list of ids was rejected: for
+ * a TiB it has half a GiB, which a client would have to read to get one byte. Nodes store no offsets: all leaves
+ * except the last are full, so offsets can be computed.
  */
 package apidrive.manifest;

@@ -31,7 +31,7 @@ class ManifestTest {
     private static final int CHUNKS_OF_10_GB = 152_588;
 
     @Test
-    void what_is_written_is_read_again() throws IOException {
+    void a_written_manifest_can_be_read_back() throws IOException {
         Chunk chunk = Chunk.of(new byte[] {1, 2, 3});
         Manifest first = new ManifestBuilder("a \"b\" ü.txt")
                 .add(1, RANDOM, List.of(B, A, B), OptionalInt.empty(), Optional.empty())
@@ -56,10 +56,11 @@ class ManifestTest {
     }
 
     @Test
-    void the_originals_example_is_read() throws IOException {
+    void reads_the_example_of_the_original_format() throws IOException {
         Manifest file = read("""
                 {"Film.avi": [{"Id": "4D3158B3-6FD2-473E-8648-1D8B3D0E3987", "Order": 0,
-                  "URL1": "https://a.example/api/drive/retrieve", "URL2": "https://b.example/api/drive/retrieve", "URL3": ""}]}
+                  "URL1": "https://a.example/api/drive/retrieve", "URL2": "https://b.example/api/drive/retrieve",
+                  "URL3": ""}]}
                 """).get(0);
 
         assertThat(file.id(0)).isEqualTo(RANDOM);
@@ -67,14 +68,16 @@ class ManifestTest {
     }
 
     @Test
-    void bytes_are_accepted_by_size_digest_and_derived_id() {
+    void verifies_bytes_with_size_digest_and_derived_id() {
         byte[] data = {1, 2, 3};
         Chunk chunk = Chunk.of(data);
         byte[] other = {1, 2, 4};
-        Manifest derived = new ManifestBuilder("x").add(0, chunk.id(), List.of(A), OptionalInt.empty(), Optional.empty()).build();
+        Manifest derived = new ManifestBuilder("x")
+                .add(0, chunk.id(), List.of(A), OptionalInt.empty(), Optional.empty()).build();
         Manifest digested = new ManifestBuilder("x").add(0, RANDOM, List.of(A), OptionalInt.empty(),
                 Optional.of(chunk.digest())).build();
-        Manifest sized = new ManifestBuilder("x").add(0, RANDOM, List.of(A), OptionalInt.of(3), Optional.empty()).build();
+        Manifest sized = new ManifestBuilder("x")
+                .add(0, RANDOM, List.of(A), OptionalInt.of(3), Optional.empty()).build();
 
         for (Manifest verifiable : List.of(derived, digested)) {
             assertThat(verifiable.isVerifiable(0)).isTrue();
@@ -87,7 +90,7 @@ class ManifestTest {
     }
 
     @Test
-    void an_id_derived_from_another_digest_is_a_contradiction() {
+    void rejects_an_id_that_does_not_match_its_digest() {
         ManifestBuilder builder = new ManifestBuilder("x");
 
         assertThatThrownBy(() -> builder.add(0, Chunk.of(new byte[1]).id(), List.of(A), OptionalInt.empty(),
@@ -103,7 +106,8 @@ class ManifestTest {
             for (int order = CHUNKS_OF_10_GB - 1; order >= 0; order--) {
                 data[order % 8]++;
                 Chunk chunk = Chunk.of(data);
-                builder.add(order, chunk.id(), List.of(A, B, URI.create("https://c" + order % 50 + ".example/api/drive/retrieve")),
+                builder.add(order, chunk.id(),
+                        List.of(A, B, URI.create("https://c" + order % 50 + ".example/api/drive/retrieve")),
                         OptionalInt.of(Chunk.MAX_BYTES), Optional.of(chunk.digest()));
             }
             ManifestWriter.write(List.of(builder.build()), out);
@@ -131,7 +135,8 @@ class ManifestTest {
     void ids_may_be_spelled_in_any_way() throws IOException {
         for (String id : List.of("4d3158b3-6fd2-473e-8648-1d8b3d0e3987", "{4D3158B3-6FD2-473E-8648-1D8B3D0E3987}",
                 "4D3158B36FD2473E86481D8B3D0E3987")) {
-            assertThat(read("{\"x\":[{\"iD\":\"" + id + "\",\"order\":0,\"url9\":\"" + A + "\"}]}").get(0).id(0)).isEqualTo(RANDOM);
+            assertThat(read("{\"x\":[{\"iD\":\"" + id + "\",\"order\":0,\"url9\":\"" + A + "\"}]}").get(0).id(0))
+                    .isEqualTo(RANDOM);
         }
         assertThat(new ChunkId(UUID.fromString("4d3158b3-6fd2-473e-8648-1d8b3d0e3987"))).isEqualTo(RANDOM);
     }

@@ -21,10 +21,10 @@ import apidrive.problem.ProblemException;
 import apidrive.wire.Chunk;
 import apidrive.wire.Digest;
 
-/** The tree of an object, small enough to build every size of it. */
+/** Uses a tiny tree shape, so that every object size can be tested. */
 class TreeTest {
     private static final TreeShape SHAPE = new TreeShape(4, 3);
-    private static final int MOST = 4 * 3 * 3 * 3 + 9;  // beyond what three levels hold
+    private static final int MAX_SIZE = 4 * 3 * 3 * 3 + 9;  // beyond what three levels hold
     private static final ObjectDigests DIGESTS = ObjectDigests.of(random(20), random(32), random(64));
 
     /** Chunks by their SHA-256, and the root's. */
@@ -48,14 +48,14 @@ class TreeTest {
     }
 
     static IntStream sizes() {
-        return IntStream.rangeClosed(0, MOST);
+        return IntStream.rangeClosed(0, MAX_SIZE);
     }
 
     @ParameterizedTest
     @MethodSource("sizes")
-    void every_range_of_every_size_comes_back_and_its_chunks_are_as_many_as_foretold(int size) {
+    void every_size_has_readable_ranges_and_the_predicted_chunk_count(int size) {
         byte[] data = random(size);
-        Tree tree = built(data);
+        Tree tree = build(data);
 
         assertThat(tree.decoded().bytes()).isEqualTo(size);
         assertThat(tree.decoded().level()).isEqualTo(SHAPE.rootLevel(size));
@@ -70,9 +70,9 @@ class TreeTest {
 
     @ParameterizedTest
     @MethodSource("sizes")
-    void a_builder_that_was_put_away_after_any_leaf_goes_on_to_the_same_root(int size) {
+    void a_resumed_builder_produces_the_same_root(int size) {
         byte[] data = random(size);
-        Tree whole = built(data);
+        Tree whole = build(data);
         for (int cut = 0; cut < size; cut += SHAPE.leafBytes()) {
             List<byte[]> nodes = new ArrayList<>();
             TreeBuilder first = new TreeBuilder(SHAPE, nodes::add);
@@ -87,20 +87,20 @@ class TreeTest {
     }
 
     @Test
-    void a_walk_reads_each_node_on_its_way_once_and_no_other() {
-        Tree tree = built(random(4 * 27));
-        List<Digest> asked = new ArrayList<>();
+    void a_walk_reads_only_the_needed_nodes_once() {
+        Tree tree = build(random(4 * 27));
+        List<Digest> requested = new ArrayList<>();
         TreeWalk walk = new TreeWalk(SHAPE, tree.decoded(), 50, 58, digest -> {
-            asked.add(digest);
+            requested.add(digest);
             return tree.chunks().get(digest);
         });
         walk.forEachRemaining(leaf -> { });
 
-        assertThat(asked).hasSize(2).doesNotHaveDuplicates();
+        assertThat(requested).hasSize(2).doesNotHaveDuplicates();
     }
 
     @Test
-    void the_standard_root_is_full_at_a_chunk_and_four_levels_hold_an_exbibyte() {
+    void the_standard_shape_fills_a_chunk_and_holds_an_exbibyte() {
         TreeShape standard = TreeShape.STANDARD;
         byte[] children = new byte[standard.fanOut() * Digest.BYTES];
 
@@ -114,10 +114,11 @@ class TreeTest {
     }
 
     @Test
-    void the_format_is_this_one() {
+    void the_binary_format_is_stable() {
         byte[] root = TreeNode.encodeRoot(TreeShape.STANDARD, 3, DIGESTS, Digest.of(new byte[] {1, 2, 3}).bytes());
 
-        assertThat(root).hasSize(32 + 116 + 32).startsWith(0x89, 'A', 'D', 'T', 'R', 'E', 'E', '\n', 1, 1, 1, 0, 0, 0, 0, 1,
+        assertThat(root).hasSize(32 + 116 + 32)
+                .startsWith(0x89, 'A', 'D', 'T', 'R', 'E', 'E', '\n', 1, 1, 1, 0, 0, 0, 0, 1,
                 0, 0, 0, 0, 0, 0, 0, 3, 0, 0, 0, 0, 0, 0, 0, 0);
         assertThat(TreeNode.isNode(root)).isTrue();
         assertThat(TreeNode.isNode(new byte[200])).isFalse();
@@ -127,35 +128,37 @@ class TreeTest {
     }
 
     @Test
-    void a_root_higher_than_its_object_needs_and_a_node_that_is_none_are_no_roots() {
+    void rejects_inner_nodes_and_too_high_levels_as_roots() {
         byte[] higher = TreeNode.encodeRoot(SHAPE, 4, DIGESTS, Digest.of(new byte[4]).bytes());
         higher[10] = 2;
         byte[] inner = TreeNode.encodeInner(1, 4, Digest.of(new byte[4]).bytes());
 
         for (byte[] wrong : List.of(higher, inner)) {
-            assertThatThrownBy(() -> TreeNode.decodeRoot(SHAPE, wrong)).isInstanceOf(ProblemException.class).hasMessageContaining("it is no root");
+            assertThatThrownBy(() -> TreeNode.decodeRoot(SHAPE, wrong)).isInstanceOf(ProblemException.class)
+                    .hasMessageContaining("it is not a root");
         }
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 7, 8, 9, 10, 11, 12, 15, 16, 20, 23, 24, 31})
-    void a_header_of_which_any_byte_is_another_is_refused(int index) {
-        byte[] root = built(random(30)).root();
+    void rejects_a_header_with_any_changed_byte(int index) {
+        byte[] root = build(random(30)).root();
         for (int flip = 1; flip < 256; flip++) {
             byte[] wrong = root.clone();
             wrong[index] ^= (byte) flip;
-            // the size may become one that has as many children: only that may pass, as the other object it is
+            // another size with the same number of children is a valid root of a different object
             boolean isOtherObject = index == 23 && SHAPE.children(2, wrong[23] & 0xFF) == 3 && (wrong[23] & 0xFF) <= 36
                     && (wrong[23] & 0xFF) > 12;
             if (!isOtherObject) {
-                assertThatThrownBy(() -> TreeNode.decodeRoot(SHAPE, wrong)).as("%d", flip).isInstanceOf(ProblemException.class);
+                assertThatThrownBy(() -> TreeNode.decodeRoot(SHAPE, wrong)).as("%d", flip)
+                        .isInstanceOf(ProblemException.class);
             }
         }
     }
 
     @Test
-    void what_is_cut_short_or_too_long_or_random_is_refused_and_nothing_else_happens() {
-        byte[] root = built(random(30)).root();
+    void rejects_truncated_oversized_and_random_nodes() {
+        byte[] root = build(random(30)).root();
         for (int length = 0; length < root.length; length++) {
             byte[] cut = slice(root, 0, length);
             assertThatThrownBy(() -> TreeNode.decodeRoot(SHAPE, cut)).isInstanceOf(ProblemException.class);
@@ -176,9 +179,9 @@ class TreeTest {
     }
 
     @Test
-    void a_node_elsewhere_than_its_parent_says_or_with_other_bytes_ends_the_walk() {
+    void a_misplaced_or_corrupt_node_fails_the_walk() {
         byte[] data = random(4 * 27);
-        Tree tree = built(data);
+        Tree tree = build(data);
         TreeNode root = tree.decoded();
         byte[] rightNode = tree.chunks().get(root.child(0));
         byte[] shorter = TreeNode.encodeInner(2, 35, slice(rightNode, 32, rightNode.length));
@@ -187,16 +190,17 @@ class TreeTest {
         for (byte[] wrong : List.of(shorter, lower, isRoot)) {
             byte[] children = ByteBuffer.allocate(96).put(Digest.of(wrong).bytes()).put(root.child(1).bytes())
                     .put(root.child(2).bytes()).array();
-            TreeNode liar = TreeNode.decodeRoot(SHAPE, TreeNode.encodeRoot(SHAPE, 108, DIGESTS, children));
-            assertThatThrownBy(() -> new TreeWalk(SHAPE, liar, 0, 108, digest -> wrong).next())
+            TreeNode forged = TreeNode.decodeRoot(SHAPE, TreeNode.encodeRoot(SHAPE, 108, DIGESTS, children));
+            assertThatThrownBy(() -> new TreeWalk(SHAPE, forged, 0, 108, digest -> wrong).next())
                     .isInstanceOf(ProblemException.class).hasMessageContaining("belong");
         }
-        assertThatThrownBy(() -> new TreeWalk(SHAPE, root, 0, 108, digest -> rightNode.clone()).forEachRemaining(leaf -> { }))
+        assertThatThrownBy(() ->
+                new TreeWalk(SHAPE, root, 0, 108, digest -> rightNode.clone()).forEachRemaining(leaf -> { }))
                 .isInstanceOf(ProblemException.class).hasMessageContaining("parent");
     }
 
     @Test
-    void a_leaf_after_the_last_is_a_fault() {
+    void rejects_a_leaf_after_the_last_one() {
         TreeBuilder builder = new TreeBuilder(SHAPE, node -> { });
         builder.leaf(Digest.of(new byte[1]), 1);
 
@@ -205,7 +209,7 @@ class TreeTest {
                 .isInstanceOf(IllegalStateException.class);
     }
 
-    private static Tree built(byte[] data) {
+    private static Tree build(byte[] data) {
         Map<Digest, byte[]> chunks = new HashMap<>();
         TreeBuilder builder = new TreeBuilder(SHAPE, node -> chunks.put(Digest.of(node), node));
         leaves(data).forEach(leaf -> {
@@ -216,7 +220,8 @@ class TreeTest {
     }
 
     private static Stream<byte[]> leaves(byte[] data) {
-        return IntStream.range(0, (data.length + 3) / 4).mapToObj(i -> slice(data, 4 * i, Math.min(data.length, 4 * i + 4)));
+        return IntStream.range(0, (data.length + 3) / 4)
+                .mapToObj(i -> slice(data, 4 * i, Math.min(data.length, 4 * i + 4)));
     }
 
     private static byte[] slice(byte[] data, int from, int to) {
