@@ -19,7 +19,7 @@ import org.bson.io.BasicOutputBuffer;
 /** Bodies in BSON (bsonspec.org, version 1.1). */
 final class BsonBody {
     private static final int EMPTY_DOCUMENT_BYTES = 5;
-    private static final int ROOM_BESIDE_DATA = 512;
+    private static final int OVERHEAD_BYTES = 512;
 
     private BsonBody() {
     }
@@ -47,9 +47,9 @@ final class BsonBody {
                     guid = guid(reader);
                     id = guid == null ? null : ChunkId.ofDotNet(guid);
                 } else if ("copies".equalsIgnoreCase(name)) {
-                    copies = word(reader).map(DriveRequest::copies).orElse(null);
+                    copies = readText(reader).map(DriveRequest::copies).orElse(null);
                 } else if ("ack".equalsIgnoreCase(name)) {
-                    ack = word(reader).map(DriveRequest::ack).orElse(null);
+                    ack = readText(reader).map(DriveRequest::ack).orElse(null);
                 } else {
                     reader.skipValue();
                 }
@@ -75,7 +75,7 @@ final class BsonBody {
     /** Large enough for the bytes it carries, so that the buffer of a full chunk is not grown by doubling. */
     private static int capacity(Object body) {
         return body instanceof Document document && document.members().get("Data") instanceof byte[] data
-                ? data.length + ROOM_BESIDE_DATA : ROOM_BESIDE_DATA;
+                ? data.length + OVERHEAD_BYTES : OVERHEAD_BYTES;
     }
 
     private static byte[] data(BsonBinaryReader reader) {
@@ -103,17 +103,17 @@ final class BsonBody {
             throw MALFORMED.because("Id is neither binary nor a string");
         }
         BsonBinary binary = reader.readBinaryData();
-        boolean lawful = binary.getType() == BsonBinarySubType.BINARY.getValue()
+        boolean isGuidSubtype = binary.getType() == BsonBinarySubType.BINARY.getValue()
                 || binary.getType() == BsonBinarySubType.UUID_LEGACY.getValue()
                 || binary.getType() == BsonBinarySubType.UUID_STANDARD.getValue();
-        if (!lawful || binary.getData().length != ChunkId.BYTES) {
+        if (!isGuidSubtype || binary.getData().length != ChunkId.BYTES) {
             throw MALFORMED.because("Id is not a GUID of 16 bytes under subtype 0, 3 or 4");
         }
         return binary.getData();
     }
 
     /** An integer or a string, as text; empty for null. */
-    private static Optional<String> word(BsonBinaryReader reader) {
+    private static Optional<String> readText(BsonBinaryReader reader) {
         return switch (reader.getCurrentBsonType()) {
             case NULL -> {
                 reader.readNull();
@@ -122,7 +122,7 @@ final class BsonBody {
             case INT32 -> Optional.of(Integer.toString(reader.readInt32()));
             case INT64 -> Optional.of(Long.toString(reader.readInt64()));
             case STRING -> Optional.of(reader.readString());
-            default -> throw MALFORMED.because("Copies or Ack is neither a number nor a word");
+            default -> throw MALFORMED.because("Copies or Ack is neither a number nor a string");
         };
     }
 
@@ -140,8 +140,8 @@ final class BsonBody {
             writer.writeNull();
         } else if (value instanceof String text) {
             writer.writeString(text);
-        } else if (value instanceof Boolean truth) {
-            writer.writeBoolean(truth);
+        } else if (value instanceof Boolean flag) {
+            writer.writeBoolean(flag);
         } else if (value instanceof Integer number) {
             writer.writeInt32(number);
         } else if (value instanceof Long number) {

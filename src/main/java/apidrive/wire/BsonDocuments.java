@@ -14,31 +14,31 @@ import org.bson.BsonBinaryReader;
 import org.bson.BsonBinarySubType;
 import org.bson.BsonType;
 
-/** Reads documents of any members from BSON (bsonspec.org, version 1.1). */
+/** Reads arbitrary documents from BSON (bsonspec.org, version 1.1). */
 final class BsonDocuments {
-    private static final int LEAST_BYTES = 5;
-    private static final int MOST_DEPTH = 64;  // of documents and lists in one another, against overflow of the stack
+    private static final int MIN_BYTES = 5;
+    private static final int MAX_DEPTH = 64;  // limits nesting, which prevents a stack overflow
     private static final Object UNKNOWN = new Object();
 
     private BsonDocuments() {
     }
 
-    /** Documents one after another. */
+    /** Reads concatenated documents. */
     static List<Document> read(byte[] body) {
         List<Document> documents = new ArrayList<>();
-        ByteBuffer left = ByteBuffer.wrap(body).order(ByteOrder.LITTLE_ENDIAN);
-        while (left.hasRemaining()) {
-            int length = left.remaining() < LEAST_BYTES ? 0 : left.getInt(left.position());
-            if (length < LEAST_BYTES || length > left.remaining()) {
+        ByteBuffer buffer = ByteBuffer.wrap(body).order(ByteOrder.LITTLE_ENDIAN);
+        while (buffer.hasRemaining()) {
+            int length = buffer.remaining() < MIN_BYTES ? 0 : buffer.getInt(buffer.position());
+            if (length < MIN_BYTES || length > buffer.remaining()) {
                 throw MALFORMED.because("the body does not consist of whole BSON documents");
             }
-            documents.add(one(left.slice(left.position(), length)));
-            left.position(left.position() + length);
+            documents.add(readOne(buffer.slice(buffer.position(), length)));
+            buffer.position(buffer.position() + length);
         }
         return documents;
     }
 
-    private static Document one(ByteBuffer bytes) {
+    private static Document readOne(ByteBuffer bytes) {
         try (BsonBinaryReader reader = new BsonBinaryReader(bytes)) {
             return document(reader, 0);
         } catch (BSONException | IllegalStateException | IllegalArgumentException | IndexOutOfBoundsException e) {
@@ -47,7 +47,7 @@ final class BsonDocuments {
     }
 
     private static Document document(BsonBinaryReader reader, int depth) {
-        bound(depth);
+        checkDepth(depth);
         Document document = new Document();
         reader.readStartDocument();
         while (reader.readBsonType() != BsonType.END_OF_DOCUMENT) {
@@ -86,11 +86,12 @@ final class BsonDocuments {
     private static Object binary(BsonBinary binary) {
         boolean guid = binary.getType() == BsonBinarySubType.UUID_STANDARD.getValue()
                 || binary.getType() == BsonBinarySubType.UUID_LEGACY.getValue();
-        return guid && binary.getData().length == ChunkId.BYTES ? ChunkId.ofDotNet(binary.getData()) : binary.getData();
+        return guid && binary.getData().length == ChunkId.BYTES ? ChunkId.ofDotNet(binary.getData())
+                : binary.getData();
     }
 
     private static List<Object> list(BsonBinaryReader reader, int depth) {
-        bound(depth);
+        checkDepth(depth);
         List<Object> list = new ArrayList<>();
         reader.readStartArray();
         while (reader.readBsonType() != BsonType.END_OF_DOCUMENT) {
@@ -103,9 +104,9 @@ final class BsonDocuments {
         return list;
     }
 
-    private static void bound(int depth) {
-        if (depth > MOST_DEPTH) {
-            throw MALFORMED.because("the body is nested deeper than " + MOST_DEPTH);
+    private static void checkDepth(int depth) {
+        if (depth > MAX_DEPTH) {
+            throw MALFORMED.because("the body is nested deeper than " + MAX_DEPTH);
         }
     }
 }

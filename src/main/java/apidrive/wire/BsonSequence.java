@@ -10,23 +10,23 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** BSON documents that follow one another on a stream, read one at a time within a bound. */
+/** Reads concatenated BSON documents of limited size from a stream, one at a time. */
 public final class BsonSequence {
     private static final int LENGTH_BYTES = 4;
-    private static final int LEAST_BYTES = 5;
+    private static final int MIN_BYTES = 5;
 
     private final InputStream in;
-    private final int most;
+    private final int maxBytes;
 
-    /** Reads from {@code in}, which stays open, documents of at most {@code most} bytes. */
-    public BsonSequence(InputStream in, int most) {
+    /** Reads documents of at most {@code maxBytes} bytes from {@code in}, which stays open. */
+    public BsonSequence(InputStream in, int maxBytes) {
         this.in = in;
-        this.most = most;
+        this.maxBytes = maxBytes;
     }
 
     /**
-     * The bytes of the next document, its length prefix included; empty at the end of the stream. Throws MALFORMED when
-     * the stream ends within a document or holds none, TOO_LARGE when one is over the bound.
+     * The bytes of the next document, its length prefix included; empty at the end of the stream. Throws MALFORMED
+     * when the stream ends within a document or is not BSON, and TOO_LARGE when a document exceeds the limit.
      */
     public Optional<byte[]> next() {
         try {
@@ -34,12 +34,13 @@ public final class BsonSequence {
             if (prefix.length == 0) {
                 return Optional.empty();
             }
-            int length = prefix.length < LENGTH_BYTES ? 0 : ByteBuffer.wrap(prefix).order(ByteOrder.LITTLE_ENDIAN).getInt();
-            if (length < LEAST_BYTES) {
-                throw MALFORMED.because("something that is not a BSON document stands where one should begin");
+            int length = prefix.length < LENGTH_BYTES ? 0
+                    : ByteBuffer.wrap(prefix).order(ByteOrder.LITTLE_ENDIAN).getInt();
+            if (length < MIN_BYTES) {
+                throw MALFORMED.because("expected the start of a BSON document");
             }
-            if (length > most) {
-                throw TOO_LARGE.because("a document has " + length + " bytes, at most " + most + " are read");
+            if (length > maxBytes) {
+                throw TOO_LARGE.because("a document has " + length + " bytes, at most " + maxBytes + " are allowed");
             }
             byte[] document = Arrays.copyOf(prefix, length);
             if (in.readNBytes(document, LENGTH_BYTES, length - LENGTH_BYTES) < length - LENGTH_BYTES) {
@@ -47,7 +48,7 @@ public final class BsonSequence {
             }
             return Optional.of(document);
         } catch (IOException e) {
-            throw MALFORMED.because("the stream broke off", e);
+            throw MALFORMED.because("the stream could not be read to its end", e);
         }
     }
 }

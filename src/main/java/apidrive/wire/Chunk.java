@@ -3,11 +3,10 @@ package apidrive.wire;
 import static apidrive.problem.Problem.TOO_LARGE;
 
 /**
- * At most 64 KiB of opaque bytes with the digest and id that follow from them. This is the gate: whoever holds one
- * holds bytes of a lawful size that hash to its id. The array is shared, not copied, and nobody may change it.
+ * At most 64 KiB of opaque bytes, with their digest and id. Every instance has a valid size and bytes that hash to its
+ * id. The array is not copied and must not be modified.
  */
 public final class Chunk {
-    /** The most bytes a chunk has. */
     public static final int MAX_BYTES = 65_536;
 
     private final ChunkId id;
@@ -23,7 +22,7 @@ public final class Chunk {
     /** The chunk of these bytes, 0 to 65,536 of them; throws TOO_LARGE for more. */
     public static Chunk of(byte[] data) {
         if (data.length > MAX_BYTES) {
-            throw TOO_LARGE.because("a chunk has at most " + MAX_BYTES + " bytes, these are " + data.length);
+            throw TOO_LARGE.because("a chunk has at most " + MAX_BYTES + " bytes, not " + data.length);
         }
         Digest digest = Digest.of(data);
         return new Chunk(ChunkId.of(digest), digest, data);
@@ -37,12 +36,12 @@ public final class Chunk {
         return digest;
     }
 
-    /** The bytes themselves: read them, never write. */
+    /** The backing array, which must not be modified. */
     public byte[] data() {
         return data;
     }
 
-    /** Bytes, 0 to 65,536. */
+    /** The size in bytes, 0 to 65,536. */
     public int size() {
         return data.length;
     }

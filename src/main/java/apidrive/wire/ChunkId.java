@@ -7,7 +7,7 @@ import java.util.UUID;
 
 /**
  * The id of a chunk: a GUID made of the first 16 bytes of its SHA-256, with version 8 and the variant set
- * (RFC 9562 §5.8). Old manifests name other GUIDs; those are ids as well, of chunks that no node of this kind keeps.
+ * (RFC 9562 §5.8). Old manifests contain other GUIDs; these are valid ids, but our nodes never store such chunks.
  *
  * @param uuid the id in RFC order
  */
@@ -31,8 +31,8 @@ public record ChunkId(UUID uuid) implements Comparable<ChunkId> {
     }
 
     /**
-     * Reads the spellings of the original: {@code D} (hyphens), {@code N} (32 digits) and {@code B} (braces around D),
-     * in any case. Empty for any other text.
+     * Reads the spellings of the original API Drive: {@code D} (hyphens), {@code N} (32 digits) and {@code B} (braces
+     * around D), in any case. Empty for any other text.
      */
     public static Optional<ChunkId> parse(String text) {
         String hex = text;
@@ -64,8 +64,8 @@ public record ChunkId(UUID uuid) implements Comparable<ChunkId> {
 
     /** 16 bytes in RFC order. */
     public byte[] toRfc() {
-        return ByteBuffer.allocate(BYTES).putLong(uuid.getMostSignificantBits()).putLong(uuid.getLeastSignificantBits())
-                .array();
+        return ByteBuffer.allocate(BYTES).putLong(uuid.getMostSignificantBits())
+                .putLong(uuid.getLeastSignificantBits()).array();
     }
 
     /** 16 bytes in .NET order. */
@@ -73,7 +73,7 @@ public record ChunkId(UUID uuid) implements Comparable<ChunkId> {
         return swapped(toRfc());
     }
 
-    /** Ascending as PostgreSQL orders {@code uuid}: by unsigned bytes. */
+    /** Compares unsigned bytes, as PostgreSQL orders {@code uuid}. */
     @Override
     public int compareTo(ChunkId other) {
         int high = Long.compareUnsigned(uuid.getMostSignificantBits(), other.uuid.getMostSignificantBits());
@@ -87,7 +87,7 @@ public record ChunkId(UUID uuid) implements Comparable<ChunkId> {
         return uuid.toString();
     }
 
-    /** The first three groups (4, 2 and 2 bytes) reversed: its own inverse. */
+    /** Converts between RFC and .NET order by reversing the first three groups (4, 2 and 2 bytes). */
     private static byte[] swapped(byte[] bytes) {
         byte[] swapped = bytes.clone();
         for (int[] pair : new int[][] {{0, 3}, {1, 2}, {4, 5}, {6, 7}}) {

@@ -22,9 +22,9 @@ public final class Digest {
     }
 
     /**
-     * Hashes until Java runs the processor's own instructions for it, for less than a second. Passwords of database
-     * connections are hashed before, in bits too small for them, and under load the compiler may take minutes to get
-     * to it; until then a chunk takes ten times as long. What was compiled serves all of a process: the second call does nothing.
+     * Hashes for less than a second, so that the JIT compiler switches to the processor's SHA instructions. Database
+     * logins hash first, with inputs too small to trigger this, and under load the compiler may need minutes. Until
+     * then, hashing a chunk takes ten times as long. Only the first call in a process does anything.
      */
     public static void warmUp() {
         if (WARM.getAndSet(true)) {
@@ -52,7 +52,7 @@ public final class Digest {
         }
     }
 
-    /** A digest made elsewhere: exactly 32 bytes, which are copied. */
+    /** Copies an already computed digest of exactly 32 bytes. */
     public static Digest ofBytes(byte[] bytes) {
         if (bytes.length != BYTES) {
             throw new IllegalArgumentException("a SHA-256 has 32 bytes, not " + bytes.length);
@@ -60,7 +60,7 @@ public final class Digest {
         return new Digest(bytes.clone());
     }
 
-    /** 64 hexadecimal digits in any case; empty for any other text. */
+    /** Parses 64 hexadecimal digits in any case; empty for any other text. */
     public static Optional<Digest> parse(String hex) {
         if (hex.length() != 2 * BYTES || !hex.chars().allMatch(HexFormat::isHexDigit)) {
             return Optional.empty();

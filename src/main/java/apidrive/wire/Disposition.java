@@ -10,19 +10,19 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The file name of an object in the field Content-Disposition (RFC 6266), in any letters (RFC 8187). */
+/** Reads and writes the file name in a Content-Disposition header (RFC 6266), including Unicode names (RFC 8187). */
 public final class Disposition {
     private static final Pattern PARAMETER = Pattern.compile(
             ";\\s*([!#$%&'*+.^_`|~0-9A-Za-z-]+)\\s*=\\s*(\"((?:[^\"\\\\]++|\\\\.)*+)\"|[^\\s;\"]*)");
     private static final Pattern EXTENDED = Pattern.compile("([A-Za-z0-9!#$%&+^_`{}~-]+)'[A-Za-z0-9-]*'(.*)");
-    /** The characters that stand for themselves: attr-char of RFC 8187. */
+    /** The characters that need no escaping: attr-char of RFC 8187. */
     private static final String PLAIN = "!#$&+.^_`|~0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ-";
     private static final String HEX = "0123456789ABCDEF";
 
     private Disposition() {
     }
 
-    /** The field that has a browser show an object or save it; clients that know only ASCII read a name made of that. */
+    /** The header value that makes a browser show or save an object, with an ASCII fallback for the name. */
     public static String of(boolean isAttachment, Optional<String> fileName) {
         String type = isAttachment ? "attachment" : "inline";
         if (fileName.isEmpty()) {
@@ -34,12 +34,13 @@ public final class Disposition {
         return ascii.equals(name) ? simple : simple + "; filename*=UTF-8''" + escaped(name);
     }
 
-    /** The file name that a field names, in whichever form; the extended one counts. Empty for none. Throws MALFORMED. */
+    /** The file name in a header value, if any; the extended form takes precedence. Throws MALFORMED. */
     public static Optional<String> fileName(String field) {
         Optional<String> simple = Optional.empty();
         Matcher parameter = PARAMETER.matcher(field);
         while (parameter.find()) {
-            String value = parameter.group(3) == null ? parameter.group(2) : parameter.group(3).replaceAll("\\\\(.)", "$1");
+            String value = parameter.group(3) == null ? parameter.group(2)
+                    : parameter.group(3).replaceAll("\\\\(.)", "$1");
             if (parameter.group(1).equalsIgnoreCase("filename*")) {
                 return Optional.of(unescaped(value));
             }

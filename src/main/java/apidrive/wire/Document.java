@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 
 /**
- * An ordered set of named members, the one shape of every body. A value is null, a String, Boolean, Integer, Long,
+ * An ordered set of named members, the structure of every body. A value is null, a String, Boolean, Integer, Long,
  * Double, byte[], {@link ChunkId}, {@link java.time.Instant}, a Document or a List of these.
  */
 public final class Document {
@@ -27,30 +27,30 @@ public final class Document {
         return Collections.unmodifiableMap(members);
     }
 
-    /** The value of the first member with this name in any case; empty where there is none or it is null. */
+    /** The value of the first member with this name, ignoring case; empty if it is missing or null. */
     public Optional<Object> get(String name) {
         return members.entrySet().stream().filter(member -> member.getKey().equalsIgnoreCase(name))
                 .map(Map.Entry::getValue).filter(Objects::nonNull).findFirst();
     }
 
-    /** As {@link #get}, where the value is of this type; empty where it is another. */
+    /** The member's value; empty if it is missing or has another type. */
     public <T> Optional<T> get(String name, Class<T> type) {
         return get(name).filter(type::isInstance).map(type::cast);
     }
 
-    /** As {@link #get(String)}; empty also when the value is no string. */
+    /** The member's value; empty if it is missing or not a string. */
     public Optional<String> text(String name) {
         return get(name, String.class);
     }
 
-    /** As {@link #get(String)}; empty also when the value is no integer. */
+    /** The member's value; empty if it is missing or not an integer. */
     public OptionalLong number(String name) {
         Object value = get(name).orElse(null);
         return value instanceof Integer || value instanceof Long ? OptionalLong.of(((Number) value).longValue())
                 : OptionalLong.empty();
     }
 
-    /** As {@link #get(String)}; a string is read as base64. Empty also when the value is neither that nor bytes. */
+    /** The member's bytes; empty unless it is binary or a base64 string. */
     public Optional<byte[]> bytes(String name) {
         Object value = get(name).orElse(null);
         if (value instanceof String text) {
@@ -63,7 +63,7 @@ public final class Document {
         return value instanceof byte[] bytes ? Optional.of(bytes) : Optional.empty();
     }
 
-    /** As {@link #get(String)}; a string is read as a GUID, 16 bytes in .NET order. Empty also when the value is no id. */
+    /** The member as an id; empty unless it is an id, a GUID string or 16 bytes in .NET order. */
     public Optional<ChunkId> id(String name) {
         Object value = get(name).orElse(null);
         if (value instanceof String text) {

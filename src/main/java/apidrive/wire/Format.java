@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The two formats of bodies. Reading takes a whole, bounded body; a fault in it is MALFORMED, never anything else. */
+/** The two body formats. Reading needs the whole body in memory; invalid input always throws MALFORMED. */
 public enum Format {
     JSON {
         @Override
@@ -45,9 +45,9 @@ public enum Format {
         }
     };
 
-    /** Media types as they stand in headers, without parameters. */
+    /** Media types as they appear in headers, without parameters. */
     public static final String JSON_TYPE = "application/json";
-    /** The other name under which the original's clients send JSON. */
+    /** An alias for JSON that clients of the original API Drive send. */
     public static final String TEXT_JSON_TYPE = "text/json";
     public static final String BSON_TYPE = "application/bson";
 
@@ -65,13 +65,13 @@ public enum Format {
     public abstract DriveRequest readRequest(byte[] body);
 
     /**
-     * Reads what {@link #encode} wrote: one document, or a list of them. Integers come as Long; values of types that a document does not
-     * have are left out; bytes are strings in JSON, GUIDs are {@link ChunkId} in BSON alone, so ask by
-     * {@link Document#bytes} and {@link Document#id}. Throws MALFORMED.
+     * Reads one document or a list of them. Integers become Long, and values of unsupported types are skipped. In
+     * JSON, bytes and GUIDs remain strings, so read them with {@link Document#bytes} and {@link Document#id}. Throws
+     * MALFORMED.
      */
     public abstract List<Document> readDocuments(byte[] body);
 
-    /** As {@link #readDocuments} for a body that is exactly one document. */
+    /** Reads a body of exactly one document; throws MALFORMED otherwise. */
     public Document readDocument(byte[] body) {
         List<Document> documents = readDocuments(body);
         if (documents.size() != 1) {
@@ -81,18 +81,18 @@ public enum Format {
     }
 
     /**
-     * A {@link Document}, or a list of them: as an array in JSON, one after another in BSON. It stands in the buffer's
-     * array from the first byte up to the limit, so that a chunk is not copied once more.
+     * Encodes a {@link Document} or a list of them: an array in JSON, concatenated in BSON. The result is the buffer's
+     * backing array from 0 to its limit, which saves copying a chunk.
      */
     public abstract ByteBuffer encode(Object body);
 
-    /** As {@link #encode}, in an array of its own. */
+    /** Encodes a document or a list of them into a new array. */
     public byte[] write(Object body) {
         ByteBuffer encoded = encode(body);
         return Arrays.copyOf(encoded.array(), encoded.limit());
     }
 
-    /** As {@link #encode}, onto a stream that stays open. */
+    /** Encodes a document or a list of them to a stream, which stays open. */
     public void write(Object body, OutputStream out) throws IOException {
         ByteBuffer encoded = encode(body);
         out.write(encoded.array(), 0, encoded.limit());

@@ -42,7 +42,8 @@ final class JsonBody {
                 } else if ("id".equalsIgnoreCase(name)) {
                     id = value == JsonToken.VALUE_NULL ? null : id(parser, value);
                 } else if ("copies".equalsIgnoreCase(name)) {
-                    copies = value == JsonToken.VALUE_NULL ? null : Integer.valueOf(DriveRequest.copies(parser.getText()));
+                    copies = value == JsonToken.VALUE_NULL ? null
+                            : Integer.valueOf(DriveRequest.copies(parser.getText()));
                 } else if ("ack".equalsIgnoreCase(name)) {
                     ack = value == JsonToken.VALUE_NULL ? null : Integer.valueOf(DriveRequest.ack(parser.getText()));
                 } else {
@@ -78,9 +79,10 @@ final class JsonBody {
         byte[] bytes = new byte[FIRST_CAPACITY];
         int count = 0;
         while (parser.nextToken() != JsonToken.END_ARRAY) {
-            if (parser.currentToken() != JsonToken.VALUE_NUMBER_INT || parser.getNumberType() != JsonParser.NumberType.INT
+            if (parser.currentToken() != JsonToken.VALUE_NUMBER_INT
+                    || parser.getNumberType() != JsonParser.NumberType.INT
                     || parser.getIntValue() < 0 || parser.getIntValue() > 255) {
-                throw MALFORMED.because("Data holds something else than integers from 0 to 255");
+                throw MALFORMED.because("Data holds something other than integers from 0 to 255");
             }
             if (count == bytes.length) {
                 bytes = Arrays.copyOf(bytes, 2 * count);
@@ -90,7 +92,7 @@ final class JsonBody {
         return Arrays.copyOf(bytes, count);
     }
 
-    /** RFC 4648 §4 with padding; white space between the characters is passed over, as the original does. */
+    /** RFC 4648 §4 with padding; white space between the characters is ignored, as in the original API Drive. */
     private static byte[] base64(String text) {
         try {
             byte[] ascii = text.getBytes(StandardCharsets.ISO_8859_1);
@@ -105,8 +107,8 @@ final class JsonBody {
     }
 
     private static boolean hasSpace(byte[] ascii) {
-        for (byte one : ascii) {
-            if (one >= 0 && one <= ' ') {
+        for (byte character : ascii) {
+            if (character >= 0 && character <= ' ') {
                 return true;
             }
         }
@@ -114,14 +116,14 @@ final class JsonBody {
     }
 
     private static byte[] withoutSpace(byte[] ascii) {
-        byte[] kept = new byte[ascii.length];
+        byte[] stripped = new byte[ascii.length];
         int count = 0;
-        for (byte one : ascii) {
-            if (one != ' ' && one != '\t' && one != '\r' && one != '\n') {
-                kept[count++] = one;
+        for (byte character : ascii) {
+            if (character != ' ' && character != '\t' && character != '\r' && character != '\n') {
+                stripped[count++] = character;
             }
         }
-        return Arrays.copyOf(kept, count);
+        return Arrays.copyOf(stripped, count);
     }
 
     private static ChunkId id(JsonParser parser, JsonToken value) throws IOException {
@@ -136,8 +138,8 @@ final class JsonBody {
             generator.writeNull();
         } else if (value instanceof String text) {
             generator.writeString(text);
-        } else if (value instanceof Boolean truth) {
-            generator.writeBoolean(truth);
+        } else if (value instanceof Boolean flag) {
+            generator.writeBoolean(flag);
         } else if (value instanceof Integer number) {
             generator.writeNumber(number);
         } else if (value instanceof Long number) {

@@ -10,10 +10,10 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 
-/** Reads documents of any members from JSON (RFC 8259). */
+/** Reads arbitrary documents from JSON (RFC 8259). */
 final class JsonDocuments {
     private static final JsonFactory JSON = new JsonFactory();
-    private static final int MOST_DEPTH = 64;  // of documents and lists in one another, against overflow of the stack
+    private static final int MAX_DEPTH = 64;  // limits nesting, which prevents a stack overflow
 
     private JsonDocuments() {
     }
@@ -40,7 +40,7 @@ final class JsonDocuments {
     }
 
     private static Document document(JsonParser parser, int depth) throws IOException {
-        bound(depth);
+        checkDepth(depth);
         Document document = new Document();
         while (parser.nextToken() != JsonToken.END_OBJECT) {
             String name = parser.currentName();
@@ -65,7 +65,7 @@ final class JsonDocuments {
     }
 
     private static List<Object> list(JsonParser parser, int depth) throws IOException {
-        bound(depth);
+        checkDepth(depth);
         List<Object> list = new ArrayList<>();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
             list.add(value(parser, depth));
@@ -73,9 +73,9 @@ final class JsonDocuments {
         return list;
     }
 
-    private static void bound(int depth) {
-        if (depth > MOST_DEPTH) {
-            throw MALFORMED.because("the body is nested deeper than " + MOST_DEPTH);
+    private static void checkDepth(int depth) {
+        if (depth > MAX_DEPTH) {
+            throw MALFORMED.because("the body is nested deeper than " + MAX_DEPTH);
         }
     }
 }

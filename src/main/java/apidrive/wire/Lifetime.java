@@ -5,12 +5,15 @@ import static apidrive.problem.Problem.MALFORMED;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 
-/** How long something is to live, as people say it: a duration of ISO 8601 in days and less ({@code P30D}, {@code PT12H}), or seconds. */
+/**
+ * Parses a lifetime: a number of seconds, or an ISO 8601 duration in days or smaller units ({@code P30D},
+ * {@code PT12H}).
+ */
 public final class Lifetime {
     public static final Duration LEAST = Duration.ofSeconds(1);
-    /** A hundred years: whoever wants more says nothing, and it lives until it is deleted. */
+    /** A hundred years. Data without a lifetime stays until it is deleted. */
     public static final Duration MOST = Duration.ofDays(36_500);
-    private static final int MOST_CHARACTERS = 32;
+    private static final int MAX_CHARACTERS = 32;
 
     private Lifetime() {
     }
@@ -19,7 +22,7 @@ public final class Lifetime {
     public static Duration parse(String text) {
         Duration lifetime = duration(text.strip());
         if (lifetime.compareTo(LEAST) < 0 || lifetime.compareTo(MOST) > 0) {
-            throw MALFORMED.because("a lifetime is from a second to " + MOST.toDays() + " days");
+            throw MALFORMED.because("a lifetime must be from one second to " + MOST.toDays() + " days");
         }
         return lifetime;
     }
@@ -28,7 +31,7 @@ public final class Lifetime {
         if (text.matches("\\d{1,12}")) {
             return Duration.ofSeconds(Long.parseLong(text));
         }
-        if (text.length() <= MOST_CHARACTERS && text.matches("[Pp].*")) {
+        if (text.length() <= MAX_CHARACTERS && text.matches("[Pp].*")) {
             try {
                 return Duration.parse(text);
             } catch (DateTimeParseException e) {
@@ -39,6 +42,6 @@ public final class Lifetime {
     }
 
     private static RuntimeException unreadable(Throwable cause) {
-        return MALFORMED.because("a lifetime is a number of seconds, or a duration as P30D or PT12H", cause);
+        return MALFORMED.because("a lifetime must be a number of seconds, or a duration such as P30D or PT12H", cause);
     }
 }

@@ -5,8 +5,7 @@ import java.util.UUID;
 
 /**
  * The id of a node: a GUID made of the first 16 bytes of the SHA-256 of its raw Ed25519 public key, with version 8 and
- * the variant set (RFC 9562 §5.8), as a {@link ChunkId} is made from a chunk. So nobody can take another's id without
- * its key.
+ * the variant set (RFC 9562 §5.8), like a {@link ChunkId}. A node therefore cannot use an id without having its key.
  *
  * @param uuid the id in RFC order
  */
@@ -40,7 +39,7 @@ public record NodeId(UUID uuid) implements Comparable<NodeId> {
         return uuid.getLeastSignificantBits();
     }
 
-    /** Ascending as PostgreSQL orders {@code uuid}: by unsigned bytes. */
+    /** Compares unsigned bytes, as PostgreSQL orders {@code uuid}. */
     @Override
     public int compareTo(NodeId other) {
         int leading = Long.compareUnsigned(high(), other.high());

@@ -22,7 +22,8 @@ class DocumentsTest {
     @ParameterizedTest
     @EnumSource
     void a_format_reads_what_it_wrote(Format format) {
-        Document read = format.readDocument(format.write(new Document().with("Id", ID).with("Data", new byte[] {1, 2, 3})
+        Document read = format.readDocument(
+                format.write(new Document().with("Id", ID).with("Data", new byte[] {1, 2, 3})
                 .with("Size", 3).with("Total", 1L << 40).with("Load", 0.5).with("Ok", true).with("Nothing", null)
                 .with("Slots", new Document().with("Free", 7)).with("List", List.of("a", "b"))));
 
@@ -49,8 +50,8 @@ class DocumentsTest {
 
     @Test
     void instants_survive_in_bson() {
-        assertThat(Format.BSON.readDocument(Format.BSON.write(new Document().with("ExpiresAt", NOON))).get("expiresat"))
-                .contains(NOON);
+        assertThat(Format.BSON.readDocument(Format.BSON.write(new Document().with("ExpiresAt", NOON)))
+                .get("expiresat")).contains(NOON);
     }
 
     @Test
@@ -63,7 +64,7 @@ class DocumentsTest {
     }
 
     @Test
-    void types_that_a_document_does_not_have_are_left_out() {
+    void skips_values_of_unsupported_types() {
         // {"a": ObjectId, "b": 1}
         Document read = Format.BSON.readDocument(HexFormat.of().parseHex(
                 "1b000000" + "076100" + "0102030405060708090a0b0c" + "106200" + "01000000" + "00"));
@@ -73,7 +74,7 @@ class DocumentsTest {
 
     @ParameterizedTest
     @EnumSource
-    void anything_else_is_malformed(Format format) {
+    void a_truncated_document_is_malformed(Format format) {
         byte[] whole = format.write(new Document().with("Id", ID).with("Data", new byte[] {1, 2, 3}));
         for (int length = 0; length < whole.length; length++) {
             byte[] part = Arrays.copyOf(whole, length);
@@ -83,7 +84,8 @@ class DocumentsTest {
 
     @Test
     void deep_nesting_is_malformed_and_not_a_crash() {
-        assertThatThrownBy(() -> Format.JSON.readDocument(("{\"a\":" + "[".repeat(900)).getBytes(StandardCharsets.UTF_8)))
+        assertThatThrownBy(() ->
+                Format.JSON.readDocument(("{\"a\":" + "[".repeat(900)).getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(ProblemException.class);
         Document deep = new Document();
         for (int i = 0; i < 90; i++) {

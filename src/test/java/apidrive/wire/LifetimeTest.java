@@ -15,7 +15,7 @@ import apidrive.problem.ProblemException;
 class LifetimeTest {
     @ParameterizedTest
     @CsvSource({"1,PT1S", "86400,PT24H", "P30D,PT720H", "pt12h,PT12H", "PT0.5S,", "P36500D,PT876000H", " 60 ,PT1M"})
-    void is_seconds_or_a_duration(String text, String duration) {
+    void parses_seconds_or_a_duration(String text, String duration) {
         if (duration == null) {
             assertThatThrownBy(() -> Lifetime.parse(text)).isInstanceOf(ProblemException.class);
         } else {
@@ -24,9 +24,9 @@ class LifetimeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "0", "-1", "1.5", "P36501D", "3153600001", "9999999999999999999999", "P1Y", "P1M", "forever", "PT", "P-1D",
-        "PT99999999999999999999S"})
-    void what_is_none_or_out_of_bounds_is_malformed(String text) {
+    @ValueSource(strings = {"", "0", "-1", "1.5", "P36501D", "3153600001", "9999999999999999999999", "P1Y", "P1M",
+            "forever", "PT", "P-1D", "PT99999999999999999999S"})
+    void invalid_or_out_of_range_lifetimes_are_malformed(String text) {
         assertThatThrownBy(() -> Lifetime.parse(text)).isInstanceOf(ProblemException.class)
                 .satisfies(refused -> assertThat(((ProblemException) refused).problem()).isEqualTo(Problem.MALFORMED))
                 .hasMessageContaining("lifetime");

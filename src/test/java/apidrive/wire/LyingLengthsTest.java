@@ -14,10 +14,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import apidrive.problem.ProblemException;
 
-/** A length in BSON that is not true costs neither memory nor time: the document is malformed. */
+/** A false length in BSON is rejected without wasting memory or time. */
 @Timeout(10)
 class LyingLengthsTest {
-    private static final int[] LENGTHS = {Integer.MAX_VALUE, Integer.MAX_VALUE - 12, 1 << 30, 1 << 20, -1, Integer.MIN_VALUE};
+    private static final int[] LENGTHS = {Integer.MAX_VALUE, Integer.MAX_VALUE - 12, 1 << 30, 1 << 20, -1,
+            Integer.MIN_VALUE};
 
     @ParameterizedTest
     @CsvSource({
@@ -31,11 +32,12 @@ class LyingLengthsTest {
         "unknown array,      0478 00,       ''",
         "unknown pointer,    0C78 00,       ''",
         "unknown code,       0F78 00,       ''"})
-    void is_malformed(String what, String head, String subtype) {
+    void a_false_length_is_malformed(String what, String head, String subtype) {
         for (int length : LENGTHS) {
             byte[] body = body(head, length, subtype);
             assertThatThrownBy(() -> Format.BSON.readRequest(body)).as("%s of %d bytes", what, length)
-                    .isInstanceOfSatisfying(ProblemException.class, failure -> assertThat(failure.problem()).isEqualTo(MALFORMED));
+                    .isInstanceOfSatisfying(ProblemException.class,
+                            failure -> assertThat(failure.problem()).isEqualTo(MALFORMED));
         }
     }
 
@@ -43,8 +45,8 @@ class LyingLengthsTest {
         byte[] before = hex(head);
         byte[] after = hex(subtype + "0102030000");
         int size = Integer.BYTES + before.length + Integer.BYTES + after.length;
-        return ByteBuffer.allocate(size).order(ByteOrder.LITTLE_ENDIAN).putInt(size).put(before).putInt(length).put(after)
-                .array();
+        return ByteBuffer.allocate(size).order(ByteOrder.LITTLE_ENDIAN).putInt(size).put(before)
+                .putInt(length).put(after).array();
     }
 
     private static byte[] hex(String text) {

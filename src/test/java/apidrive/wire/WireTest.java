@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import apidrive.problem.ProblemException;
 
-/** Bodies as the contract of the original gives them, byte for byte. */
+/** Bodies match those of the original API Drive byte for byte. */
 class WireTest {
     private static final String GUID = "4d3158b3-6fd2-473e-8648-1d8b3d0e3987";
     private static final ChunkId ID = ChunkId.parse(GUID).orElseThrow();
@@ -29,7 +29,7 @@ class WireTest {
     private static final byte[] RETRIEVE_REPLY = hex("17000000 0A4964 00 0544617461 00 03000000 00 010203 00");
 
     @Test
-    void bson_is_that_of_the_golden_vectors() {
+    void bson_matches_the_golden_vectors() {
         assertThat(Format.BSON.readRequest(STORE_REQUEST).requireData()).isEqualTo(DATA);
         assertThat(Format.BSON.readRequest(RETRIEVE_REQUEST).requireId()).isEqualTo(ID);
         assertThat(Format.BSON.write(new Document().with("Data", DATA))).isEqualTo(STORE_REQUEST);
@@ -39,7 +39,7 @@ class WireTest {
     }
 
     @Test
-    void json_is_that_of_the_contract() {
+    void json_matches_the_original_api() {
         assertThat(json("{\"Data\":\"AQID\"}").requireData()).isEqualTo(DATA);
         assertThat(json("{\"DATA\":[1,2,3],\"other\":{\"deep\":[1]}}").requireData()).isEqualTo(DATA);
         assertThat(json("{\"data\":\" AQ\\r\\nID \"}").requireData()).isEqualTo(DATA);
@@ -56,32 +56,34 @@ class WireTest {
     @ValueSource(strings = {"", "{", "[]", "null", "{\"Data\":\"AQI\"}", "{\"Data\":\"A-_D\"}", "{\"Data\":5}",
         "{\"Data\":[256]}", "{\"Data\":[-1]}", "{\"Data\":[1.5]}", "{\"Data\":{}}", "{\"Id\":7}", "{\"Id\":\"x\"}",
         "{\"Data\":\"AQID\"}{\"Data\":\"AQID\"}", "{\"Data\":\"AQID\"} x", "{\"Data\":[99999999999999999999]}"})
-    void json_that_is_no_contract_is_malformed(String body) {
+    void an_invalid_json_request_is_malformed(String body) {
         assertThatThrownBy(() -> json(body)).isInstanceOfSatisfying(ProblemException.class,
                 failure -> assertThat(failure.problem()).isEqualTo(MALFORMED));
     }
 
     @Test
-    void an_id_is_read_under_the_subtypes_0_3_and_4_and_as_a_string_and_data_under_0_and_2() {
+    void reads_ids_and_data_in_all_allowed_bson_types() {
         for (String subtype : List.of("00", "03", "04")) {
             byte[] request = hex("1E000000 054964 00 10000000 " + subtype + " B358314DD26F3E4786481D8B3D0E3987 00");
             assertThat(Format.BSON.readRequest(request).requireId()).as(subtype).isEqualTo(ID);
         }
-        assertThat(Format.BSON.readRequest(Format.BSON.write(new Document().with("id", GUID))).requireId()).isEqualTo(ID);
+        assertThat(Format.BSON.readRequest(Format.BSON.write(new Document().with("id", GUID))).requireId())
+                .isEqualTo(ID);
         assertThat(Format.BSON.readRequest(hex("17000000 0544617461 00 07000000 02 03000000 010203 00")).requireData())
                 .isEqualTo(DATA);
     }
 
     @Test
-    void an_id_in_bson_has_another_reading_in_rfc_order() {
+    void a_bson_id_has_an_alternate_in_rfc_order() {
         DriveRequest request = Format.BSON.readRequest(
                 hex("1E000000 054964 00 10000000 04 4D3158B36FD2473E86481D8B3D0E3987 00"));
         assertThat(request.otherReading()).contains(ID);
     }
 
     @Test
-    void bson_that_is_no_contract_is_malformed() {
-        for (byte[] body : List.of(new byte[0], hex("05000000"), hex("0500000000FF"), hex("13000000 0544617461 00 FF000000 00 010203 00"),
+    void an_invalid_bson_request_is_malformed() {
+        for (byte[] body : List.of(new byte[0], hex("05000000"), hex("0500000000FF"),
+                hex("13000000 0544617461 00 FF000000 00 010203 00"),
                 hex("0E000000 0144617461 00 00000000"), hex("0E000000 1044617461 00 01000000 00"))) {
             assertThatThrownBy(() -> Format.BSON.readRequest(body)).isInstanceOfSatisfying(ProblemException.class,
                     failure -> assertThat(failure.problem()).isEqualTo(MALFORMED));
@@ -89,7 +91,7 @@ class WireTest {
     }
 
     @Test
-    void a_chunk_has_at_most_65536_bytes_and_the_id_that_its_digest_gives() {
+    void a_chunk_limits_its_size_and_derives_its_id() {
         for (int size : List.of(0, 1, 65_535, 65_536)) {
             assertThat(Chunk.of(new byte[size]).size()).isEqualTo(size);
         }
@@ -103,7 +105,7 @@ class WireTest {
     }
 
     @Test
-    void ids_go_to_net_order_and_back() {
+    void ids_convert_to_dotnet_order_and_back() {
         assertThat(ID.toDotNet()).isEqualTo(hex("B358314DD26F3E4786481D8B3D0E3987"));
         assertThat(ChunkId.ofDotNet(ID.toDotNet())).isEqualTo(ID);
         assertThat(ChunkId.ofRfc(ID.toRfc())).isEqualTo(ID);
@@ -111,7 +113,7 @@ class WireTest {
     }
 
     @Test
-    void documents_follow_one_another_on_a_stream_until_its_end() {
+    void reads_concatenated_documents_until_the_stream_ends() {
         byte[] two = hex(HexFormat.of().formatHex(STORE_REQUEST) + HexFormat.of().formatHex(RETRIEVE_REQUEST));
         BsonSequence documents = new BsonSequence(new ByteArrayInputStream(two), 100);
         assertThat(documents.next()).hasValue(STORE_REQUEST);
@@ -120,7 +122,7 @@ class WireTest {
     }
 
     @Test
-    void a_stream_that_ends_within_a_document_is_malformed_and_a_document_over_the_bound_too_large() {
+    void rejects_truncated_and_oversized_documents_in_a_stream() {
         assertThatThrownBy(() -> new BsonSequence(new ByteArrayInputStream(hex("1300000005")), 100).next())
                 .isInstanceOfSatisfying(ProblemException.class,
                         failure -> assertThat(failure.problem()).isEqualTo(MALFORMED));
@@ -138,7 +140,8 @@ class WireTest {
             assertThat(read.text("text")).contains("ü");
             assertThat(read.number("NUMBER")).hasValue(5L);
             assertThat(read.get("None")).isEmpty();
-            assertThat(read.get("Within").map(within -> ((Document) within).get("Half"))).contains(java.util.Optional.of(0.5));
+            assertThat(read.get("Within").map(within -> ((Document) within).get("Half")))
+                    .contains(java.util.Optional.of(0.5));
         }
     }
 
