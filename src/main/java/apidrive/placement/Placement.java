@@ -12,26 +12,28 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.IdPrefix;
 import apidrive.wire.NodeId;
 
-/** Where chunks belong while the servers are these. Immutable to its users; threads share it. */
+/** Chooses the nodes that store each chunk, for a fixed set of servers. Effectively immutable and thread-safe. */
 public final class Placement {
-    /** Bits of the parts where nothing else is said: 1,024 parts. */
+    /** The default number of id bits that select the partition: 1,024 partitions. */
     public static final int DEFAULT_BITS = 10;
-    /** The most bits of the parts: about a million. */
+    /** The maximum number of such bits: about a million partitions. */
     public static final int MAX_BITS = 20;
-    /** How far a ranking goes: the most copies a chunk may have, and as many that may stand in for them. */
+    /** The length of a ranking: the maximum number of replicas, plus as many fallback nodes. */
     public static final int MAX_RANKED = 16;
 
-    /** Beyond so many draws the weights are not corrected: what it wins shrinks as servers multiply, what it costs grows. */
-    private static final long MOST_CORRECTED = 1L << 20;
-    /** How much of a deviation is corrected, as an exponent. A full correction moves more parts than it evens out. */
+    /** Above this many servers times partitions, weights are not corrected: the cost grows and the benefit shrinks. */
+    private static final long MAX_CORRECTED_DRAWS = 1L << 20;
+    /**
+     * How much of a deviation is corrected, as an exponent. A full correction moves more partitions than it evens out.
+     */
     private static final double CORRECTION = 0.7;
-    private static final double MOST_CORRECTION = 2;
-    /** The copies that shares are evened out for. */
+    private static final double MAX_CORRECTION = 2;
+    /** The number of copies for which the weights are corrected. */
     private static final int USUAL_COPIES = 3;
     private static final int DOUBLE_BITS = 53;
     private static final long GOLDEN = 0x9e3779b97f4a7c15L;  // 2^64 divided by the golden ratio
 
-    /** A server that takes chunks; {@code weight} is its share against the others', above 0. */
+    /** A server that accepts chunks; {@code weight} is its relative share, above 0. */
     public record Server(NodeId id, String zone, double weight) {
     }
 
@@ -53,33 +55,36 @@ public final class Placement {
         this.zoneCount = numbers.size();
         this.rankings = new AtomicReferenceArray<>(1 << bits);
         this.weights = Arrays.stream(servers).mapToDouble(Server::weight).toArray();
-        if ((long) servers.length << bits <= MOST_CORRECTED) {
-            correct();
+        if ((long) servers.length << bits <= MAX_CORRECTED_DRAWS) {
+            correctWeights();
         }
     }
 
-    /** The placement on these servers, whatever their order, in {@code 2^bits} parts; {@code bits} from 0 to {@link #MAX_BITS}. */
+    /**
+     * Places {@code 2^bits} partitions on these servers, whose order does not matter; {@code bits} is 0 to
+     * {@link #MAX_BITS}.
+     */
     public static Placement of(int bits, Collection<Server> servers) {
         return new Placement(bits, servers.stream().filter(server -> server.weight() > 0)
                 .sorted(Comparator.comparing(Server::id)).toArray(Server[]::new));
     }
 
-    /** Bits of the parts. */
+    /** The number of leading id bits that select the partition. */
     public int bits() {
         return bits;
     }
 
-    /** The part of all ids that this one is in. */
+    /** The partition that contains this id. */
     public IdPrefix part(ChunkId id) {
         return IdPrefix.of(id, bits);
     }
 
     /**
-     * The servers in the order in which they are to keep chunks of this part, at most {@link #MAX_RANKED}: of {@code n} copies
-     * the first {@code n} are the holders, and the next stand in for those that are away.
+     * The partition's preference list, of at most {@link #MAX_RANKED} servers. For {@code n} copies, the first
+     * {@code n} are the replicas, and the rest are fallbacks for replicas that are down.
      */
-    public List<NodeId> ranking(IdPrefix part) {
-        int number = (int) part.value();
+    public List<NodeId> ranking(IdPrefix partition) {
+        int number = (int) partition.value();
         List<NodeId> ranking = rankings.get(number);
         if (ranking == null) {
             ranking = Arrays.stream(rank(number, MAX_RANKED)).mapToObj(i -> servers[i].id()).toList();
@@ -88,18 +93,18 @@ public final class Placement {
         return ranking;
     }
 
-    /** The holders of {@code copies} copies of the chunk, the first first; fewer where there are fewer servers. */
+    /** The chunk's replicas in order of preference: {@code copies} nodes, or all if there are fewer. */
     public List<NodeId> holders(ChunkId id, int copies) {
         List<NodeId> ranking = ranking(part(id));
         return ranking.subList(0, Math.min(copies, ranking.size()));
     }
 
-    /** The place of {@code node} in the ranking, from 0; −1 where it has none. */
-    public int rank(IdPrefix part, NodeId node) {
-        return ranking(part).indexOf(node);
+    /** The position of {@code node} in the partition's ranking, from 0; −1 if it is not ranked. */
+    public int rank(IdPrefix partition, NodeId node) {
+        return ranking(partition).indexOf(node);
     }
 
-    /** Whether the server takes chunks at all. */
+    /** Whether the server is in the placement. */
     public boolean contains(NodeId node) {
         return Arrays.stream(servers).anyMatch(server -> server.id().equals(node));
     }
@@ -110,41 +115,41 @@ public final class Placement {
     }
 
     /**
-     * Distinct zones first: the best draw of each zone in turn, until every zone has one, and again. Every prefix of the order
-     * is thus spread over as many zones as there are.
+     * Ranks servers by lowest draw, but uses every zone once before repeating one. Every prefix of the ranking thus
+     * covers as many zones as possible.
      */
-    private int[] rank(int part, int most) {
+    private int[] rank(int partition, int maxLength) {
         double[] draws = new double[servers.length];
         for (int i = 0; i < draws.length; i++) {
-            draws[i] = draw(servers[i].id(), part) / weights[i];
+            draws[i] = draw(servers[i].id(), partition) / weights[i];
         }
-        int length = Math.min(most, draws.length);
+        int length = Math.min(maxLength, draws.length);
         int[] ranked = new int[length];
-        boolean[] taken = new boolean[draws.length];
+        boolean[] isRanked = new boolean[draws.length];
         boolean[] seen = new boolean[zoneCount];
         int zonesSeen = 0;
         for (int n = 0; n < length; n++) {
-            if (zonesSeen == zoneCount || !isAnyLeft(taken, seen)) {
+            if (zonesSeen == zoneCount || !isAnyLeft(isRanked, seen)) {
                 Arrays.fill(seen, false);
                 zonesSeen = 0;
             }
             int best = -1;
             for (int i = 0; i < draws.length; i++) {
-                if (!taken[i] && !seen[zones[i]] && (best < 0 || draws[i] < draws[best])) {
+                if (!isRanked[i] && !seen[zones[i]] && (best < 0 || draws[i] < draws[best])) {
                     best = i;
                 }
             }
             ranked[n] = best;
-            taken[best] = true;
+            isRanked[best] = true;
             seen[zones[best]] = true;
             zonesSeen++;
         }
         return ranked;
     }
 
-    private boolean isAnyLeft(boolean[] taken, boolean[] seen) {
-        for (int i = 0; i < taken.length; i++) {
-            if (!taken[i] && !seen[zones[i]]) {
+    private boolean isAnyLeft(boolean[] isRanked, boolean[] seen) {
+        for (int i = 0; i < isRanked.length; i++) {
+            if (!isRanked[i] && !seen[zones[i]]) {
                 return true;
             }
         }
@@ -152,32 +157,33 @@ public final class Placement {
     }
 
     /**
-     * A draw is one of chance: with few parts a server's share differs from its weight by some percent. What it got too
-     * much of in a first draw its weight loses in the second.
+     * Corrects the weights for chance. With few partitions, a server's share differs from its weight by a few percent.
+     * A trial placement measures this, and servers that got too much lose weight.
      */
-    private void correct() {
-        int parts = 1 << bits;
+    private void correctWeights() {
+        int partitions = 1 << bits;
         int copies = Math.min(USUAL_COPIES, servers.length);
-        long[] got = new long[servers.length];
-        for (int part = 0; part < parts; part++) {
-            for (int i : rank(part, copies)) {
-                got[i]++;
+        long[] assigned = new long[servers.length];
+        for (int partition = 0; partition < partitions; partition++) {
+            for (int i : rank(partition, copies)) {
+                assigned[i]++;
             }
         }
-        double total = 0;  // in this order on every Java: streams sum otherwise from version to version
+        double total = 0;  // a loop, because stream sums round differently between Java versions
         for (Server server : servers) {
             total += server.weight();
         }
         for (int i = 0; i < weights.length; i++) {
-            double fair = (double) parts * copies * servers[i].weight() / total;
-            double factor = Math.max(1 / MOST_CORRECTION, Math.min(MOST_CORRECTION, fair / Math.max(1, got[i])));
+            double fair = (double) partitions * copies * servers[i].weight() / total;
+            double factor = Math.max(1 / MAX_CORRECTION, Math.min(MAX_CORRECTION, fair / Math.max(1, assigned[i])));
             weights[i] *= StrictMath.pow(factor, CORRECTION);
         }
     }
 
-    /** An exponentially distributed number that follows from server and part: the same on every machine, hence StrictMath. */
-    private static double draw(NodeId server, int part) {
-        long hash = mix(mix(server.uuid().getMostSignificantBits() + GOLDEN * (part + 1L)) ^ server.uuid().getLeastSignificantBits());
+    /** An exponentially distributed hash of server and partition. StrictMath makes it equal on every machine. */
+    private static double draw(NodeId server, int partition) {
+        long hash = mix(mix(server.uuid().getMostSignificantBits() + GOLDEN * (partition + 1L)) ^ server.uuid()
+                .getLeastSignificantBits());
         double uniform = ((hash >>> Long.SIZE - DOUBLE_BITS) + 0.5) * 0x1p-53;  // above 0, below 1
         return -StrictMath.log(uniform);
     }

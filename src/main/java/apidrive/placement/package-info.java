@@ -1,10 +1,14 @@
 /**
- * Which nodes keep a chunk: a function of the chunk's id and of the servers, the same on every node and in every client.
+ * Chooses the nodes that store a chunk. The choice depends only on the chunk's id and the list of servers, so every
+ * node and client computes the same result.
  *
- * <p>Ids fall into parts by their leading bits, 1,024 by default: few distinct sets of holders, so that the loss of a few
- * nodes at once seldom hits all copies of any chunk. The holders of a part are drawn by weighted rendezvous hashing
- * (Thaler and Ravishankar 1996; weights by an exponential race): every server draws a number from its id and the part's, and
- * the best draws win, those of zones that have none yet before the rest. A server that comes or goes moves its own share
- * alone. A ring of virtual nodes was rejected: it needs thousands of points a server for the same evenness, and knows no zones.
+ * <p>The leading bits of an id select its partition, one of 1,024 by default. There are thus few distinct replica
+ * sets, and losing a few nodes at once rarely destroys all copies of a chunk. A partition's replicas are chosen with
+ * weighted rendezvous hashing (Thaler and Ravishankar 1996): each server draws an exponentially distributed number
+ * from its id and the partition, divided by its weight. The lowest draws win, preferring zones that have no replica
+ * yet. Adding or removing a server moves only its own share.
+ *
+ * <p>A ring of virtual nodes was rejected: it needs thousands of points per server for the same balance, and ignores
+ * zones.
  */
 package apidrive.placement;

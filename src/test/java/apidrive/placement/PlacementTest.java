@@ -29,7 +29,7 @@ class PlacementTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 4, 5, 6, 8, 10, 12})
-    void each_server_keeps_its_weight_of_chunks_within_a_tenth(int count) {
+    void shares_are_within_a_tenth_of_the_weights(int count) {
         for (int seed = 0; seed < 5; seed++) {
             assertShares(servers(count, 1, seed), 1.0 / count);
         }
@@ -37,20 +37,20 @@ class PlacementTest {
 
     @ParameterizedTest
     @CsvSource({"6, 3", "9, 3", "8, 4"})
-    void also_where_zones_are_equal(int count, int zones) {
+    void shares_are_even_across_equal_zones(int count, int zones) {
         for (int seed = 0; seed < 5; seed++) {
             assertShares(servers(count, zones, seed), 1.0 / count);
         }
     }
 
     @Test
-    void a_server_of_double_weight_keeps_double() {
+    void double_weight_gets_twice_as_many_chunks() {
         List<Placement.Server> servers = servers(10, 1, 1);
         Placement.Server big = new Placement.Server(servers.get(0).id(), "z0", 2);
         servers.set(0, big);
-        Map<NodeId, Integer> kept = kept(Placement.of(Placement.DEFAULT_BITS, servers), CHUNKS);
+        Map<NodeId, Integer> chunkCounts = chunkCounts(Placement.of(Placement.DEFAULT_BITS, servers), CHUNKS);
 
-        assertThat(kept.get(big.id()) / (double) (CHUNKS * COPIES)).isCloseTo(2.0 / 11, within(0.1 * 2 / 11));
+        assertThat(chunkCounts.get(big.id()) / (double) (CHUNKS * COPIES)).isCloseTo(2.0 / 11, within(0.1 * 2 / 11));
     }
 
     @ParameterizedTest
@@ -62,15 +62,16 @@ class PlacementTest {
             Placement after = Placement.of(Placement.DEFAULT_BITS, servers);
             int moved = 0;
             for (int i = 0; i < CHUNKS; i++) {
-                Set<NodeId> had = new HashSet<>(before.holders(id(i), COPIES));
-                moved += (int) after.holders(id(i), COPIES).stream().filter(holder -> !had.contains(holder)).count();
+                Set<NodeId> previous = new HashSet<>(before.holders(id(i), COPIES));
+                moved += (int) after.holders(id(i), COPIES).stream()
+                        .filter(replica -> !previous.contains(replica)).count();
             }
             assertThat(moved / (double) (CHUNKS * COPIES)).isLessThanOrEqualTo(1.2 / (count + 1));
         }
     }
 
     @Test
-    void copies_stand_in_distinct_zones_first_whatever_their_number() {
+    void spreads_copies_over_distinct_zones_first() {
         Placement placement = Placement.of(Placement.DEFAULT_BITS, servers(9, 3, 7));
         Map<NodeId, String> zones = new HashMap<>();
         servers(9, 3, 7).forEach(server -> zones.put(server.id(), server.zone()));
@@ -82,25 +83,25 @@ class PlacementTest {
     }
 
     @Test
-    void fewer_copies_are_the_first_of_more() {
+    void more_copies_extend_the_same_replica_list() {
         Placement placement = Placement.of(Placement.DEFAULT_BITS, servers(7, 2, 3));
         assertThat(placement.holders(id(5), 5)).startsWith(placement.holders(id(5), 3).toArray(NodeId[]::new));
     }
 
     @Test
-    void no_order_of_the_servers_matters() {
+    void the_order_of_servers_does_not_matter() {
         List<Placement.Server> servers = servers(20, 4, 5);
         Placement placement = Placement.of(Placement.DEFAULT_BITS, servers);
         Collections.shuffle(servers, new Random(9));
         Placement other = Placement.of(Placement.DEFAULT_BITS, servers);
-        for (int part = 0; part < 1 << Placement.DEFAULT_BITS; part++) {
-            IdPrefix prefix = new IdPrefix(Placement.DEFAULT_BITS, part);
+        for (int partition = 0; partition < 1 << Placement.DEFAULT_BITS; partition++) {
+            IdPrefix prefix = new IdPrefix(Placement.DEFAULT_BITS, partition);
             assertThat(other.ranking(prefix)).isEqualTo(placement.ranking(prefix));
         }
     }
 
     @Test
-    void a_server_without_weight_keeps_nothing_and_none_at_all_is_no_error() {
+    void handles_zero_weights_and_too_few_servers() {
         List<Placement.Server> servers = servers(4, 1, 2);
         servers.set(0, new Placement.Server(servers.get(0).id(), "z0", 0));
 
@@ -111,27 +112,28 @@ class PlacementTest {
     }
 
     @Test
-    void this_very_placement_stays_for_ever() {
+    void the_placement_never_changes_between_versions() {
         Placement placement = Placement.of(Placement.DEFAULT_BITS, servers(5, 3, 42));
         StringBuilder all = new StringBuilder();
-        for (int part = 0; part < 1 << Placement.DEFAULT_BITS; part++) {
-            all.append(placement.ranking(new IdPrefix(Placement.DEFAULT_BITS, part)));
+        for (int partition = 0; partition < 1 << Placement.DEFAULT_BITS; partition++) {
+            all.append(placement.ranking(new IdPrefix(Placement.DEFAULT_BITS, partition)));
         }
         assertThat(Digest.of(all.toString().getBytes(java.nio.charset.StandardCharsets.US_ASCII)).toString())
-                .as("nodes of every version have to agree").isEqualTo("5729f654370f711c1004be3e627dd7e638f54e59777f03df1a6acb32444dd792");
+                .as("nodes of every version have to agree")
+                .isEqualTo("5729f654370f711c1004be3e627dd7e638f54e59777f03df1a6acb32444dd792");
     }
 
     private static void assertShares(List<Placement.Server> servers, double share) {
-        kept(Placement.of(Placement.DEFAULT_BITS, servers), CHUNKS).forEach((id, count) ->
+        chunkCounts(Placement.of(Placement.DEFAULT_BITS, servers), CHUNKS).forEach((id, count) ->
                 assertThat(count / (double) (CHUNKS * COPIES)).isCloseTo(share, within(0.1 * share)));
     }
 
-    private static Map<NodeId, Integer> kept(Placement placement, int chunks) {
-        Map<NodeId, Integer> kept = new HashMap<>();
+    private static Map<NodeId, Integer> chunkCounts(Placement placement, int chunks) {
+        Map<NodeId, Integer> chunkCounts = new HashMap<>();
         for (int i = 0; i < chunks; i++) {
-            placement.holders(id(i), COPIES).forEach(holder -> kept.merge(holder, 1, Integer::sum));
+            placement.holders(id(i), COPIES).forEach(replica -> chunkCounts.merge(replica, 1, Integer::sum));
         }
-        return kept;
+        return chunkCounts;
     }
 
     private static List<Placement.Server> servers(int count, int zones, int seed) {
