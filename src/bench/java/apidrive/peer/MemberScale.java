@@ -13,13 +13,14 @@ import apidrive.peer.member.LoadReport;
 import apidrive.peer.member.MemberTable;
 import apidrive.peer.member.ObservedState;
 import apidrive.peer.member.RejectionCounts;
+import apidrive.peer.swim.LocalMember;
 import apidrive.peer.swim.Swim;
 import apidrive.peer.swim.SwimSettings;
 import apidrive.wire.NodeId;
 
 /**
- * What a list of many members costs: heap, look-up, and the transfer by which a node joins. Run with the number of
- * members, 1,000,000 by default, and 2 GiB of heap.
+ * Measures the cost of a large member list: heap, look-up time, and the bytes transferred when a node joins. Run it
+ * with 2 GiB of heap; the argument is the number of members, 1,000,000 by default.
  */
 public final class MemberScale {
     private static final int LOOKUPS = 1_000_000;
@@ -32,41 +33,41 @@ public final class MemberScale {
         int members = arguments.length == 0 ? 1_000_000 : Integer.parseInt(arguments[0]);
         MemberTable table = new MemberTable(Duration.ofMinutes(10), Duration.ofDays(7));
         long before = heap();
-        List<NodeId> some = fill(table, members, 1);
+        List<NodeId> sample = fill(table, members, 1);
         long heap = heap() - before;
-        System.out.println("| members | heap | heap a member | look-up | joining transfers | a member "
-                + "| a signature verified |");
+        System.out.println("| members | heap | heap per member | look-up | joining transfers | per member "
+                + "| signature check |");
         System.out.println("| ---: | ---: | ---: | ---: | ---: | ---: | ---: |");
         long transfer = transfer(table);
         System.out.printf(Locale.ROOT, "| %,d | %.0f MB | %.0f B | %.2f us | %.1f MB | %.1f B | %.2f ms |%n", members,
-                heap / 1e6, (double) heap / members, lookup(table, some), transfer / 1e6, (double) transfer / members,
-                verification());
+                heap / 1e6, (double) heap / members, lookup(table, sample), transfer / 1e6,
+                (double) transfer / members, verification());
     }
 
-    /** Fills the table with members of a census and returns a thousandth of their ids. */
+    /** Fills the table with generated members and returns a thousandth of their ids. */
     public static List<NodeId> fill(MemberTable table, int members, long seed) {
-        Census census = new Census(seed);
-        List<NodeId> some = new ArrayList<>();
+        Census generator = new Census(seed);
+        List<NodeId> sample = new ArrayList<>();
         for (int i = 0; i < members; i++) {
-            Announcement announcement = census.next();
+            Announcement announcement = generator.next();
             table.put(announcement, ObservedState.ALIVE, Duration.ofSeconds(i % 5_000));
             table.told(announcement.id(), new LoadReport(i, 0.3f, 0));
             if (i % 1_000 == 0) {
-                some.add(announcement.id());
+                sample.add(announcement.id());
             }
         }
-        return some;
+        return sample;
     }
 
-    /** Bytes that travel while a new node joins through one that knows all of the table, both ways, without HTTP. */
+    /** The bytes sent both ways, without HTTP overhead, when a new node joins through one with this table. */
     public static long transfer(MemberTable full) {
         SimNetwork network = new SimNetwork(1, SwimSettings.DEFAULT);
-        MemberExchange told = exchange(network, full, 0);
+        MemberExchange seed = exchange(network, full, 0);
         MemberTable empty = new MemberTable(Duration.ofMinutes(10), Duration.ofDays(7));
         MemberExchange.Conversation joining = exchange(network, empty, 1).begin();
         long bytes = 0;
         for (Optional<byte[]> request = joining.request(); request.isPresent(); request = joining.request()) {
-            byte[] answer = told.answer(request.get(), 0);
+            byte[] answer = seed.answer(request.get(), 0);
             bytes += request.get().length + answer.length;
             joining.take(answer, 0);
         }
@@ -76,7 +77,7 @@ public final class MemberScale {
         return bytes;
     }
 
-    /** Bytes in use once the garbage is gone. */
+    /** The heap bytes in use after garbage collection. */
     public static long heap() {
         for (int i = 0; i < 3; i++) {
             System.gc();
@@ -103,10 +104,12 @@ public final class MemberScale {
     }
 
     public static MemberExchange exchange(SimNetwork network, MemberTable table, int key) {
-        RejectionCounts refusals = new RejectionCounts();
-        Swim swim = new Swim(network.settings, SimKeys.get(key), SimNetwork.NAME, SimNode.profile(key), 0, table,
-                Optional::of, refusals, new SplittableRandom(key), announcement -> { }, () -> LoadReport.NONE, 0);
-        return new MemberExchange(swim, table, Optional::of, refusals);
+        RejectionCounts rejections = new RejectionCounts();
+        LocalMember self = new LocalMember(SimKeys.get(key), SimNetwork.NAME, SimNode.profile(key), 0, table,
+                announcement -> { });
+        Swim swim = new Swim(network.settings, self, table, Optional::of, rejections, new SplittableRandom(key),
+                () -> LoadReport.NONE, 0);
+        return new MemberExchange(swim, table, Optional::of, rejections);
     }
 
     private static double verification() {

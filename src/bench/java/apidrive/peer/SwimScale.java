@@ -11,9 +11,9 @@ import apidrive.peer.member.ObservedState;
 import apidrive.peer.swim.SwimSettings;
 
 /**
- * How membership scales: the real classes in simulated time at 10 to 10,000 nodes, as a Markdown table, and the law
- * that the rows follow up to 1,000,000. Run it with 8 GiB of heap; other sizes may be given as arguments. The largest
- * takes some minutes on one core.
+ * Measures how membership scales by running the real classes in simulated time with 10 to 10,000 nodes. Prints a
+ * Markdown table and extrapolates to 1,000,000 nodes. Run it with 8 GiB of heap; other sizes may be given as
+ * arguments. The largest takes a few minutes on one core.
  */
 final class SwimScale {
     private static final SwimSettings SETTINGS = SwimSettings.DEFAULT;
@@ -29,9 +29,9 @@ final class SwimScale {
         int[] sizes = arguments.length == 0 ? new int[] {10, 100, 1_000, 10_000}
                 : Arrays.stream(arguments).mapToInt(Integer::parseInt).toArray();
         System.out.println("| nodes | crashes | known to half | to all, median | to all, worst | 3 log2(N) "
-                + "| false deaths in probes at 5 % loss | B/s a node at rest | heap a node |");
+                + "| false deaths in probes at 5 % loss | B/s per node at rest | heap per node |");
         System.out.println("| ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: |");
-        SimNetwork.settled(10, 0, SETTINGS).run(1);  // what is loaded once would count as heap of the first row
+        SimNetwork.settled(10, 0, SETTINGS).run(1);  // warm-up: one-time allocations must not count in the first row
         List<double[]> medians = new ArrayList<>();
         double rest = 0;
         for (int size : sizes) {
@@ -44,7 +44,7 @@ final class SwimScale {
                     row.rest, row.heap < 1 << 20 ? row.heap / 1_024 + " KiB" : (row.heap >> 20) + " MiB");
             System.err.printf(Locale.ROOT, "%,d nodes took %.0f s%n", size, (System.nanoTime() - began) / 1e9);
         }
-        law(medians, rest);
+        printExtrapolation(medians, rest);
     }
 
     private static Row measure(int size) {
@@ -57,12 +57,12 @@ final class SwimScale {
             }
             rest(network, row);
             crash(network, row, trial);
-            lose(network, network.nodes.get(size / 2), row);
+            measureFalseDeaths(network, network.nodes.get(size / 2), row);
         }
         return row;
     }
 
-    /** Tables of the simulation share the packed announcements; a node of its own holds them all. */
+    /** Tables of the simulation share the packed announcements; a real node has its own copies. */
     private static long ownAnnouncements(int size) {
         int header = 16;
         return (long) size * (header + Announcement.sign(SimKeys.get(0), SimNetwork.NAME, SimNode.profile(0), 1)
@@ -88,8 +88,8 @@ final class SwimScale {
         row.toAll[trial] = half + network.until(() -> network.allSee(victim, ObservedState.DEAD), 200);
     }
 
-    /** A false death is any one node's taking a running one for dead, however soon that is refuted. */
-    private static void lose(SimNetwork network, SimNode victim, Row row) {
+    /** Counts false deaths under packet loss: any node marks a running one dead, however briefly. */
+    private static void measureFalseDeaths(SimNetwork network, SimNode victim, Row row) {
         network.loss = LOSS;
         for (SimNode node : network.nodes) {
             node.traffic.reset();
@@ -101,7 +101,7 @@ final class SwimScale {
     }
 
     /** The least-squares line through the medians over log2(N). */
-    private static void law(List<double[]> points, double rest) {
+    private static void printExtrapolation(List<double[]> points, double rest) {
         double meanX = points.stream().mapToDouble(point -> point[0]).average().orElse(0);
         double meanY = points.stream().mapToDouble(point -> point[1]).average().orElse(0);
         double slope = points.stream().mapToDouble(point -> (point[0] - meanX) * (point[1] - meanY)).sum()
@@ -109,8 +109,8 @@ final class SwimScale {
         double start = meanY - slope * meanX;
         Duration known = Duration.ofMillis((long) ((start + slope * log2(MILLION)) * SETTINGS.period().toMillis()));
         System.out.printf(Locale.ROOT, "%nA crash is known to all after about %.1f + %.2f log2(N) periods of %d s: at "
-                        + "1,000,000 nodes %.1f periods (%d s), where 3 log2(N) is %.1f. Bytes at rest do not grow with "
-                        + "the size: %.0f B/s.%n", start, slope, SETTINGS.period().toSeconds(),
+                        + "1,000,000 nodes %.1f periods (%d s), where 3 log2(N) is %.1f. Bytes at rest do not grow "
+                        + "with the size: %.0f B/s.%n", start, slope, SETTINGS.period().toSeconds(),
                 start + slope * log2(MILLION), known.toSeconds(), 3 * log2(MILLION), rest);
     }
 

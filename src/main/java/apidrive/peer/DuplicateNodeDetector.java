@@ -25,16 +25,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds another database that is in use with this node's key: a copy that runs beside the original. Of the two, the node
- * that started later stops talking to other nodes until it is started again. A node that was restored from a dump
+ * Finds another database that is in use with this node's key: a copy that runs beside the original. Of the two, the
+ * node that started later stops talking to other nodes until it is started again. A node that was restored from a dump
  * counts as the earlier one.
  *
- * <p>The database stores when its node last started; this time never decreases. The node asks every URL announced with its own
- * key for it. An answer earlier than its own time comes from another database. An announcement alone is no proof: it may be
- * older than a restore.
+ * <p>The database stores when its node last started; this time never decreases. The node requests this time from every
+ * URL announced with its own key. An earlier time than its own must come from another database. An announcement alone
+ * is no proof: it may be older than a restore.
  */
 final class DuplicateNodeDetector implements PeerRoute {
-    private static final Duration LIMIT = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final byte[] PURPOSE = "apidrive node started".getBytes(US_ASCII);
     private static final int NONCE_BYTES = 16;
     private static final int REQUEST_BYTES = NONCE_BYTES + 2 * Long.BYTES;
@@ -44,29 +44,29 @@ final class DuplicateNodeDetector implements PeerRoute {
     private final NodeKey key;
     private final PeerStore store;
     private final PeerClient client;
-    private final RejectionCounts refusals;
+    private final RejectionCounts rejections;
     private final SecureRandom random = new SecureRandom();
     private final Set<URI> urls = ConcurrentHashMap.newKeySet();
 
-    DuplicateNodeDetector(NodeKey key, PeerStore store, PeerClient client, RejectionCounts refusals) {
+    DuplicateNodeDetector(NodeKey key, PeerStore store, PeerClient client, RejectionCounts rejections) {
         this.key = key;
         this.store = store;
         this.client = client;
-        this.refusals = refusals;
+        this.rejections = rejections;
     }
 
-    /** Takes a URL that was announced with this node's key. */
+    /** Adds a URL that was announced with this node's key. */
     void add(URI url) {
         urls.add(url);
     }
 
-    /** Asks at every URL. */
+    /** Compares start times with every added URL. */
     void check() {
         urls.forEach(url -> {
             try {
                 check(url);
             } catch (PeerFailure | ProblemException | SqlFailure failure) {
-                LOG.debug("not compared with a node that has the same key url={} cause={}", url, failure.getMessage());
+                LOG.debug("duplicate node check failed url={} cause={}", url, failure.getMessage());
             }
         });
     }
@@ -89,7 +89,7 @@ final class DuplicateNodeDetector implements PeerRoute {
     @Override
     public List<ByteBuffer> handle(NodeId sender, byte[] body) {
         if (body.length != REQUEST_BYTES) {
-            throw MALFORMED.because("not the question when this node started");
+            throw MALFORMED.because("invalid request for this node's start time");
         }
         ByteBuffer request = ByteBuffer.wrap(body).position(NONCE_BYTES);
         long theirs = request.getLong();
@@ -98,31 +98,32 @@ final class DuplicateNodeDetector implements PeerRoute {
         if (seen == own && theirs < own) {
             stop("a node that calls this one");
         }
-        return List.of(ByteBuffer.allocate(ANSWER_BYTES).putLong(own).put(key.sign(signed(body, own))).flip());
+        return List.of(ByteBuffer.allocate(ANSWER_BYTES).putLong(own).put(key.sign(bytesToSign(body, own))).flip());
     }
 
     /** If the other node started later, a second request proves it, with a start time read after the first answer. */
     private void check(URI url) {
         long own = store.started();
-        long theirs = ask(url, own, 0);
+        long theirs = requestStartTime(url, own, 0);
         if (theirs > own) {
             long seen = theirs;
             own = store.started();
-            theirs = ask(url, own, seen);
+            theirs = requestStartTime(url, own, seen);
         }
         if (theirs < own) {
             stop(url.toString());
         }
     }
 
-    private long ask(URI url, long own, long seen) {
+    private long requestStartTime(URI url, long own, long seen) {
         byte[] nonce = new byte[NONCE_BYTES];
         random.nextBytes(nonce);
         byte[] request = ByteBuffer.allocate(REQUEST_BYTES).put(nonce).putLong(own).putLong(seen).array();
-        byte[] answer = client.call(key.id(), url, path(), List.of(ByteBuffer.wrap(request)), LIMIT, ANSWER_BYTES);
+        byte[] answer = client.call(key.id(), url, path(), List.of(ByteBuffer.wrap(request)), TIMEOUT, ANSWER_BYTES);
         if (answer.length == ANSWER_BYTES) {
             long theirs = ByteBuffer.wrap(answer).getLong();
-            if (NodeKey.verify(key.publicKey(), signed(request, theirs), Arrays.copyOfRange(answer, Long.BYTES, ANSWER_BYTES))) {
+            if (NodeKey.verify(key.publicKey(), bytesToSign(request, theirs),
+                    Arrays.copyOfRange(answer, Long.BYTES, ANSWER_BYTES))) {
                 return theirs;
             }
         }
@@ -130,13 +131,14 @@ final class DuplicateNodeDetector implements PeerRoute {
     }
 
     private void stop(String other) {
-        String reason = "Another database has the key of this node, and its node started earlier (" + other + "). This node "
-                + "does not talk to other nodes any more. Stop one of the two; if this one is to stay, start it again";
+        String reason = "Another database has the key of this node, and its node started earlier (" + other
+                + "). This node does not talk to other nodes any more. "
+                + "Stop one of the two; if this one is to stay, start it again";
         client.envelope().fence(reason);
-        refusals.tell(reason);
+        rejections.tell(reason);
     }
 
-    private static byte[] signed(byte[] request, long started) {
+    private static byte[] bytesToSign(byte[] request, long started) {
         return new Packer().putRaw(PURPOSE).putRaw(request).put64(started).toBytes();
     }
 }

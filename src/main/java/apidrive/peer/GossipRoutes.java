@@ -19,30 +19,29 @@ import apidrive.peer.transport.PeerFailure;
 import apidrive.peer.transport.PeerRoute;
 import apidrive.problem.ProblemException;
 
-/** What peers ask about membership. Strangers may, for so one becomes a member. */
+/** The routes of the membership protocol. Non-members may call them, because that is how a node joins. */
 final class GossipRoutes {
-    /** Where lists are exchanged. */
+    /** The path for exchanging member lists. */
     static final String EXCHANGE = "/api/peer/exchange";
     private static final String PING = "/api/peer/ping";
     private static final String PING_REQUEST = "/api/peer/ping-request";
-    private static final int MOST_RELAYS = 16;  // each holds one of the container's threads until its ping is over
+    private static final int MAX_RELAYS = 16;  // each holds one of the container's threads until its ping is over
     private static final Duration RETRY = Duration.ofSeconds(1);
 
     private final Swim swim;
     private final MemberExchange exchange;
     private final PeerClient client;
-    private final Runnable settle;
-    private final Semaphore relays = new Semaphore(MOST_RELAYS);
+    private final Runnable admitPending;
+    private final Semaphore relays = new Semaphore(MAX_RELAYS);
 
-    /** {@code settle} admits, in its own time, what came in. */
-    GossipRoutes(Swim swim, MemberExchange exchange, PeerClient client, Runnable settle) {
+    /** Creates the routes; {@code admitPending} asynchronously admits the announcements received. */
+    GossipRoutes(Swim swim, MemberExchange exchange, PeerClient client, Runnable admitPending) {
         this.swim = swim;
         this.exchange = exchange;
         this.client = client;
-        this.settle = settle;
+        this.admitPending = admitPending;
     }
 
-    /** Where such a call goes. */
     static String path(Call.Kind kind) {
         return switch (kind) {
             case PING -> PING;
@@ -52,41 +51,41 @@ final class GossipRoutes {
 
     List<PeerRoute> all() {
         return List.of(route(PING, Message.MAX_BYTES, this::ping),
-                route(PING_REQUEST, Message.MAX_BYTES, this::pingForAnother),
+                route(PING_REQUEST, Message.MAX_BYTES, this::relayPing),
                 route(EXCHANGE, MemberExchange.MAX_BYTES, request -> exchange.answer(request, System.nanoTime())));
     }
 
     private byte[] ping(byte[] request) {
         byte[] answer = swim.answer(request, System.nanoTime());
-        settle.run();
+        admitPending.run();
         return answer;
     }
 
-    private byte[] pingForAnother(byte[] request) {
+    private byte[] relayPing(byte[] request) {
         if (!relays.tryAcquire()) {
-            throw BUSY.because("too many pings are made for others", RETRY);
+            throw BUSY.because("too many pings are being relayed", RETRY);
         }
         try {
             Relay relay = swim.help(request, System.nanoTime());
-            byte[] answer = swim.helped(relay, relay.call().flatMap(this::reply), System.nanoTime());
-            settle.run();
+            byte[] answer = swim.helped(relay, relay.call().flatMap(this::send), System.nanoTime());
+            admitPending.run();
             return answer;
         } finally {
             relays.release();
         }
     }
 
-    private Optional<byte[]> reply(Call call) {
+    private Optional<byte[]> send(Call call) {
         try {
-            return Optional.of(client.call(call.to(), call.url(), path(call.kind()), List.of(ByteBuffer.wrap(call.body())),
-                    call.timeout(), Message.MAX_BYTES));
+            return Optional.of(client.call(call.to(), call.url(), path(call.kind()),
+                    List.of(ByteBuffer.wrap(call.body())), call.timeout(), Message.MAX_BYTES));
         } catch (PeerFailure | ProblemException failure) {
             return Optional.empty();
         }
     }
 
     /** A route that nodes may call before they are members. The body names the sender. */
-    private static PeerRoute route(String path, int mostBytes, UnaryOperator<byte[]> answer) {
-        return new PeerRoute.Of(path, mostBytes, false, (sender, body) -> List.of(ByteBuffer.wrap(answer.apply(body))));
+    private static PeerRoute route(String path, int maxBytes, UnaryOperator<byte[]> answer) {
+        return new PeerRoute.Of(path, maxBytes, false, (sender, body) -> List.of(ByteBuffer.wrap(answer.apply(body))));
     }
 }

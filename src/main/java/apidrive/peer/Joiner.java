@@ -20,66 +20,70 @@ import apidrive.wire.NodeId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds others: by the seeds while nobody is there, and by exchanging whole lists with one of those who are, now and then. */
+/**
+ * Discovers peers. Contacts the seeds while this node is alone, and periodically exchanges member lists with a random
+ * peer.
+ */
 final class Joiner {
     private static final Logger LOG = LoggerFactory.getLogger(Joiner.class);
-    private static final Duration SEED_CHECK = Duration.ofSeconds(1);
-    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
-    private static final Duration EXCHANGE_LIMIT = Duration.ofSeconds(20);
-    private static final int MOST_TURNS = 100_000;  // of one conversation: more than a list of two millions takes
+    private static final Duration SEED_CHECK_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
+    private static final Duration EXCHANGE_TIMEOUT = Duration.ofSeconds(20);
+    private static final int MAX_TURNS = 100_000;  // per conversation: enough for two million members
 
     private final MemberExchange exchange;
     private final PeerClient client;
     private final Seeds seeds;
-    private final Supplier<List<URI>> saved;
+    private final Supplier<List<URI>> storedUrls;
     private final BooleanSupplier isAlone;
     private final BooleanSupplier hasLeft;
     private final Duration period;
-    private final RejectionCounts refusals;
+    private final RejectionCounts rejections;
     private final Workers workers;
-    private Duration pause = SEED_CHECK;
-    private long nextSeeking = System.nanoTime();
+    private Duration pause = SEED_CHECK_INTERVAL;
+    private long nextAttempt = System.nanoTime();
 
     /**
-     * @param saved   where others were once
-     * @param isAlone whether nobody answers
-     * @param hasLeft whether this node is to stay by itself
-     * @param period  of exchanges of whole lists
+     * @param storedUrls the peer URLs stored in the database
+     * @param isAlone whether no peer is reachable
+     * @param hasLeft whether this node has left the network
+     * @param period the time between exchanges of member lists
      */
-    Joiner(MemberExchange exchange, PeerClient client, Seeds seeds, Supplier<List<URI>> saved, BooleanSupplier isAlone,
-            BooleanSupplier hasLeft, Duration period, RejectionCounts refusals, Workers workers) {
+    Joiner(MemberExchange exchange, PeerClient client, Seeds seeds, Supplier<List<URI>> storedUrls,
+            BooleanSupplier isAlone, BooleanSupplier hasLeft, Duration period, RejectionCounts rejections,
+            Workers workers) {
         this.exchange = exchange;
         this.client = client;
         this.seeds = seeds;
-        this.saved = saved;
+        this.storedUrls = storedUrls;
         this.isAlone = isAlone;
         this.hasLeft = hasLeft;
         this.period = period;
-        this.refusals = refusals;
+        this.rejections = rejections;
         this.workers = workers;
     }
 
     void start() {
-        workers.run(this::seek);
+        workers.run(this::contactSeeds);
         scheduleExchange();
     }
 
-    /** Exchanges lists with whoever is at that URL. */
+    /** Exchanges member lists with the node at this URL. */
     Membership.Joined join(URI url) {
         try {
             MemberExchange.Conversation conversation = exchange.begin();
-            for (int turn = 0; turn < MOST_TURNS; turn++) {
+            for (int turn = 0; turn < MAX_TURNS; turn++) {
                 Optional<byte[]> request = conversation.request();
                 if (request.isEmpty()) {
                     break;
                 }
-                conversation.take(client.call(url, GossipRoutes.EXCHANGE, request.get(), EXCHANGE_LIMIT,
+                conversation.take(client.call(url, GossipRoutes.EXCHANGE, request.get(), EXCHANGE_TIMEOUT,
                         MemberExchange.MAX_BYTES), System.nanoTime());
             }
             return new Membership.Joined(url, conversation.partner().map(Announcement::id), Optional.empty());
         } catch (PeerFailure | ProblemException failure) {
             if (failure instanceof ProblemException refused && refused.problem() == Problem.OTHER_PARTITIONS) {
-                refusals.tell(refused.detail());
+                rejections.tell(refused.detail());
             }
             LOG.debug("exchange failed url={} cause={}", url, failure.getMessage());
             return new Membership.Joined(url, Optional.empty(), Optional.of(failure.getMessage()));
@@ -95,27 +99,29 @@ final class Joiner {
     }
 
     /**
-     * Joins by the seeds when the file names others than before, and, ever more seldom, while nobody else is here; then by
-     * those too that another WAR on this database has found.
+     * Contacts the seeds when the seed file changes and, with back-off, while this node is alone. If it is still
+     * alone, also tries the stored peers, which another WAR on this database may have found.
      */
-    private void seek() {
+    private void contactSeeds() {
         try {
             boolean isNew = seeds.refresh();
-            boolean isDue = System.nanoTime() - nextSeeking >= 0 && !hasLeft.getAsBoolean() && isAlone.getAsBoolean();
+            boolean isDue = System.nanoTime() - nextAttempt >= 0 && !hasLeft.getAsBoolean() && isAlone.getAsBoolean();
             if (isNew || isDue) {
                 seeds.urls().forEach(this::join);
                 if (isAlone.getAsBoolean()) {
-                    saved.get().forEach(this::join);
+                    storedUrls.get().forEach(this::join);
                 }
-                pause = !isAlone.getAsBoolean() ? SEED_CHECK
-                        : pause.multipliedBy(2).compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : pause.multipliedBy(2);
-                nextSeeking = System.nanoTime() + (long) (pause.toNanos() * ThreadLocalRandom.current().nextDouble(0.5, 1));
+                Duration doubled = pause.multipliedBy(2);
+                Duration backOff = doubled.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : doubled;
+                pause = isAlone.getAsBoolean() ? backOff : SEED_CHECK_INTERVAL;
+                nextAttempt = System.nanoTime()
+                        + (long) (pause.toNanos() * ThreadLocalRandom.current().nextDouble(0.5, 1));
             }
         } catch (RuntimeException e) {
             if (!Outage.logged(e)) {
-                LOG.error("joining failed; it is tried again", e);
+                LOG.error("joining failed; will retry", e);
             }
         }
-        workers.schedule(this::seek, SEED_CHECK);
+        workers.schedule(this::contactSeeds, SEED_CHECK_INTERVAL);
     }
 }

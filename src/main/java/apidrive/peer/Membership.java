@@ -27,6 +27,7 @@ import apidrive.peer.member.Profile;
 import apidrive.peer.member.RejectionCounts;
 import apidrive.peer.member.SignedAnnouncementPolicy;
 import apidrive.peer.swim.Call;
+import apidrive.peer.swim.LocalMember;
 import apidrive.peer.swim.Message;
 import apidrive.peer.swim.Swim;
 import apidrive.peer.swim.SwimSettings;
@@ -40,19 +41,19 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * This node among the others: drives {@link Swim} and {@link MemberExchange} by real time over {@link PeerClient}, finds others
- * by {@link Joiner}, and keeps the list in the {@link PeerStore}. Several WARs on one database each do so for the one
- * node that they are. Threads may share it.
+ * This node's membership in the network. Runs {@link Swim} and {@link MemberExchange} in real time over
+ * {@link PeerClient}, discovers peers with {@link Joiner}, and saves the member list in {@link PeerStore}. Several
+ * WARs on one database each do this on behalf of the same node. Thread-safe.
  */
 public final class Membership implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
     private static final Duration FORGET_AFTER = Duration.ofDays(7);
     private static final int SAVED_SEEDS = 8;
     private static final int WORKERS = 2;
-    private static final int SLOW_WORKERS = 2;
-    private static final int TICKS = 10;  // a period
+    private static final int BLOCKING_WORKERS = 2;
+    private static final int TICKS_PER_PERIOD = 10;
 
-    /** What came of joining by a URL: who answered, or why nobody did. */
+    /** The result of joining through a URL: the node that answered, or the reason for the failure. */
     public record Joined(URI url, Optional<NodeId> id, Optional<String> failure) {
     }
 
@@ -60,43 +61,43 @@ public final class Membership implements AutoCloseable {
     private final PeerStore store;
     private final PeerClient client;
     private final PeerAddress addresses;
-    private final Supplier<LoadReport> measured;
-    private final RejectionCounts refusals = new RejectionCounts();
+    private final Supplier<LoadReport> loadMeter;
+    private final RejectionCounts rejections = new RejectionCounts();
     private final MemberTable table;
     private final SwimSettings settings;
     private final Swim swim;
     private final MemberExchange exchange;
-    private final Joiner joining;
-    private final MembershipPersister keeping;
+    private final Joiner joiner;
+    private final MembershipPersister persister;
     private final DuplicateNodeDetector duplicates;
     private final boolean isReachable;
     private final AtomicLong sequence = new AtomicLong();
-    private final AtomicBoolean isSettling = new AtomicBoolean();
-    private final Workers driver = new Workers("apidrive-gossip", 1);
+    private final AtomicBoolean isAdmissionQueued = new AtomicBoolean();
+    private final Workers ticker = new Workers("apidrive-gossip", 1);
     private final Workers workers = new Workers("apidrive-gossip-worker", WORKERS);
-    private final Workers slow = new Workers("apidrive-join", SLOW_WORKERS);
+    private final Workers blockingWorkers = new Workers("apidrive-join", BLOCKING_WORKERS);
     private volatile LoadReport vitals = LoadReport.NONE;
     private volatile AnnouncedState declared;
 
     /**
-     * The node as its row tells, in the network as it was saved. Nothing is sent before {@link #start}.
+     * Restores this node and its member list from the database. Nothing is sent before {@link #start}.
      *
-     * @param own      from {@code store}
-     * @param profile  what the node says of itself; what it is willing to do, {@code own} tells
-     * @param measured how it fares; may take long, and is asked now and then
+     * @param own this node's row from {@code store}
+     * @param profile the profile to announce; its state is replaced with the one in {@code own}
+     * @param loadMeter measures this node's load; called periodically and may be slow
      */
-    public Membership(NodeConfig.Network network, PeerStore store, PeerStore.Own own, Profile profile, PeerAddress addresses,
-            PeerClient client, Supplier<LoadReport> measured) {
+    public Membership(NodeConfig.Network network, PeerStore store, PeerStore.Own own, Profile profile,
+            PeerAddress addresses, PeerClient client, Supplier<LoadReport> loadMeter) {
         this.network = network;
         this.store = store;
         this.client = client;
         this.addresses = addresses;
-        this.measured = measured;
+        this.loadMeter = loadMeter;
         this.declared = own.declared();
         this.settings = settings(network.gossipPeriod());
         this.isReachable = isAllowed(profile.url());
         this.table = new MemberTable(network.healDelay(), FORGET_AFTER);
-        this.duplicates = new DuplicateNodeDetector(own.key(), store, client, refusals);
+        this.duplicates = new DuplicateNodeDetector(own.key(), store, client, rejections);
         duplicates.add(profile.url());
         store.each(network.name(), (id, announcement, observed, since) -> {
             if (id.equals(own.key().id())) {
@@ -105,50 +106,53 @@ public final class Membership implements AutoCloseable {
                 table.restore(announcement, observed, since);
             }
         });
-        this.keeping = new MembershipPersister(network.name(), store, table, sequence::get, own.sequence(), this::refresh);
-        SignedAnnouncementPolicy signed = new SignedAnnouncementPolicy(network.name(), client::mayCall, refusals);
-        AnnouncementPolicy admission = announcement -> {
+        this.persister = new MembershipPersister(network.name(), store, table, sequence::get, own.sequence(),
+                this::refresh);
+        SignedAnnouncementPolicy signed = new SignedAnnouncementPolicy(network.name(), client::mayCall, rejections);
+        AnnouncementPolicy policy = announcement -> {
             Optional<Announcement> admitted = signed.admit(announcement);
-            admitted.filter(one -> one.id().equals(own.key().id())).ifPresent(one -> duplicates.add(one.profile().url()));
+            admitted.filter(one -> one.id().equals(own.key().id()))
+                    .ifPresent(one -> duplicates.add(one.profile().url()));
             return admitted;
         };
-        this.swim = new Swim(settings, own.key(), network.name(), profile.declaring(own.declared()), own.sequence(), table,
-                admission, refusals, new SplittableRandom(), announcement -> sequence.accumulateAndGet(announcement.sequence(),
-                Math::max), () -> vitals, System.nanoTime());
-        this.exchange = new MemberExchange(swim, table, admission, refusals);
-        this.joining = new Joiner(exchange, client, new Seeds(network.join(), network.joinFile(), addresses),
-                () -> store.someUrls(network.name(), SAVED_SEEDS), this::isAlone, () -> declared == AnnouncedState.LEFT,
-                settings.exchange(), refusals, slow);
+        LocalMember self = new LocalMember(own.key(), network.name(), profile.declaring(own.declared()),
+                own.sequence(), table, announcement -> sequence.accumulateAndGet(announcement.sequence(), Math::max));
+        this.swim = new Swim(settings, self, table, policy, rejections, new SplittableRandom(), () -> vitals,
+                System.nanoTime());
+        this.exchange = new MemberExchange(swim, table, policy, rejections);
+        this.joiner = new Joiner(exchange, client, new Seeds(network.join(), network.joinFile(), addresses),
+                () -> store.someUrls(network.name(), SAVED_SEEDS), this::isAlone,
+                () -> declared == AnnouncedState.LEFT, settings.exchange(), rejections, blockingWorkers);
     }
 
-    /** Begins to speak to others; a node whose URL nobody could call stays alone. */
+    /** Starts gossiping. If peers may not call this node's URL, it stays alone. */
     public void start() {
         if (network.allowPrivatePeers() && network.key().isEmpty()) {
-            LOG.warn("APIDRIVE_ALLOW_PRIVATE_PEERS is set: whoever may announce a server can make this node call loopback and "
-                    + "private addresses");
+            LOG.warn("APIDRIVE_ALLOW_PRIVATE_PEERS is set: any caller that announces a server can make this node "
+                    + "call loopback and private addresses");
         }
         if (!isReachable) {
-            boolean wantsOthers = !network.join().isEmpty() || network.joinFile().isPresent()
+            boolean expectsPeers = !network.join().isEmpty() || network.joinFile().isPresent()
                     || !self().profile().url().getHost().equals("localhost");
-            LOG.atLevel(wantsOthers ? Level.WARN : Level.DEBUG).log(
-                    "this node stays alone: others may not call its url={} ; set APIDRIVE_URL, or in a network of your own "
-                            + "APIDRIVE_ALLOW_PRIVATE_PEERS=true", self().profile().url());
+            LOG.atLevel(expectsPeers ? Level.WARN : Level.DEBUG).log(
+                    "this node stays alone: others may not call its url={} ; set APIDRIVE_URL, "
+                            + "or APIDRIVE_ALLOW_PRIVATE_PEERS=true in a private network", self().profile().url());
             return;
         }
         store.start();
-        slow.run(() -> {
+        blockingWorkers.run(() -> {
             try {
                 checkDuplicates();
             } finally {
-                driver.run(this::drive);
-                joining.start();
+                ticker.run(this::tick);
+                joiner.start();
             }
         });
     }
 
-    /** What peers ask this node about membership. */
+    /** The membership routes that peers call. */
     public List<PeerRoute> routes() {
-        List<PeerRoute> routes = new ArrayList<>(new GossipRoutes(swim, exchange, client, this::settle).all());
+        List<PeerRoute> routes = new ArrayList<>(new GossipRoutes(swim, exchange, client, this::admitPending).all());
         routes.add(duplicates);
         return routes;
     }
@@ -157,7 +161,7 @@ public final class Membership implements AutoCloseable {
         return swim.id();
     }
 
-    /** This node's newest words about itself. */
+    /** This node's newest announcement. */
     public Announcement self() {
         return swim.self();
     }
@@ -168,10 +172,10 @@ public final class Membership implements AutoCloseable {
     }
 
     public RejectionCounts refusals() {
-        return refusals;
+        return rejections;
     }
 
-    /** What this node tells of how it fares, some seconds old. */
+    /** The load that this node reports to peers; a few seconds old. */
     public LoadReport vitals() {
         return vitals;
     }
@@ -181,14 +185,14 @@ public final class Membership implements AutoCloseable {
         return swim.localHealth();
     }
 
-    /** Whether a call may come from this node: it is on the list. */
+    /** Whether the node is on the member list, and so may call this one. */
     public boolean isMember(NodeId id) {
         return table.find(id).isPresent();
     }
 
     /**
-     * Exchanges lists with each of these nodes, in turn, and tells what came of it. Throws
-     * PRECONDITION_FAILED when this node's own URL is none to call, and MALFORMED for what is no URL of a peer.
+     * Exchanges member lists with each URL in turn and returns the results. Throws PRECONDITION_FAILED if peers may
+     * not call this node's own URL, and MALFORMED for an invalid peer URL.
      */
     public List<Joined> join(List<String> urls) {
         if (!isReachable) {
@@ -200,13 +204,13 @@ public final class Membership implements AutoCloseable {
         } catch (PeerFailure refused) {
             throw MALFORMED.because(refused.getMessage(), refused);
         }
-        return parsed.stream().map(joining::join).toList();
+        return parsed.stream().map(joiner::join).toList();
     }
 
-    /** Tells the network what this node is willing to do from now on; it is kept over restarts. */
-    public void declare(AnnouncedState wanted) {
-        store.declare(wanted);
-        take(wanted);
+    /** Announces a new state of this node, and stores it so that it survives restarts. */
+    public void declare(AnnouncedState state) {
+        store.declare(state);
+        announce(state);
     }
 
     /** Forgets a server that is dead or has left; false when it is unknown or neither. */
@@ -214,21 +218,21 @@ public final class Membership implements AutoCloseable {
         return table.forget(id);
     }
 
-    /** Writes what changed in the list, reads what this node was told to be, and measures how it fares. */
+    /** The job that saves changes to the member list, reloads this node's state and measures its load. */
     public Job keeping() {
-        return keeping;
+        return persister;
     }
 
-    /** Says nothing more. Others find out by themselves unless the node has declared that it left. */
+    /** Stops gossiping. Peers see this as a failure unless the node has announced that it left. */
     @Override
     public void close() {
-        driver.close();
-        slow.close();
+        ticker.close();
+        blockingWorkers.close();
         workers.close();
     }
 
     private void checkDuplicates() {
-        slow.schedule(this::checkDuplicates, settings.exchange());
+        blockingWorkers.schedule(this::checkDuplicates, settings.exchange());
         duplicates.check();
     }
 
@@ -242,26 +246,29 @@ public final class Membership implements AutoCloseable {
     }
 
     private static SwimSettings settings(Duration period) {
-        SwimSettings usual = SwimSettings.DEFAULT;
-        double factor = (double) period.toNanos() / usual.period().toNanos();
-        return new SwimSettings(period, scaled(usual.timeout(), factor), usual.helpers(), usual.suspicion(), usual.patience(),
-                usual.confirmations(), usual.retransmissions(), usual.rumourBytes(), scaled(usual.exchange(), factor));
+        SwimSettings defaults = SwimSettings.DEFAULT;
+        double factor = (double) period.toNanos() / defaults.period().toNanos();
+        return new SwimSettings(period, scaled(defaults.timeout(), factor), defaults.helpers(), defaults.suspicion(),
+                defaults.patience(), defaults.confirmations(), defaults.retransmissions(), defaults.rumourBytes(),
+                scaled(defaults.exchange(), factor));
     }
 
     private static Duration scaled(Duration duration, double factor) {
         return Duration.ofNanos((long) (duration.toNanos() * factor));
     }
 
-    private void drive() {
+    private void tick() {
         try {
             if (client.envelope().fence().isEmpty()) {
                 send(swim.tick(System.nanoTime()));
             }
         } catch (RuntimeException e) {
-            LOG.error("gossip failed; it goes on", e);
+            LOG.error("gossip failed; continuing", e);
         }
-        long most = settings.period().toNanos() / TICKS;
-        driver.schedule(this::drive, Duration.ofNanos(Math.max(most / TICKS, Math.min(most, swim.untilDue().toNanos()))));
+        long maxDelay = settings.period().toNanos() / TICKS_PER_PERIOD;
+        long minDelay = maxDelay / TICKS_PER_PERIOD;
+        long delay = Math.max(minDelay, Math.min(maxDelay, swim.untilDue().toNanos()));
+        ticker.schedule(this::tick, Duration.ofNanos(delay));
     }
 
     private void send(List<Call> calls) {
@@ -269,22 +276,22 @@ public final class Membership implements AutoCloseable {
     }
 
     private void send(Call call) {
-        client.send(call.to(), call.url(), GossipRoutes.path(call.kind()), List.of(ByteBuffer.wrap(call.body())), call.timeout(),
-                Message.MAX_BYTES).whenComplete((body, failure) -> workers.run(() -> {
+        client.send(call.to(), call.url(), GossipRoutes.path(call.kind()), List.of(ByteBuffer.wrap(call.body())),
+                call.timeout(), Message.MAX_BYTES).whenComplete((body, failure) -> workers.run(() -> {
                     if (failure != null) {
                         send(swim.failed(call, System.nanoTime()));
                     } else {
                         send(swim.replied(call, body, System.nanoTime()));
-                        settle();
+                        admitPending();
                     }
                 }));
     }
 
-    /** Admits what came in, in a thread that may wait for a name service; once for all that comes while it does. */
-    private void settle() {
-        if (isSettling.compareAndSet(false, true)) {
-            slow.run(() -> {
-                isSettling.set(false);
+    /** Admits received announcements on a thread that may block on DNS. At most one run is queued. */
+    private void admitPending() {
+        if (isAdmissionQueued.compareAndSet(false, true)) {
+            blockingWorkers.run(() -> {
+                isAdmissionQueued.set(false);
                 swim.settle(System.nanoTime());
             });
         }
@@ -304,16 +311,16 @@ public final class Membership implements AutoCloseable {
         }
     }
 
-    private void take(AnnouncedState wanted) {
-        declared = wanted;
-        swim.announce(self().profile().declaring(wanted));
+    private void announce(AnnouncedState state) {
+        declared = state;
+        swim.announce(self().profile().declaring(state));
     }
 
     private void refresh() {
-        vitals = measured.get();
-        AnnouncedState wanted = store.declared();
-        if (wanted != declared) {
-            take(wanted);
+        vitals = loadMeter.get();
+        AnnouncedState state = store.declared();
+        if (state != declared) {
+            announce(state);
         }
     }
 }

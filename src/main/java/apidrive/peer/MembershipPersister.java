@@ -14,10 +14,10 @@ import apidrive.peer.member.Member;
 import apidrive.peer.member.MemberTable;
 import apidrive.wire.NodeId;
 
-/** Writes what changed in the list, and takes over what other WARs on this database wrote of this node. */
+/** Saves changes to the member list, and picks up this node's state if another WAR on the database changed it. */
 final class MembershipPersister implements Job {
     private static final Duration INTERVAL = Duration.ofSeconds(2);
-    private static final int SAVED_AT_ONCE = 500;
+    private static final int BATCH = 500;
 
     private final String network;
     private final PeerStore store;
@@ -28,13 +28,14 @@ final class MembershipPersister implements Job {
     private long savedSequence;
 
     /**
-     * Listens for changes of the table.
+     * Listens for changes to the table.
      *
-     * @param sequence      the highest of this node's announcements
-     * @param savedSequence the highest that is written
-     * @param refresh       measures how the node fares and reads what it was told to be
+     * @param sequence      the sequence of this node's newest announcement
+     * @param savedSequence the highest sequence already stored
+     * @param refresh       measures this node's load and reloads its state
      */
-    MembershipPersister(String network, PeerStore store, MemberTable table, LongSupplier sequence, long savedSequence, Runnable refresh) {
+    MembershipPersister(String network, PeerStore store, MemberTable table, LongSupplier sequence, long savedSequence,
+            Runnable refresh) {
         this.network = network;
         this.store = store;
         this.table = table;
@@ -51,7 +52,7 @@ final class MembershipPersister implements Job {
 
     @Override
     public String description() {
-        return "Writes what changed in the list of servers, and takes over what this node was told to be";
+        return "Saves changes to the list of servers and applies the state set for this node";
     }
 
     @Override
@@ -65,10 +66,10 @@ final class MembershipPersister implements Job {
         return save() ? Duration.ZERO : INTERVAL;
     }
 
-    /** At most one batch; true when more is at hand. What could not be written is tried again. */
+    /** Saves at most one batch; returns true if more changes are waiting. A failed batch is retried. */
     private boolean save() {
         TreeSet<NodeId> batch = new TreeSet<>();
-        unsaved.stream().limit(SAVED_AT_ONCE).forEach(batch::add);
+        unsaved.stream().limit(BATCH).forEach(batch::add);
         if (batch.isEmpty()) {
             return false;
         }

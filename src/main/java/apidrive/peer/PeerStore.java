@@ -22,21 +22,24 @@ import apidrive.sql.Database;
 import apidrive.sql.Sql;
 import apidrive.wire.NodeId;
 
-/** This node's own row and those of its peers: what membership starts from. */
+/** Stores this node's key and state, and the member list, so that membership survives a restart. */
 public final class PeerStore {
-    private static final int ROWS_AT_ONCE = 1_000;
+    private static final int FETCH_SIZE = 1_000;
     private static final String OWN = "SELECT key, sequence, declared FROM apidrive.node";
-    private static final String TAKE_KEY = "SELECT apidrive.init_node_key(?, ?)";
-    private static final String ANNOUNCED = "UPDATE apidrive.node SET sequence = ? WHERE sequence < ?";
+    private static final String INIT_KEY = "SELECT apidrive.init_node_key(?, ?)";
+    private static final String SAVE_SEQUENCE = "UPDATE apidrive.node SET sequence = ? WHERE sequence < ?";
     private static final String DECLARE = "UPDATE apidrive.node SET declared = ?";
     private static final String START = """
-            UPDATE apidrive.node SET started_at = greatest(clock_timestamp(), started_at + interval '1 microsecond')""";
-    /** A restore from a dump counts as an earlier start than all of the lost node. */
+            UPDATE apidrive.node
+            SET started_at = greatest(clock_timestamp(), started_at + interval '1 microsecond')""";
+    /** A node restored from a dump counts as started before every start of the node it replaces. */
     private static final String STARTED = """
-            SELECT (extract(epoch FROM started_at) * 1000000)::bigint - node.epoch * 10000000000000000 FROM apidrive.node""";
+            SELECT (extract(epoch FROM started_at) * 1000000)::bigint - node.epoch * 10000000000000000
+            FROM apidrive.node""";
     private static final String LEAVE_OTHER_NETWORKS = "DELETE FROM apidrive.peer WHERE network <> ?";
-    private static final String EVERY = """
-            SELECT id, announcement, observed, greatest(0, extract(epoch FROM now() - since))::float8 FROM apidrive.peer""";
+    private static final String ALL_PEERS = """
+            SELECT id, announcement, observed, greatest(0, extract(epoch FROM now() - since))::float8
+            FROM apidrive.peer""";
     private static final String SOME_URLS = """
             SELECT url FROM apidrive.peer
              WHERE network = ? AND declared <> 'left' AND id <> (SELECT node.id FROM apidrive.node)
@@ -55,17 +58,17 @@ public final class PeerStore {
 
     /** This node's row. */
     public record Own(NodeKey key, long sequence, AnnouncedState declared) {
-        /** The id alone: a key is never logged. */
+        /** Omits the key, which must never be logged. */
         @Override
         public String toString() {
             return "Own[" + key.id() + " " + sequence + " " + declared + "]";
         }
     }
 
-    /** Takes one saved member: its packed announcement, and for how long it has been observed so. */
+    /** Receives one saved member: its packed announcement, its observed state and the age of that state. */
     @FunctionalInterface
     public interface Reader {
-        void take(NodeId id, byte[] announcement, ObservedState observed, Duration since);
+        void accept(NodeId id, byte[] announcement, ObservedState observed, Duration since);
     }
 
     private final Database database;
@@ -74,29 +77,29 @@ public final class PeerStore {
         this.database = database;
     }
 
-    /** This node's row; its key is made when there is none. Of several WARs that start at once, one makes it. */
+    /** Returns this node's row, creating the key if needed. WARs that start concurrently get the same key. */
     public Own own() {
         return database.inTransaction(connection -> {
             if (Sql.first(connection, OWN, row -> row.getBytes(1) == null).orElseThrow()) {
                 NodeKey fresh = NodeKey.generate(new SecureRandom());
-                Sql.run(connection, TAKE_KEY, fresh.encoded(), fresh.id().uuid());
+                Sql.run(connection, INIT_KEY, fresh.encoded(), fresh.id().uuid());
             }
             return Sql.first(connection, OWN, row ->
                     new Own(NodeKey.ofEncoded(row.getBytes(1)), row.getLong(2), declared(row))).orElseThrow();
         });
     }
 
-    /** What administrators told this node to be, whichever of its WARs they told it. */
+    /** The state that an administrator set for this node, through any of its WARs. */
     public AnnouncedState declared() {
         return database.autocommit(connection -> Sql.first(connection, OWN, PeerStore::declared).orElseThrow());
     }
 
-    /** Remembers the number of this node's newest announcement; a lower one than is known already is not taken. */
+    /** Stores the sequence of this node's newest announcement, unless a higher one is already stored. */
     public void announced(long sequence) {
-        database.autocommit(connection -> Sql.run(connection, ANNOUNCED, sequence, sequence));
+        database.autocommit(connection -> Sql.run(connection, SAVE_SEQUENCE, sequence, sequence));
     }
 
-    /** Writes that a server of this node starts. */
+    /** Records that a server of this node is starting. */
     void start() {
         database.autocommit(connection -> Sql.run(connection, START));
     }
@@ -110,15 +113,15 @@ public final class PeerStore {
         database.autocommit(connection -> Sql.run(connection, DECLARE, text(declared)));
     }
 
-    /** Every saved member of this network, a page at a time; those of another, whose name this node had before, go. */
+    /** Streams the saved members of this network. Deletes those of any network that this node was in before. */
     public void each(String network, Reader reader) {
         database.inTransaction(connection -> {
             Sql.run(connection, LEAVE_OTHER_NETWORKS, network);
-            try (PreparedStatement statement = connection.prepareStatement(EVERY)) {
-                statement.setFetchSize(ROWS_AT_ONCE);
+            try (PreparedStatement statement = connection.prepareStatement(ALL_PEERS)) {
+                statement.setFetchSize(FETCH_SIZE);
                 try (ResultSet rows = statement.executeQuery()) {
                     while (rows.next()) {
-                        reader.take(new NodeId(rows.getObject(1, UUID.class)), rows.getBytes(2),
+                        reader.accept(new NodeId(rows.getObject(1, UUID.class)), rows.getBytes(2),
                                 ObservedState.valueOf(rows.getString(3).toUpperCase(Locale.ROOT)),
                                 Duration.ofMillis((long) (rows.getDouble(4) * 1_000)));
                     }
@@ -128,13 +131,16 @@ public final class PeerStore {
         });
     }
 
-    /** Where at most {@code limit} other members of this network are, chosen at random, those that were not dead first. */
+    /** The URLs of at most {@code limit} random peers of this network, dead ones last. */
     public List<URI> someUrls(String network, int limit) {
         return database.autocommit(connection ->
                 Sql.rows(connection, SOME_URLS, row -> URI.create(row.getString(1)), network, limit));
     }
 
-    /** Writes these members and deletes those that are gone, in one transaction. Ids ascend, so that two WARs wait in turn. */
+    /**
+     * Saves {@code members} and deletes {@code gone} in one transaction. Ids must ascend, which avoids deadlocks
+     * between WARs.
+     */
     public void save(String network, List<Member> members, Collection<NodeId> gone) {
         database.inTransaction(connection -> {
             try (PreparedStatement statement = connection.prepareStatement(SAVE)) {

@@ -9,18 +9,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A list of servers as text: one URL a line, as in the configuration files of SOS, or groups, {@code [name]} with lines
- * {@code -: URL}; a bracket in any line makes it the second kind. Behind a URL may stand a weight; {@code #} begins a
- * comment.
+ * A text file that lists servers to join. As in the configuration files of SOS, it has either one URL per line, or
+ * groups: {@code [name]} followed by {@code -: URL} lines. A bracket in any line selects the second format. A weight
+ * may follow a URL; {@code #} starts a comment.
  *
  * @param urls   the first of each group, then the second of each, and so on; within a group the larger weight first
- * @param faults lines that could not be read, in words for the operator
+ * @param errors a message for the operator for each invalid line
  */
-public record SeedFile(List<String> urls, List<String> faults) {
+public record SeedFile(List<String> urls, List<String> errors) {
     private static final String NO_GROUP = "";
     private static final Pattern GROUP = Pattern.compile("\\[([^\\[\\]]*)]");
     private static final Pattern GROUPED = Pattern.compile("-\\s*:\\s*(.*)");
-    private static final Pattern SERVER = Pattern.compile("(https?://\\S+)(?:\\s+(\\d{1,9}))?", Pattern.CASE_INSENSITIVE);
+    private static final Pattern SERVER = Pattern.compile("(https?://\\S+)(?:\\s+(\\d{1,9}))?",
+            Pattern.CASE_INSENSITIVE);
     private static final Pattern COMMENT = Pattern.compile("(^|\\s)#.*");
 
     private record Seed(String url, long weight) {
@@ -29,7 +30,7 @@ public record SeedFile(List<String> urls, List<String> faults) {
     public static SeedFile parse(String text) {
         boolean isGrouped = text.lines().anyMatch(line -> COMMENT.matcher(line).replaceAll("").contains("["));
         Map<String, List<Seed>> groups = new LinkedHashMap<>();
-        List<String> faults = new ArrayList<>();
+        List<String> errors = new ArrayList<>();
         String group = NO_GROUP;
         int number = 0;
         for (String raw : text.lines().toList()) {
@@ -46,20 +47,23 @@ public record SeedFile(List<String> urls, List<String> faults) {
                 groups.computeIfAbsent(group, name -> new ArrayList<>())
                         .add(new Seed(server.group(1), server.group(2) == null ? 0 : Long.parseLong(server.group(2))));
             } else if (!line.isEmpty()) {
-                faults.add("line " + number + " is neither a URL nor a group: " + line);
+                errors.add("line " + number + " is neither a URL nor a group: " + line);
             }
         }
-        return new SeedFile(inTurn(groups.values().stream().map(seeds -> seeds.stream()
-                .sorted(Comparator.comparingLong(Seed::weight).reversed()).map(Seed::url).toList()).toList()),
-                List.copyOf(faults));
+        List<List<String>> sortedGroups = groups.values().stream().map(SeedFile::byWeight).toList();
+        return new SeedFile(interleave(sortedGroups), List.copyOf(errors));
     }
 
-    private static List<String> inTurn(List<List<String>> groups) {
+    private static List<String> byWeight(List<Seed> seeds) {
+        return seeds.stream().sorted(Comparator.comparingLong(Seed::weight).reversed()).map(Seed::url).toList();
+    }
+
+    private static List<String> interleave(List<List<String>> groups) {
         int longest = groups.stream().mapToInt(List::size).max().orElse(0);
         List<String> urls = new ArrayList<>();
         for (int i = 0; i < longest; i++) {
-            int place = i;
-            groups.stream().filter(urlsOfOne -> urlsOfOne.size() > place).map(urlsOfOne -> urlsOfOne.get(place))
+            int index = i;
+            groups.stream().filter(group -> group.size() > index).map(group -> group.get(index))
                     .forEach(urls::add);
         }
         return urls.stream().distinct().toList();

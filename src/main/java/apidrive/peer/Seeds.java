@@ -14,16 +14,16 @@ import apidrive.peer.transport.PeerFailure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The URLs that this node joins by: those of its settings, and those of a file that may change while it runs. */
+/** The URLs through which this node joins. They come from the settings and from a file that may change at run time. */
 final class Seeds {
     private static final Logger LOG = LoggerFactory.getLogger(Seeds.class);
-    private static final long MOST_BYTES = 16L << 20;
+    private static final long MAX_BYTES = 16L << 20;
 
     private final List<URI> fixed;
     private final Optional<Path> file;
     private final PeerAddress addresses;
     private String text = "";
-    private List<URI> ofFile = List.of();
+    private List<URI> fromFile = List.of();
 
     Seeds(List<URI> fixed, Optional<Path> file, PeerAddress addresses) {
         this.fixed = fixed;
@@ -31,37 +31,38 @@ final class Seeds {
         this.addresses = addresses;
     }
 
-    /** Reads the file again; true when it says something else than before. One that cannot be read says what it said. */
+    /** Reloads the file; returns true if it changed. If it cannot be read, the previous URLs remain. */
     boolean refresh() {
         if (file.isEmpty()) {
             return false;
         }
         try {
-            String now = Files.exists(file.get()) && Files.size(file.get()) <= MOST_BYTES ? Files.readString(file.get()) : text;
-            if (now.equals(text)) {
+            boolean isReadable = Files.exists(file.get()) && Files.size(file.get()) <= MAX_BYTES;
+            String current = isReadable ? Files.readString(file.get()) : text;
+            if (current.equals(text)) {
                 return false;
             }
-            text = now;
+            text = current;
         } catch (IOException e) {
             LOG.warn("join file cannot be read file={} cause={}", file.get(), e.toString());
             return false;
         }
-        SeedFile read = SeedFile.parse(text);
-        read.faults().forEach(fault -> LOG.warn("join file={} {}", file.get(), fault));
+        SeedFile parsed = SeedFile.parse(text);
+        parsed.errors().forEach(error -> LOG.warn("join file={} {}", file.get(), error));
         List<URI> urls = new ArrayList<>();
-        for (String url : read.urls()) {
+        for (String url : parsed.urls()) {
             try {
                 urls.add(addresses.parse(url));
             } catch (PeerFailure refused) {
                 LOG.warn("join file={} {}", file.get(), refused.getMessage());
             }
         }
-        ofFile = List.copyOf(urls);
-        LOG.info("join file read file={} servers={}", file.get(), ofFile.size());
+        fromFile = List.copyOf(urls);
+        LOG.info("join file read file={} servers={}", file.get(), fromFile.size());
         return true;
     }
 
     List<URI> urls() {
-        return Stream.concat(fixed.stream(), ofFile.stream()).distinct().toList();
+        return Stream.concat(fixed.stream(), fromFile.stream()).distinct().toList();
     }
 }

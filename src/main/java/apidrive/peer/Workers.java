@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Daemon threads for what is to happen now or later; a task that fails is logged and takes no other with it. */
+/** Runs tasks on daemon threads, now or after a delay. A failed task is logged and does not affect the others. */
 final class Workers implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Workers.class);
 
@@ -33,7 +33,7 @@ final class Workers implements AutoCloseable {
                 try {
                     task.run();
                 } catch (RuntimeException e) {
-                    LOG.error("gossip failed; it goes on", e);
+                    LOG.error("gossip failed; continuing", e);
                 }
             }, delay.toNanos(), TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException e) {
@@ -41,7 +41,7 @@ final class Workers implements AutoCloseable {
         }
     }
 
-    /** What waits is forgotten, what runs is interrupted. */
+    /** Discards queued tasks and interrupts running ones. */
     @Override
     public void close() {
         executor.shutdownNow();

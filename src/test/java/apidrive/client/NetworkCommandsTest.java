@@ -82,7 +82,7 @@ class NetworkCommandsTest {
                 .isEqualTo(3);
         Cli.Run refused = Cli.run("join", "http://169.254.169.254", "--server", one.uri(""), "--token-file", token);
         assertThat(refused.code()).isEqualTo(1);
-        assertThat(refused.err()).contains("where no node can be");
+        assertThat(refused.err()).contains("never allowed for a node");
         Path wrong = Files.writeString(folder.resolve("wrong"), "apidrive_nonsense");
         assertThat(Cli.run("state", "left", "--server", one.uri(""), "--token-file", wrong))
                 .satisfies(run -> assertThat(run.code()).isEqualTo(1))

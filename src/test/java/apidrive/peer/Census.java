@@ -9,9 +9,9 @@ import apidrive.peer.member.Packer;
 import apidrive.peer.member.Profile;
 
 /**
- * A made-up world of servers, told apart as real ones are: by hosts of providers, of universities and of people at
- * home, in zones, of many sizes, announced often or seldom. Keys and signatures are random bytes: as long as real ones,
- * as little compressible, and made a thousand times faster.
+ * Generates realistic announcements, with hosts of providers, universities and homes, and varied zones, sizes and
+ * sequences. Keys and signatures are random bytes: as long and incompressible as real ones, but a thousand times
+ * faster to create.
  */
 public final class Census {
     private static final String[] PROVIDERS = {"eu-west-1.drive.cumulus.example", "us-east.nodes.stratus.example",
@@ -40,7 +40,8 @@ public final class Census {
     private Profile profile() {
         long slots = (random.nextInt(4) == 0 ? 1 + random.nextInt(1_000_000) : 1L << 10 + random.nextInt(12));
         return new Profile(url(), "zone-" + random.nextInt(60), random.nextInt(5) == 0 ? word(4) : "", slots,
-                slots, random.nextInt(20) == 0, random.nextInt(30) == 0 ? AnnouncedState.READ_ONLY : AnnouncedState.ACTIVE,
+                slots, random.nextInt(20) == 0,
+                random.nextInt(30) == 0 ? AnnouncedState.READ_ONLY : AnnouncedState.ACTIVE,
                 VERSIONS[random.nextInt(VERSIONS.length)]);
     }
 

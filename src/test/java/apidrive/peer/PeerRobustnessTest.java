@@ -32,18 +32,21 @@ import apidrive.wire.Format;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
 
-/** Whatever a peer sends, the node answers with a clear error and goes on. The system property {@code apidrive.seed} replays a run. */
+/**
+ * Whatever a peer sends, the node answers with a clear error and stays up. The system property {@code apidrive.seed}
+ * replays a run.
+ */
 class PeerRobustnessTest {
     private static final int CASES = Rounds.of(150, 600);
     private static final String[] ROUTES = {"/api/peer/ping", "/api/peer/ping-request", "/api/peer/exchange",
         "/api/peer/find-object", "/api/peer/delete-object", "/api/peer/keep-object", "/api/peer/directory-dumps"};
 
     @Test
-    void a_stranger_deletes_no_object_on_a_lone_node_by_the_id_of_that_node() throws Exception {
+    void a_call_with_the_nodes_own_id_deletes_no_object() throws Exception {
         try (TestNode node = TestNode.start()) {
             NodeKey own = new PeerStore(new Database(node.database().runner())).own().key();
-            RequestSigner stranger = envelope(NodeKey.generate(new SecureRandom()));
-            RequestSigner thief = envelope(own);
+            RequestSigner stranger = signer(NodeKey.generate(new SecureRandom()));
+            RequestSigner thief = signer(own);
             byte[] body = Format.BSON.write(new Document());
             for (RequestSigner sender : List.of(stranger, thief)) {
                 Map<String, String> fields = sender.seal("/api/peer/delete-object", Optional.of(own.id()),
@@ -60,12 +63,12 @@ class PeerRobustnessTest {
     }
 
     @Test
-    void random_bodies_bring_an_answer_or_a_refusal_and_never_a_server_error() throws Exception {
+    void random_bodies_never_cause_a_server_error() throws Exception {
         long seed = Long.getLong("apidrive.seed", System.nanoTime());
         Random random = new Random(seed);
-        RequestSigner envelope = envelope(NodeKey.generate(new SecureRandom()));
+        RequestSigner signer = signer(NodeKey.generate(new SecureRandom()));
         try (TestNode node = TestNode.start(Map.of("allow-private-peers", "true"));
-             PeerClient client = new PeerClient(envelope, new PeerAddress(true, InetAddress::getAllByName),
+             PeerClient client = new PeerClient(signer, new PeerAddress(true, InetAddress::getAllByName),
                      SSLContext.getDefault(), new SimpleMeterRegistry())) {
             for (int i = 0; i < CASES; i++) {
                 String route = ROUTES[random.nextInt(ROUTES.length)];
@@ -75,17 +78,19 @@ class PeerRobustnessTest {
                     body[0] = (byte) random.nextInt(6);  // versions and kinds are small numbers
                     body[1] = (byte) random.nextInt(6);
                 }
-                Throwable thrown = catchThrowable(() -> client.call(node.uri(""), route, body, Duration.ofSeconds(10), 1 << 20));
+                Throwable thrown = catchThrowable(() ->
+                        client.call(node.uri(""), route, body, Duration.ofSeconds(10), 1 << 20));
                 if (thrown != null) {
                     assertThat(thrown).as("seed %d case %d", seed, i).isInstanceOfSatisfying(ProblemException.class,
                             refusal -> assertThat(refusal.problem().status()).isLessThan(500));
                 }
             }
-            assertThat(node.database().number("SELECT count(*) FROM apidrive.peer WHERE url NOT LIKE 'http://127.0.0.1:%'")).isZero();
+            assertThat(node.database()
+                    .number("SELECT count(*) FROM apidrive.peer WHERE url NOT LIKE 'http://127.0.0.1:%'")).isZero();
         }
     }
 
-    private static RequestSigner envelope(NodeKey sender) {
+    private static RequestSigner signer(NodeKey sender) {
         return new RequestSigner("default", 10, Optional.empty(), sender, InstantSource.system());
     }
 }

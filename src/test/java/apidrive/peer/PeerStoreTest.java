@@ -37,7 +37,7 @@ class PeerStoreTest {
     }
 
     @Test
-    void of_several_that_start_at_once_one_makes_the_key_and_all_have_it() {
+    void concurrent_starts_all_get_the_same_key() {
         List<CompletableFuture<PeerStore.Own>> all = IntStream.range(0, 4)
                 .mapToObj(i -> CompletableFuture.supplyAsync(store::own)).toList();
         List<NodeId> ids = all.stream().map(one -> one.join().key().id()).distinct().toList();
@@ -60,7 +60,7 @@ class PeerStoreTest {
     }
 
     @Test
-    void members_come_back_as_saved_and_older_the_longer_the_node_was_away() {
+    void restored_members_have_aged_by_the_downtime() {
         Member alive = member(1, ObservedState.ALIVE, AnnouncedState.ACTIVE);
         Member dead = member(2, ObservedState.DEAD, AnnouncedState.DRAINING);
         store.save("net", List.of(alive, dead), List.of());
@@ -76,10 +76,11 @@ class PeerStoreTest {
     }
 
     @Test
-    void what_is_gone_is_deleted_an_older_word_changes_nothing_and_another_networks_list_is_left_behind() {
+    void ignores_older_sequences_and_deletes_removed_and_foreign_members() {
         Member first = member(1, ObservedState.ALIVE, AnnouncedState.ACTIVE);
         store.save("net", List.of(first), List.of());
-        Member older = new Member(first.announcement(), ObservedState.DEAD, Duration.ZERO, Optional.empty(), Optional.empty(), false);
+        Member older = new Member(first.announcement(), ObservedState.DEAD, Duration.ZERO, Optional.empty(),
+                Optional.empty(), false);
         database.execute("UPDATE apidrive.peer SET sequence = 99");
         store.save("net", List.of(older), List.of());
         assertThat(read("net").get(first.id()).observed()).isEqualTo(ObservedState.ALIVE);
@@ -93,13 +94,14 @@ class PeerStoreTest {
 
     private Map<NodeId, Saved> read(String network) {
         Map<NodeId, Saved> read = new HashMap<>();
-        store.each(network, (id, announcement, observed, since) -> read.put(id, new Saved(announcement, observed, since)));
+        store.each(network,
+                (id, announcement, observed, since) -> read.put(id, new Saved(announcement, observed, since)));
         return read;
     }
 
     private static Member member(int number, ObservedState observed, AnnouncedState declared) {
-        Profile profile = new Profile(URI.create("http://server" + number + ".example"), "zone", "group", 10, 10, true, declared,
-                "1.0");
+        Profile profile = new Profile(URI.create("http://server" + number + ".example"), "zone", "group", 10, 10, true,
+                declared, "1.0");
         return new Member(Announcement.sign(NodeKey.generate(new SecureRandom()), "net", profile, 5), observed,
                 Duration.ofSeconds(60), Optional.empty(), Optional.empty(), true);
     }

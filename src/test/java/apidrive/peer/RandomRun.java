@@ -19,28 +19,28 @@ import apidrive.problem.ProblemException;
 import apidrive.wire.NodeId;
 
 /**
- * A network that lives through whatever its seed brings, then is left in peace, and has to agree on the truth: what
- * each node really said, and which of them run. The judge reads tables; it knows nothing of how they came about.
+ * Puts a simulated network through random failures, then lets it recover. Afterwards all member tables must agree on
+ * each node's real announcement and on which nodes are running.
  */
 final class RandomRun {
     private static final int EVENTS = 25;
-    /** Exchanges until two halves of a dozen nodes have met, several times over. */
-    private static final double PEACE_PERIODS = 150;
+    /** Several times as long as two halves of a dozen nodes need to find each other. */
+    private static final double RECOVERY_PERIODS = 150;
     private static final long HOUR = 3_600_000_000_000L;
 
     private final SplittableRandom random;
     private final SimNetwork network;
-    private final Set<Announcement> said = new HashSet<>();
+    private final Set<Announcement> announced = new HashSet<>();
     private int keys;
 
     RandomRun(long seed) {
         random = new SplittableRandom(seed);
         network = new SimNetwork(random.nextLong(), SwimSettings.DEFAULT);
-        network.onSaid = said::add;
+        network.onAnnouncement = announced::add;
     }
 
-    /** Lives it through; returns what is wrong in the end, empty when nothing is. */
-    List<String> judged() {
+    /** Runs the simulation; returns the violations found at the end. */
+    List<String> run() {
         int size = 3 + random.nextInt(10);
         for (int i = 0; i < size; i++) {
             network.add(keys++).start(List.of());
@@ -51,7 +51,7 @@ final class RandomRun {
         network.longestDelay = Duration.ofMillis(50 + random.nextInt(600));
         for (int i = 0; i < EVENTS; i++) {
             network.run(random.nextDouble() * 8);
-            happen(network.nodes.get(random.nextInt(network.nodes.size())));
+            applyRandomEvent(network.nodes.get(random.nextInt(network.nodes.size())));
         }
         network.loss = 0;
         network.doubled = 0;
@@ -59,17 +59,17 @@ final class RandomRun {
         network.connected = (from, to) -> true;
         network.nodes.forEach(SimNode::resume);
         network.nodes.stream().filter(SimNode::running).findFirst().ifPresent(this::introduceStrangers);
-        network.run(PEACE_PERIODS);
-        return faults();
+        network.run(RECOVERY_PERIODS);
+        return violations();
     }
 
-    /** Two who never heard of each other, nor of anybody that the other knows, meet by a URL only. */
+    /** Joins nodes that do not know the first one through its URL; gossip alone might never connect them. */
     private void introduceStrangers(SimNode first) {
         network.nodes.stream().filter(node -> node.running() && node.sees(first) == ObservedState.FORGOTTEN)
                 .forEach(node -> node.exchangeWith(first.url()));
     }
 
-    private void happen(SimNode node) {
+    private void applyRandomEvent(SimNode node) {
         switch (random.nextInt(12)) {
             case 0 -> node.crash(random.nextBoolean());
             case 1, 2 -> restart(node);
@@ -80,7 +80,7 @@ final class RandomRun {
             case 7 -> network.connected = (from, to) -> true;
             case 8 -> node.swim.announce(SimNode.profile(node.number).declaring(
                     AnnouncedState.values()[random.nextInt(3)]));
-            default -> lie(node);
+            default -> sendFalseRumours(node);
         }
     }
 
@@ -106,8 +106,8 @@ final class RandomRun {
         network.connected = (from, to) -> (mask >> from.number & 1) == (mask >> to.number & 1);
     }
 
-    /** What a peer may send that means harm. */
-    private void lie(SimNode to) {
+    /** Sends false, forged or corrupt rumours, as a malicious peer would. */
+    private void sendFalseRumours(SimNode to) {
         SimNode about = network.nodes.get(random.nextInt(network.nodes.size()));
         NodeId liar = NodeId.of(SimKeys.get(0).publicKey());
         long sequence = about.swim.self().sequence() + random.nextInt(3) - 1;
@@ -134,26 +134,26 @@ final class RandomRun {
         }
     }
 
-    private List<String> faults() {
-        List<String> faults = new ArrayList<>();
+    private List<String> violations() {
+        List<String> violations = new ArrayList<>();
         for (SimNode node : network.nodes) {
             if (node.running()) {
-                network.nodes.forEach(other -> judge(node, other, faults));
+                network.nodes.forEach(other -> check(node, other, violations));
                 node.table.page(NodeId.LOWEST, MemberTable.MAX_PAGE).stream()
-                        .filter(member -> !said.contains(member.announcement()))
-                        .forEach(member -> faults.add(node.number + " keeps what nobody said: " + member));
+                        .filter(member -> !announced.contains(member.announcement()))
+                        .forEach(member -> violations.add(node.number + " stores a forged announcement: " + member));
             }
         }
-        return faults;
+        return violations;
     }
 
-    private void judge(SimNode node, SimNode other, List<String> faults) {
+    private void check(SimNode node, SimNode other, List<String> violations) {
         if (other.running() && !node.knows(other)) {
-            faults.add(node.number + " sees the running " + other.number + " as " + node.sees(other) + " with "
-                    + node.table.entry(other.key.id()) + ", it said " + network.truth.get(other.key.id()));
+            violations.add(node.number + " sees the running " + other.number + " as " + node.sees(other) + " with "
+                    + node.table.entry(other.key.id()) + ", it announced " + network.truth.get(other.key.id()));
         }
         if (!other.running() && node.sees(other).compareTo(ObservedState.DEAD) < 0) {
-            faults.add(node.number + " sees the stopped " + other.number + " as " + node.sees(other));
+            violations.add(node.number + " sees the stopped " + other.number + " as " + node.sees(other));
         }
     }
 }

@@ -11,12 +11,12 @@ class RandomRunsTest {
     private static final int RUNS = Rounds.of(40, 200);
 
     @Test
-    void a_network_left_in_peace_agrees_on_the_truth_whatever_it_lived_through() {
+    void the_network_converges_after_random_failures() {
         Long replayed = Long.getLong("apidrive-test.seed");
         long first = replayed != null ? replayed : 1;
         long last = replayed != null ? replayed : RUNS;
         for (long seed = first; seed <= last; seed++) {
-            assertThat(new RandomRun(seed).judged()).as("seed %d", seed).isEmpty();
+            assertThat(new RandomRun(seed).run()).as("seed %d", seed).isEmpty();
         }
     }
 }

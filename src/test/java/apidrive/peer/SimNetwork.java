@@ -21,8 +21,8 @@ import apidrive.peer.swim.SwimSettings;
 import apidrive.wire.NodeId;
 
 /**
- * A network of real nodes in simulated time: what one sends is lost, late, doubled, overtaken or held up as set, and
- * every run with the same seed is the same run.
+ * A network of real nodes in simulated time. Messages can be lost, delayed, duplicated, reordered or blocked. Runs
+ * with the same seed are identical.
  */
 public final class SimNetwork {
     static final String NAME = "simulated";
@@ -30,10 +30,10 @@ public final class SimNetwork {
     final SplittableRandom random;
     final SwimSettings settings;
     final List<SimNode> nodes = new ArrayList<>();
-    /** What each node really said, by id: the truth that tables are held against. */
+    /** Each node's real announcement, against which the tables are checked. */
     final Map<NodeId, Announcement> truth = new HashMap<>();
-    /** Told of everything that any node says of itself. */
-    Consumer<Announcement> onSaid = announcement -> { };
+    /** Receives every announcement that any node makes. */
+    Consumer<Announcement> onAnnouncement = announcement -> { };
     /** Calls from outside that were refused. */
     long refused;
     /** The share of messages lost, each way. */
@@ -55,7 +55,7 @@ public final class SimNetwork {
         this.settings = settings;
     }
 
-    /** A network of so many nodes that all know each other already. */
+    /** A network of {@code size} nodes that all know each other already. */
     static SimNetwork settled(int size, long seed, SwimSettings settings) {
         SimNetwork network = new SimNetwork(seed, settings);
         List<Announcement> known = new ArrayList<>();
@@ -81,21 +81,24 @@ public final class SimNetwork {
         return Duration.ofNanos(now);
     }
 
-    /** Periods until it holds, looked at four times a period; more than {@code most} when it does not by then. */
-    double until(BooleanSupplier holds, double most) {
+    /**
+     * Runs until the condition holds, checking four times per period. Returns the periods elapsed, which exceed
+     * {@code maxPeriods} on timeout.
+     */
+    double until(BooleanSupplier condition, double maxPeriods) {
         double began = periods();
-        while (!holds.getAsBoolean() && periods() - began <= most) {
+        while (!condition.getAsBoolean() && periods() - began <= maxPeriods) {
             run(0.25);
         }
         return periods() - began;
     }
 
-    /** Whether every running node sees this one so. */
+    /** Whether every running node sees {@code node} in this state. */
     boolean allSee(SimNode node, ObservedState observed) {
         return nodes.stream().allMatch(other -> other == node || !other.running() || other.sees(node) == observed);
     }
 
-    /** Whether every running node knows the newest of every other, and holds it for alive. */
+    /** Whether all running nodes see each other as alive, with their newest announcements. */
     boolean agreed() {
         return nodes.stream().filter(SimNode::running).allMatch(node -> nodes.stream().filter(SimNode::running)
                 .allMatch(node::knows));
@@ -126,9 +129,9 @@ public final class SimNetwork {
         events.add(new Event(now + Math.max(0, nanos), serial++, action));
     }
 
-    /** Sends a request and hands the answer over, or null once {@code timeout} has passed or nobody listens. */
+    /** Sends a request; {@code outcome} gets the answer, or null after a timeout or a refused connection. */
     void post(SimNode from, URI url, byte[] body, Duration timeout, Route route, Consumer<byte[]> outcome) {
-        Exchanged call = new Exchanged(outcome);
+        PendingCall call = new PendingCall(outcome);
         from.traffic.bytes += Traffic.REQUEST_HEADERS + body.length;
         after(timeout.toNanos(), () -> call.end(from, null));
         SimNode to = byUrl.get(url);
@@ -143,7 +146,7 @@ public final class SimNetwork {
         }
     }
 
-    private void arrive(SimNode from, SimNode to, byte[] body, Route route, Exchanged call) {
+    private void arrive(SimNode from, SimNode to, byte[] body, Route route, PendingCall call) {
         if (!connected.test(from, to) || to.silent()) {
             return;
         }
@@ -164,10 +167,10 @@ public final class SimNetwork {
         }));
     }
 
-    /** What a real gate decides, asked once: a verified signature costs as much as hundreds of simulated messages. */
+    /** The real policy's decision, cached: verifying a signature costs as much as hundreds of simulated messages. */
     Optional<Announcement> admitted(Announcement announcement) {
-        return admitted.computeIfAbsent(announcement, asked -> new SignedAnnouncementPolicy(NAME,
-                url -> !url.getHost().startsWith("10."), new RejectionCounts()).admit(asked));
+        return admitted.computeIfAbsent(announcement, key -> new SignedAnnouncementPolicy(NAME,
+                url -> !url.getHost().startsWith("10."), new RejectionCounts()).admit(key));
     }
 
     private long delay() {
@@ -179,19 +182,19 @@ public final class SimNetwork {
         void serve(SimNode node, byte[] body, Consumer<byte[]> answer);
     }
 
-    /** A call whose outcome is told once. */
-    private static final class Exchanged {
+    /** A call whose outcome is delivered once. */
+    private static final class PendingCall {
         private Consumer<byte[]> outcome;
 
-        Exchanged(Consumer<byte[]> outcome) {
+        PendingCall(Consumer<byte[]> outcome) {
             this.outcome = outcome;
         }
 
         void end(SimNode caller, byte[] answer) {
             if (outcome != null) {
-                Consumer<byte[]> told = outcome;
+                Consumer<byte[]> callback = outcome;
                 outcome = null;
-                caller.whenAwake(() -> told.accept(answer));
+                caller.whenAwake(() -> callback.accept(answer));
             }
         }
     }

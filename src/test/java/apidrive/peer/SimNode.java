@@ -21,6 +21,7 @@ import apidrive.peer.member.Profile;
 import apidrive.peer.member.RejectionCounts;
 import apidrive.peer.member.RejectionReason;
 import apidrive.peer.swim.Call;
+import apidrive.peer.swim.LocalMember;
 import apidrive.peer.swim.Relay;
 import apidrive.peer.swim.Swim;
 import apidrive.problem.ProblemException;
@@ -28,19 +29,19 @@ import apidrive.wire.NodeId;
 
 /** A node of the simulation: the real classes, driven as a transport would drive them. */
 public final class SimNode {
-    final RejectionCounts refusals = new RejectionCounts();
+    final RejectionCounts rejections = new RejectionCounts();
     final Traffic traffic = new Traffic();
     final int number;
     final NodeKey key;
     MemberTable table;
     Swim swim;
     MemberExchange exchange;
-    /** What its clock shows beyond the simulated time. */
+    /** How many nanoseconds its clock is ahead of the simulated time. */
     long clockAhead;
     private final SimNetwork network;
-    private final List<Runnable> held = new ArrayList<>();
+    private final List<Runnable> deferred = new ArrayList<>();
     private long lastSequence;
-    private int life;
+    private int currentRun;
     private boolean running;
     private boolean paused;
     private boolean silent;
@@ -76,7 +77,7 @@ public final class SimNode {
         begin();
     }
 
-    /** Starts with the table and the sequence of before. */
+    /** Restarts with the previous table and sequence. */
     void restart() {
         MemberTable before = table;
         table = new MemberTable(Duration.ofMinutes(10), Duration.ofDays(7));
@@ -85,7 +86,7 @@ public final class SimNode {
         begin();
     }
 
-    /** Starts with its key only, as after the loss of its database's later state. */
+    /** Restarts with only its key, as after restoring an old backup. */
     void restartForgetful() {
         lastSequence = 0;
         start(List.of());
@@ -95,22 +96,22 @@ public final class SimNode {
         running = true;
         silent = false;
         paused = false;
-        life++;
-        swim = new Swim(network.settings, key, SimNetwork.NAME, profile(number), lastSequence, table,
-                announcement -> admit(announcement), refusals, new SplittableRandom(network.random.nextLong()),
-                this::said, () -> new LoadReport(number, 0.5f, 0), clock());
-        exchange = new MemberExchange(swim, table, this::admit, refusals);
-        int of = life;
-        tick(of);
+        currentRun++;
+        LocalMember self = new LocalMember(key, SimNetwork.NAME, profile(number), lastSequence, table, this::persist);
+        swim = new Swim(network.settings, self, table, this::admit, rejections,
+                new SplittableRandom(network.random.nextLong()), () -> new LoadReport(number, 0.5f, 0), clock());
+        exchange = new MemberExchange(swim, table, this::admit, rejections);
+        int run = currentRun;
+        tick(run);
         long interval = network.settings.exchange().toNanos();
-        network.after(network.random.nextLong(interval), () -> whenAwake(() -> exchange(of)));
+        network.after(network.random.nextLong(interval), () -> whenAwake(() -> exchange(run)));
     }
 
-    /** Stops without a word. {@code silently}: its machine is gone too, so that nobody refuses the connection. */
+    /** Stops without notice. If {@code silently}, the machine is down too, so connections time out. */
     void crash(boolean silently) {
         running = false;
         silent = silently;
-        life++;
+        currentRun++;
     }
 
     void pause() {
@@ -119,29 +120,29 @@ public final class SimNode {
 
     void resume() {
         paused = false;
-        List<Runnable> late = List.copyOf(held);
-        held.clear();
+        List<Runnable> late = List.copyOf(deferred);
+        deferred.clear();
         late.forEach(Runnable::run);
     }
 
     void whenAwake(Runnable action) {
         if (paused) {
-            held.add(action);
+            deferred.add(action);
         } else {
             action.run();
         }
     }
 
-    /** One conversation with whoever answers at a URL. */
+    /** Exchanges member lists with the node at this URL. */
     void exchangeWith(URI url) {
-        converse(exchange.begin(), url, life);
+        converse(exchange.begin(), url, currentRun);
     }
 
     ObservedState sees(SimNode other) {
         return table.find(other.key.id()).map(Member::observed).orElse(ObservedState.FORGOTTEN);
     }
 
-    /** Whether it knows the newest that the other said, and holds it for alive. */
+    /** Whether it sees the other node as alive, with its newest announcement. */
     boolean knows(SimNode other) {
         return sees(other) == ObservedState.ALIVE && table.entry(other.key.id()).orElseThrow().announcement()
                 .equals(network.truth.get(other.key.id()));
@@ -150,15 +151,15 @@ public final class SimNode {
     private Optional<Announcement> admit(Announcement announcement) {
         Optional<Announcement> admitted = network.admitted(announcement);
         if (admitted.isEmpty()) {
-            refusals.count(RejectionReason.WRONG_SIGNATURE);
+            rejections.count(RejectionReason.WRONG_SIGNATURE);
         }
         return admitted;
     }
 
-    private void said(Announcement announcement) {
+    private void persist(Announcement announcement) {
         lastSequence = announcement.sequence();
         network.truth.put(key.id(), announcement);
-        network.onSaid.accept(announcement);
+        network.onAnnouncement.accept(announcement);
         network.admitted(announcement);
     }
 
@@ -166,11 +167,11 @@ public final class SimNode {
         return network.now() + clockAhead;
     }
 
-    private void tick(int of) {
-        if (of == life) {
+    private void tick(int run) {
+        if (run == currentRun) {
             send(swim.tick(clock()));
             long wait = Math.min(swim.untilDue().toNanos() + 1, network.settings.period().toNanos() / 4);
-            network.after(wait, () -> whenAwake(() -> tick(of)));
+            network.after(wait, () -> whenAwake(() -> tick(run)));
         }
     }
 
@@ -179,9 +180,9 @@ public final class SimNode {
             if (call.kind() == Call.Kind.PING) {
                 traffic.probes++;
             }
-            int of = life;
+            int run = currentRun;
             network.post(this, call.url(), call.body(), call.timeout(), route(call.kind()), answer -> {
-                if (of == life) {
+                if (run == currentRun) {
                     send(answer == null ? swim.failed(call, clock()) : swim.replied(call, answer, clock()));
                     swim.settle(clock());
                 }
@@ -210,9 +211,9 @@ public final class SimNode {
 
     private void pingRequest(byte[] body, Consumer<byte[]> answer) {
         Relay relay = swim.help(body, clock());
-        int of = life;
+        int run = currentRun;
         Consumer<byte[]> outcome = reply -> {
-            if (of == life) {
+            if (run == currentRun) {
                 answer.accept(swim.helped(relay, Optional.ofNullable(reply), clock()));
                 swim.settle(clock());
             }
@@ -226,25 +227,25 @@ public final class SimNode {
         swim.settle(clock());
     }
 
-    private void exchange(int of) {
-        if (of == life) {
+    private void exchange(int run) {
+        if (run == currentRun) {
             URI configured = network.nodes.get(network.random.nextInt(network.nodes.size())).url();
             exchangeWith(exchange.partner().map(partner -> partner.profile().url()).orElse(configured));
             long interval = network.settings.exchange().toNanos();
             network.after((long) (interval * (0.8 + 0.4 * network.random.nextDouble())),
-                    () -> whenAwake(() -> exchange(of)));
+                    () -> whenAwake(() -> exchange(run)));
         }
     }
 
-    private void converse(MemberExchange.Conversation conversation, URI url, int of) {
+    private void converse(MemberExchange.Conversation conversation, URI url, int run) {
         conversation.request().ifPresent(request -> network.post(this, url, request, Duration.ofSeconds(10),
                 SimNode::serveExchange, answer -> {
-                    if (of == life && answer != null) {
+                    if (run == currentRun && answer != null) {
                         try {
                             conversation.take(answer, clock());
-                            converse(conversation, url, of);
+                            converse(conversation, url, run);
                         } catch (ProblemException e) {
-                            refusals.count(RejectionReason.FOREIGN_NETWORK);
+                            rejections.count(RejectionReason.FOREIGN_NETWORK);
                         }
                     }
                 }));

@@ -12,13 +12,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the network as a whole promises, held over simulated time; the seed of each run stands in its name or body. */
+/** Checks the guarantees of the whole network in simulated time. Each run's seed is in its name or body. */
 class SimulationTest {
     private static final SwimSettings SETTINGS = SwimSettings.DEFAULT;
 
     @ParameterizedTest(name = "{0} nodes, seed {1}")
     @CsvSource({"10, 1", "10, 2", "10, 3", "10, 4", "10, 5", "100, 1", "100, 2", "100, 3", "1000, 1"})
-    void a_crash_is_known_to_all_within_three_times_log2_of_the_size_in_periods(int size, long seed) {
+    void all_nodes_detect_a_crash_in_logarithmic_time(int size, long seed) {
         SimNetwork network = SimNetwork.settled(size, seed, SETTINGS);
         network.run(3);
         SimNode victim = network.nodes.get(size / 2);
@@ -29,7 +29,7 @@ class SimulationTest {
     }
 
     @Test
-    void at_five_per_cent_loss_hardly_anybody_is_taken_for_dead() {
+    void five_percent_loss_causes_almost_no_false_deaths() {
         SimNetwork network = SimNetwork.settled(100, 1, SETTINGS);
         AtomicInteger falseDeaths = countDeaths(network.nodes);
         AtomicInteger suspicions = new AtomicInteger();
@@ -41,13 +41,13 @@ class SimulationTest {
 
         long probes = network.nodes.stream().mapToLong(node -> node.traffic.probes).sum();
         assertThat(probes).isGreaterThan(15_000);
-        assertThat(suspicions.get()).as("the loss is felt").isPositive();
+        assertThat(suspicions.get()).as("the loss causes suspicions").isPositive();
         assertThat((double) falseDeaths.get()).isLessThan(probes / 10_000.0);
     }
 
     @ParameterizedTest(name = "{0} nodes")
     @CsvSource({"10", "100", "300"})
-    void a_node_at_rest_costs_less_than_two_kilobytes_a_second(int size) {
+    void an_idle_node_uses_under_two_kilobytes_per_second(int size) {
         SimNetwork network = SimNetwork.settled(size, 1, SETTINGS);
         network.run(5);
         network.nodes.forEach(node -> node.traffic.reset());
@@ -59,7 +59,7 @@ class SimulationTest {
     }
 
     @Test
-    void newcomers_who_know_one_url_come_to_know_all_and_are_known_to_all() {
+    void new_nodes_join_the_whole_network_through_one_url() {
         SimNetwork network = SimNetwork.settled(50, 1, SETTINGS);
         for (int key = 50; key < 60; key++) {
             SimNode joining = network.add(key);
@@ -71,7 +71,7 @@ class SimulationTest {
     }
 
     @Test
-    void two_halves_that_held_each_other_for_dead_agree_again_once_they_meet() {
+    void a_split_network_converges_after_it_reconnects() {
         SimNetwork network = SimNetwork.settled(60, 1, SETTINGS);
         network.connected = (from, to) -> from.number % 2 == to.number % 2;
         network.run(120);
@@ -82,7 +82,7 @@ class SimulationTest {
     }
 
     @Test
-    void a_lone_node_cut_off_from_the_rest_finds_back() {
+    void an_isolated_node_rejoins_after_it_reconnects() {
         SimNetwork network = SimNetwork.settled(30, 1, SETTINGS);
         SimNode alone = network.nodes.get(7);
         network.connected = (from, to) -> (from == alone) == (to == alone);
@@ -94,7 +94,7 @@ class SimulationTest {
     }
 
     @Test
-    void a_node_that_was_stopped_for_minutes_comes_back_and_blames_nobody() {
+    void a_paused_node_returns_without_declaring_others_dead() {
         SimNetwork network = SimNetwork.settled(30, 1, SETTINGS);
         SimNode stopped = network.nodes.get(7);
         network.run(2.5);
@@ -102,17 +102,17 @@ class SimulationTest {
         network.run(120);
         assertThat(network.allSee(stopped, ObservedState.DEAD)).isTrue();
 
-        AtomicInteger blamed = countDeaths(network.nodes);
+        AtomicInteger falseDeaths = countDeaths(network.nodes);
         stopped.resume();
         assertThat(network.until(network::agreed, 100)).isLessThan(40);
-        assertThat(blamed.get()).isZero();
+        assertThat(falseDeaths.get()).isZero();
     }
 
     @Test
-    void clocks_that_jump_by_days_make_nobody_die() {
+    void clock_jumps_of_days_cause_no_deaths() {
         SimNetwork network = SimNetwork.settled(20, 1, SETTINGS);
         AtomicInteger deaths = countDeaths(network.nodes);
-        network.loss = 0.1;  // so that somebody is suspected at any time, whom a jump could cost the time to object
+        network.loss = 0.1;  // ensures there is always a suspect whose timeout a jump could cut short
         for (int i = 0; i < 40; i++) {
             network.run(1);
             network.nodes.get(i % 20).clockAhead += (i % 3 - 1) * 86_400_000_000_000L;
@@ -125,10 +125,10 @@ class SimulationTest {
     }
 
     @Test
-    void a_node_too_slow_to_answer_in_time_takes_none_of_the_others_for_dead() {
+    void a_slow_node_causes_no_false_deaths() {
         SimNetwork network = SimNetwork.settled(20, 1, SETTINGS);
         SimNode slow = network.nodes.get(3);
-        AtomicInteger blamed = countDeaths(network.nodes.stream().filter(node -> node != slow).toList(), slow);
+        AtomicInteger falseDeaths = countDeaths(network.nodes.stream().filter(node -> node != slow).toList(), slow);
         for (int i = 0; i < 100; i++) {
             slow.pause();
             network.run(0.9);
@@ -136,41 +136,43 @@ class SimulationTest {
             network.run(0.1);
         }
 
-        assertThat(blamed.get()).isZero();
+        assertThat(falseDeaths.get()).isZero();
     }
 
     @Test
-    void a_third_of_the_network_may_die_at_once_and_all_others_learn_it() {
+    void survivors_detect_the_crash_of_a_third_of_the_network() {
         SimNetwork network = SimNetwork.settled(90, 1, SETTINGS);
         network.run(2);
         List<SimNode> victims = network.nodes.subList(0, 30);
         victims.forEach(victim -> victim.crash(true));
 
-        assertThat(network.until(() -> victims.stream().allMatch(victim -> network.allSee(victim, ObservedState.DEAD)), 200))
+        assertThat(network.until(() -> victims.stream().allMatch(victim -> network.allSee(victim, ObservedState.DEAD)),
+                200))
                 .isLessThan(60);
         assertThat(network.agreed()).isTrue();
     }
 
     @Test
-    void a_node_restarted_from_an_older_backup_outbids_what_it_said_before() {
+    void a_restored_node_supersedes_its_earlier_announcements() {
         SimNetwork network = SimNetwork.settled(20, 1, SETTINGS);
         SimNode restored = network.nodes.get(5);
         for (int i = 0; i < 5; i++) {
-            restored.swim.announce(SimNode.profile(5).declaring(i % 2 == 0 ? AnnouncedState.READ_ONLY : AnnouncedState.ACTIVE));
+            restored.swim.announce(SimNode.profile(5)
+                    .declaring(i % 2 == 0 ? AnnouncedState.READ_ONLY : AnnouncedState.ACTIVE));
         }
-        long said = restored.swim.self().sequence();
+        long lastSequence = restored.swim.self().sequence();
         network.run(20);
         restored.crash(false);
         network.run(20);
         restored.restartForgetful();
 
-        assertThat(restored.swim.self().sequence()).isLessThan(said);
+        assertThat(restored.swim.self().sequence()).isLessThan(lastSequence);
         assertThat(network.until(network::agreed, 100)).isLessThan(60);
-        assertThat(restored.swim.self().sequence()).isGreaterThan(said);
+        assertThat(restored.swim.self().sequence()).isGreaterThan(lastSequence);
     }
 
     @Test
-    void who_leaves_is_neither_probed_nor_mourned() {
+    void a_node_that_left_is_never_declared_dead() {
         SimNetwork network = SimNetwork.settled(20, 1, SETTINGS);
         AtomicInteger deaths = countDeaths(network.nodes);
         SimNode leaving = network.nodes.get(5);
@@ -185,19 +187,20 @@ class SimulationTest {
                         .isEqualTo(AnnouncedState.LEFT));
     }
 
-    /** Counts how often one of these takes another for dead from now on. */
+    /** Counts how often the observers mark a node dead from now on. */
     private static AtomicInteger countDeaths(List<SimNode> observers) {
         AtomicInteger deaths = new AtomicInteger();
         observers.forEach(node -> node.table.onChange((id, member) -> member
-                .filter(changed -> changed.observed() == ObservedState.DEAD).ifPresent(dead -> deaths.incrementAndGet())));
+                .filter(changed -> changed.observed() == ObservedState.DEAD)
+                .ifPresent(dead -> deaths.incrementAndGet())));
         return deaths;
     }
 
-    /** The same, of anybody but this one. */
-    private static AtomicInteger countDeaths(List<SimNode> observers, SimNode apartFrom) {
+    /** Counts how often the observers mark a node other than {@code ignored} dead from now on. */
+    private static AtomicInteger countDeaths(List<SimNode> observers, SimNode ignored) {
         AtomicInteger deaths = new AtomicInteger();
         observers.forEach(node -> node.table.onChange((id, member) -> member
-                .filter(changed -> changed.observed() == ObservedState.DEAD && !id.equals(apartFrom.key.id()))
+                .filter(changed -> changed.observed() == ObservedState.DEAD && !id.equals(ignored.key.id()))
                 .ifPresent(dead -> deaths.incrementAndGet())));
         return deaths;
     }

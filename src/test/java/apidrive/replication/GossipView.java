@@ -24,6 +24,7 @@ import apidrive.peer.member.Profile;
 import apidrive.peer.member.RejectionCounts;
 import apidrive.peer.member.SignedAnnouncementPolicy;
 import apidrive.peer.swim.Call;
+import apidrive.peer.swim.LocalMember;
 import apidrive.peer.swim.Relay;
 import apidrive.peer.swim.Swim;
 import apidrive.peer.swim.SwimSettings;
@@ -64,8 +65,10 @@ final class GossipView implements View {
         this.world = world;
         node.known.forEach(member -> table.restore(member.announcement().toBytes(), member.observed(), member.since()));
         RejectionCounts refusals = new RejectionCounts();
-        this.swim = new Swim(SETTINGS, node.key, NAME, profile(), node.sequence, table, GossipView::checked, refusals,
-                new SplittableRandom(world.timeline.random.nextLong()), own -> node.sequence = own.sequence(), () -> LoadReport.NONE, nanos());
+        LocalMember self = new LocalMember(node.key, NAME, profile(), node.sequence, table,
+                own -> node.sequence = own.sequence());
+        this.swim = new Swim(SETTINGS, self, table, GossipView::checked, refusals,
+                new SplittableRandom(world.timeline.random.nextLong()), () -> LoadReport.NONE, nanos());
         this.exchange = new MemberExchange(swim, table, GossipView::checked, refusals);
         this.network = new MemberClusterView(node.id, table, world.bits(), world.isClosed(),
                 () -> swim.self().profile().declared(), () -> false);

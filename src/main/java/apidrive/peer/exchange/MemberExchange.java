@@ -28,93 +28,99 @@ import apidrive.problem.ProblemException;
 import apidrive.wire.NodeId;
 
 /**
- * Compares the whole list with another node and mends the difference both ways; the same conversation is how a node
- * joins. Threads may share it. Each side verifies what the other sends before it takes it. The answering side keeps
- * nothing between requests.
+ * Compares the whole member list with a peer and repairs differences in both directions. A new node joins the same
+ * way. Each side verifies the entries it receives. The answering side has no state between requests. Thread-safe.
  */
 public final class MemberExchange {
-    /** Most bytes of a request or an answer; read no more than that. */
+    /** The maximum size of a request or answer; callers must not read more. */
     public static final int MAX_BYTES = 1 << 20;
     static final int FORMAT = 1;
     /** Asks whether the lists are the same. */
     static final int GREET = 1;
-    /** Asks for the digests of the parts of some ranges. */
+    /** Asks for the digests of the subranges of some ranges. */
     static final int SPLIT = 2;
-    /** Tells all rows of some spans; the answer tells what is otherwise. */
+    /** Sends all rows of some ranges; the answer lists the differences. */
     static final int ROWS = 3;
-    /** Hands over entries that the other asked for. */
+    /** Sends the entries that the peer asked for. */
     static final int GIVE = 4;
     /** Asks for a page of the whole list. */
     static final int PAGE = 5;
-    /** Most rows in a request. */
+    /** The maximum number of rows in a request. */
     static final int MAX_ROWS = 4_096;
-    /** Most ranges to split in a request: 2 KiB of digests each. */
+    /** The maximum number of ranges to split in a request; each costs 2 KiB of digests. */
     static final int MAX_SPLIT = 16;
     private static final NodeId HIGHEST = new NodeIdRange(1, MemberDigests.RANGES - 1).last();
 
     private final Swim swim;
     private final MemberTable table;
-    private final AnnouncementPolicy admission;
-    private final RejectionCounts refusals;
+    private final AnnouncementPolicy policy;
+    private final RejectionCounts rejections;
 
-    public MemberExchange(Swim swim, MemberTable table, AnnouncementPolicy admission, RejectionCounts refusals) {
+    public MemberExchange(Swim swim, MemberTable table, AnnouncementPolicy policy, RejectionCounts rejections) {
         this.swim = swim;
         this.table = table;
-        this.admission = admission;
-        this.refusals = refusals;
+        this.policy = policy;
+        this.rejections = rejections;
     }
 
-    /** Whom to compare with next, once every {@link apidrive.peer.swim.SwimSettings#exchange}: mostly somebody alive, at times somebody
-     * dead, so that two halves of a split network find each other again. Empty when nobody else is known. */
+    /**
+     * Picks the peer for the next {@link apidrive.peer.swim.SwimSettings#exchange periodic exchange}; empty if none is
+     * known. Sometimes picks a dead one, so that the halves of a split network find each other again.
+     */
     public Optional<Member> partner() {
         return swim.partner().flatMap(table::find);
     }
 
-    /** Begins a conversation with whoever answers at a URL: a partner's, or one to join through. */
+    /** Starts a conversation with a peer or a seed. */
     public Conversation begin() {
         return new MemberListComparison(this, swim, table);
     }
 
-    /** The answer to a request of another node's conversation. May wait for a name service. Throws MALFORMED, and
-     * FORBIDDEN when the other's announcement is refused. */
+    /**
+     * Answers a request in a peer's conversation. May block on DNS. Throws MALFORMED, or FORBIDDEN if the peer's
+     * announcement is rejected.
+     */
     public byte[] answer(byte[] request, long nanos) {
         try {
             Unpacker in = opened(request);
             return switch (in.get8()) {
-                case GREET -> greeted(in, nanos);
-                case SPLIT -> split(in);
-                case ROWS -> compared(in, nanos);
-                case GIVE -> given(in, nanos);
-                case PAGE -> page(in.getId());
-                default -> throw MALFORMED.because("an exchange of an unknown kind");
+                case GREET -> answerGreet(in, nanos);
+                case SPLIT -> answerSplit(in);
+                case ROWS -> answerRows(in, nanos);
+                case GIVE -> answerGive(in, nanos);
+                case PAGE -> answerPage(in.getId());
+                default -> throw MALFORMED.because("unknown kind of exchange request");
             };
         } catch (ProblemException e) {
             if (e.problem() == MALFORMED) {
-                refusals.count(RejectionReason.MALFORMED);
+                rejections.count(RejectionReason.MALFORMED);
             }
             throw e;
         }
     }
 
     /**
-     * One side of a conversation: {@code while (c.request().isPresent()) c.take(post(c.request().get()), now)}. Used
-     * by one thread at a time; given up at the first failure, nothing of what was taken is lost.
+     * The calling side of an exchange. Send each request and pass in its answer until no request is left. Stop at the
+     * first failure; entries received so far remain in the table. Not thread-safe.
      */
     public interface Conversation {
-        /** What to send next, at most {@link #MAX_BYTES}; empty when all has been said. */
+        /** The next request, at most {@link #MAX_BYTES}; empty when the exchange is complete. */
         Optional<byte[]> request();
 
-        /** The answer to it. May wait for a name service. Throws MALFORMED, and FORBIDDEN as {@link #answer} does. */
+        /**
+         * Processes the answer to the last request. May block on DNS. Throws MALFORMED, or FORBIDDEN if the peer's
+         * announcement is rejected.
+         */
         void take(byte[] answer, long nanos);
 
-        /** Who answered; empty before the first answer. */
+        /** The peer's announcement; empty before the first answer. */
         Optional<Announcement> partner();
     }
 
     static Unpacker opened(byte[] body) {
         Unpacker in = Unpacker.bounded(body, MAX_BYTES);
         if (in.get8() != FORMAT) {
-            throw MALFORMED.because("an exchange of another format than " + FORMAT);
+            throw MALFORMED.because("the exchange does not have format " + FORMAT);
         }
         return in;
     }
@@ -137,30 +143,30 @@ public final class MemberExchange {
         return rows;
     }
 
-    /** Reads who the other is and takes its word; throws FORBIDDEN when it is refused. */
+    /** Reads and admits the peer's announcement; throws FORBIDDEN if it is rejected. */
     Announcement met(Unpacker in, long nanos) {
         Announcement other = Announcement.of(in.getBytes(Announcement.MAX_BYTES));
         if (other.sequence() > table.sequence(other.id())) {
-            Announcement admitted = admission.admit(other)
+            Announcement admitted = policy.admit(other)
                     .orElseThrow(() -> FORBIDDEN.because("the announcement of " + other.id() + " is refused"));
             swim.learn(List.of(new MemberEntry(admitted, ObservedState.ALIVE, Duration.ZERO)), true, nanos);
         }
         return other;
     }
 
-    /** Verifies what is new among the entries and takes it. */
+    /** Verifies the entries that are new and adds them to the table. */
     void learn(List<MemberEntry> entries, boolean spread, long nanos) {
         List<MemberEntry> admitted = new ArrayList<>();
         for (MemberEntry entry : entries) {
             if (entry.announcement().sequence() > table.sequence(entry.announcement().id())) {
-                admission.admit(entry.announcement()).ifPresent(announcement ->
+                policy.admit(entry.announcement()).ifPresent(announcement ->
                         admitted.add(new MemberEntry(announcement, entry.observed(), entry.since())));
             }
         }
         swim.learn(admitted, spread, nanos);
     }
 
-    private byte[] greeted(Unpacker in, long nanos) {
+    private byte[] answerGreet(Unpacker in, long nanos) {
         met(in, nanos);
         in.getCount();
         long[] digests = table.digests();
@@ -175,27 +181,27 @@ public final class MemberExchange {
         return out.toBytes();
     }
 
-    private byte[] split(Unpacker in) {
+    private byte[] answerSplit(Unpacker in) {
         int count = in.getCount(MAX_SPLIT);
         Packer out = new Packer().put8(FORMAT);
         for (int i = 0; i < count; i++) {
-            for (long digest : MemberDigests.parts(entries(new NodeIdRange(1, in.get8()), Integer.MAX_VALUE))) {
+            for (long digest : MemberDigests.subranges(entries(new NodeIdRange(1, in.get8()), Integer.MAX_VALUE))) {
                 out.put64(digest);
             }
         }
         return out.toBytes();
     }
 
-    private byte[] compared(Unpacker in, long nanos) {
-        List<NodeIdRange> spans = spans(in);
+    private byte[] answerRows(Unpacker in, long nanos) {
+        List<NodeIdRange> ranges = ranges(in);
         List<MemberSummary> theirs = rows(in);
         Map<NodeId, MemberSummary> missing = new HashMap<>();
         theirs.forEach(row -> missing.put(row.id(), row));
-        List<MemberSummary> otherwise = new ArrayList<>();
+        List<MemberSummary> differing = new ArrayList<>();
         List<MemberEntry> newer = new ArrayList<>();
         int budget = 2 * MAX_ROWS;
-        for (NodeIdRange span : spans) {
-            List<MemberEntry> mine = entries(span, budget);
+        for (NodeIdRange range : ranges) {
+            List<MemberEntry> mine = entries(range, budget);
             budget -= mine.size();
             for (MemberEntry entry : mine) {
                 MemberSummary own = MemberSummary.of(entry);
@@ -203,17 +209,18 @@ public final class MemberExchange {
                 if (row != null && row.sequence() <= own.sequence()) {
                     missing.remove(own.id());
                 }
-                if (row == null && own.observed() != ObservedState.FORGOTTEN
-                        || row != null && row.sequence() < own.sequence()) {
+                boolean peerLacksIt = row == null && own.observed() != ObservedState.FORGOTTEN;
+                boolean peerHasOlder = row != null && row.sequence() < own.sequence();
+                if (peerLacksIt || peerHasOlder) {
                     newer.add(entry);
                 } else if (row != null && row.sequence() == own.sequence() && row.observed() != own.observed()) {
-                    otherwise.add(own);
+                    differing.add(own);
                 }
             }
         }
         swim.compare(theirs, nanos);
         Packer out = new Packer().put8(FORMAT);
-        pack(otherwise, out);
+        pack(differing, out);
         List<NodeId> wanted = missing.values().stream().filter(row -> row.observed() != ObservedState.FORGOTTEN)
                 .map(MemberSummary::id).sorted().toList();
         out.putCount(wanted.size());
@@ -222,30 +229,32 @@ public final class MemberExchange {
         return out.toBytes();
     }
 
-    private byte[] given(Unpacker in, long nanos) {
+    private byte[] answerGive(Unpacker in, long nanos) {
         learn(MemberPageCodec.unpack(in), true, nanos);
         return new byte[] {FORMAT};
     }
 
-    private byte[] page(NodeId after) {
-        List<MemberEntry> entries = MemberPageCodec.fitting(table.entries(after, HIGHEST, MemberPageCodec.MAX_ENTRIES));
+    private byte[] answerPage(NodeId after) {
+        List<MemberEntry> entries =
+                MemberPageCodec.fitting(table.entries(after, HIGHEST, MemberPageCodec.MAX_ENTRIES));
         NodeId last = entries.isEmpty() ? HIGHEST : entries.get(entries.size() - 1).announcement().id();
         Packer out = new Packer().put8(FORMAT).putId(last);
-        MemberPageCodec.pack(entries.stream().filter(entry -> entry.observed() != ObservedState.FORGOTTEN).toList(), out);
+        MemberPageCodec.pack(entries.stream().filter(entry -> entry.observed() != ObservedState.FORGOTTEN).toList(),
+                out);
         return out.toBytes();
     }
 
-    private List<MemberEntry> entries(NodeIdRange span, int limit) {
-        return table.entries(span.after(), span.last(), limit);
+    private List<MemberEntry> entries(NodeIdRange range, int limit) {
+        return table.entries(range.after(), range.last(), limit);
     }
 
-    private static List<NodeIdRange> spans(Unpacker in) {
+    private static List<NodeIdRange> ranges(Unpacker in) {
         int bytes = in.getCount(2);
         int count = in.getCount(MAX_ROWS);
-        List<NodeIdRange> spans = new ArrayList<>();
+        List<NodeIdRange> ranges = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            spans.add(new NodeIdRange(bytes, in.getCount(bytes == 1 ? 0xFF : 0xFFFF)));
+            ranges.add(new NodeIdRange(bytes, in.getCount(bytes == 1 ? 0xFF : 0xFFFF)));
         }
-        return spans;
+        return ranges;
     }
 }

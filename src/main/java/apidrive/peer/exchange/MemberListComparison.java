@@ -21,34 +21,34 @@ import apidrive.peer.swim.Swim;
 import apidrive.wire.NodeId;
 
 /**
- * The asking side of a conversation: greet; if the other knows far more, page through its list; otherwise narrow down
- * to the spans that differ, tell their rows, take what is newer there and give what is newer here. Where that takes
- * more than a few rounds, what is compared is drawn at random, so that the next conversations get to the rest.
+ * The calling side of a member exchange. If the greeting shows that the peer knows far more members, pages through its
+ * list. Otherwise finds the id ranges that differ, sends their rows, and trades the newer entries. The rounds are
+ * limited, so ranges are compared in random order and later exchanges cover the rest.
  */
 final class MemberListComparison implements MemberExchange.Conversation {
-    /** Above so many members on either side, ranges are split before rows are told. */
+    /** If either side has more members than this, ranges are split before rows are sent. */
     private static final int SPLIT_ABOVE = 16_384;
-    /** So many times as many members on the other side make this one page through all. */
-    private static final int FAR_MORE = 2;
-    private static final int FEW = 64;
-    /** Most rounds of rows: bounds what a large network with much in flight spends on a conversation. */
+    /** If the peer has this many times more members, its whole list is fetched in pages. */
+    private static final int PAGING_FACTOR = 2;
+    private static final int PAGING_MARGIN = 64;
+    /** Limits the cost of one exchange in a large network with many changes. */
     private static final int MAX_ROUNDS = 4;
-    /** Most pages, lest another's list have no end. */
+    /** Protects against a peer that sends an endless list. */
     private static final int MAX_PAGES = 8_192;
 
     private final MemberExchange exchange;
     private final Swim swim;
     private final MemberTable table;
     private final SplittableRandom random;
-    private int asked = MemberExchange.GREET;
+    private int requestKind = MemberExchange.GREET;
     private byte[] request;
     private Announcement partner;
-    /** What is known to differ and waits for its round: ranges to split where {@code splits}, spans to tell of else. */
+    /** Differing ranges that wait for their round. They are split first if {@code splits} is set. */
     private List<NodeIdRange> differing = List.of();
     private boolean splits;
     private int rounds;
     private List<NodeIdRange> splitting = List.of();
-    private Set<NodeId> told = Set.of();
+    private Set<NodeId> sentIds = Set.of();
     private NodeId pageAfter = NodeId.LOWEST;
     private int pages;
 
@@ -75,23 +75,23 @@ final class MemberListComparison implements MemberExchange.Conversation {
     public void take(byte[] answer, long nanos) {
         request = null;
         Unpacker in = MemberExchange.opened(answer);
-        switch (asked) {
-            case MemberExchange.GREET -> greeted(in, nanos);
-            case MemberExchange.SPLIT -> split(in);
-            case MemberExchange.ROWS -> compared(in, nanos);
-            case MemberExchange.PAGE -> paged(in, nanos);
+        switch (requestKind) {
+            case MemberExchange.GREET -> onGreetAnswer(in, nanos);
+            case MemberExchange.SPLIT -> onSplitAnswer(in);
+            case MemberExchange.ROWS -> onRowsAnswer(in, nanos);
+            case MemberExchange.PAGE -> onPageAnswer(in, nanos);
             default -> nextRound();
         }
     }
 
-    private void greeted(Unpacker in, long nanos) {
+    private void onGreetAnswer(Unpacker in, long nanos) {
         partner = exchange.met(in, nanos);
         long members = in.getCount();
         if (in.get8() == 0) {
             return;
         }
-        if (members > (long) FAR_MORE * table.size() + FEW) {
-            askPage();
+        if (members > (long) PAGING_FACTOR * table.size() + PAGING_MARGIN) {
+            requestPage();
             return;
         }
         long[] mine = table.digests();
@@ -109,109 +109,109 @@ final class MemberListComparison implements MemberExchange.Conversation {
     private void nextRound() {
         if (rounds++ < MAX_ROUNDS && !differing.isEmpty()) {
             if (splits) {
-                askSplit();
+                requestSplit();
             } else {
-                differing = tellRows(1, differing);
+                differing = sendRows(1, differing);
             }
         }
     }
 
-    private void askSplit() {
-        asked = MemberExchange.SPLIT;
+    private void requestSplit() {
+        requestKind = MemberExchange.SPLIT;
         int count = Math.min(MemberExchange.MAX_SPLIT, differing.size());
         splitting = differing.subList(0, count);
         differing = differing.subList(count, differing.size());
-        Packer out = MemberExchange.begun(asked).putCount(splitting.size());
-        splitting.forEach(span -> out.put8(span.prefix()));
+        Packer out = MemberExchange.begun(requestKind).putCount(splitting.size());
+        splitting.forEach(range -> out.put8(range.prefix()));
         request = out.toBytes();
     }
 
-    private void split(Unpacker in) {
-        List<NodeIdRange> parts = new ArrayList<>();
-        for (NodeIdRange span : splitting) {
-            long[] mine = MemberDigests.parts(table.entries(span.after(), span.last(), Integer.MAX_VALUE));
-            for (int part = 0; part < MemberDigests.RANGES; part++) {
-                if (in.get64() != mine[part]) {
-                    parts.add(span.part(part));
+    private void onSplitAnswer(Unpacker in) {
+        List<NodeIdRange> subranges = new ArrayList<>();
+        for (NodeIdRange range : splitting) {
+            long[] mine = MemberDigests.subranges(table.entries(range.after(), range.last(), Integer.MAX_VALUE));
+            for (int subrange = 0; subrange < MemberDigests.RANGES; subrange++) {
+                if (in.get64() != mine[subrange]) {
+                    subranges.add(range.subrange(subrange));
                 }
             }
         }
-        shuffle(parts);
-        tellRows(2, parts);
+        shuffle(subranges);
+        sendRows(2, subranges);
         if (request == null) {
             nextRound();
         }
     }
 
-    /** Tells the rows of as many spans as fit; returns the others. */
-    private List<NodeIdRange> tellRows(int bytes, List<NodeIdRange> differ) {
-        asked = MemberExchange.ROWS;
+    /** Prepares a request with the rows of as many ranges as fit; returns the remaining ranges. */
+    private List<NodeIdRange> sendRows(int bytes, List<NodeIdRange> ranges) {
+        requestKind = MemberExchange.ROWS;
         List<MemberSummary> rows = new ArrayList<>();
-        Packer spans = new Packer();
+        Packer prefixes = new Packer();
         int count = 0;
-        for (NodeIdRange span : differ) {
-            List<MemberEntry> mine = table.entries(span.after(), span.last(), MemberExchange.MAX_ROWS);
+        for (NodeIdRange range : ranges) {
+            List<MemberEntry> mine = table.entries(range.after(), range.last(), MemberExchange.MAX_ROWS);
             if (rows.size() + mine.size() > MemberExchange.MAX_ROWS || count == MemberExchange.MAX_ROWS) {
                 break;
             }
             mine.forEach(entry -> rows.add(MemberSummary.of(entry)));
-            spans.putCount(span.prefix());
+            prefixes.putCount(range.prefix());
             count++;
         }
-        told = new HashSet<>();
-        rows.forEach(row -> told.add(row.id()));
-        Packer out = MemberExchange.begun(asked).putCount(bytes).putCount(count).putRaw(spans.toBytes());
+        sentIds = new HashSet<>();
+        rows.forEach(row -> sentIds.add(row.id()));
+        Packer out = MemberExchange.begun(requestKind).putCount(bytes).putCount(count).putRaw(prefixes.toBytes());
         MemberExchange.pack(rows, out);
         request = count == 0 ? null : out.toBytes();
-        return differ.subList(count, differ.size());
+        return ranges.subList(count, ranges.size());
     }
 
-    private void compared(Unpacker in, long nanos) {
-        List<MemberSummary> otherwise = MemberExchange.rows(in);
+    private void onRowsAnswer(Unpacker in, long nanos) {
+        List<MemberSummary> differingRows = MemberExchange.rows(in);
         int count = in.getCount(MemberExchange.MAX_ROWS);
         List<NodeId> wanted = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             wanted.add(in.getId());
         }
         exchange.learn(MemberPageCodec.unpack(in), true, nanos);
-        swim.compare(otherwise, nanos);
-        List<MemberEntry> given = new ArrayList<>();
+        swim.compare(differingRows, nanos);
+        List<MemberEntry> entries = new ArrayList<>();
         for (NodeId id : wanted) {
-            table.entry(id).filter(entry -> told.contains(id)).ifPresent(given::add);
+            table.entry(id).filter(entry -> sentIds.contains(id)).ifPresent(entries::add);
         }
-        if (!given.isEmpty()) {
-            asked = MemberExchange.GIVE;
-            Packer out = MemberExchange.begun(asked);
-            MemberPageCodec.pack(MemberPageCodec.fitting(given), out);
+        if (!entries.isEmpty()) {
+            requestKind = MemberExchange.GIVE;
+            Packer out = MemberExchange.begun(requestKind);
+            MemberPageCodec.pack(MemberPageCodec.fitting(entries), out);
             request = out.toBytes();
         } else {
             nextRound();
         }
     }
 
-    private void askPage() {
-        asked = MemberExchange.PAGE;
-        request = MemberExchange.begun(asked).putId(pageAfter).toBytes();
+    private void requestPage() {
+        requestKind = MemberExchange.PAGE;
+        request = MemberExchange.begun(requestKind).putId(pageAfter).toBytes();
     }
 
-    private void paged(Unpacker in, long nanos) {
+    private void onPageAnswer(Unpacker in, long nanos) {
         NodeId last = in.getId();
         List<MemberEntry> entries = MemberPageCodec.unpack(in);
         if (last.compareTo(pageAfter) <= 0) {
-            throw MALFORMED.because("a page that does not go on");
+            throw MALFORMED.because("the page does not advance beyond the previous one");
         }
         exchange.learn(entries, false, nanos);
         pageAfter = last;
         pages++;
         if (last.high() != -1 && pages < MAX_PAGES) {
-            askPage();
+            requestPage();
         }
     }
 
-    /** A random order (Fisher and Yates). */
-    private void shuffle(List<NodeIdRange> spans) {
-        for (int i = spans.size() - 1; i > 0; i--) {
-            spans.set(i, spans.set(random.nextInt(i + 1), spans.get(i)));
+    /** Fisher-Yates shuffle. */
+    private void shuffle(List<NodeIdRange> ranges) {
+        for (int i = ranges.size() - 1; i > 0; i--) {
+            ranges.set(i, ranges.set(random.nextInt(i + 1), ranges.get(i)));
         }
     }
 }

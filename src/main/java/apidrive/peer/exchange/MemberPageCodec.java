@@ -16,20 +16,20 @@ import apidrive.peer.member.Packer;
 import apidrive.peer.member.Unpacker;
 
 /**
- * Entries of the list in few bytes: keys and signatures as they are, since nothing shrinks them, and all else deflated
- * (RFC 1951), the sequences byte by byte across all entries, since they are mostly small.
+ * Encodes a page of member entries compactly. Keys and signatures are incompressible and written raw; the rest is
+ * deflated (RFC 1951). Sequences are mostly small, so they are transposed: the first byte of each, then the second,
+ * and so on.
  */
 final class MemberPageCodec {
-    /** Most entries of a page. */
     static final int MAX_ENTRIES = 4_096;
-    /** Where a page is full, before compression: half of what a body may have. */
+    /** The uncompressed size at which a page is full: half the body limit. */
     static final int FULL_BYTES = MemberExchange.MAX_BYTES / 2;
     private static final int MAX_PLAIN_BYTES = 2 * FULL_BYTES;
 
     private MemberPageCodec() {
     }
 
-    /** As many of the entries, from the first, as fit. */
+    /** The leading entries that fit on one page. */
     static List<MemberEntry> fitting(List<MemberEntry> entries) {
         int bytes = 0;
         int count = 0;
@@ -56,15 +56,15 @@ final class MemberPageCodec {
             byte[] packed = entry.announcement().packed();
             plain.putRaw(packed, Announcement.PROFILE_FROM, packed.length - Announcement.PROFILE_FROM);
         }
-        out.putCount(plain.length()).putBytes(deflated(plain.toBytes()));
+        out.putCount(plain.length()).putBytes(deflate(plain.toBytes()));
     }
 
-    /** Throws MALFORMED. */
+    /** Decodes a page; throws MALFORMED. */
     static List<MemberEntry> unpack(Unpacker in) {
         byte[][] packed = new byte[in.getCount(MAX_ENTRIES)][];
         Unpacker proofs = new Unpacker(in.getRaw(packed.length * Announcement.PROOF_BYTES));
         int plainBytes = in.getCount(MAX_PLAIN_BYTES);
-        Unpacker plain = new Unpacker(inflated(in.getBytes(MemberExchange.MAX_BYTES), plainBytes));
+        Unpacker plain = new Unpacker(inflate(in.getBytes(MemberExchange.MAX_BYTES), plainBytes));
         ObservedState[] observed = new ObservedState[packed.length];
         Duration[] since = new Duration[packed.length];
         for (int i = 0; i < packed.length; i++) {
@@ -88,12 +88,12 @@ final class MemberPageCodec {
         return entries;
     }
 
-    /** Seconds for which the dead have been dead; how long the living have lived is no use to others. */
+    /** Seconds since the member died; 0 for other states, whose age peers do not need. */
     private static long age(MemberEntry entry) {
         return entry.observed() == ObservedState.DEAD ? entry.since().toSeconds() : 0;
     }
 
-    private static byte[] deflated(byte[] plain) {
+    private static byte[] deflate(byte[] plain) {
         Deflater deflater = new Deflater(Deflater.DEFAULT_COMPRESSION, true);
         try {
             deflater.setInput(plain);
@@ -109,8 +109,8 @@ final class MemberPageCodec {
         }
     }
 
-    /** Exactly {@code plainBytes}, however much more the other would have to say. */
-    private static byte[] inflated(byte[] deflated, int plainBytes) {
+    /** Inflates exactly {@code plainBytes} bytes, even if the input would expand further. */
+    private static byte[] inflate(byte[] deflated, int plainBytes) {
         Inflater inflater = new Inflater(true);
         try {
             inflater.setInput(deflated);
@@ -119,13 +119,13 @@ final class MemberPageCodec {
             while (length < plainBytes) {
                 int more = inflater.inflate(plain, length, plainBytes - length);
                 if (more == 0) {
-                    throw MALFORMED.because("a page that ends too early");
+                    throw MALFORMED.because("the page is truncated");
                 }
                 length += more;
             }
             return plain;
         } catch (DataFormatException e) {
-            throw MALFORMED.because("a page that is not deflated", e);
+            throw MALFORMED.because("the page is not valid deflate data", e);
         } finally {
             inflater.end();
         }

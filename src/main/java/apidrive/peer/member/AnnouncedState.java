@@ -1,13 +1,13 @@
 package apidrive.peer.member;
 
-/** What a node says of its own willingness. The order is part of the binary form. */
+/** The state that a node announces for itself. The ordinals are part of the binary format. */
 public enum AnnouncedState {
     /** Stores and serves. */
     ACTIVE,
-    /** Serves what it has and takes nothing new. */
+    /** Serves its chunks but accepts no new ones. */
     READ_ONLY,
-    /** Hands over what it has, to be switched off. */
+    /** Moves its chunks to other nodes so that it can be shut down. */
     DRAINING,
-    /** Gone for good or until it announces itself again; nobody probes it. */
+    /** Has left the network and is not probed, unless it announces itself again. */
     LEFT
 }

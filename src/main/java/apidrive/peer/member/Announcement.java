@@ -8,21 +8,23 @@ import java.util.Arrays;
 import apidrive.wire.NodeId;
 
 /**
- * What a node says of itself, signed by it. The highest sequence that verifies wins; it is what SWIM calls the
- * incarnation. The packed form is kept as it came, so that a signature over fields of a later version still verifies:
- * a version byte, the public key (32), the signature (64), the sequence (8), the {@link Profile}, then whatever a later
- * version may have added.
+ * A node's signed description of itself. The valid announcement with the highest sequence (SWIM's incarnation number)
+ * wins.
+ *
+ * <p>The packed form is a version byte, the public key (32 bytes), the signature (64), the sequence (8), the
+ * {@link Profile}, and any fields that a later version adds. It is stored as received, so that a signature over
+ * unknown fields still verifies.
  */
 public final class Announcement {
-    /** Most bytes of a packed announcement. */
+    /** The maximum size of a packed announcement. */
     public static final int MAX_BYTES = 768;
-    /** Bytes of key and signature, which no compression shrinks. */
+    /** The size of key and signature, which are incompressible. */
     public static final int PROOF_BYTES = NodeKey.PUBLIC_BYTES + NodeKey.SIGNATURE_BYTES;
     public static final int BODY_FROM = 1 + PROOF_BYTES;
     public static final int PROFILE_FROM = BODY_FROM + Long.BYTES;
     private static final int FORMAT = 1;
     private static final int SIGNATURE_FROM = 1 + NodeKey.PUBLIC_BYTES;
-    /** Says what is signed, so that no signature made for another purpose passes for an announcement. */
+    /** Prefixes the signed bytes, so that a signature made for another purpose is not valid here. */
     private static final String PURPOSE = "apidrive announcement";
 
     private final byte[] packed;
@@ -36,28 +38,28 @@ public final class Announcement {
         this.sequence = sequenceOf(packed);
     }
 
-    /** What {@code key}'s node says of itself from now on, in the network of this name. */
+    /** Creates the announcement of {@code key}'s node for the named network. */
     public static Announcement sign(NodeKey key, String network, Profile profile, long sequence) {
         Packer body = new Packer().put64(sequence);
         profile.pack(body);
         byte[] publicKey = key.publicKey();
-        byte[] signature = key.sign(signed(network, publicKey, body.toBytes()));
+        byte[] signature = key.sign(bytesToSign(network, publicKey, body.toBytes()));
         return new Announcement(new Packer().put8(FORMAT).putRaw(publicKey).putRaw(signature).putRaw(body.toBytes())
                 .toBytes(), key.id());
     }
 
-    /** Reads a packed form without trusting it: {@link #verify} comes next. Throws MALFORMED. */
+    /** Parses the packed form; call {@link #verify} before trusting it. Throws MALFORMED. */
     public static Announcement of(byte[] packed) {
         if (packed.length > MAX_BYTES || packed.length < PROFILE_FROM || packed[0] != FORMAT) {
-            throw MALFORMED.because("no announcement of format " + FORMAT);
+            throw MALFORMED.because("not an announcement of format " + FORMAT);
         }
         if (sequenceOf(packed) < 0) {
-            throw MALFORMED.because("a sequence below 0");
+            throw MALFORMED.because("the sequence is negative");
         }
         return new Announcement(packed, NodeId.of(Arrays.copyOfRange(packed, 1, SIGNATURE_FROM)));
     }
 
-    /** Of bytes that passed {@link #of} before and whose id is known; they are not copied. */
+    /** Wraps, without copying, bytes that {@link #of} has already checked. */
     static Announcement known(byte[] packed, NodeId id) {
         return new Announcement(packed, id);
     }
@@ -66,11 +68,11 @@ public final class Announcement {
         return new Unpacker(packed, BODY_FROM, packed.length).get64();
     }
 
-    /** Whether the node of this id made it, for the network of this name. Takes a fraction of a millisecond. */
+    /** Whether its node signed it for the named network. Takes a fraction of a millisecond. */
     public boolean verify(String network) {
         byte[] publicKey = publicKey();
         return NodeKey.verify(publicKey,
-                signed(network, publicKey, Arrays.copyOfRange(packed, BODY_FROM, packed.length)),
+                bytesToSign(network, publicKey, Arrays.copyOfRange(packed, BODY_FROM, packed.length)),
                 Arrays.copyOfRange(packed, SIGNATURE_FROM, BODY_FROM));
     }
 
@@ -86,7 +88,9 @@ public final class Announcement {
         return sequence;
     }
 
-    /** What it says. Throws MALFORMED when that breaks a rule; of one that was admitted it does not. */
+    /**
+     * Parses the profile. Throws MALFORMED if it is invalid, which cannot happen once the announcement is admitted.
+     */
     public Profile profile() {
         if (profile == null) {
             profile = Profile.unpack(new Unpacker(packed, PROFILE_FROM, packed.length));
@@ -94,7 +98,7 @@ public final class Announcement {
         return profile;
     }
 
-    /** The packed form, a copy: what is stored and sent. */
+    /** A copy of the packed form, for storing or sending. */
     public byte[] toBytes() {
         return packed.clone();
     }
@@ -118,7 +122,7 @@ public final class Announcement {
         return "Announcement[" + id + " sequence " + sequence + "]";
     }
 
-    private static byte[] signed(String network, byte[] publicKey, byte[] body) {
+    private static byte[] bytesToSign(String network, byte[] publicKey, byte[] body) {
         return new Packer().putRaw(PURPOSE.getBytes(StandardCharsets.US_ASCII)).put8(0).putText(network)
                 .put8(FORMAT).putRaw(publicKey).putRaw(body).toBytes();
     }

@@ -2,9 +2,9 @@ package apidrive.peer.member;
 
 import java.util.Optional;
 
-/** Decides which announcements of others may enter. Threads may share it. */
+/** Decides which announcements may enter the member table. Thread-safe. */
 @FunctionalInterface
 public interface AnnouncementPolicy {
-    /** The announcement to keep, or an equal one held already; empty when it is refused, which has been counted. */
+    /** Returns the announcement to store, or an equal cached one. If it is rejected, counts that and returns empty. */
     Optional<Announcement> admit(Announcement announcement);
 }

@@ -7,16 +7,16 @@ import java.util.UUID;
 import apidrive.wire.NodeId;
 
 /**
- * Gives each id a slot, a small number that stays its own while it is kept. Ids are digests, so their leading bits
- * spread them evenly: chains hang off {@code heads} in the order of those bits, which gives look-up and ascending order
- * from one array. Whoever grinds keys until their ids begin alike makes one chain longer and slows what is asked of it.
+ * Maps each node id to a slot: an array index that is stable until the id is removed. It is a chained hash table keyed
+ * on the leading bits of the id. Ids are digests, so they spread evenly, and one array gives both look-up and
+ * ascending order. An attacker who generates ids with a common prefix slows only that chain.
  */
 final class IdIndex {
     static final int NONE = -1;
     private static final int FIRST_CAPACITY = 8;
     private static final int FIRST_BITS = 3;
     /** Chains of two are as fast as any and halve the array of heads. */
-    private static final int IDS_A_HEAD = 2;
+    private static final int IDS_PER_HEAD = 2;
 
     private long[] high = new long[FIRST_CAPACITY];
     private long[] low = new long[FIRST_CAPACITY];
@@ -31,17 +31,17 @@ final class IdIndex {
         Arrays.fill(heads, NONE);
     }
 
-    /** Slots ever used: every id's slot is below. */
+    /** The number of slots ever used; every id's slot is below it. */
     int slots() {
         return slots;
     }
 
-    /** Ids kept. */
+    /** The number of ids. */
     int size() {
         return size;
     }
 
-    /** Slots there is room for now; columns beside this index need as many. */
+    /** The number of allocated slots; {@link MemberColumns} needs as many. */
     int capacity() {
         return high.length;
     }
@@ -55,10 +55,10 @@ final class IdIndex {
         return slot;
     }
 
-    /** A slot for an id that has none. */
+    /** Adds an id that is not yet in the index and returns its slot. */
     int add(NodeId id) {
-        if (size == IDS_A_HEAD * heads.length) {
-            lengthen(headBits + 1);
+        if (size == IDS_PER_HEAD * heads.length) {
+            rehash(headBits + 1);
         }
         int slot = free;
         if (slot == NONE) {
@@ -112,7 +112,7 @@ final class IdIndex {
         return Arrays.copyOf(found, count);
     }
 
-    /** The slots behind one head, ascending by id. */
+    /** The slots of one chain, ascending by id. */
     private Integer[] chain(int head) {
         int length = 0;
         for (int slot = heads[head]; slot != NONE; slot = next[slot]) {
@@ -137,7 +137,7 @@ final class IdIndex {
         heads[head] = slot;
     }
 
-    private void lengthen(int bits) {
+    private void rehash(int bits) {
         int[] old = heads;
         headBits = bits;
         heads = new int[1 << bits];

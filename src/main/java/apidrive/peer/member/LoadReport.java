@@ -1,7 +1,7 @@
 package apidrive.peer.member;
 
 /**
- * How a node fares, in its own unsigned words: good for a list and for choosing among equals, not for decisions.
+ * A node's report of its own load. It is unsigned, so use it only for display and for breaking ties.
  *
  * @param slotsUsed slots in use, from 0
  * @param load the share of its capacity in use, 0 for idle; above 1 it is overloaded
@@ -9,7 +9,7 @@ package apidrive.peer.member;
  *         sum over all nodes is the number of chunks
  */
 public record LoadReport(long slotsUsed, float load, float lacking) {
-    /** Of a node that has nothing to tell. */
+    /** The report of a node that has measured nothing. */
     public static final LoadReport NONE = new LoadReport(0, 0, 0);
 
     public LoadReport {

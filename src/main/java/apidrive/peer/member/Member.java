@@ -6,15 +6,15 @@ import java.util.Optional;
 import apidrive.wire.NodeId;
 
 /**
- * One node as this node knows it at one moment. Durations are of this node's own clock.
+ * A snapshot of one node in the member table. Durations are measured with this node's clock.
  *
- * @param announcement its newest, verified
- * @param observed what this node holds of it
- * @param since how long it has been so
- * @param heard how long ago it answered this node itself or a newer announcement of it came; empty when neither
- *     happened since this node started
- * @param vitals as it told this node itself last; empty when it has not
- * @param placed whether placement counts it in: it offers room and is not dead for longer than the heal delay
+ * @param announcement its newest verified announcement
+ * @param observed its state as this node sees it
+ * @param since how long it has been in that state
+ * @param heard the time since its last direct answer or new announcement; empty if there was none since this node
+ *              started
+ * @param vitals the last load report that it sent directly to this node, if any
+ * @param placed whether it is in the placement: it offers room and has not been dead for longer than the heal delay
  */
 public record Member(Announcement announcement, ObservedState observed, Duration since, Optional<Duration> heard,
                      Optional<LoadReport> vitals, boolean placed) {
@@ -30,7 +30,7 @@ public record Member(Announcement announcement, ObservedState observed, Duration
         return announcement.profile();
     }
 
-    /** Whether it is worth a call: alive or suspect, and it has not left. */
+    /** Whether it is alive or suspect, and has not left. */
     public boolean reachable() {
         return (observed == ObservedState.ALIVE || observed == ObservedState.SUSPECT)
                 && profile().declared() != AnnouncedState.LEFT;

@@ -3,8 +3,8 @@ package apidrive.peer.member;
 import java.util.Arrays;
 
 /**
- * What is kept of each member, slot by slot in columns of primitives: a million objects with their headers and
- * references would take three times the heap. Times are in tenths of a second.
+ * The data of all members, in parallel arrays indexed by the slots of {@link IdIndex}. A million objects with their
+ * headers and references would need three times the heap. Times are in tenths of a second.
  */
 final class MemberColumns {
     private static final ObservedState[] OBSERVED = ObservedState.values();
@@ -12,7 +12,7 @@ final class MemberColumns {
     private static final int PLACED = 4;
     private static final int LEFT = 8;
     private static final int HEARD = 16;
-    private static final int TOLD = 32;
+    private static final int REPORTED = 32;
 
     private byte[][] packed = {};
     private byte[] flags = {};
@@ -22,7 +22,7 @@ final class MemberColumns {
     private float[] load = {};
     private float[] lacking = {};
 
-    /** Makes room for so many slots. */
+    /** Grows the arrays to at least {@code capacity} slots. */
     void grow(int capacity) {
         if (capacity > packed.length) {
             packed = Arrays.copyOf(packed, capacity);
@@ -35,13 +35,13 @@ final class MemberColumns {
         }
     }
 
-    /** Empties a slot for whoever comes next. */
+    /** Empties a slot for reuse. */
     void clear(int slot) {
         packed[slot] = null;
         flags[slot] = 0;
     }
 
-    boolean isTaken(int slot) {
+    boolean isOccupied(int slot) {
         return packed[slot] != null;
     }
 
@@ -67,7 +67,7 @@ final class MemberColumns {
         flags[slot] = (byte) (flags[slot] & ~OBSERVED_MASK | observed.ordinal());
     }
 
-    boolean isLeft(int slot) {
+    boolean hasLeft(int slot) {
         return (flags[slot] & LEFT) != 0;
     }
 
@@ -79,9 +79,9 @@ final class MemberColumns {
         flag(slot, PLACED, placed);
     }
 
-    /** Whether it is worth a call; false of an empty slot. */
+    /** Whether the slot has a member that is alive or suspect and has not left. */
     boolean isReachable(int slot) {
-        return isTaken(slot) && !isLeft(slot) && observed(slot).compareTo(ObservedState.SUSPECT) <= 0;
+        return isOccupied(slot) && !hasLeft(slot) && observed(slot).compareTo(ObservedState.SUSPECT) <= 0;
     }
 
     int since(int slot) {
@@ -105,19 +105,19 @@ final class MemberColumns {
         flag(slot, HEARD, true);
     }
 
-    boolean isTold(int slot) {
-        return (flags[slot] & TOLD) != 0;
+    boolean hasLoadReport(int slot) {
+        return (flags[slot] & REPORTED) != 0;
     }
 
-    LoadReport vitals(int slot) {
+    LoadReport loadReport(int slot) {
         return new LoadReport(Integer.toUnsignedLong(used[slot]), load[slot], lacking[slot]);
     }
 
-    void vitals(int slot, LoadReport vitals) {
-        used[slot] = (int) Math.min(vitals.slotsUsed(), 0xFFFF_FFFFL);
-        load[slot] = vitals.load();
-        lacking[slot] = vitals.lacking();
-        flag(slot, TOLD, true);
+    void loadReport(int slot, LoadReport loadReport) {
+        used[slot] = (int) Math.min(loadReport.slotsUsed(), 0xFFFF_FFFFL);
+        load[slot] = loadReport.load();
+        lacking[slot] = loadReport.lacking();
+        flag(slot, REPORTED, true);
     }
 
     private void flag(int slot, int flag, boolean set) {

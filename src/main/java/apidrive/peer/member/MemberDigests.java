@@ -5,9 +5,9 @@ import java.util.List;
 import apidrive.wire.NodeId;
 
 /**
- * A digest of what is known, one for each of 256 ranges of ids by their leading byte, kept up to date by exclusive or,
- * so that a change costs the same at any size. Suspects count as alive, for suspicion is settled by gossip within
- * seconds; the forgotten do not count at all. Equal digests spare a conversation and prove nothing to an adversary.
+ * Digests of the member list, one for each of the 256 leading bytes of an id. They are updated with XOR, so a change
+ * takes constant time. Suspects count as alive, because gossip resolves a suspicion within seconds; forgotten members
+ * do not count. Equal digests let two nodes skip a comparison; they are not secure against an attacker.
  */
 public final class MemberDigests {
     public static final int RANGES = 256;
@@ -16,7 +16,7 @@ public final class MemberDigests {
 
     private final long[] digests = new long[RANGES];
 
-    /** Adds an entry, or takes away one that was added. */
+    /** Adds an entry, or removes one that was added. */
     void toggle(NodeId id, long sequence, ObservedState observed) {
         digests[range(id)] ^= of(id, sequence, observed);
     }
@@ -35,21 +35,21 @@ public final class MemberDigests {
         return (int) (id.high() >>> SUBRANGE_SHIFT);
     }
 
-    /** The digests of the 256 parts of one range by their next byte. */
-    public static long[] parts(List<MemberEntry> range) {
-        long[] parts = new long[RANGES];
+    /** The digests of one range's 256 subranges, indexed by the second byte of the id. */
+    public static long[] subranges(List<MemberEntry> range) {
+        long[] subranges = new long[RANGES];
         for (MemberEntry entry : range) {
             NodeId id = entry.announcement().id();
-            parts[subrange(id) & RANGES - 1] ^= of(id, entry.announcement().sequence(), entry.observed());
+            subranges[subrange(id) & RANGES - 1] ^= of(id, entry.announcement().sequence(), entry.observed());
         }
-        return parts;
+        return subranges;
     }
 
-    /** One digest of many. */
+    /** Combines digests into one. */
     public static long root(long[] digests) {
         long root = 0;
         for (long digest : digests) {
-            root = mixed(root ^ digest);
+            root = mix(root ^ digest);
         }
         return root;
     }
@@ -58,11 +58,11 @@ public final class MemberDigests {
         if (observed == ObservedState.FORGOTTEN) {
             return 0;
         }
-        return mixed(id.high() ^ mixed(id.low() ^ mixed(2 * sequence + (observed == ObservedState.DEAD ? 1 : 0))));
+        return mix(id.high() ^ mix(id.low() ^ mix(2 * sequence + (observed == ObservedState.DEAD ? 1 : 0))));
     }
 
-    /** Spreads every bit over all (the finaliser of SplitMix64, Steele et al. 2014). */
-    private static long mixed(long value) {
+    /** Mixes the bits with the finaliser of SplitMix64 (Steele et al. 2014). */
+    private static long mix(long value) {
         long first = (value ^ value >>> 30) * 0xBF58476D1CE4E5B9L;
         long second = (first ^ first >>> 27) * 0x94D049BB133111EBL;
         return second ^ second >>> 31;

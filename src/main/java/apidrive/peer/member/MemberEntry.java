@@ -3,9 +3,10 @@ package apidrive.peer.member;
 import java.time.Duration;
 
 /**
- * What one node tells another of a third in an {@link apidrive.peer.exchange.MemberExchange}.
+ * One member as it is sent in a {@link apidrive.peer.exchange.MemberExchange}.
  *
- * @param observed what the teller holds of it, for how long already: a duration, since clocks differ
+ * @param observed its state as the sender sees it
+ * @param since how long it has been in that state; a duration, because clocks differ
  */
 public record MemberEntry(Announcement announcement, ObservedState observed, Duration since) {
 }

@@ -16,16 +16,17 @@ import java.util.stream.IntStream;
 import apidrive.wire.NodeId;
 
 /**
- * Every node this one knows, itself among them, at less than 300 bytes of heap each. Threads may share it; each method
- * holds its lock briefly. Ages are counted by the clock of {@link apidrive.peer.swim.Swim}, which stands still while this process does.
+ * All known nodes, including this one, in less than 300 bytes of heap each. Ages use the clock of
+ * {@link apidrive.peer.swim.Swim}, which stops while this process is paused. Thread-safe; each method holds the lock
+ * briefly.
  */
 public final class MemberTable {
-    /** Most members in a page. */
+    /** The maximum number of members in a page. */
     public static final int MAX_PAGE = 1_000;
-    /** Most members kept: whoever floods an open network with identities fills no more heap than this. */
+    /** Limits the heap that an attacker can fill by flooding an open network with identities. */
     public static final int MAX_MEMBERS = 2_000_000;
     private static final NodeId HIGHEST = new NodeId(new UUID(-1, -1));
-    private static final long TENTH = 100_000_000;  // nanoseconds: what ages are counted in
+    private static final long TENTH = 100_000_000;  // the unit of ages, a tenth of a second, in nanoseconds
 
     private final IdIndex index = new IdIndex();
     private final MemberColumns columns = new MemberColumns();
@@ -40,8 +41,11 @@ public final class MemberTable {
     private long revision;
 
     /**
-     * {@code healDelay}: dead for longer, a member leaves the placement. {@code forgetAfter}: dead or left for longer,
-     * it is forgotten, and as long again remembered as forgotten.
+     * Creates an empty table.
+     *
+     * @param healDelay how long a dead member stays in the placement
+     * @param forgetAfter how long a dead or departed member stays listed; it then remains as a tombstone for the same
+     *                    time
      */
     public MemberTable(Duration healDelay, Duration forgetAfter) {
         this.healDelay = tenths(healDelay);
@@ -49,29 +53,31 @@ public final class MemberTable {
     }
 
     /**
-     * Takes back what was kept over a restart, before {@link apidrive.peer.swim.Swim} is made: the packed announcement (verified once, it
-     * is not again), the observed state and its age. Suspects come back alive: their accusers are forgotten.
+     * Restores a saved member without verifying it again. Call this before creating {@link apidrive.peer.swim.Swim}.
+     * Suspects are restored as alive, because their accusers are not saved.
      */
     public synchronized void restore(byte[] announcement, ObservedState observed, Duration since) {
         put(Announcement.of(announcement), observed == ObservedState.SUSPECT ? ObservedState.ALIVE : observed, since);
     }
 
     /**
-     * Tells of every change worth keeping over a restart: (id, member), the member empty once nothing of it is to be
-     * kept. Called with the table's lock held, so it only notes the id and returns.
+     * Sets the listener for changes that should be saved; the member is empty once it is removed. The listener runs
+     * with the table's lock held, so it should only record the id.
      */
     public synchronized void onChange(BiConsumer<NodeId, Optional<Member>> listener) {
         this.listener = (id, member) -> listener.accept(id, member.get());
     }
 
-    /** What is known of a node; empty when nothing, or when it was forgotten. */
+    /** Returns the member; empty if it is unknown or forgotten. */
     public synchronized Optional<Member> find(NodeId id) {
         int slot = index.find(id);
         return slot == NONE || columns.observed(slot) == ObservedState.FORGOTTEN ? Optional.empty()
                 : Optional.of(member(slot));
     }
 
-    /** At most {@code limit} (up to {@link #MAX_PAGE}) members above {@code after}, ascending by id; none forgotten. */
+    /**
+     * At most {@code limit} (up to {@link #MAX_PAGE}) members above {@code after}, ascending by id; none forgotten.
+     */
     public synchronized List<Member> page(NodeId after, int limit) {
         List<Member> page = new ArrayList<>();
         int wanted = Math.min(limit, MAX_PAGE);
@@ -84,12 +90,12 @@ public final class MemberTable {
         return page;
     }
 
-    /** Members listed, of any state but forgotten. */
+    /** The number of members that are not forgotten. */
     public synchronized int size() {
         return index.size() - count(ObservedState.FORGOTTEN);
     }
 
-    /** Members in this state. */
+    /** The number of members in this state. */
     public synchronized int count(ObservedState observed) {
         return counts[observed.ordinal()];
     }
@@ -100,44 +106,44 @@ public final class MemberTable {
                 .mapToObj(left -> Duration.ofNanos(left * TENTH)).findFirst();
     }
 
-    /** The sum of {@link LoadReport#lacking} over the other nodes that can be reached, as each told last. */
+    /** The sum of {@link LoadReport#lacking} over the latest reports of all reachable peers. */
     public synchronized double lacking() {
-        return taken().filter(slot -> columns.isReachable(slot) && columns.isTold(slot))
-                .mapToDouble(slot -> columns.vitals(slot).lacking()).sum();
+        return occupiedSlots().filter(slot -> columns.isReachable(slot) && columns.hasLoadReport(slot))
+                .mapToDouble(slot -> columns.loadReport(slot).lacking()).sum();
     }
 
     /**
-     * Whether each other node that can be reached told its vitals {@code delay} or more after the last death in the
+     * Whether the load report of each reachable peer arrived at least {@code delay} after the last death in the
      * placement.
      */
     public synchronized boolean isToldSinceDeath(Duration delay) {
         OptionalInt death = deadInPlacement().map(columns::since).max();
-        return death.isEmpty() || taken().filter(slot -> columns.isReachable(slot) && columns.isTold(slot))
-                .allMatch(slot -> columns.heard(slot) - death.getAsInt() >= tenths(delay));
+        return death.isEmpty()
+                || occupiedSlots().filter(slot -> columns.isReachable(slot) && columns.hasLoadReport(slot))
+                        .allMatch(slot -> columns.heard(slot) - death.getAsInt() >= tenths(delay));
     }
 
-    /** Grows with every change that placement could notice: who is placed, and with which profile. */
+    /** Increases whenever the set of placed members or one of their profiles changes. */
     public synchronized long version() {
         return version;
     }
 
-    /** Grows with every change of any kind, vitals apart: the ETag of the list. */
+    /** Increases with every change except load reports; used as the ETag of the list. */
     public synchronized long revision() {
         return revision;
     }
 
-    /** Forgets a dead or left member by hand; false when it is unknown or neither. Other nodes follow in exchanges. */
+    /** Forgets a member that is dead or has left; returns false for any other. Peers learn of it through exchanges. */
     public synchronized boolean forget(NodeId id) {
         int slot = index.find(id);
-        if (slot == NONE || columns.observed(slot) != ObservedState.DEAD
-                && !(columns.isLeft(slot) && columns.observed(slot) != ObservedState.FORGOTTEN)) {
+        if (slot == NONE || !isForgettable(slot)) {
             return false;
         }
-        change(slot, ObservedState.FORGOTTEN);
+        setState(slot, ObservedState.FORGOTTEN);
         return true;
     }
 
-    /** As {@link #forget}, because another node has: only of one that left the placement already. */
+    /** Forgets a dead or departed member that a peer has forgotten, unless it is still in the placement. */
     public synchronized void forgetToo(NodeId id) {
         int slot = index.find(id);
         if (slot != NONE && !columns.isPlaced(slot)) {
@@ -145,21 +151,24 @@ public final class MemberTable {
         }
     }
 
-    /** Sets the time that ages are counted to. */
+    /** Sets the current time, from which ages are computed. */
     public synchronized void advance(long nanos) {
         now = (int) (nanos / TENTH);
     }
 
-    /** Keeps a new or newer announcement, whose node is alive then; false when it is not newer or there is no room. */
+    /** Stores an announcement and marks its node alive; returns false if it is not newer or the table is full. */
     public synchronized boolean announced(Announcement announcement) {
-        boolean kept = put(announcement, ObservedState.ALIVE, Duration.ZERO);
-        if (kept) {
+        boolean stored = put(announcement, ObservedState.ALIVE, Duration.ZERO);
+        if (stored) {
             columns.heard(index.find(announcement.id()), now);
         }
-        return kept;
+        return stored;
     }
 
-    /** As {@link #announced}, in a state that somebody observed {@code since}. Who left is neither dead nor suspect. */
+    /**
+     * Stores an announcement with an observed state and its age; returns false if it is not newer or the table is
+     * full. A node that has left is never marked dead or suspect.
+     */
     public synchronized boolean put(Announcement announcement, ObservedState observed, Duration since) {
         int slot = index.find(announcement.id());
         boolean isNew = slot == NONE;
@@ -169,8 +178,8 @@ public final class MemberTable {
         Profile profile = announcement.profile();
         boolean leaves = profile.declared() == AnnouncedState.LEFT;
         ObservedState state = leaves && observed != ObservedState.FORGOTTEN ? ObservedState.ALIVE : observed;
-        boolean samePlace = !isNew && announcement(slot).profile().equals(profile);
-        boolean sameState = !isNew && columns.observed(slot) == state && columns.isLeft(slot) == leaves;
+        boolean sameProfile = !isNew && announcement(slot).profile().equals(profile);
+        boolean sameState = !isNew && columns.observed(slot) == state && columns.hasLeft(slot) == leaves;
         if (isNew) {
             slot = index.add(announcement.id());
             columns.grow(index.capacity());
@@ -183,70 +192,72 @@ public final class MemberTable {
             columns.since(slot, now - tenths(since));
         }
         tally(slot, 1);
-        changed(slot, profile, samePlace);
+        afterChange(slot, profile, sameProfile);
         return true;
     }
 
-    /** Changes what is observed of a member that is known. */
+    /** Sets the observed state of a known member. */
     public synchronized void observe(NodeId id, ObservedState observed) {
-        change(index.find(id), observed);
+        setState(index.find(id), observed);
     }
 
-    /** The node answered this one itself. */
-    public synchronized void told(NodeId id, LoadReport vitals) {
+    /** Records a direct answer from the node, with its load report. */
+    public synchronized void told(NodeId id, LoadReport loadReport) {
         int slot = index.find(id);
         if (slot != NONE) {
             columns.heard(slot, now);
-            columns.vitals(slot, vitals);
+            columns.loadReport(slot, loadReport);
         }
     }
 
-    /** The newest sequence kept of a node, forgotten or not; -1 when it is unknown. */
+    /** The newest sequence stored for a node, forgotten or not; -1 when it is unknown. */
     public synchronized long sequence(NodeId id) {
         int slot = index.find(id);
         return slot == NONE ? -1 : columns.sequence(slot);
     }
 
-    /** What is observed of a node; FORGOTTEN also when it is unknown. */
+    /** A node's observed state; FORGOTTEN if it is unknown. */
     public synchronized ObservedState observed(NodeId id) {
         int slot = index.find(id);
         return slot == NONE ? ObservedState.FORGOTTEN : columns.observed(slot);
     }
 
-    /** Whether a node is worth a call: {@link Member#reachable()}. */
+    /** Whether a node is {@link Member#reachable() reachable}. */
     public synchronized boolean reachable(NodeId id) {
         int slot = index.find(id);
         return slot != NONE && columns.isReachable(slot);
     }
 
-    /** Members worth a call, this node included. */
+    /** The number of reachable members, including this node. */
     public synchronized int reachable() {
         return count(ObservedState.ALIVE) + count(ObservedState.SUSPECT) - left;
     }
 
-    /** Slots to draw from: {@link #reachableAt} and {@link #deadAt} below this number tell of each member once. */
+    /** The number of slots for {@link #reachableAt} and {@link #deadAt}; each member is in exactly one. */
     public synchronized int slots() {
         return index.slots();
     }
 
-    /** The member in this slot if it is worth a call. */
+    /** The member in this slot if it is reachable. */
     public synchronized Optional<NodeId> reachableAt(int slot) {
         return slot < index.slots() && columns.isReachable(slot) ? Optional.of(index.id(slot)) : Optional.empty();
     }
 
     /** The member in this slot if it is dead. */
     public synchronized Optional<NodeId> deadAt(int slot) {
-        return slot < index.slots() && columns.isTaken(slot) && columns.observed(slot) == ObservedState.DEAD
+        return slot < index.slots() && columns.isOccupied(slot) && columns.observed(slot) == ObservedState.DEAD
                 ? Optional.of(index.id(slot)) : Optional.empty();
     }
 
-    /** What an exchange tells of a node, forgotten or not; empty when it is unknown. */
+    /** A node's entry for an exchange, forgotten or not; empty when it is unknown. */
     public synchronized Optional<MemberEntry> entry(NodeId id) {
         int slot = index.find(id);
         return slot == NONE ? Optional.empty() : Optional.of(entry(slot));
     }
 
-    /** At most {@code limit} entries above {@code after} and not above {@code last}, ascending, the forgotten too. */
+    /**
+     * At most {@code limit} entries above {@code after} and not above {@code last}, ascending, even forgotten ones.
+     */
     public synchronized List<MemberEntry> entries(NodeId after, NodeId last, int limit) {
         return Arrays.stream(index.between(after, last, limit)).mapToObj(this::entry).toList();
     }
@@ -256,13 +267,13 @@ public final class MemberTable {
         return digests.all();
     }
 
-    /** Takes out of placement, forgets and drops those whose time has come. */
+    /** Applies the timeouts: removes dead members from the placement, later forgets them, and finally drops them. */
     public synchronized void sweep() {
         if (count(ObservedState.DEAD) + count(ObservedState.FORGOTTEN) + left == 0) {
             return;
         }
         for (int slot = 0; slot < index.slots(); slot++) {
-            if (columns.isTaken(slot) && !columns.isReachable(slot)) {
+            if (columns.isOccupied(slot) && !columns.isReachable(slot)) {
                 sweep(slot, now - columns.since(slot));
             }
         }
@@ -275,28 +286,36 @@ public final class MemberTable {
             columns.clear(slot);
             index.remove(slot);
         } else if (age > forgetAfter) {
-            change(slot, ObservedState.FORGOTTEN);
+            setState(slot, ObservedState.FORGOTTEN);
         } else if (age > healDelay && columns.isPlaced(slot)) {
-            changed(slot, announcement(slot).profile(), true);
+            afterChange(slot, announcement(slot).profile(), true);
         }
     }
 
-    private void change(int slot, ObservedState observed) {
+    private boolean isForgettable(int slot) {
+        return switch (columns.observed(slot)) {
+            case DEAD -> true;
+            case ALIVE, SUSPECT -> columns.hasLeft(slot);
+            case FORGOTTEN -> false;
+        };
+    }
+
+    private void setState(int slot, ObservedState observed) {
         tally(slot, -1);
         columns.observed(slot, observed);
         columns.since(slot, now);
         tally(slot, 1);
-        changed(slot, announcement(slot).profile(), true);
+        afterChange(slot, announcement(slot).profile(), true);
     }
 
-    /** Decides anew whether a member is placed, and tells of the change that led here. */
-    private void changed(int slot, Profile profile, boolean samePlace) {
+    /** Recomputes whether a member is placed, and notifies the listener. */
+    private void afterChange(int slot, Profile profile, boolean sameProfile) {
         boolean placed = profile.offersRoom() && switch (columns.observed(slot)) {
             case ALIVE, SUSPECT -> true;
             case DEAD -> now - columns.since(slot) <= healDelay;
             case FORGOTTEN -> false;
         };
-        if (placed != columns.isPlaced(slot) || placed && !samePlace) {
+        if (placed != columns.isPlaced(slot) || placed && !sameProfile) {
             version++;
         }
         columns.placed(slot, placed);
@@ -304,26 +323,27 @@ public final class MemberTable {
         listener.accept(index.id(slot), () -> Optional.of(member(slot)));
     }
 
-    /** Adds the member to the sums, or takes it away. */
-    private void tally(int slot, int by) {
+    /** Adds the member to the counts and digests (1), or removes it (-1). */
+    private void tally(int slot, int delta) {
         ObservedState observed = columns.observed(slot);
-        counts[observed.ordinal()] += by;
-        left += columns.isLeft(slot) && observed != ObservedState.FORGOTTEN ? by : 0;
+        counts[observed.ordinal()] += delta;
+        left += columns.hasLeft(slot) && observed != ObservedState.FORGOTTEN ? delta : 0;
         digests.toggle(index.id(slot), columns.sequence(slot), observed);
     }
 
     private IntStream deadInPlacement() {
-        return taken().filter(slot -> columns.observed(slot) == ObservedState.DEAD && columns.isPlaced(slot));
+        return occupiedSlots().filter(slot -> columns.observed(slot) == ObservedState.DEAD && columns.isPlaced(slot));
     }
 
-    private IntStream taken() {
-        return IntStream.range(0, index.slots()).filter(columns::isTaken);
+    private IntStream occupiedSlots() {
+        return IntStream.range(0, index.slots()).filter(columns::isOccupied);
     }
 
     private Member member(int slot) {
         return new Member(announcement(slot), columns.observed(slot), age(columns.since(slot)),
                 columns.isHeard(slot) ? Optional.of(age(columns.heard(slot))) : Optional.empty(),
-                columns.isTold(slot) ? Optional.of(columns.vitals(slot)) : Optional.empty(), columns.isPlaced(slot));
+                columns.hasLoadReport(slot) ? Optional.of(columns.loadReport(slot)) : Optional.empty(),
+                columns.isPlaced(slot));
     }
 
     private MemberEntry entry(int slot) {

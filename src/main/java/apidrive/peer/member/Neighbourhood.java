@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import apidrive.wire.NodeId;
 
 /**
- * Some servers of one zone and some links outside it, from which a client can go on to others: so it finds its way through a
- * network whose whole list is too large for it. Chosen at random by a seed, so the same for the same seed.
+ * A sample of the servers in one zone, plus some links to servers in other zones. A client follows the links to
+ * explore a network whose full list is too large for it. The sample is random, but the same for the same seed.
  */
 public final class Neighbourhood {
     private record Candidate(NodeId id, String zone, long rank) {
@@ -22,43 +22,43 @@ public final class Neighbourhood {
 
     private final String zone;
     private final long seed;
-    private final int mostInside;
-    private final int mostLinks;
+    private final int maxInside;
+    private final int maxLinks;
     private final PriorityQueue<Candidate> inside = new PriorityQueue<>(BY_RANK.reversed());
     private final PriorityQueue<Candidate> outside = new PriorityQueue<>(BY_RANK.reversed());
     private final Map<String, Candidate> bestOfZone = new HashMap<>();
 
-    /** Takes at most {@code mostInside} of {@code zone} and {@code mostLinks} outside. */
-    public Neighbourhood(String zone, long seed, int mostInside, int mostLinks) {
+    /** Samples at most {@code maxInside} servers in {@code zone} and {@code maxLinks} outside it. */
+    public Neighbourhood(String zone, long seed, int maxInside, int maxLinks) {
         this.zone = zone;
         this.seed = seed;
-        this.mostInside = mostInside;
-        this.mostLinks = mostLinks;
+        this.maxInside = maxInside;
+        this.maxLinks = maxLinks;
     }
 
-    /** Looks at one server. */
-    public void offer(NodeId id, String itsZone) {
-        Candidate candidate = new Candidate(id, itsZone, mixed(mixed(id.high() ^ seed) ^ id.low()));
-        if (itsZone.equals(zone)) {
-            keep(inside, candidate, mostInside);
+    /** Considers one server for the sample. */
+    public void offer(NodeId id, String serverZone) {
+        Candidate candidate = new Candidate(id, serverZone, mixed(mixed(id.high() ^ seed) ^ id.low()));
+        if (serverZone.equals(zone)) {
+            addBounded(inside, candidate, maxInside);
         } else {
-            keep(outside, candidate, mostLinks);
-            bestOfZone.merge(itsZone, candidate, (one, other) -> one.rank() <= other.rank() ? one : other);
+            addBounded(outside, candidate, maxLinks);
+            bestOfZone.merge(serverZone, candidate, (one, other) -> one.rank() <= other.rank() ? one : other);
         }
     }
 
-    /** Those of the zone, then the links: of as many other zones as there is room for, one of each before a second. */
+    /** The sampled servers of the zone, then the links, which cover as many other zones as possible. */
     public List<NodeId> chosen() {
-        List<Candidate> links = new ArrayList<>(bestOfZone.values().stream().sorted(BY_RANK).limit(mostLinks).toList());
+        List<Candidate> links = new ArrayList<>(bestOfZone.values().stream().sorted(BY_RANK).limit(maxLinks).toList());
         outside.stream().sorted(BY_RANK).filter(candidate -> !links.contains(candidate))
-                .limit(Math.max(0, mostLinks - links.size())).forEach(links::add);
+                .limit(Math.max(0, maxLinks - links.size())).forEach(links::add);
         return Stream.concat(inside.stream().sorted(BY_RANK), links.stream()).map(Candidate::id).toList();
     }
 
-    /** The queue's head is its highest rank, the first to go. */
-    private static void keep(PriorityQueue<Candidate> lowest, Candidate candidate, int most) {
+    /** Adds a candidate, and evicts the one with the highest rank if the queue is too long. */
+    private static void addBounded(PriorityQueue<Candidate> lowest, Candidate candidate, int maxSize) {
         lowest.add(candidate);
-        if (lowest.size() > most) {
+        if (lowest.size() > maxSize) {
             lowest.remove();
         }
     }

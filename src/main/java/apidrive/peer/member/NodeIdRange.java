@@ -4,9 +4,9 @@ import java.util.UUID;
 
 import apidrive.wire.NodeId;
 
-/** The ids that begin with one byte, or with two. */
+/** The node ids that share a prefix of one or two bytes. */
 public record NodeIdRange(int bytes, int prefix) {
-    /** The last id of the span before; of the first span an id that no node has. */
+    /** The exclusive lower limit: the last id of the previous range, or {@link NodeId#LOWEST}, which no node has. */
     public NodeId after() {
         return prefix == 0 ? NodeId.LOWEST : new NodeIdRange(bytes, prefix - 1).last();
     }
@@ -15,9 +15,9 @@ public record NodeIdRange(int bytes, int prefix) {
         return new NodeId(new UUID(((long) prefix + 1 << shift()) - 1, -1));
     }
 
-    /** One of the 256 parts of a span of one byte. */
-    public NodeIdRange part(int next) {
-        return new NodeIdRange(2, prefix << Byte.SIZE | next);
+    /** One of the 256 subranges of a one-byte range. */
+    public NodeIdRange subrange(int secondByte) {
+        return new NodeIdRange(2, prefix << Byte.SIZE | secondByte);
     }
 
     private int shift() {

@@ -9,9 +9,10 @@ import org.bouncycastle.crypto.params.Ed25519PublicKeyParameters;
 import org.bouncycastle.crypto.signers.Ed25519Signer;
 
 /**
- * A node's Ed25519 key pair (RFC 8032). It is made at first start and never leaves the node. Threads may share it.
- * Bouncy Castle's implementation is used since it verifies eight times as fast as that of Java 17 (0.11 and 0.82 ms),
- * and whoever joins a network of a million nodes has to verify a million signatures.
+ * A node's Ed25519 key pair (RFC 8032). It is created at the first start and never leaves the node. Thread-safe.
+ *
+ * <p>Uses Bouncy Castle, which verifies eight times as fast as Java 17 (0.11 versus 0.82 ms): a node that joins a
+ * network of a million nodes verifies a million signatures.
  */
 public final class NodeKey {
     /** Bytes of a raw public key. */
@@ -31,12 +32,12 @@ public final class NodeKey {
         this.id = NodeId.of(publicKey);
     }
 
-    /** A new pair from {@code random}, 32 bytes of which are the whole secret. */
+    /** Generates a key pair; the secret is 32 bytes from {@code random}. */
     public static NodeKey generate(SecureRandom random) {
         return new NodeKey(new Ed25519PrivateKeyParameters(random));
     }
 
-    /** The pair that {@link #encoded()} gave; IllegalArgumentException when the two halves do not belong together. */
+    /** Parses {@link #encoded()}; throws IllegalArgumentException if the secret and public keys do not match. */
     public static NodeKey ofEncoded(byte[] encoded) {
         if (encoded.length != ENCODED_BYTES) {
             throw new IllegalArgumentException("a node key has 64 bytes, not " + encoded.length);
@@ -48,7 +49,7 @@ public final class NodeKey {
         return key;
     }
 
-    /** Whether {@code signature} is that of {@code message} by the owner of {@code publicKey}; false on any fault. */
+    /** Whether the signature is valid for this message and public key; false for malformed input. */
     public static boolean verify(byte[] publicKey, byte[] message, byte[] signature) {
         try {
             Ed25519Signer verifier = new Ed25519Signer();
@@ -84,7 +85,7 @@ public final class NodeKey {
         return signer.generateSignature();
     }
 
-    /** The id alone: a key is never logged. */
+    /** Omits the key, which must never be logged. */
     @Override
     public String toString() {
         return "NodeKey[" + id + "]";

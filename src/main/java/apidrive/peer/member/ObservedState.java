@@ -1,13 +1,13 @@
 package apidrive.peer.member;
 
-/** What this node holds of another. The order is part of the binary form. */
+/** The state of a peer as this node sees it. The ordinals are part of the binary format. */
 public enum ObservedState {
-    /** Answers, or nobody has said otherwise. */
+    /** Answers probes, or no node has reported otherwise. */
     ALIVE,
-    /** Failed to answer somebody; still used, until its time to object has passed. */
+    /** Missed a probe; still used while it has time to refute the suspicion. */
     SUSPECT,
-    /** Did not object in time. */
+    /** Did not refute a suspicion in time. */
     DEAD,
-    /** Dead for so long that it is listed no more; only a newer announcement brings it back. */
+    /** Dead for so long that it is no longer listed; only a newer announcement brings it back. */
     FORGOTTEN
 }

@@ -5,7 +5,7 @@ import java.util.Arrays;
 
 import apidrive.wire.NodeId;
 
-/** Writes the binary forms of this package: big-endian numbers, counts and lengths as base-128 varints. */
+/** Writes the binary formats of membership: numbers big-endian, counts and lengths as base-128 varints. */
 public final class Packer {
     private static final int FIRST_SIZE = 64;
     private byte[] bytes;
@@ -28,7 +28,7 @@ public final class Packer {
     }
 
     public Packer put8(int value) {
-        room(1)[length++] = (byte) value;
+        reserve(1)[length++] = (byte) value;
         return this;
     }
 
@@ -37,14 +37,14 @@ public final class Packer {
     }
 
     public Packer put64(long value) {
-        room(Long.BYTES);
+        reserve(Long.BYTES);
         for (int shift = 56; shift >= 0; shift -= 8) {
             bytes[length++] = (byte) (value >>> shift);
         }
         return this;
     }
 
-    /** A number from 0; one byte below 128. */
+    /** Writes a non-negative varint; values below 128 need one byte. */
     public Packer putCount(long value) {
         long rest = value;
         while (rest > 0x7F) {
@@ -54,7 +54,7 @@ public final class Packer {
         return put8((int) rest);
     }
 
-    /** Bytes that {@link #putCount} takes. */
+    /** The number of bytes that {@link #putCount} writes. */
     public static int countBytes(long value) {
         return Math.max(1, (Long.SIZE - Long.numberOfLeadingZeros(value) + 6) / 7);
     }
@@ -63,18 +63,18 @@ public final class Packer {
         return put64(id.high()).put64(id.low());
     }
 
-    /** The bytes alone; the reader has to know how many. */
+    /** Writes the bytes without a length prefix. */
     public Packer putRaw(byte[] data) {
         return putRaw(data, 0, data.length);
     }
 
     public Packer putRaw(byte[] data, int from, int count) {
-        System.arraycopy(data, from, room(count), length, count);
+        System.arraycopy(data, from, reserve(count), length, count);
         length += count;
         return this;
     }
 
-    /** The bytes behind their number. */
+    /** Writes the bytes with a length prefix. */
     public Packer putBytes(byte[] data) {
         return putCount(data.length).putRaw(data);
     }
@@ -83,7 +83,7 @@ public final class Packer {
         return putBytes(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private byte[] room(int more) {
+    private byte[] reserve(int more) {
         if (length + more > bytes.length) {
             bytes = Arrays.copyOf(bytes, Math.max(length + more, 2 * bytes.length));
         }

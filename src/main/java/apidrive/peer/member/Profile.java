@@ -8,15 +8,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
 /**
- * What a node says of itself.
+ * The properties that a node announces.
  *
  * @param url where it answers: http or https with a host, without user, query or fragment; at most 256 bytes
- * @param zone what fails together with it, at most 64 bytes, empty when unsaid
- * @param group whom it belongs to, at most 64 bytes, empty when unsaid
- * @param slots room for so many chunks, from 0
- * @param weight its share in the placement beside those of others; normally its slots, 0 takes no part
+ * @param zone its failure domain, at most 64 bytes; may be empty
+ * @param group the group it belongs to, at most 64 bytes; may be empty
+ * @param slots its capacity in chunks, 0 or more
+ * @param weight its relative share of the placement, normally equal to its slots; 0 excludes it
  * @param preferred whether readers should ask it before others
- * @param declared what it is willing to do
+ * @param declared its announced state
  * @param version of its software, at most 32 bytes
  */
 public record Profile(URI url, String zone, String group, long slots, long weight, boolean preferred,
@@ -26,28 +26,29 @@ public record Profile(URI url, String zone, String group, long slots, long weigh
     static final int MAX_VERSION_BYTES = 32;
     private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
 
-    /** Throws MALFORMED for what is out of range. */
+    /** Throws MALFORMED for a value out of range. */
     public Profile {
         String scheme = url.getScheme();
-        if (!("http".equals(scheme) || "https".equals(scheme)) || url.getHost() == null || url.getUserInfo() != null
-                || url.getQuery() != null || url.getFragment() != null) {
-            throw MALFORMED.because("a node's URL is http or https and a host, not " + url);
+        boolean isHttp = "http".equals(scheme) || "https".equals(scheme);
+        boolean hasExtras = url.getUserInfo() != null || url.getQuery() != null || url.getFragment() != null;
+        if (!isHttp || url.getHost() == null || hasExtras) {
+            throw MALFORMED.because("a node's URL must be http or https with a host, not " + url);
         }
-        bounded("URL", url.toASCIIString(), MAX_URL_BYTES);
-        bounded("zone", zone, MAX_NAME_BYTES);
-        bounded("group", group, MAX_NAME_BYTES);
-        bounded("version", version, MAX_VERSION_BYTES);
+        checkText("URL", url.toASCIIString(), MAX_URL_BYTES);
+        checkText("zone", zone, MAX_NAME_BYTES);
+        checkText("group", group, MAX_NAME_BYTES);
+        checkText("version", version, MAX_VERSION_BYTES);
         if (slots < 0 || weight < 0) {
-            throw MALFORMED.because("slots and weight are not negative");
+            throw MALFORMED.because("slots and weight must not be negative");
         }
     }
 
-    /** The same, declaring something else. */
-    public Profile declaring(AnnouncedState other) {
-        return new Profile(url, zone, group, slots, weight, preferred, other, version);
+    /** Returns a copy with another state. */
+    public Profile declaring(AnnouncedState state) {
+        return new Profile(url, zone, group, slots, weight, preferred, state, version);
     }
 
-    /** Whether it may hold chunks of the placement. */
+    /** Whether the placement may assign chunks to it. */
     public boolean offersRoom() {
         return declared == AnnouncedState.ACTIVE && weight > 0;
     }
@@ -57,7 +58,7 @@ public record Profile(URI url, String zone, String group, long slots, long weigh
                 .putText(url.toASCIIString()).putText(zone).putText(group).putText(version);
     }
 
-    /** Reads what {@link #pack} wrote and leaves unread what a later version may have added. */
+    /** Reads the output of {@link #pack}, ignoring any fields that a later version appends. */
     static Profile unpack(Unpacker in) {
         AnnouncedState declared = in.getOneOf(AnnouncedState.values());
         boolean preferred = (in.get8() & 1) != 0;
@@ -67,15 +68,16 @@ public record Profile(URI url, String zone, String group, long slots, long weigh
         try {
             url = new URI(in.getText(MAX_URL_BYTES));
         } catch (URISyntaxException e) {
-            throw MALFORMED.because("a node's URL that is none", e);
+            throw MALFORMED.because("the node's URL is invalid", e);
         }
         return new Profile(url, in.getText(MAX_NAME_BYTES), in.getText(MAX_NAME_BYTES), slots, weight, preferred,
                 declared, in.getText(MAX_VERSION_BYTES));
     }
 
-    private static void bounded(String what, String text, int maxBytes) {
+    private static void checkText(String field, String text, int maxBytes) {
         if (text.getBytes(StandardCharsets.UTF_8).length > maxBytes || CONTROL.matcher(text).find()) {
-            throw MALFORMED.because("a " + what + " has at most " + maxBytes + " bytes and no control character");
+            throw MALFORMED.because("a " + field + " must have at most " + maxBytes
+                    + " bytes and no control character");
         }
     }
 }

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** How often what peers sent was refused since start, by reason. Threads may share it. */
+/** Counts the peer messages rejected since the start, by reason. Thread-safe. */
 public final class RejectionCounts {
     private static final Logger LOG = LoggerFactory.getLogger(RejectionCounts.class);
 
@@ -25,21 +25,21 @@ public final class RejectionCounts {
         counts.get(reason).increment();
     }
 
-    /** As {@link #count}, of nodes that do not fit together; {@code words} tell administrators why. */
-    public void count(RejectionReason reason, String words) {
+    /** Counts a rejection caused by a mismatch between nodes, and reports {@code message} to administrators. */
+    public void count(RejectionReason reason, String message) {
         count(reason);
-        tell(words);
+        tell(message);
     }
 
-    /** Why this node and another do not fit together, as either of them found. */
-    public void tell(String words) {
-        if (!words.equals(misfit)) {
-            LOG.warn("{}", words);
-            misfit = words;
+    /** Records why this node and another cannot work together, and logs it unless it repeats the last message. */
+    public void tell(String message) {
+        if (!message.equals(misfit)) {
+            LOG.warn("{}", message);
+            misfit = message;
         }
     }
 
-    /** What was told last; empty when all fit together since start. */
+    /** The last reported mismatch; empty if there was none since the start. */
     public Optional<String> misfit() {
         return Optional.ofNullable(misfit);
     }

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What is shown of a server: what others find of it where that matters, else what it says itself. */
+/** The state shown to users: the observed state if a server is suspect or dead, otherwise its announced state. */
 public enum ServerState {
     ACTIVE, READ_ONLY, DRAINING, SUSPECT, DEAD, LEFT;
 
@@ -20,7 +20,7 @@ public enum ServerState {
         };
     }
 
-    /** As a node that is alive and says so is shown. */
+    /** The state shown for a live node with this announced state. */
     public static ServerState of(AnnouncedState declared) {
         return valueOf(declared.name());
     }
@@ -30,7 +30,7 @@ public enum ServerState {
         return Arrays.stream(values()).filter(state -> state.text().equals(text)).findFirst();
     }
 
-    /** What an administrator may tell a node to be; empty for what is only observed. */
+    /** The matching state that an administrator can set; empty for SUSPECT and DEAD. */
     public Optional<AnnouncedState> declared() {
         return Arrays.stream(AnnouncedState.values()).filter(declared -> declared.name().equals(name())).findFirst();
     }

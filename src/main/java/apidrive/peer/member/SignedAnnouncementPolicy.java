@@ -7,19 +7,19 @@ import java.util.function.Predicate;
 import apidrive.problem.ProblemException;
 
 /**
- * Admits what its node signed for this network, if its URL may be called. The signature is looked at before the
- * address, so that only the key's owner makes this node resolve a name.
+ * Admits an announcement if its node signed it for this network and its URL may be called. The signature is checked
+ * first, so that only the key's owner can make this node resolve a name.
  */
 public final class SignedAnnouncementPolicy implements AnnouncementPolicy {
     private final String network;
     private final Predicate<URI> mayBeCalled;
-    private final RejectionCounts refusals;
+    private final RejectionCounts rejections;
 
-    /** {@code mayBeCalled} may block on a name service for a bounded time; it is asked once per new announcement. */
-    public SignedAnnouncementPolicy(String network, Predicate<URI> mayBeCalled, RejectionCounts refusals) {
+    /** Creates the policy; {@code mayBeCalled} runs once per new announcement and may block briefly on DNS. */
+    public SignedAnnouncementPolicy(String network, Predicate<URI> mayBeCalled, RejectionCounts rejections) {
         this.network = network;
         this.mayBeCalled = mayBeCalled;
-        this.refusals = refusals;
+        this.rejections = rejections;
     }
 
     @Override
@@ -28,19 +28,19 @@ public final class SignedAnnouncementPolicy implements AnnouncementPolicy {
         try {
             url = announcement.profile().url();
         } catch (ProblemException e) {
-            return refused(RejectionReason.MALFORMED);
+            return reject(RejectionReason.MALFORMED);
         }
         if (!announcement.verify(network)) {
-            return refused(RejectionReason.WRONG_SIGNATURE);
+            return reject(RejectionReason.WRONG_SIGNATURE);
         }
         if (!mayBeCalled.test(url)) {
-            return refused(RejectionReason.FORBIDDEN_ADDRESS);
+            return reject(RejectionReason.FORBIDDEN_ADDRESS);
         }
         return Optional.of(announcement);
     }
 
-    private Optional<Announcement> refused(RejectionReason reason) {
-        refusals.count(reason);
+    private Optional<Announcement> reject(RejectionReason reason) {
+        rejections.count(reason);
         return Optional.empty();
     }
 }

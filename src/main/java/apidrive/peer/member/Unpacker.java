@@ -10,12 +10,12 @@ import java.util.UUID;
 import apidrive.problem.ProblemException;
 import apidrive.wire.NodeId;
 
-/** Reads what {@link Packer} wrote, from anybody: whatever is cut short or beyond its bound throws MALFORMED. */
+/** Reads untrusted bytes in the format of {@link Packer}. Throws MALFORMED if they are truncated or exceed a limit. */
 public final class Unpacker {
     private static final int VARINT_BITS = 63;
     private final byte[] bytes;
     private final int end;
-    private int at;
+    private int position;
 
     public Unpacker(byte[] bytes) {
         this(bytes, 0, bytes.length);
@@ -23,25 +23,25 @@ public final class Unpacker {
 
     Unpacker(byte[] bytes, int from, int end) {
         this.bytes = bytes;
-        this.at = from;
+        this.position = from;
         this.end = end;
     }
 
-    /** Refuses more than {@code max} bytes before anything is read of them. */
+    /** Creates an unpacker; throws MALFORMED if there are more than {@code max} bytes. */
     public static Unpacker bounded(byte[] bytes, int max) {
         if (bytes.length > max) {
-            throw MALFORMED.because("a message of " + bytes.length + " bytes; at most " + max + " are read");
+            throw MALFORMED.because("the message has " + bytes.length + " bytes; at most " + max + " are allowed");
         }
         return new Unpacker(bytes);
     }
 
     int remaining() {
-        return end - at;
+        return end - position;
     }
 
     public int get8() {
-        need(1);
-        return bytes[at++] & 0xFF;
+        require(1);
+        return bytes[position++] & 0xFF;
     }
 
     public int get32() {
@@ -49,10 +49,10 @@ public final class Unpacker {
     }
 
     public long get64() {
-        need(Long.BYTES);
+        require(Long.BYTES);
         long value = 0;
         for (int i = 0; i < Long.BYTES; i++) {
-            value = value << 8 | bytes[at++] & 0xFF;
+            value = value << 8 | bytes[position++] & 0xFF;
         }
         return value;
     }
@@ -66,14 +66,14 @@ public final class Unpacker {
                 return value;
             }
         }
-        throw MALFORMED.because("a number without end");
+        throw MALFORMED.because("a varint is too long");
     }
 
     /** A number from 0 to {@code max}. */
     public int getCount(int max) {
         long value = getCount();
         if (value > max) {
-            throw MALFORMED.because(value + " where at most " + max + " are allowed");
+            throw MALFORMED.because(value + " exceeds the limit of " + max);
         }
         return (int) value;
     }
@@ -83,16 +83,16 @@ public final class Unpacker {
     }
 
     public byte[] getRaw(int count) {
-        need(count);
+        require(count);
         byte[] data = new byte[count];
         getRaw(data, 0, count);
         return data;
     }
 
     public void getRaw(byte[] into, int from, int count) {
-        need(count);
-        System.arraycopy(bytes, at, into, from, count);
-        at += count;
+        require(count);
+        System.arraycopy(bytes, position, into, from, count);
+        position += count;
     }
 
     public byte[] getBytes(int max) {
@@ -105,7 +105,7 @@ public final class Unpacker {
         try {
             return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(data)).toString();
         } catch (CharacterCodingException e) {
-            throw MALFORMED.because("a text that is not UTF-8", e);
+            throw MALFORMED.because("a text is not valid UTF-8", e);
         }
     }
 
@@ -114,13 +114,13 @@ public final class Unpacker {
         return values[getCount(values.length - 1)];
     }
 
-    private void need(int count) {
+    private void require(int count) {
         if (remaining() < count) {
-            throw cut();
+            throw truncated();
         }
     }
 
-    private static ProblemException cut() {
-        return MALFORMED.because("a message that ends too early");
+    private static ProblemException truncated() {
+        return MALFORMED.because("the message is truncated");
     }
 }

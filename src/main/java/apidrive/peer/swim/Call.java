@@ -6,14 +6,14 @@ import java.time.Duration;
 import apidrive.wire.NodeId;
 
 /**
- * A request that {@link Swim} wants sent. Its outcome goes back to {@link Swim#replied} or {@link Swim#failed}, once.
+ * A request to send for {@link Swim}. Pass its outcome once to {@link Swim#replied} or {@link Swim#failed}.
  *
  * @param kind which route it goes to
- * @param to the node asked; whoever answers at the URL says in the answer who it is
+ * @param to the intended receiver; the answer names the node that really answered
  * @param url that node's URL, as announced
  * @param body at most {@link Message#MAX_BYTES}
- * @param timeout how long an answer is of use; then it has failed
- * @param number tells calls of one Swim apart
+ * @param timeout how long to wait before the call counts as failed
+ * @param number unique among the calls of one Swim
  */
 public record Call(Kind kind, NodeId to, URI url, byte[] body, Duration timeout, long number) {
     /** The routes of membership. */

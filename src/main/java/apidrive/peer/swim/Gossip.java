@@ -19,60 +19,62 @@ import apidrive.peer.member.RejectionReason;
 import apidrive.wire.NodeId;
 
 /**
- * What this node believes of others and passes on. A newer announcement beats every rumour about an older one; death
- * beats suspicion, suspicion beats life (SWIM §4.2). Not for threads: {@link Swim} holds the lock.
+ * Applies rumours to the member table and queues them for spreading. A newer announcement overrides every rumour about
+ * an older one; otherwise dead overrides suspect, and suspect overrides alive (SWIM §4.2). Not thread-safe:
+ * {@link Swim} holds the lock.
  */
 final class Gossip {
-    /** Most announcements waiting for {@link Swim#settle}, and most members waiting for a probe out of turn. */
+    /** Limits both the announcements waiting for {@link Swim#settle} and the queue of priority probes. */
     private static final int MAX_WAITING = 1_024;
 
     private final SwimSettings settings;
     private final LocalMember self;
     private final MemberTable table;
-    private final RejectionCounts refusals;
+    private final RejectionCounts rejections;
     private final LocalHealth health;
     private final Rumours rumours = new Rumours();
     private final Map<NodeId, Suspicion> suspicions = new HashMap<>();
     private final Set<Announcement> waiting = new LinkedHashSet<>();
-    /** Whom to probe out of turn, and whether somebody holds it for dead already. */
-    private final Map<NodeId, Boolean> doubted = new LinkedHashMap<>();
+    /** Members to probe out of turn; the value is true if a peer already considers the member dead. */
+    private final Map<NodeId, Boolean> priorityProbes = new LinkedHashMap<>();
     private long mayRefuteAt;
-    private boolean accused;
+    private boolean isRefutationPending;
 
-    Gossip(SwimSettings settings, LocalMember self, MemberTable table, RejectionCounts refusals, LocalHealth health) {
+    Gossip(SwimSettings settings, LocalMember self, MemberTable table, RejectionCounts rejections,
+            LocalHealth health) {
         this.settings = settings;
         this.self = self;
         this.table = table;
-        this.refusals = refusals;
+        this.rejections = rejections;
         this.health = health;
         announceSelf();
     }
 
-    void hear(List<Rumour> heard, long now) {
-        heard.forEach(rumour -> hear(rumour, now));
+    void receive(List<Rumour> received, long now) {
+        received.forEach(rumour -> receive(rumour, now));
     }
 
-    private void hear(Rumour rumour, long now) {
-        boolean mine = rumour.about().equals(self.id());
-        long known = mine ? self.sequence() : table.sequence(rumour.about());
+    private void receive(Rumour rumour, long now) {
+        boolean isAboutSelf = rumour.about().equals(self.id());
+        long known = isAboutSelf ? self.sequence() : table.sequence(rumour.about());
         if (rumour.sequence() < known) {
-            refusals.count(RejectionReason.OLDER_SEQUENCE);
+            rejections.count(RejectionReason.OLDER_SEQUENCE);
         } else if (rumour instanceof Rumour.Announced announced) {
             if (rumour.sequence() > known && waiting.size() < MAX_WAITING) {
                 waiting.add(announced.announcement());
             }
         } else if (known < 0 || rumour.sequence() > known) {
-            refusals.count(RejectionReason.UNKNOWN_NODE);
-        } else if (mine) {
+            rejections.count(RejectionReason.UNKNOWN_NODE);
+        } else if (isAboutSelf) {
             refute(now);
         } else if (rumour instanceof Rumour.Suspected suspected) {
             suspect(rumour.about(), known, suspected.by(), now);
         } else {
-            die(rumour);
+            markDead(rumour);
         }
     }
 
-    /** A row of another's list: what it holds of a node at the sequence that is known here. */
+    /** Reacts to a row of a peer's list, if it has the same sequence as the local one. */
     void compare(NodeId id, long sequence, ObservedState theirs, long now) {
         if (id.equals(self.id())) {
             if (sequence == self.sequence() && theirs != ObservedState.ALIVE) {
@@ -80,29 +82,31 @@ final class Gossip {
             }
         } else if (sequence == table.sequence(id) && theirs.compareTo(ObservedState.DEAD) >= 0) {
             if (table.reachable(id)) {
-                doubt(id, true);
+                probeSoon(id, true);
             } else if (theirs == ObservedState.FORGOTTEN) {
                 table.forgetToo(id);
             }
         }
     }
 
-    /** Takes an admitted announcement; {@code spread} passes it on. */
+    /** Stores an admitted announcement, and gossips it if {@code spread} is set. */
     void accept(Announcement announcement, boolean spread) {
         NodeId id = announcement.id();
         if (id.equals(self.id())) {
-            recall(announcement);
+            reconcileSelf(announcement);
         } else if (table.announced(announcement)) {
             suspicions.remove(id);
             if (spread) {
                 rumours.add(new Rumour.Announced(announcement));
             }
         } else if (announcement.sequence() > table.sequence(id)) {
-            refusals.count(RejectionReason.TABLE_FULL);
+            rejections.count(RejectionReason.TABLE_FULL);
         }
     }
 
-    /** Takes what another node tells of a third. Its death is believed only where nobody alive is known here. */
+    /**
+     * Merges an entry of a peer's list. If the entry says dead but the member is reachable here, it is probed first.
+     */
     void learn(MemberEntry entry, boolean spread) {
         Announcement announcement = entry.announcement();
         NodeId id = announcement.id();
@@ -110,28 +114,28 @@ final class Gossip {
             accept(announcement, spread);
         } else if (table.reachable(id)) {
             accept(announcement, spread);
-            doubt(id, true);
+            probeSoon(id, true);
         } else {
             table.put(announcement, ObservedState.DEAD, entry.since());
         }
     }
 
-    /** This node's own probe failed. */
+    /** Suspects a member after this node's own probe failed. */
     void accuse(NodeId id, long sequence, long now) {
         if (table.sequence(id) == sequence) {
             suspect(id, sequence, self.id(), now);
         }
     }
 
-    /** Says {@code profile} from now on. */
+    /** Announces {@code profile} with a new sequence. */
     void announce(Profile profile) {
-        self.outbid(profile, 0);
+        self.supersede(profile, 0);
         announceSelf();
     }
 
-    /** Declares dead who did not object in time, and objects itself if it had to hold back. */
+    /** Sends a postponed refutation, and declares dead the suspects whose time has expired. */
     void tick(long now) {
-        if (accused) {
+        if (isRefutationPending) {
             refute(now);
         }
         List<NodeId> expired = new ArrayList<>();
@@ -140,7 +144,7 @@ final class Gossip {
                 expired.add(id);
             }
         });
-        expired.stream().sorted().forEach(id -> die(new Rumour.Died(id, table.sequence(id), self.id())));
+        expired.stream().sorted().forEach(id -> markDead(new Rumour.Died(id, table.sequence(id), self.id())));
     }
 
     /** When {@link #tick} has something to do next. */
@@ -148,39 +152,39 @@ final class Gossip {
         return suspicions.values().stream().mapToLong(Suspicion::deadline).min().orElse(Long.MAX_VALUE);
     }
 
-    /** The announcements that wait to be admitted; they wait no longer. */
-    List<Announcement> takeWaiting() {
-        List<Announcement> taken = List.copyOf(waiting);
+    /** Removes and returns the announcements that wait to be admitted. */
+    List<Announcement> drainWaiting() {
+        List<Announcement> drained = List.copyOf(waiting);
         waiting.clear();
-        return taken;
+        return drained;
     }
 
     /**
-     * A member to probe out of turn, with what its ping should begin with; empty when there is none. Whom another holds
-     * for dead is told so, that it may object; everybody else learns from the objection.
+     * Removes and returns the next priority probe, if any. If a peer considers the member dead, the ping says so. The
+     * member can then refute it, and the refutation reaches all other nodes.
      */
-    Optional<Doubt> takeDoubted() {
-        while (!doubted.isEmpty()) {
-            Map.Entry<NodeId, Boolean> first = doubted.entrySet().iterator().next();
+    Optional<PriorityProbe> pollPriorityProbe() {
+        while (!priorityProbes.isEmpty()) {
+            Map.Entry<NodeId, Boolean> first = priorityProbes.entrySet().iterator().next();
             NodeId id = first.getKey();
-            boolean heldForDead = first.getValue();
-            doubted.remove(id);
+            boolean reportedDead = first.getValue();
+            priorityProbes.remove(id);
             if (table.reachable(id)) {
-                return Optional.of(new Doubt(id, heldForDead
+                return Optional.of(new PriorityProbe(id, reportedDead
                         ? List.of(new Rumour.Died(id, table.sequence(id), self.id())) : warning(id)));
             }
         }
         return Optional.empty();
     }
 
-    /** Has a member probed out of turn. */
-    void doubt(NodeId id, boolean heldForDead) {
-        if (doubted.size() < MAX_WAITING) {
-            doubted.merge(id, heldForDead, Boolean::logicalOr);
+    /** Queues a member to be probed out of turn. */
+    void probeSoon(NodeId id, boolean reportedDead) {
+        if (priorityProbes.size() < MAX_WAITING) {
+            priorityProbes.merge(id, reportedDead, Boolean::logicalOr);
         }
     }
 
-    /** What to put on a message's back. {@code first} goes before the rest. */
+    /** The rumours to piggyback on a message, starting with {@code first}. */
     List<Rumour> news(List<Rumour> first) {
         int bytes = first.stream().mapToInt(MessageCodec::size).sum();
         List<Rumour> news = new ArrayList<>(first);
@@ -189,7 +193,7 @@ final class Gossip {
         return news;
     }
 
-    /** What the node of this id should hear of itself first of all: Lifeguard's buddy system (§IV.C). */
+    /** The rumour that warns a node that it is suspect or dead: Lifeguard's buddy system (§IV.C). */
     List<Rumour> warning(NodeId id) {
         return switch (table.observed(id)) {
             case SUSPECT -> List.of(new Rumour.Suspected(id, table.sequence(id), self.id()));
@@ -215,7 +219,7 @@ final class Gossip {
         rumours.add(new Rumour.Suspected(id, sequence, by));
     }
 
-    private void die(Rumour rumour) {
+    private void markDead(Rumour rumour) {
         if (table.reachable(rumour.about())) {
             suspicions.remove(rumour.about());
             table.observe(rumour.about(), ObservedState.DEAD);
@@ -223,37 +227,39 @@ final class Gossip {
         }
     }
 
-    /** Objects to an accusation by a newer announcement; once a period at most, lest a liar make it babble. */
+    /**
+     * Refutes an accusation with a newer announcement, at most once per period so that a liar cannot cause a flood.
+     */
     private void refute(long now) {
-        accused = now < mayRefuteAt;
-        if (!accused) {
+        isRefutationPending = now < mayRefuteAt;
+        if (!isRefutationPending) {
             mayRefuteAt = now + settings.period().toNanos();
             health.worsen(1);
             announce(self.announcement().profile());
         }
     }
 
-    /** Others have an announcement of this node that it forgot, or that a process on the same database made. */
-    private void recall(Announcement newer) {
+    /** Handles an announcement of this node that it has lost, or that another process on the same database made. */
+    private void reconcileSelf(Announcement newer) {
         if (newer.sequence() > self.sequence()) {
             if (newer.profile().equals(self.announcement().profile())) {
                 self.adopt(newer);
                 table.announced(newer);
             } else {
-                self.outbid(self.announcement().profile(), newer.sequence());
+                self.supersede(self.announcement().profile(), newer.sequence());
                 announceSelf();
             }
         }
     }
 
     private void announceSelf() {
-        accused = false;
+        isRefutationPending = false;
         if (table.announced(self.announcement())) {
             rumours.add(new Rumour.Announced(self.announcement()));
         }
     }
 
-    /** Whom to probe out of turn, and the rumours of it that the ping should carry first. */
-    record Doubt(NodeId id, List<Rumour> first) {
+    /** A member to probe out of turn, and the rumours about it that the ping carries first. */
+    record PriorityProbe(NodeId id, List<Rumour> first) {
     }
 }

@@ -1,8 +1,8 @@
 package apidrive.peer.swim;
 
 /**
- * How far this node trusts itself: the Local Health Multiplier of Lifeguard (§IV.A). A node that misses answers which
- * others get is slow itself, so it probes more slowly and waits longer before it accuses anybody.
+ * Lifeguard's Local Health Multiplier (§IV.A). A node that misses answers which others get is itself slow, so it
+ * probes less often and waits longer before suspecting a peer.
  */
 final class LocalHealth {
     /** Lifeguard's S. */
@@ -13,7 +13,7 @@ final class LocalHealth {
         return score;
     }
 
-    /** {@code nanos} stretched by how unwell this node is. */
+    /** Lengthens an interval according to the score. */
     long stretched(long nanos) {
         return nanos * (score + 1);
     }

@@ -4,25 +4,34 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 import apidrive.peer.member.Announcement;
+import apidrive.peer.member.MemberEntry;
+import apidrive.peer.member.MemberTable;
 import apidrive.peer.member.NodeKey;
 import apidrive.peer.member.Profile;
 import apidrive.wire.NodeId;
 
-/** This node in its own words: its key and its newest announcement. */
-final class LocalMember {
+/** This node's key and newest announcement. Not thread-safe: {@link Swim} holds the lock. */
+public final class LocalMember {
     private final NodeKey key;
     private final String network;
     private final Consumer<Announcement> persist;
     private Announcement announcement;
 
-    /** Goes on with what it said last, {@code kept}, where that is still so; a restart is no news then. */
-    LocalMember(NodeKey key, String network, Profile profile, long lastSequence, Optional<Announcement> kept,
+    /**
+     * Reuses this node's announcement in {@code table} if it has the same profile and is not older than
+     * {@code lastSequence}, so that a restart causes no gossip. Otherwise signs one with a higher sequence than both.
+     *
+     * @param lastSequence the highest sequence saved; 0 if there is none
+     * @param persist receives every new announcement before it is sent; may run with Swim's lock held
+     */
+    public LocalMember(NodeKey key, String network, Profile profile, long lastSequence, MemberTable table,
          Consumer<Announcement> persist) {
         this.key = key;
         this.network = network;
         this.persist = persist;
-        long last = Math.max(lastSequence, kept.map(Announcement::sequence).orElse(0L));
-        announcement = kept.filter(said -> said.sequence() == last && said.profile().equals(profile))
+        Optional<Announcement> restored = table.entry(key.id()).map(MemberEntry::announcement);
+        long last = Math.max(lastSequence, restored.map(Announcement::sequence).orElse(0L));
+        announcement = restored.filter(previous -> previous.sequence() == last && previous.profile().equals(profile))
                 .orElseGet(() -> sign(profile, last + 1));
     }
 
@@ -38,12 +47,12 @@ final class LocalMember {
         return announcement.sequence();
     }
 
-    /** Says {@code profile} with a sequence above its own and above {@code sequence}. */
-    Announcement outbid(Profile profile, long sequence) {
+    /** Announces {@code profile} with a sequence above both the current one and {@code sequence}. */
+    Announcement supersede(Profile profile, long sequence) {
         return sign(profile, Math.max(sequence, announcement.sequence()) + 1);
     }
 
-    /** Takes back an announcement that was its own: of before a restore, or of another process on the same database. */
+    /** Adopts an announcement that this node made before a restore, or in another process on the same database. */
     void adopt(Announcement newer) {
         announcement = newer;
         persist.accept(newer);

@@ -5,9 +5,9 @@ import java.util.List;
 import apidrive.peer.member.LoadReport;
 import apidrive.wire.NodeId;
 
-/** What nodes say to each other to find out who is alive, each with rumours on its back. */
+/** A message of the failure detector, with piggybacked rumours. */
 public sealed interface Message {
-    /** Most bytes that are read of any message; what is sent stays far below. */
+    /** The size limit for received messages; real ones are much smaller. */
     int MAX_BYTES = 16_384;
 
     NodeId from();
@@ -15,37 +15,34 @@ public sealed interface Message {
     List<Rumour> rumours();
 
     /**
-     * Are you there?
+     * Asks a node whether it is alive.
      *
-     * @param from who asks
-     * @param sequence of the asker's announcement
-     * @param to who should answer: another node may have taken over its address
-     * @param known the newest sequence of {@code to} that the asker knows
+     * @param sequence the sequence of the sender's announcement
+     * @param to the intended receiver; another node may have taken over its address
+     * @param known the newest sequence of {@code to} that the sender knows
      */
     record Ping(NodeId from, long sequence, NodeId to, long known, List<Rumour> rumours) implements Message {
     }
 
     /**
-     * I am.
+     * Confirms that a node is alive.
      *
-     * @param from who answers
-     * @param sequence of its announcement
-     * @param vitals how it fares
+     * @param from the node that was pinged
+     * @param sequence the sequence of its announcement
      */
-    record Ack(NodeId from, long sequence, LoadReport vitals, List<Rumour> rumours) implements Message {
+    record Ack(NodeId from, long sequence, LoadReport loadReport, List<Rumour> rumours) implements Message {
     }
 
     /**
-     * Ping this node for me.
+     * Asks a helper to ping {@code target} on the sender's behalf.
      *
-     * @param target whom to ping
-     * @param known the newest sequence of {@code target} that the asker knows
-     * @param millis the answer, ack or nack, should be under way after so many milliseconds
+     * @param known the newest sequence of {@code target} that the sender knows
+     * @param millis the time within which the helper should send its ack or nack
      */
     record PingRequest(NodeId from, NodeId target, long known, int millis, List<Rumour> rumours) implements Message {
     }
 
-    /** I did, and {@code target} has not answered; so it is not you who is cut off. */
+    /** A helper's report that {@code target} did not answer. It shows the requester that its own network works. */
     record Nack(NodeId from, NodeId target, List<Rumour> rumours) implements Message {
     }
 }

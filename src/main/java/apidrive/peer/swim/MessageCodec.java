@@ -11,9 +11,9 @@ import apidrive.peer.member.Packer;
 import apidrive.peer.member.Unpacker;
 import apidrive.wire.NodeId;
 
-/** The binary form of {@link Message}: a format byte, a kind byte, the members in their order, then the rumours. */
+/** The binary form of {@link Message}: a format byte, a kind byte, the fields in order, then the rumours. */
 public final class MessageCodec {
-    /** Bytes of a rumour without an announcement, at most. */
+    /** The size of the smallest rumour: one without an announcement and with a one-byte sequence. */
     static final int SMALLEST_RUMOUR = 1 + NodeId.BYTES + 1 + NodeId.BYTES;
     private static final int FORMAT = 1;
     private static final int PING = 1;
@@ -34,12 +34,12 @@ public final class MessageCodec {
         if (message instanceof Message.Ping ping) {
             out.put8(PING).putId(ping.from()).putCount(ping.sequence()).putId(ping.to()).putCount(ping.known());
         } else if (message instanceof Message.Ack ack) {
-            out.put8(ACK).putId(ack.from()).putCount(ack.sequence()).putCount(ack.vitals().slotsUsed())
-                    .put32(Float.floatToIntBits(ack.vitals().load()))
-                    .put32(Float.floatToIntBits(ack.vitals().lacking()));
-        } else if (message instanceof Message.PingRequest asked) {
-            out.put8(PING_REQUEST).putId(asked.from()).putId(asked.target()).putCount(asked.known())
-                    .putCount(asked.millis());
+            out.put8(ACK).putId(ack.from()).putCount(ack.sequence()).putCount(ack.loadReport().slotsUsed())
+                    .put32(Float.floatToIntBits(ack.loadReport().load()))
+                    .put32(Float.floatToIntBits(ack.loadReport().lacking()));
+        } else if (message instanceof Message.PingRequest request) {
+            out.put8(PING_REQUEST).putId(request.from()).putId(request.target()).putCount(request.known())
+                    .putCount(request.millis());
         } else if (message instanceof Message.Nack nack) {
             out.put8(NACK).putId(nack.from()).putId(nack.target());
         }
@@ -48,11 +48,11 @@ public final class MessageCodec {
         return out.toBytes();
     }
 
-    /** Reads a message from anybody; throws MALFORMED. */
+    /** Reads an untrusted message; throws MALFORMED. */
     public static Message decode(byte[] bytes) {
         Unpacker in = Unpacker.bounded(bytes, Message.MAX_BYTES);
         if (in.get8() != FORMAT) {
-            throw MALFORMED.because("a message of another format than " + FORMAT);
+            throw MALFORMED.because("the message does not have format " + FORMAT);
         }
         return switch (in.get8()) {
             case PING -> new Message.Ping(in.getId(), in.getCount(), in.getId(), in.getCount(), rumours(in));
@@ -61,11 +61,11 @@ public final class MessageCodec {
             case PING_REQUEST -> new Message.PingRequest(in.getId(), in.getId(), in.getCount(),
                     in.getCount(MAX_MILLIS), rumours(in));
             case NACK -> new Message.Nack(in.getId(), in.getId(), rumours(in));
-            default -> throw MALFORMED.because("a message of an unknown kind");
+            default -> throw MALFORMED.because("unknown kind of message");
         };
     }
 
-    /** Bytes that a rumour takes in a message. */
+    /** The encoded size of a rumour in bytes. */
     static int size(Rumour rumour) {
         if (rumour instanceof Rumour.Announced announced) {
             int length = announced.announcement().packed().length;
@@ -92,7 +92,7 @@ public final class MessageCodec {
                 case ANNOUNCED -> new Rumour.Announced(Announcement.of(in.getBytes(Announcement.MAX_BYTES)));
                 case SUSPECTED -> new Rumour.Suspected(in.getId(), in.getCount(), in.getId());
                 case DIED -> new Rumour.Died(in.getId(), in.getCount(), in.getId());
-                default -> throw MALFORMED.because("a rumour of an unknown kind");
+                default -> throw MALFORMED.because("unknown kind of rumour");
             });
         }
         return rumours;

@@ -1,17 +1,18 @@
 package apidrive.peer.swim;
 
 /**
- * The time that passed for this process, from any monotonic clock. A step back counts as nothing and a step forward of
- * more than a period as one period: the process was stopped, and nobody else is to blame for answers it did not read.
+ * The time for which this process has been running, excluding pauses. A backward step of the clock is ignored, and a
+ * forward step counts as at most one period: peers must not be suspected because a paused process did not read their
+ * answers.
  */
 final class MonotonicTime {
-    private final long longestStep;
+    private final long maxStep;
     private long last;
     private long elapsed;
 
-    MonotonicTime(long nanos, long longestStep) {
+    MonotonicTime(long nanos, long maxStep) {
         this.last = nanos;
-        this.longestStep = longestStep;
+        this.maxStep = maxStep;
     }
 
     long now() {
@@ -21,7 +22,7 @@ final class MonotonicTime {
     long advance(long nanos) {
         long step = nanos - last;
         last = nanos;
-        elapsed += Math.max(0, Math.min(step, longestStep));
+        elapsed += Math.max(0, Math.min(step, maxStep));
         return elapsed;
     }
 }

@@ -5,18 +5,18 @@ import java.util.Set;
 
 import apidrive.wire.NodeId;
 
-/** One probe under way: the ping, then the helpers, until the period is over. */
+/** A running probe: a direct ping, then pings through helpers, until the period ends. */
 final class Probe {
     private final NodeId target;
     private final long sequence;
     private final long helpAt;
     private final Set<Long> calls = new HashSet<>();
     private boolean answered;
-    private boolean helped;
-    private int missing;
-    private int asked;
+    private boolean isHelpRequested;
+    private int missingNacks;
+    private int helpers;
 
-    /** {@code sequence} is the target's as known when it was pinged; {@code helpAt} is when helpers are asked. */
+    /** Starts a probe of the target at its known {@code sequence}; helpers are asked at {@code helpAt}. */
     Probe(NodeId target, long sequence, long helpAt) {
         this.target = target;
         this.sequence = sequence;
@@ -31,11 +31,11 @@ final class Probe {
         return sequence;
     }
 
-    void sent(Call call) {
+    void onSent(Call call) {
         calls.add(call.number());
         if (call.kind() == Call.Kind.PING_REQUEST) {
-            missing++;
-            asked++;
+            missingNacks++;
+            helpers++;
         }
     }
 
@@ -43,7 +43,7 @@ final class Probe {
         return calls.contains(call.number());
     }
 
-    void answered() {
+    void onAck() {
         answered = true;
     }
 
@@ -51,20 +51,20 @@ final class Probe {
         return answered;
     }
 
-    /** A helper says that it got no answer either. */
-    void nacked(Call call) {
+    /** Records that a helper got no answer either. */
+    void onNack(Call call) {
         if (calls.remove(call.number())) {
-            missing--;
+            missingNacks--;
         }
     }
 
-    boolean askedNobody() {
-        return asked == 0;
+    boolean hasNoHelpers() {
+        return helpers == 0;
     }
 
-    /** Helpers of whom nothing was heard. */
-    int missing() {
-        return missing;
+    /** The number of helpers that have not answered. */
+    int missingNacks() {
+        return missingNacks;
     }
 
     long helpAt() {
@@ -72,10 +72,10 @@ final class Probe {
     }
 
     boolean needsHelp() {
-        return !answered && !helped;
+        return !answered && !isHelpRequested;
     }
 
-    void helpAsked() {
-        helped = true;
+    void markHelpRequested() {
+        isHelpRequested = true;
     }
 }

@@ -9,12 +9,12 @@ import apidrive.wire.NodeId;
 /**
  * Round-robin over the members in a random order that changes every round (SWIM §4.3): a member is probed within two
  * rounds at the latest, and two nodes rarely probe the same one. The order is a small block cipher over the slots of
- * the table (Black and Rogaway 2002: cycle walking), for a shuffled list of a million would cost memory and have to be
- * kept in step with the table.
+ * the table (Black and Rogaway 2002: cycle walking), because a shuffled list of a million would cost memory and have
+ * to be kept in step with the table.
  */
 final class ProbeOrder {
     private static final int ROUNDS = 4;
-    private static final int FEWEST_BITS = 2;
+    private static final int MIN_BITS = 2;
 
     private final MemberTable table;
     private final RandomGenerator random;
@@ -28,11 +28,11 @@ final class ProbeOrder {
         this.random = random;
     }
 
-    /** The next member worth a call other than {@code self}; empty when a whole round finds none. */
+    /** The next reachable member other than {@code self}; empty when a whole round finds none. */
     Optional<NodeId> next(NodeId self) {
         for (int rounds = 0; rounds < 2; rounds++) {
             while (next < end) {
-                Optional<NodeId> member = table.reachableAt(enciphered(next++));
+                Optional<NodeId> member = table.reachableAt(permute(next++));
                 if (member.isPresent() && !member.get().equals(self)) {
                     return member;
                 }
@@ -43,7 +43,7 @@ final class ProbeOrder {
     }
 
     private void shuffle() {
-        int bits = Math.max(FEWEST_BITS, Integer.SIZE - Integer.numberOfLeadingZeros(Math.max(0, table.slots() - 1)));
+        int bits = Math.max(MIN_BITS, Integer.SIZE - Integer.numberOfLeadingZeros(Math.max(0, table.slots() - 1)));
         halfBits = (bits + 1) / 2;
         next = 0;
         end = 1 << 2 * halfBits;
@@ -53,7 +53,7 @@ final class ProbeOrder {
     }
 
     /** A permutation of 0 to {@code end - 1}: a Feistel network. */
-    private int enciphered(int position) {
+    private int permute(int position) {
         int mask = (1 << halfBits) - 1;
         int left = position >>> halfBits;
         int right = position & mask;

@@ -14,13 +14,13 @@ import apidrive.peer.member.MemberTable;
 import apidrive.peer.member.ObservedState;
 import apidrive.wire.NodeId;
 
-/** Probes one member a period, with helpers when it does not answer. Not for threads: {@link Swim} holds the lock. */
+/** Probes one member per period, through helpers if needed. Not thread-safe: {@link Swim} holds the lock. */
 final class Prober {
-    /** Of the time left, how much a helper waits itself; the rest is for its answer's way back (Lifeguard §IV.A). */
+    /** The share of the remaining time that a helper waits; the rest is for its answer (Lifeguard §IV.A). */
     private static final double HELPERS_SHARE = 0.8;
     private static final int MAX_MILLIS = 10_000;
     private static final long SWEEP_INTERVAL = 1_000_000_000;
-    private static final int DRAWS_A_HELPER = 16;
+    private static final int DRAWS_PER_HELPER = 16;
     private static final int MAX_DRAWS = 64;
 
     private final SwimSettings settings;
@@ -34,8 +34,8 @@ final class Prober {
     private long nextProbeAt;
     private long nextSweepAt;
     private long calls;
-    /** Whether the last probe was one of the round: not every one may be out of turn. */
-    private boolean inTurn = true;
+    /** Whether the last probe was a regular one. At most every second probe is a priority probe. */
+    private boolean lastWasRegular = true;
 
     Prober(SwimSettings settings, LocalMember self, MemberTable table, Gossip gossip, LocalHealth health,
            RandomGenerator random) {
@@ -55,8 +55,8 @@ final class Prober {
             nextSweepAt = now + SWEEP_INTERVAL;
         }
         if (now >= nextProbeAt) {
-            conclude(now);
-            return begin(now);
+            finishProbe(now);
+            return startProbe(now);
         }
         return probe != null && probe.needsHelp() && now >= probe.helpAt() ? askHelpers(now) : List.of();
     }
@@ -66,15 +66,15 @@ final class Prober {
         return probe != null && probe.needsHelp() ? Math.min(due, probe.helpAt()) : due;
     }
 
-    void answered(Call call, NodeId by) {
+    void onAck(Call call, NodeId by) {
         if (probe != null && probe.owns(call) && by.equals(probe.target())) {
-            probe.answered();
+            probe.onAck();
         }
     }
 
-    void nacked(Call call) {
+    void onNack(Call call) {
         if (probe != null && probe.owns(call)) {
-            probe.nacked(call);
+            probe.onNack(call);
         }
     }
 
@@ -83,20 +83,24 @@ final class Prober {
                 ? askHelpers(now) : List.of();
     }
 
-    /** The ping that another node asks for; empty when this node cannot make it. */
-    Optional<Call> ping(Message.PingRequest asked) {
-        return table.find(asked.target()).filter(member -> !member.id().equals(self.id())
-                && member.profile().declared() != AnnouncedState.LEFT).map(member -> call(Call.Kind.PING, member,
-                new Message.Ping(self.id(), self.sequence(), member.id(), member.sequence(),
-                        gossip.news(gossip.warning(member.id()))),
-                Duration.ofMillis(Math.min(asked.millis(), MAX_MILLIS))));
+    /** The ping to relay for a peer; empty if the target is unknown, has left or is this node. */
+    Optional<Call> ping(Message.PingRequest request) {
+        Duration timeout = Duration.ofMillis(Math.min(request.millis(), MAX_MILLIS));
+        return table.find(request.target())
+                .filter(member -> !member.id().equals(self.id()))
+                .filter(member -> member.profile().declared() != AnnouncedState.LEFT)
+                .map(member -> ping(member, gossip.warning(member.id()), timeout));
     }
 
-    /** Somebody to compare lists with: the dead as often as is their share, at most every other time. */
+    /**
+     * Picks a peer to exchange lists with. Dead members are picked in proportion to their number, but at most half the
+     * time while a peer is reachable.
+     */
     Optional<NodeId> partner() {
         int dead = table.count(ObservedState.DEAD);
         int others = table.reachable() - 1;
-        boolean amongDead = random.nextDouble() * (dead + others) < (others == 0 ? dead : Math.min(dead, others));
+        int deadWeight = others == 0 ? dead : Math.min(dead, others);
+        boolean amongDead = random.nextDouble() * (dead + others) < deadWeight;
         int slots = table.slots();
         int from = random.nextInt(slots);
         for (int draw = 0; draw < slots + MAX_DRAWS; draw++) {
@@ -110,59 +114,65 @@ final class Prober {
         return Optional.empty();
     }
 
-    private void conclude(long now) {
+    private void finishProbe(long now) {
         if (probe == null) {
             return;
         }
         if (probe.isAnswered()) {
             health.improve();
         } else {
-            health.worsen(probe.askedNobody() ? 1 : probe.missing());
+            health.worsen(probe.hasNoHelpers() ? 1 : probe.missingNacks());
             gossip.accuse(probe.target(), probe.sequence(), now);
         }
         probe = null;
     }
 
-    private List<Call> begin(long now) {
+    private List<Call> startProbe(long now) {
         long period = health.stretched(settings.period().toNanos());
         nextProbeAt = now + period;
-        Optional<Gossip.Doubt> doubt = inTurn ? gossip.takeDoubted() : Optional.empty();
-        inTurn = doubt.isEmpty();
-        Optional<Member> target = doubt.map(Gossip.Doubt::id).or(() -> order.next(self.id())).flatMap(table::find);
+        Optional<Gossip.PriorityProbe> priority = lastWasRegular ? gossip.pollPriorityProbe() : Optional.empty();
+        lastWasRegular = priority.isEmpty();
+        Optional<Member> target = priority.map(Gossip.PriorityProbe::id).or(() -> order.next(self.id()))
+                .flatMap(table::find);
         if (target.isEmpty()) {
             return List.of();
         }
         Member member = target.get();
-        List<Rumour> first = doubt.map(Gossip.Doubt::first).orElseGet(() -> gossip.warning(member.id()));
-        Call ping = call(Call.Kind.PING, member, new Message.Ping(self.id(), self.sequence(), member.id(),
-                member.sequence(), gossip.news(first)), Duration.ofNanos(period));
+        List<Rumour> first = priority.map(Gossip.PriorityProbe::first).orElseGet(() -> gossip.warning(member.id()));
+        Call ping = ping(member, first, Duration.ofNanos(period));
         probe = new Probe(member.id(), member.sequence(), now + health.stretched(settings.timeout().toNanos()));
-        probe.sent(ping);
+        probe.onSent(ping);
         return List.of(ping);
     }
 
     private List<Call> askHelpers(long now) {
-        probe.helpAsked();
+        probe.markHelpRequested();
         Duration left = Duration.ofNanos(Math.max(0, nextProbeAt - now));
         int millis = (int) Math.min(MAX_MILLIS, left.toMillis() * HELPERS_SHARE);
-        List<Call> asked = new ArrayList<>();
+        List<Call> requests = new ArrayList<>();
         for (Member helper : helpers(probe.target())) {
             Call call = call(Call.Kind.PING_REQUEST, helper, new Message.PingRequest(self.id(), probe.target(),
                     probe.sequence(), millis, gossip.news(gossip.warning(helper.id()))), left);
-            probe.sent(call);
-            asked.add(call);
+            probe.onSent(call);
+            requests.add(call);
         }
-        return asked;
+        return requests;
     }
 
     private List<Member> helpers(NodeId target) {
         Set<NodeId> drawn = new HashSet<>(Set.of(self.id(), target));
         List<Member> helpers = new ArrayList<>();
         int slots = table.slots();
-        for (int draw = 0; draw < settings.helpers() * DRAWS_A_HELPER && helpers.size() < settings.helpers(); draw++) {
+        for (int draw = 0; draw < settings.helpers() * DRAWS_PER_HELPER && helpers.size() < settings.helpers();
+                draw++) {
             table.reachableAt(random.nextInt(slots)).filter(drawn::add).flatMap(table::find).ifPresent(helpers::add);
         }
         return helpers;
+    }
+
+    private Call ping(Member to, List<Rumour> first, Duration timeout) {
+        Message ping = new Message.Ping(self.id(), self.sequence(), to.id(), to.sequence(), gossip.news(first));
+        return call(Call.Kind.PING, to, ping, timeout);
     }
 
     private Call call(Call.Kind kind, Member to, Message message, Duration timeout) {

@@ -5,11 +5,10 @@ import java.util.Optional;
 import apidrive.wire.NodeId;
 
 /**
- * A ping that this node makes for another.
+ * A ping that this node sends to {@code target} on behalf of {@code requester}.
  *
- * @param asker who asked
- * @param target whom to ping
- * @param call what to send; empty when the target is unknown or gone here, which {@link Swim#helped} answers at once
+ * @param call the ping; empty if the target is unknown or has left, in which case {@link Swim#helped} can answer at
+ *             once
  */
-public record Relay(NodeId asker, NodeId target, Optional<Call> call) {
+public record Relay(NodeId requester, NodeId target, Optional<Call> call) {
 }

@@ -3,15 +3,15 @@ package apidrive.peer.swim;
 import apidrive.peer.member.Announcement;
 import apidrive.wire.NodeId;
 
-/** News of one node, passed on until everybody is likely to have it. */
+/** An update about one node, gossiped until all nodes are likely to have it. */
 public sealed interface Rumour {
-    /** Whom it is about. */
+    /** The node that the rumour is about. */
     NodeId about();
 
-    /** Of the announcement it speaks of. */
+    /** The sequence of the announcement that the rumour refers to. */
     long sequence();
 
-    /** A node's own words. */
+    /** A node has made a new announcement. */
     record Announced(Announcement announcement) implements Rumour {
         @Override
         public NodeId about() {
@@ -24,11 +24,11 @@ public sealed interface Rumour {
         }
     }
 
-    /** {@code by} got no answer from it. */
+    /** The node did not answer a probe from {@code by}. */
     record Suspected(NodeId about, long sequence, NodeId by) implements Rumour {
     }
 
-    /** It did not object to being suspected, says {@code by}. */
+    /** The node did not refute a suspicion in time, according to {@code by}. */
     record Died(NodeId about, long sequence, NodeId by) implements Rumour {
     }
 }

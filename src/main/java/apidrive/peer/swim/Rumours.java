@@ -9,24 +9,27 @@ import java.util.TreeSet;
 
 import apidrive.wire.NodeId;
 
-/** The news a node still passes on: of each member the newest only, the least told first, among equals the newest. */
+/**
+ * The queue of rumours to spread, with only the newest one for each member. The least sent go first, and among those
+ * the newest.
+ */
 final class Rumours {
-    /** Most rumours kept; then the most told gives way. */
+    /** Beyond this size, the rumour sent most often is dropped. */
     private static final int MAX_RUMOURS = 4_096;
 
-    private final Map<NodeId, Told> byNode = new HashMap<>();
-    private final TreeSet<Told> byTimes = new TreeSet<>(Comparator.comparingInt((Told told) -> told.times)
-            .thenComparingLong(told -> -told.serial));
+    private final Map<NodeId, Entry> byNode = new HashMap<>();
+    private final TreeSet<Entry> bySends = new TreeSet<>(Comparator.comparingInt((Entry entry) -> entry.sends)
+            .thenComparingLong(entry -> -entry.serial));
     private long serial;
 
-    /** Begins to pass a rumour on, instead of what was told of the same node before. */
+    /** Queues a rumour, replacing any earlier one about the same node. */
     void add(Rumour rumour) {
         forget(rumour.about());
-        Told told = new Told(rumour, 0, serial++);
-        byNode.put(rumour.about(), told);
-        byTimes.add(told);
+        Entry entry = new Entry(rumour, 0, serial++);
+        byNode.put(rumour.about(), entry);
+        bySends.add(entry);
         if (byNode.size() > MAX_RUMOURS) {
-            byNode.remove(byTimes.pollLast().rumour.about());
+            byNode.remove(bySends.pollLast().rumour.about());
         }
     }
 
@@ -34,40 +37,40 @@ final class Rumours {
         return byNode.size();
     }
 
-    /** The rumours to put on the back of a message, within so many bytes; each is told {@code limit} times in all. */
+    /** Selects up to {@code maxBytes} of rumours for a message. A rumour is dropped after {@code limit} sends. */
     List<Rumour> take(int maxBytes, int limit) {
-        List<Told> taken = new ArrayList<>();
+        List<Entry> selected = new ArrayList<>();
         int bytes = 0;
-        for (Told told : byTimes) {
-            int size = MessageCodec.size(told.rumour);
+        for (Entry entry : bySends) {
+            int size = MessageCodec.size(entry.rumour);
             if (bytes + size <= maxBytes) {
                 bytes += size;
-                taken.add(told);
+                selected.add(entry);
             }
             if (maxBytes - bytes < MessageCodec.SMALLEST_RUMOUR) {
                 break;
             }
         }
-        for (Told told : taken) {
-            byTimes.remove(told);
-            if (told.times + 1 >= limit) {
-                byNode.remove(told.rumour.about());
+        for (Entry entry : selected) {
+            bySends.remove(entry);
+            if (entry.sends + 1 >= limit) {
+                byNode.remove(entry.rumour.about());
             } else {
-                Told again = new Told(told.rumour, told.times + 1, told.serial);
-                byNode.put(told.rumour.about(), again);
-                byTimes.add(again);
+                Entry again = new Entry(entry.rumour, entry.sends + 1, entry.serial);
+                byNode.put(entry.rumour.about(), again);
+                bySends.add(again);
             }
         }
-        return taken.stream().map(Told::rumour).toList();
+        return selected.stream().map(Entry::rumour).toList();
     }
 
     private void forget(NodeId about) {
-        Told before = byNode.remove(about);
+        Entry before = byNode.remove(about);
         if (before != null) {
-            byTimes.remove(before);
+            bySends.remove(before);
         }
     }
 
-    private record Told(Rumour rumour, int times, long serial) {
+    private record Entry(Rumour rumour, int sends, long serial) {
     }
 }

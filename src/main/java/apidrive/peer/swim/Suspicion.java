@@ -6,8 +6,8 @@ import java.util.Set;
 import apidrive.wire.NodeId;
 
 /**
- * One member under suspicion. Its time to object shortens with every independent accuser, from the longest to the
- * shortest (Lifeguard §IV.B): a single accuser may be the one who is unwell.
+ * The timeout of one suspected member. Each independent accuser shortens it, from the longest to the shortest
+ * (Lifeguard §IV.B), because a single accuser may itself be the faulty node.
  */
 final class Suspicion {
     private final Set<NodeId> accusers = new HashSet<>();
@@ -24,12 +24,12 @@ final class Suspicion {
         accusers.add(accuser);
     }
 
-    /** Counts an accuser; false when it is known already or enough have spoken. */
+    /** Counts an accuser; returns false if it was already counted or no more are needed. */
     boolean confirm(NodeId accuser) {
         return accusers.size() <= confirmations && accusers.add(accuser);
     }
 
-    /** When the member is taken for dead. */
+    /** When the member is declared dead. */
     long deadline() {
         if (confirmations < 1) {
             return began + shortest;

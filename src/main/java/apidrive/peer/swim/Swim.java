@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -17,7 +16,6 @@ import apidrive.peer.member.LoadReport;
 import apidrive.peer.member.MemberEntry;
 import apidrive.peer.member.MemberSummary;
 import apidrive.peer.member.MemberTable;
-import apidrive.peer.member.NodeKey;
 import apidrive.peer.member.Profile;
 import apidrive.peer.member.RejectionCounts;
 import apidrive.peer.member.RejectionReason;
@@ -25,42 +23,38 @@ import apidrive.problem.ProblemException;
 import apidrive.wire.NodeId;
 
 /**
- * Finds out who is alive and spreads it: SWIM with Lifeguard. Pure: whoever drives it hands in the time, sends the
- * calls it returns and hands back their outcomes. {@code nanos} is any monotonic clock, always the same one
- * ({@code System.nanoTime()}); a gap longer than a period is taken for a pause of this process, for which nobody else
- * is suspected. Threads may share it; no method blocks but {@link #settle}.
+ * Detects failed nodes and spreads membership changes: SWIM with Lifeguard. The caller passes in the time, sends the
+ * returned calls and reports their outcomes. {@code nanos} must always come from the same monotonic clock, such as
+ * {@code System.nanoTime()}. A gap longer than a period counts as a pause of this process and makes no peer suspect.
+ * Thread-safe; only {@link #settle} blocks.
  */
 public final class Swim {
     private final LocalMember self;
     private final MemberTable table;
-    private final AnnouncementPolicy admission;
-    private final RejectionCounts refusals;
+    private final AnnouncementPolicy policy;
+    private final RejectionCounts rejections;
     private final RandomGenerator random;
-    private final Supplier<LoadReport> vitals;
+    private final Supplier<LoadReport> loadReport;
     private final MonotonicTime clock;
     private final LocalHealth health = new LocalHealth();
     private final Gossip gossip;
     private final Prober prober;
 
     /**
-     * Announces this node, unless the restored table holds an announcement of its own that says the same and is not
-     * older than {@code lastSequence} (0 when none is known); a new one has a higher sequence than both.
+     * Adds {@code self} to the table, and gossips its announcement if that is new.
      *
-     * @param persist told of every new announcement of this node before it is sent anywhere, with Swim's lock held
-     * @param vitals what acks tell of this node
+     * @param loadReport supplies the load report for this node's acks
      */
-    public Swim(SwimSettings settings, NodeKey key, String network, Profile profile, long lastSequence,
-                MemberTable table, AnnouncementPolicy admission, RejectionCounts refusals, RandomGenerator random,
-                Consumer<Announcement> persist, Supplier<LoadReport> vitals, long nanos) {
+    public Swim(SwimSettings settings, LocalMember self, MemberTable table, AnnouncementPolicy policy,
+            RejectionCounts rejections, RandomGenerator random, Supplier<LoadReport> loadReport, long nanos) {
         this.table = table;
-        this.admission = admission;
-        this.refusals = refusals;
+        this.policy = policy;
+        this.rejections = rejections;
         this.random = random;
-        this.vitals = vitals;
+        this.loadReport = loadReport;
         this.clock = new MonotonicTime(nanos, settings.period().toNanos());
-        this.self = new LocalMember(key, network, profile, lastSequence, table.entry(key.id()).map(MemberEntry::announcement),
-                persist);
-        this.gossip = new Gossip(settings, self, table, refusals, health);
+        this.self = self;
+        this.gossip = new Gossip(settings, self, table, rejections, health);
         this.prober = new Prober(settings, self, table, gossip, health, random);
     }
 
@@ -73,14 +67,17 @@ public final class Swim {
         return self.announcement();
     }
 
-    /** Announces this node anew if the profile differs from what was announced last. */
+    /** Announces this node again if the profile differs from what was announced last. */
     public synchronized void announce(Profile profile) {
         if (!profile.equals(self.announcement().profile())) {
             gossip.announce(profile);
         }
     }
 
-    /** Does what is due. Call it every tenth of a period or when {@link #untilDue} has passed, whichever is sooner. */
+    /**
+     * Advances the protocol and returns the calls to send. Call it every tenth of a period, or after {@link #untilDue}
+     * if that is sooner.
+     */
     public synchronized List<Call> tick(long nanos) {
         long now = advance(nanos);
         gossip.tick(now);
@@ -92,27 +89,27 @@ public final class Swim {
         return Duration.ofNanos(Math.max(0, Math.min(gossip.due(), prober.due()) - clock.now()));
     }
 
-    /** The answer (status 200) to a call; a body that is malformed or another node's counts as failure. */
+    /** Handles a call's answer with status 200. A malformed body or one from the wrong node counts as a failure. */
     public synchronized List<Call> replied(Call call, byte[] body, long nanos) {
         long now = advance(nanos);
-        Optional<Message> answer = decoded(body);
-        answer.ifPresent(message -> gossip.hear(message.rumours(), now));
+        Optional<Message> answer = tryDecode(body);
+        answer.ifPresent(message -> gossip.receive(message.rumours(), now));
         if (answer.isPresent() && answer.get() instanceof Message.Ack ack
                 && (call.kind() == Call.Kind.PING_REQUEST || ack.from().equals(call.to()))) {
             if (call.kind() == Call.Kind.PING) {
-                table.told(ack.from(), ack.vitals());
+                table.told(ack.from(), ack.loadReport());
             }
-            prober.answered(call, ack.from());
+            prober.onAck(call, ack.from());
             return List.of();
         }
         if (answer.isPresent() && answer.get() instanceof Message.Nack) {
-            prober.nacked(call);
+            prober.onNack(call);
             return List.of();
         }
         return prober.failed(call, now);
     }
 
-    /** A call was refused, timed out, or answered with another status than 200. */
+    /** Handles a call that was refused, timed out, or answered with a status other than 200. */
     public synchronized List<Call> failed(Call call, long nanos) {
         return prober.failed(call, advance(nanos));
     }
@@ -120,91 +117,90 @@ public final class Swim {
     /** The answer to a ping. Throws MALFORMED, or NOT_FOUND when the ping is meant for another node. */
     public synchronized byte[] answer(byte[] ping, long nanos) {
         long now = advance(nanos);
-        if (!(received(ping) instanceof Message.Ping asked)) {
+        if (!(decodeOrThrow(ping) instanceof Message.Ping request)) {
             throw malformed();
         }
-        if (!asked.to().equals(self.id())) {
-            throw NOT_FOUND.because("node " + asked.to() + " is not at this address");
+        if (!request.to().equals(self.id())) {
+            throw NOT_FOUND.because("node " + request.to() + " is not at this address");
         }
-        gossip.hear(asked.rumours(), now);
-        List<Rumour> first = new ArrayList<>(gossip.warning(asked.from()));
-        if (asked.known() < self.sequence()) {
+        gossip.receive(request.rumours(), now);
+        List<Rumour> first = new ArrayList<>(gossip.warning(request.from()));
+        if (request.known() < self.sequence()) {
             first.add(new Rumour.Announced(self.announcement()));
         }
-        if (asked.sequence() < table.sequence(asked.from())) {
-            table.entry(asked.from()).ifPresent(newer -> first.add(new Rumour.Announced(newer.announcement())));
+        if (request.sequence() < table.sequence(request.from())) {
+            table.entry(request.from()).ifPresent(newer -> first.add(new Rumour.Announced(newer.announcement())));
         }
-        return MessageCodec.encode(new Message.Ack(self.id(), self.sequence(), vitals.get(), gossip.news(first)));
+        return MessageCodec.encode(new Message.Ack(self.id(), self.sequence(), loadReport.get(), gossip.news(first)));
     }
 
-    /** Reads a ping-request: make the relay's call, if there is one, and hand its outcome to {@link #helped}. */
+    /** Starts relaying a ping-request. Send the relay's call, if any, and pass its outcome to {@link #helped}. */
     public synchronized Relay help(byte[] pingRequest, long nanos) {
         long now = advance(nanos);
-        if (!(received(pingRequest) instanceof Message.PingRequest asked)) {
+        if (!(decodeOrThrow(pingRequest) instanceof Message.PingRequest request)) {
             throw malformed();
         }
-        gossip.hear(asked.rumours(), now);
-        return new Relay(asked.from(), asked.target(), prober.ping(asked));
+        gossip.receive(request.rumours(), now);
+        return new Relay(request.from(), request.target(), prober.ping(request));
     }
 
     /**
-     * The answer to the ping-request: ack or nack. {@code reply} is empty when the call failed or was not made. Who has
-     * to nack soon probes the target itself, so that a crash has several independent witnesses within two periods; to
-     * wait until their turn comes would leave that to luck.
+     * Returns the ack or nack for a ping-request; {@code reply} is empty if the call failed or was not sent. After a
+     * nack this node probes the target out of turn, so that several nodes independently confirm a crash within two
+     * periods.
      */
     public synchronized byte[] helped(Relay relay, Optional<byte[]> reply, long nanos) {
         long now = advance(nanos);
-        Optional<Message> answer = reply.flatMap(this::decoded);
-        answer.ifPresent(message -> gossip.hear(message.rumours(), now));
-        List<Rumour> news = gossip.news(gossip.warning(relay.asker()));
+        Optional<Message> answer = reply.flatMap(this::tryDecode);
+        answer.ifPresent(message -> gossip.receive(message.rumours(), now));
+        List<Rumour> news = gossip.news(gossip.warning(relay.requester()));
         if (answer.isPresent() && answer.get() instanceof Message.Ack ack && ack.from().equals(relay.target())) {
-            table.told(ack.from(), ack.vitals());
-            return MessageCodec.encode(new Message.Ack(ack.from(), ack.sequence(), ack.vitals(), news));
+            table.told(ack.from(), ack.loadReport());
+            return MessageCodec.encode(new Message.Ack(ack.from(), ack.sequence(), ack.loadReport(), news));
         }
-        gossip.doubt(relay.target(), false);
+        gossip.probeSoon(relay.target(), false);
         return MessageCodec.encode(new Message.Nack(self.id(), relay.target(), news));
     }
 
     /**
-     * Admits the announcements that came in since: verifies signatures and asks the address check, which may wait for
-     * a name service. Call it in a thread that may wait, after {@link #answer}, {@link #replied} and {@link #helped};
-     * it returns at once when nothing came in.
+     * Admits pending announcements after checking their signatures and addresses. May block on DNS; returns at once if
+     * none are pending. Call it after {@link #answer}, {@link #replied} and {@link #helped}.
      */
     public void settle(long nanos) {
-        for (Announcement announcement : takeWaiting()) {
-            admission.admit(announcement).ifPresent(admitted -> accept(admitted, nanos));
+        for (Announcement announcement : drainWaiting()) {
+            policy.admit(announcement).ifPresent(admitted -> accept(admitted, nanos));
         }
     }
 
-    /** Score of this node's own health, 0 (good) to 8; probes are slower by so many periods (Lifeguard §IV.A). */
+    /** Score of this node's own health, 0 (good) to 8; probes are slower by that many periods (Lifeguard §IV.A). */
     public synchronized int localHealth() {
         return health.score();
     }
 
-    /** Takes entries, admitted before, of another node's list; {@code spread} passes on what is new. */
+    /** Merges already admitted entries of a peer's list, and gossips new ones if {@code spread} is set. */
     public synchronized void learn(List<MemberEntry> entries, boolean spread, long nanos) {
         advance(nanos);
         entries.forEach(entry -> gossip.learn(entry, spread));
     }
 
-    /** Compares rows of another node's list with the own. */
+    /** Compares rows of a peer's list with the local table. */
     public synchronized void compare(List<MemberSummary> rows, long nanos) {
         long now = advance(nanos);
         rows.forEach(row -> gossip.compare(row.id(), row.sequence(), row.observed(), now));
     }
 
-    /** Whom to compare lists with: {@link apidrive.peer.exchange.MemberExchange#partner}. */
+    /** Picks a peer to exchange lists with; see {@link apidrive.peer.exchange.MemberExchange#partner}. */
     public synchronized Optional<NodeId> partner() {
         return prober.partner();
     }
 
-    /** A random number, for a random order elsewhere. */
+    /** A seed drawn from this node's random generator. */
     public synchronized long draw() {
         return random.nextLong();
     }
 
-    private synchronized List<Announcement> takeWaiting() {
-        return gossip.takeWaiting();
+    private synchronized List<Announcement> drainWaiting() {
+        return gossip.drainWaiting();
     }
 
     private synchronized void accept(Announcement announcement, long nanos) {
@@ -218,20 +214,20 @@ public final class Swim {
         return now;
     }
 
-    private Message received(byte[] body) {
-        return decoded(body).orElseThrow(() -> MALFORMED.because("no message of this network's membership"));
+    private Message decodeOrThrow(byte[] body) {
+        return tryDecode(body).orElseThrow(() -> MALFORMED.because("not a valid membership message"));
     }
 
     private ProblemException malformed() {
-        refusals.count(RejectionReason.MALFORMED);
-        return MALFORMED.because("a message of another kind than this route takes");
+        rejections.count(RejectionReason.MALFORMED);
+        return MALFORMED.because("wrong kind of message for this route");
     }
 
-    private Optional<Message> decoded(byte[] body) {
+    private Optional<Message> tryDecode(byte[] body) {
         try {
             return Optional.of(MessageCodec.decode(body));
         } catch (ProblemException e) {
-            refusals.count(RejectionReason.MALFORMED);
+            rejections.count(RejectionReason.MALFORMED);
             return Optional.empty();
         }
     }

@@ -13,46 +13,46 @@ import org.apache.hc.core5.http.nio.AsyncResponseConsumer;
 import org.apache.hc.core5.http.nio.CapacityChannel;
 import org.apache.hc.core5.http.protocol.HttpContext;
 
-/** Reads an answer whole, and gives up, which closes the connection, at the first byte beyond a bound. */
+/** Reads a whole answer into memory. Fails and closes the connection as soon as the size limit is exceeded. */
 final class BoundedAnswer implements AsyncResponseConsumer<BoundedAnswer.Received> {
-    private static final int MOST_PROBLEM_BYTES = 64 * 1024;
+    private static final int MAX_PROBLEM_BYTES = 64 * 1024;
     private static final int OK = 200;
 
-    /** What came: {@code head} without its body, and that. */
+    /** An answer's status, headers and body. */
     record Received(HttpResponse head, byte[] body) {
         boolean isSuccess() {
             return head.getCode() == OK;
         }
 
-        /** A header field's value; null where it is missing. */
+        /** A header field's value; null if it is missing. */
         String field(String name) {
             Header field = head.getFirstHeader(name);
             return field == null ? null : field.getValue();
         }
     }
 
-    /** The bytes of an array that grows no further than the bound, without the copy that toByteArray makes. */
+    /** A buffer that avoids the copy made by toByteArray when it is exactly full. */
     private static final class Bytes extends ByteArrayOutputStream {
         Bytes(int size) {
             super(size);
         }
 
-        byte[] whole() {
+        byte[] toArray() {
             return count == buf.length ? buf : Arrays.copyOf(buf, count);
         }
     }
 
-    private static final int UNKNOWN_SIZE = 1_024;
+    private static final int DEFAULT_CAPACITY = 1_024;
 
-    private final int most;
+    private final int maxBytes;
     private HttpResponse head;
     private FutureCallback<Received> callback;
     private Bytes bytes;
     private int allowed;
 
-    /** {@code most}: bytes of a success's body that are allowed. */
-    BoundedAnswer(int most) {
-        this.most = most;
+    /** Limits the body of a successful answer to {@code maxBytes} bytes. */
+    BoundedAnswer(int maxBytes) {
+        this.maxBytes = maxBytes;
     }
 
     @Override
@@ -60,20 +60,20 @@ final class BoundedAnswer implements AsyncResponseConsumer<BoundedAnswer.Receive
             FutureCallback<Received> whenRead) {
         head = response;
         callback = whenRead;
-        allowed = response.getCode() == OK ? most : MOST_PROBLEM_BYTES;
+        allowed = response.getCode() == OK ? maxBytes : MAX_PROBLEM_BYTES;
         long declared = entity == null ? 0 : entity.getContentLength();
         if (declared > allowed) {
             throw tooLong();
         }
-        bytes = new Bytes((int) (declared < 0 ? Math.min(UNKNOWN_SIZE, allowed) : declared));
+        bytes = new Bytes((int) (declared < 0 ? Math.min(DEFAULT_CAPACITY, allowed) : declared));
         if (entity == null) {
-            whenRead.completed(new Received(head, bytes.whole()));
+            whenRead.completed(new Received(head, bytes.toArray()));
         }
     }
 
     @Override
     public void informationResponse(HttpResponse response, HttpContext context) {
-        // 1xx says nothing that is of use here
+        // 1xx responses are ignored
     }
 
     @Override
@@ -98,12 +98,12 @@ final class BoundedAnswer implements AsyncResponseConsumer<BoundedAnswer.Receive
 
     @Override
     public void streamEnd(List<? extends Header> trailers) {
-        callback.completed(new Received(head, bytes.whole()));
+        callback.completed(new Received(head, bytes.toArray()));
     }
 
     @Override
     public void failed(Exception cause) {
-        // told to whoever waits for the exchange
+        // the callback of the exchange reports the failure
     }
 
     @Override

@@ -14,11 +14,11 @@ import org.apache.hc.core5.http.nio.DataStreamChannel;
 final class BufferProducer implements AsyncEntityProducer {
     private static final String TYPE = "application/octet-stream";
 
-    private final Queue<ByteBuffer> left = new ArrayDeque<>();
+    private final Queue<ByteBuffer> pending = new ArrayDeque<>();
     private final long length;
 
     BufferProducer(List<ByteBuffer> buffers) {
-        buffers.forEach(buffer -> left.add(buffer.duplicate()));
+        buffers.forEach(buffer -> pending.add(buffer.duplicate()));
         this.length = buffers.stream().mapToLong(ByteBuffer::remaining).sum();
     }
 
@@ -54,28 +54,28 @@ final class BufferProducer implements AsyncEntityProducer {
 
     @Override
     public int available() {
-        return left.isEmpty() ? 0 : Math.max(1, left.peek().remaining());
+        return pending.isEmpty() ? 0 : Math.max(1, pending.peek().remaining());
     }
 
     @Override
     public void produce(DataStreamChannel channel) throws IOException {
-        while (!left.isEmpty()) {
-            channel.write(left.peek());
-            if (left.peek().hasRemaining()) {
+        while (!pending.isEmpty()) {
+            channel.write(pending.peek());
+            if (pending.peek().hasRemaining()) {
                 return;
             }
-            left.remove();
+            pending.remove();
         }
         channel.endStream(null);
     }
 
     @Override
     public void failed(Exception cause) {
-        // told to whoever waits for the exchange
+        // the callback of the exchange reports the failure
     }
 
     @Override
     public void releaseResources() {
-        left.clear();
+        pending.clear();
     }
 }

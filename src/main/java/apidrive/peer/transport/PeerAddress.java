@@ -12,23 +12,28 @@ import java.util.Optional;
 import apidrive.config.AddressRange;
 
 /**
- * Which URLs and addresses of peers are spoken to. A URL comes from whoever announces it, so without this a stranger
- * would have a node send requests into its own network, or to a cloud's metadata service.
+ * Decides which peer URLs and addresses may be called. Announced URLs are untrusted: without this check, an attacker
+ * could make a node send requests to its internal network or a cloud's metadata service (SSRF).
  */
 public final class PeerAddress {
-    private static final int LONGEST_URL = 2_000;
+    private static final int MAX_URL_LENGTH = 2_000;
 
-    /** No node stands here, in no network. Metadata services: AWS, Azure, Oracle, Alibaba and others. */
-    private static final List<AddressRange> NEVER = ranges("0.0.0.0/8", "224.0.0.0/4", "240.0.0.0/4", "::/128", "ff00::/8",
-            "169.254.169.254", "169.254.170.2", "168.63.129.16", "192.0.0.192", "100.100.100.200", "fd00:ec2::254");
+    /** Never valid for a node. Includes the metadata services of AWS, Azure, Oracle, Alibaba and others. */
+    private static final List<AddressRange> FORBIDDEN = ranges("0.0.0.0/8", "224.0.0.0/4", "240.0.0.0/4", "::/128",
+            "ff00::/8", "169.254.169.254", "169.254.170.2", "168.63.129.16", "192.0.0.192", "100.100.100.200",
+            "fd00:ec2::254");
 
-    /** Not globally reachable (IANA's special-purpose registries, RFC 6890), or leading to IPv4 addresses that may not be. */
-    private static final List<AddressRange> PRIVATE = ranges("10.0.0.0/8", "100.64.0.0/10", "127.0.0.0/8", "169.254.0.0/16",
-            "172.16.0.0/12", "192.0.0.0/24", "192.0.2.0/24", "192.88.99.0/24", "192.168.0.0/16", "198.18.0.0/15",
-            "198.51.100.0/24", "203.0.113.0/24", "::/96", "64:ff9b::/96", "64:ff9b:1::/48", "100::/64", "2001::/23",
-            "2001:db8::/32", "2002::/16", "3fff::/20", "5f00::/16", "fc00::/7", "fe80::/10", "fec0::/10");
+    /**
+     * Not globally reachable (IANA's special-purpose registries, RFC 6890), or leading to IPv4 addresses that may not
+     * be.
+     */
+    private static final List<AddressRange> PRIVATE = ranges("10.0.0.0/8", "100.64.0.0/10", "127.0.0.0/8",
+            "169.254.0.0/16", "172.16.0.0/12", "192.0.0.0/24", "192.0.2.0/24", "192.88.99.0/24", "192.168.0.0/16",
+            "198.18.0.0/15", "198.51.100.0/24", "203.0.113.0/24", "::/96", "64:ff9b::/96", "64:ff9b:1::/48",
+            "100::/64", "2001::/23", "2001:db8::/32", "2002::/16", "3fff::/20", "5f00::/16", "fc00::/7", "fe80::/10",
+            "fec0::/10");
 
-    /** Finds the addresses of a host; may take long. */
+    /** Finds the addresses of a host; may block. */
     @FunctionalInterface
     public interface Resolver {
         InetAddress[] resolve(String host) throws UnknownHostException;
@@ -37,18 +42,18 @@ public final class PeerAddress {
     private final boolean allowsPrivate;
     private final Resolver resolver;
 
-    /** {@code allowsPrivate}: whether loopback, link-local and private addresses are spoken to as well. */
+    /** Creates the check; {@code allowsPrivate} also allows loopback, link-local and private addresses. */
     public PeerAddress(boolean allowsPrivate, Resolver resolver) {
         this.allowsPrivate = allowsPrivate;
         this.resolver = resolver;
     }
 
     /**
-     * The base URL of a peer, without a slash at the end, its scheme and host in lower case. Nothing is looked up; a host
-     * that is an address is checked. Throws {@link PeerFailure} REFUSED with words for whoever typed it.
+     * Normalises a peer's base URL: no trailing slash, scheme and host in lower case. Checks a literal IP address but
+     * resolves no name. Throws {@link PeerFailure} REFUSED with a message for the user.
      */
     public URI parse(String text) {
-        URI url = syntax(text);
+        URI url = normalise(text);
         String host = bare(url.getHost());
         Optional<InetAddress> literal = AddressRange.address(host);
         if (literal.isPresent()) {
@@ -60,8 +65,8 @@ public final class PeerAddress {
     }
 
     /**
-     * The addresses of a host, each of them checked: one that is refused refuses them all. Throws {@link PeerFailure}
-     * REFUSED, or UNREACHABLE when the name is not known.
+     * Resolves a host and checks all its addresses. Throws {@link PeerFailure}: REFUSED if any address is forbidden,
+     * UNREACHABLE if the name is unknown.
      */
     public InetAddress[] resolve(String host) {
         try {
@@ -76,8 +81,9 @@ public final class PeerAddress {
     }
 
     private void check(String host, InetAddress address) {
-        if (isIn(NEVER, address)) {
-            throw refused(host + " has the address " + address.getHostAddress() + ", where no node can be");
+        if (isIn(FORBIDDEN, address)) {
+            throw refused(host + " has the address " + address.getHostAddress()
+                    + ", which is never allowed for a node");
         }
         if (!allowsPrivate && isIn(PRIVATE, address)) {
             throw refused(host + " has the private address " + address.getHostAddress()
@@ -85,9 +91,9 @@ public final class PeerAddress {
         }
     }
 
-    private static URI syntax(String text) {
-        if (text.length() > LONGEST_URL) {
-            throw refused("the URL has more than " + LONGEST_URL + " characters");
+    private static URI normalise(String text) {
+        if (text.length() > MAX_URL_LENGTH) {
+            throw refused("the URL has more than " + MAX_URL_LENGTH + " characters");
         }
         try {
             URI url = new URI(text.strip());
@@ -96,7 +102,7 @@ public final class PeerAddress {
                 throw refused("'" + text + "' is not an absolute http or https URL");
             }
             if (url.getRawUserInfo() != null || url.getRawQuery() != null || url.getRawFragment() != null) {
-                throw refused("'" + text + "' has parts that a server's URL cannot have");
+                throw refused("'" + text + "' must not have user information, a query or a fragment");
             }
             String path = url.getRawPath().replaceAll("/+$", "");
             return new URI(scheme + "://" + url.getRawAuthority().toLowerCase(Locale.ROOT) + path);
@@ -110,7 +116,7 @@ public final class PeerAddress {
         return host.equals("localhost") || host.endsWith(".localhost");
     }
 
-    /** A host as a URI tells it, an IPv6 address without its brackets. */
+    /** Strips the brackets that a URI puts around an IPv6 address. */
     static String bare(String host) {
         return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
     }
@@ -119,8 +125,8 @@ public final class PeerAddress {
         return ranges.stream().anyMatch(range -> range.contains(address));
     }
 
-    private static PeerFailure refused(String why) {
-        return new PeerFailure(PeerFailure.Kind.REFUSED, why, null);
+    private static PeerFailure refused(String reason) {
+        return new PeerFailure(PeerFailure.Kind.REFUSED, reason, null);
     }
 
     private static List<AddressRange> ranges(String... texts) {

@@ -57,24 +57,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Calls peers over HTTP/1.1. Dials only addresses that {@link PeerAddress} let pass, while Host and the name that TLS
- * verifies stay the URL's; follows no redirect; reads no answer beyond a bound and waits for none beyond a limit.
- * Connections are kept. Threads may share it.
+ * Calls peers over pooled HTTP/1.1 connections. Connects only to addresses that {@link PeerAddress} allows, but uses
+ * the URL's host name for the Host header and TLS verification. Follows no redirects, and limits the size and duration
+ * of every answer. Thread-safe.
  */
 public final class PeerClient implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerClient.class);
-    private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
-    private static final Duration RESOLVE_LIMIT = Duration.ofSeconds(3);
-    private static final Duration RESOLVED_FOR = Duration.ofSeconds(30);
-    private static final Duration WARNED_FOR = Duration.ofMinutes(10);
-    private static final TimeValue IDLE = TimeValue.ofSeconds(10);  // servers close idle connections after 20 s (Tomcat) or more
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration RESOLVE_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration DNS_CACHE_TTL = Duration.ofSeconds(30);
+    private static final Duration WARNING_INTERVAL = Duration.ofMinutes(10);
+    // servers close idle connections after 20 s (Tomcat) or more
+    private static final TimeValue IDLE_TIMEOUT = TimeValue.ofSeconds(10);
     private static final Duration IDLE_CHECK = Duration.ofSeconds(5);
-    private static final int MOST_HOSTS = 10_000;
+    private static final int MAX_HOSTS = 10_000;
     private static final int RESOLVERS = 4;
-    private static final int MOST_CONNECTIONS = 64;  // to one peer
+    private static final int MAX_CONNECTIONS = 64;  // to one peer
     private static final int SOCKET_BUFFER = 65_536;  // a chunk in a read or two
 
-    private final RequestSigner envelope;
+    private final RequestSigner signer;
     private final PeerAddress addresses;
     private final PeerMetrics metrics;
     private final MinimalHttpAsyncClient client;
@@ -82,15 +83,17 @@ public final class PeerClient implements AutoCloseable {
     private final ScheduledThreadPoolExecutor timer;
     private final ThreadPoolExecutor resolvers;
     private final Cache<String, CompletableFuture<InetAddress[]>> resolved;
-    /** By how many milliseconds the clock of a peer is ahead of this node's, as its last refusal told. */
-    private final Cache<URI, Long> ahead = Caffeine.newBuilder().maximumSize(MOST_HOSTS).executor(Runnable::run).build();
+    /** How many milliseconds each peer's clock is ahead of this node's, according to its last refusal. */
+    private final Cache<URI, Long> clockOffsets = Caffeine.newBuilder().maximumSize(MAX_HOSTS)
+            .executor(Runnable::run).build();
     /** Warnings logged in the last ten minutes; each is logged once in that time. */
     private final Cache<String, Boolean> warned =
-            Caffeine.newBuilder().maximumSize(MOST_HOSTS).expireAfterWrite(WARNED_FOR).executor(Runnable::run).build();
+            Caffeine.newBuilder().maximumSize(MAX_HOSTS).expireAfterWrite(WARNING_INTERVAL)
+            .executor(Runnable::run).build();
 
-    /** {@code tls}: whom to trust, as {@link SSLContext#getDefault()} does. */
-    public PeerClient(RequestSigner envelope, PeerAddress addresses, SSLContext tls, MeterRegistry metrics) {
-        this.envelope = envelope;
+    /** Creates a client that trusts the certificates of {@code tls}, usually {@link SSLContext#getDefault()}. */
+    public PeerClient(RequestSigner signer, PeerAddress addresses, SSLContext tls, MeterRegistry metrics) {
+        this.signer = signer;
         this.addresses = addresses;
         this.metrics = new PeerMetrics(metrics);
         this.timer = new ScheduledThreadPoolExecutor(1, task -> daemon(task, "apidrive-peer-timer"));
@@ -98,82 +101,85 @@ public final class PeerClient implements AutoCloseable {
         this.resolvers = new ThreadPoolExecutor(RESOLVERS, RESOLVERS, IDLE_CHECK.toSeconds(), TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(), task -> daemon(task, "apidrive-peer-resolver"));
         resolvers.allowCoreThreadTimeOut(true);
-        this.resolved = Caffeine.newBuilder().maximumSize(MOST_HOSTS).expireAfterWrite(RESOLVED_FOR).executor(Runnable::run)
-                .build();
-        this.connections = PoolingAsyncClientConnectionManagerBuilder.create().setDnsResolver(new Checked())
+        this.resolved = Caffeine.newBuilder().maximumSize(MAX_HOSTS).expireAfterWrite(DNS_CACHE_TTL)
+                .executor(Runnable::run).build();
+        this.connections = PoolingAsyncClientConnectionManagerBuilder.create().setDnsResolver(new CheckedResolver())
                 .setTlsStrategy(ClientTlsStrategyBuilder.create().setSslContext(tls)
-                        .setHostVerificationPolicy(HostnameVerificationPolicy.CLIENT)  // the engine's own is not set by 5.6
+                        // HttpClient 5.6 does not enable the SSLEngine's own host name check
+                        .setHostVerificationPolicy(HostnameVerificationPolicy.CLIENT)
                         .setHostnameVerifier(HttpsSupport.getDefaultHostnameVerifier()).buildAsync())
                 .setDefaultTlsConfig(TlsConfig.custom().setVersionPolicy(HttpVersionPolicy.FORCE_HTTP_1)
-                        .setHandshakeTimeout(timeout(CONNECT_LIMIT)).build())
-                .setDefaultConnectionConfig(ConnectionConfig.custom().setConnectTimeout(timeout(CONNECT_LIMIT)).build())
-                .setPoolConcurrencyPolicy(PoolConcurrencyPolicy.LAX).setMaxConnPerRoute(MOST_CONNECTIONS).build();
+                        .setHandshakeTimeout(Timeout.of(CONNECT_TIMEOUT)).build())
+                .setDefaultConnectionConfig(ConnectionConfig.custom()
+                        .setConnectTimeout(Timeout.of(CONNECT_TIMEOUT)).build())
+                .setPoolConcurrencyPolicy(PoolConcurrencyPolicy.LAX).setMaxConnPerRoute(MAX_CONNECTIONS).build();
         this.client = HttpAsyncClients.createMinimal(H2Config.DEFAULT,
                 Http1Config.custom().setBufferSize(SOCKET_BUFFER).build(),
                 IOReactorConfig.custom().setTcpNoDelay(true).build(), connections);
         client.start();
-        timer.scheduleWithFixedDelay(() -> connections.closeIdle(IDLE), IDLE_CHECK.toNanos(), IDLE_CHECK.toNanos(),
-                TimeUnit.NANOSECONDS);
+        timer.scheduleWithFixedDelay(() -> connections.closeIdle(IDLE_TIMEOUT), IDLE_CHECK.toNanos(),
+                IDLE_CHECK.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    /** Calls a URL whose node id is unknown, and waits for the answer. Only routes open to non-members accept this. */
+    public byte[] call(URI peer, String path, byte[] body, Duration timeout, int maxBytes) {
+        return await(send(Optional.empty(), peer, path, List.of(ByteBuffer.wrap(body)), timeout, maxBytes));
+    }
+
+    /** Calls a node with {@link #send} and waits for the answer. */
+    public byte[] call(NodeId node, URI peer, String path, List<ByteBuffer> body, Duration timeout, int maxBytes) {
+        return await(send(node, peer, path, body, timeout, maxBytes));
     }
 
     /**
-     * Calls any node that answers at a URL, and waits for the answer. Only routes that are open to others than members
-     * take such a call.
-     */
-    public byte[] call(URI peer, String path, byte[] body, Duration limit, int most) {
-        return await(send(Optional.empty(), peer, path, List.of(ByteBuffer.wrap(body)), limit, most));
-    }
-
-    /** Calls a node as {@link #send} does, and waits for the answer. */
-    public byte[] call(NodeId node, URI peer, String path, List<ByteBuffer> body, Duration limit, int most) {
-        return await(send(node, peer, path, body, limit, most));
-    }
-
-    /**
-     * Sends a call and answers its answer, at most {@code most} bytes, within {@code limit} of now. Fails with the
-     * {@link ProblemException} that the peer answered, or a {@link PeerFailure}. May be cancelled, which closes the
-     * connection. It completes on a thread that must not be held up: go on with {@code …Async} where that may happen.
+     * Sends a call; the future yields an answer of at most {@code maxBytes} bytes within {@code timeout}. It fails
+     * with the peer's {@link ProblemException} or a {@link PeerFailure}. Cancelling it closes the connection. It
+     * completes on a thread that must not block, so use the {@code …Async} methods for slow continuations.
      *
-     * @param node the only one that may answer
-     * @param peer its base URL, as {@link PeerAddress#parse} gives it
-     * @param path of a {@link PeerRoute}
-     * @param body sent one after another; stay as they are, and must until the answer is there
+     * @param node the only node that may answer
+     * @param peer its base URL, from {@link PeerAddress#parse}
+     * @param path the path of a {@link PeerRoute}
+     * @param body buffers sent in order; they are not modified, and must not change until the future completes
      */
-    public CompletableFuture<byte[]> send(NodeId node, URI peer, String path, List<ByteBuffer> body, Duration limit, int most) {
-        return send(Optional.of(node), peer, path, body, limit, most);
+    public CompletableFuture<byte[]> send(NodeId node, URI peer, String path, List<ByteBuffer> body, Duration timeout,
+            int maxBytes) {
+        return send(Optional.of(node), peer, path, body, timeout, maxBytes);
     }
 
-    private CompletableFuture<byte[]> send(Optional<NodeId> node, URI peer, String path, List<ByteBuffer> body, Duration limit,
-            int most) {
-        if (envelope.fence().isPresent()) {
-            return CompletableFuture.failedFuture(new PeerFailure(PeerFailure.Kind.REFUSED, envelope.fence().get(), null));
+    private CompletableFuture<byte[]> send(Optional<NodeId> node, URI peer, String path, List<ByteBuffer> body,
+            Duration timeout, int maxBytes) {
+        if (signer.fence().isPresent()) {
+            return CompletableFuture.failedFuture(new PeerFailure(PeerFailure.Kind.REFUSED, signer.fence().get(),
+                    null));
         }
         CompletableFuture<byte[]> answer = new CompletableFuture<>();
-        Future<?> alarm;
+        Future<?> timeoutTask;
         try {
-            alarm = timer.schedule(() -> answer.completeExceptionally(new PeerFailure(PeerFailure.Kind.TIMED_OUT,
-                    "no whole answer of " + peer + " within " + limit.toMillis() + " ms", null)), limit.toNanos(), TimeUnit.NANOSECONDS);
+            timeoutTask = timer.schedule(() -> answer.completeExceptionally(new PeerFailure(PeerFailure.Kind.TIMED_OUT,
+                    "no complete answer from " + peer + " within " + timeout.toMillis() + " ms", null)),
+                    timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException e) {
-            return CompletableFuture.failedFuture(new PeerFailure(PeerFailure.Kind.UNREACHABLE, "this node is stopping", e));
+            return CompletableFuture.failedFuture(new PeerFailure(PeerFailure.Kind.UNREACHABLE,
+                    "this node is stopping", e));
         }
-        PeerMetrics.Call counted = metrics.begin(path, body);
+        PeerMetrics.Call measurement = metrics.begin(path, body);
         answer.whenComplete((bytes, failure) -> {
-            alarm.cancel(false);
-            counted.end(bytes, failure);
+            timeoutTask.cancel(false);
+            measurement.end(bytes, failure);
         });
         resolve(PeerAddress.bare(peer.getHost())).whenComplete((known, failure) -> {
             if (failure != null) {
-                answer.completeExceptionally(understood(peer, failure));
+                answer.completeExceptionally(translate(peer, failure));
             } else if (!answer.isDone()) {
-                exchange(new Request(node, peer, path, body, RequestSigner.digest(body), most, answer), true);
+                exchange(new Request(node, peer, path, body, RequestSigner.digest(body), maxBytes, answer), true);
             }
         });
         return answer;
     }
 
     /**
-     * Whether a URL that was announced is one to call, as far as its name tells now. May wait for a name service; a name
-     * that is not known now may be later, and its addresses are checked whenever it is called.
+     * Whether an announced URL may be called. May block on DNS. An unknown name is allowed, because it may resolve
+     * later and its addresses are checked on every call.
      */
     public boolean mayCall(URI url) {
         try {
@@ -191,7 +197,7 @@ public final class PeerClient implements AutoCloseable {
     }
 
     public RequestSigner envelope() {
-        return envelope;
+        return signer;
     }
 
     @Override
@@ -210,44 +216,46 @@ public final class PeerClient implements AutoCloseable {
         } catch (InterruptedException e) {
             answer.cancel(true);
             Thread.currentThread().interrupt();
-            throw new PeerFailure(PeerFailure.Kind.UNREACHABLE, "this thread was told to end", e);
+            throw new PeerFailure(PeerFailure.Kind.UNREACHABLE, "this thread was interrupted", e);
         }
     }
 
-    /** Many wait for one look-up; what it found is good for a while, that it failed is not kept. */
+    /** Resolves a host. Concurrent callers share one look-up; results are cached briefly, failures are not. */
     private CompletableFuture<InetAddress[]> resolve(String host) {
         CompletableFuture<InetAddress[]> known = resolved.getIfPresent(host);
         if (known != null) {
             return known;
         }
-        CompletableFuture<InetAddress[]> mine = new CompletableFuture<>();
-        CompletableFuture<InetAddress[]> theirs = resolved.asMap().putIfAbsent(host, mine);
-        if (theirs != null) {
-            return theirs;
+        CompletableFuture<InetAddress[]> lookup = new CompletableFuture<>();
+        CompletableFuture<InetAddress[]> running = resolved.asMap().putIfAbsent(host, lookup);
+        if (running != null) {
+            return running;
         }
-        Future<?> alarm = timer.schedule(() -> mine.completeExceptionally(new PeerFailure(PeerFailure.Kind.UNREACHABLE,
-                "the name " + host + " was not looked up in time", null)), RESOLVE_LIMIT.toNanos(), TimeUnit.NANOSECONDS);
-        mine.whenComplete((found, failure) -> {
-            alarm.cancel(false);
+        Future<?> timeoutTask = timer.schedule(() ->
+                lookup.completeExceptionally(new PeerFailure(PeerFailure.Kind.UNREACHABLE,
+                "the name " + host + " was not resolved in time", null)), RESOLVE_TIMEOUT.toNanos(),
+                TimeUnit.NANOSECONDS);
+        lookup.whenComplete((found, failure) -> {
+            timeoutTask.cancel(false);
             if (failure != null) {
-                resolved.asMap().remove(host, mine);
+                resolved.asMap().remove(host, lookup);
             }
         });
         resolvers.execute(() -> {
             try {
-                mine.complete(addresses.resolve(host));
+                lookup.complete(addresses.resolve(host));
             } catch (RuntimeException failure) {
-                mine.completeExceptionally(failure);
+                lookup.completeExceptionally(failure);
             }
         });
-        return mine;
+        return lookup;
     }
 
-    private void exchange(Request request, boolean isFirst) {
+    private void exchange(Request request, boolean isFirstAttempt) {
         URI peer = request.peer();
         CompletableFuture<byte[]> answer = request.answer();
         HttpHost host = new HttpHost(peer.getScheme(), PeerAddress.bare(peer.getHost()), peer.getPort());
-        Future<?> lease = client.lease(host, new Waiting<>(peer, answer) {
+        Future<?> lease = client.lease(host, new ForwardingCallback<>(peer, answer) {
             @Override
             public void completed(AsyncClientEndpoint connection) {
                 answer.whenComplete((bytes, failure) -> {
@@ -255,13 +263,14 @@ public final class PeerClient implements AutoCloseable {
                         connection.releaseAndDiscard();
                     }
                 });
-                Map<String, String> fields = envelope.seal(request.path(), request.node(),
-                        envelope.time() + ahead.get(peer, unknown -> 0L), request.digest());
+                Map<String, String> fields = signer.seal(request.path(), request.node(),
+                        signer.time() + clockOffsets.get(peer, unknown -> 0L), request.digest());
                 BasicHttpRequest head = new BasicHttpRequest("POST", host, peer.getRawPath() + request.path());
                 fields.forEach(head::addHeader);
                 head.addHeader("Accept", Format.JSON_TYPE);
                 connection.execute(new BasicRequestProducer(head, new BufferProducer(request.body())),
-                        new BoundedAnswer(request.most()), received(request, isFirst, fields.get(RequestSigner.PROOF), connection));
+                        new BoundedAnswer(request.maxBytes()),
+                        received(request, isFirstAttempt, fields.get(RequestSigner.PROOF), connection));
             }
         });
         answer.whenComplete((bytes, failure) -> {
@@ -271,21 +280,21 @@ public final class PeerClient implements AutoCloseable {
         });
     }
 
-    /** Gives the connection back before it tells the answer, so that whoever waits for that finds it free. */
-    private FutureCallback<BoundedAnswer.Received> received(Request request, boolean isFirst, String proof,
+    /** Handles the answer. Releases the connection first, so that the caller's next call can reuse it. */
+    private FutureCallback<BoundedAnswer.Received> received(Request request, boolean isFirstAttempt, String proof,
             AsyncClientEndpoint connection) {
-        return new Waiting<>(request.peer(), request.answer()) {
+        return new ForwardingCallback<>(request.peer(), request.answer()) {
             @Override
             public void completed(BoundedAnswer.Received received) {
                 connection.releaseAndReuse();
                 try {
                     OptionalLong time = received.isSuccess() ? OptionalLong.empty()
-                            : envelope.timeOfRefusal(proof, received::field);
-                    if (isFirst && time.isPresent()) {
-                        ahead.put(request.peer(), time.getAsLong() - envelope.time());
+                            : signer.timeOfRefusal(proof, received::field);
+                    if (isFirstAttempt && time.isPresent()) {
+                        clockOffsets.put(request.peer(), time.getAsLong() - signer.time());
                         exchange(request, false);
                     } else {
-                        request.answer().complete(checked(request, proof, received));
+                        request.answer().complete(verify(request, proof, received));
                     }
                 } catch (RuntimeException failure) {
                     request.answer().completeExceptionally(failure);
@@ -294,11 +303,11 @@ public final class PeerClient implements AutoCloseable {
         };
     }
 
-    private byte[] checked(Request request, String proof, BoundedAnswer.Received received) {
+    private byte[] verify(Request request, String proof, BoundedAnswer.Received received) {
         if (!received.isSuccess()) {
             throw refusal(request, received);
         }
-        if (!envelope.isProven(proof, received.body(), received.field(RequestSigner.PROOF))) {
+        if (!signer.isProven(proof, received.body(), received.field(RequestSigner.PROOF))) {
             throw new PeerFailure(PeerFailure.Kind.NOT_A_PEER,
                     request.peer() + " does not prove that it knows the network's key", null);
         }
@@ -322,26 +331,29 @@ public final class PeerClient implements AutoCloseable {
 
     private PeerFailure notAPeer(Request request, BoundedAnswer.Received received, Exception cause) {
         int status = received.head().getCode();
-        String told = request.peer() + " answers with status " + status + ", and the answer is not from an API Drive node";
-        boolean isSelf = request.node().filter(envelope.id()::equals).isPresent();  // it asks itself while it still starts
-        if (!isSelf && warned.asMap().putIfAbsent(told, Boolean.TRUE) == null) {
-            LOG.warn("{}. {}", told, status == 502 || status == 504 ? "A proxy in front of that node cannot reach it."
+        String message = request.peer() + " answers with status " + status
+                + ", and the answer is not from an API Drive node";
+        boolean isSelf = request.node().filter(signer.id()::equals).isPresent();  // a node calls itself while starting
+        if (!isSelf && warned.asMap().putIfAbsent(message, Boolean.TRUE) == null) {
+            LOG.warn("{}. {}", message, status == 502 || status == 504
+                    ? "A proxy in front of that node cannot reach it."
                     : "If a proxy is in front of that node, it refuses calls between nodes; "
                             + "compare it with ops/nginx/apidrive.conf.");
         }
-        return new PeerFailure(PeerFailure.Kind.NOT_A_PEER, told, cause);
+        return new PeerFailure(PeerFailure.Kind.NOT_A_PEER, message, cause);
     }
 
     private static Optional<Duration> retryAfter(BoundedAnswer.Received received) {
         String seconds = received.field("Retry-After");
-        return seconds != null && seconds.matches("\\d{1,6}") ? Optional.of(Duration.ofSeconds(Long.parseLong(seconds)))
+        return seconds != null && seconds.matches("\\d{1,6}")
+                ? Optional.of(Duration.ofSeconds(Long.parseLong(seconds)))
                 : Optional.empty();
     }
 
-    /** What a failure of the exchange means. */
-    private static RuntimeException understood(URI peer, Throwable failure) {
-        for (Throwable one = failure; one != null; one = one.getCause()) {
-            if (one instanceof PeerFailure known) {
+    /** Translates a failure of the HTTP client into a {@link PeerFailure}; a cancellation is returned unchanged. */
+    private static RuntimeException translate(URI peer, Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof PeerFailure known) {
                 return known;
             }
         }
@@ -350,13 +362,15 @@ public final class PeerClient implements AutoCloseable {
         }
         PeerFailure.Kind kind = failure instanceof SocketTimeoutException ? PeerFailure.Kind.TIMED_OUT
                 : PeerFailure.Kind.UNREACHABLE;
-        String why = failure instanceof ConnectException ? "nobody listens there"
-                : failure instanceof IOException && failure.getMessage() != null ? failure.getMessage() : failure.toString();
-        return new PeerFailure(kind, peer + ": " + why, failure);
+        return new PeerFailure(kind, peer + ": " + describe(failure), failure);
     }
 
-    private static Timeout timeout(Duration duration) {
-        return Timeout.of(duration);
+    private static String describe(Throwable failure) {
+        if (failure instanceof ConnectException) {
+            return "connection refused";
+        }
+        boolean hasMessage = failure instanceof IOException && failure.getMessage() != null;
+        return hasMessage ? failure.getMessage() : failure.toString();
     }
 
     private static Thread daemon(Runnable task, String name) {
@@ -366,23 +380,23 @@ public final class PeerClient implements AutoCloseable {
     }
 
     /** A call; {@code digest} is that of its body. */
-    private record Request(Optional<NodeId> node, URI peer, String path, List<ByteBuffer> body, String digest, int most,
-            CompletableFuture<byte[]> answer) {
+    private record Request(Optional<NodeId> node, URI peer, String path, List<ByteBuffer> body, String digest,
+            int maxBytes, CompletableFuture<byte[]> answer) {
     }
 
-    /** What does not come to pass fails the answer. */
-    private abstract static class Waiting<T> implements FutureCallback<T> {
+    /** Forwards failure and cancellation to the answer's future. */
+    private abstract static class ForwardingCallback<T> implements FutureCallback<T> {
         private final URI peer;
         private final CompletableFuture<byte[]> answer;
 
-        Waiting(URI peer, CompletableFuture<byte[]> answer) {
+        ForwardingCallback(URI peer, CompletableFuture<byte[]> answer) {
             this.peer = peer;
             this.answer = answer;
         }
 
         @Override
         public void failed(Exception failure) {
-            answer.completeExceptionally(understood(peer, failure));
+            answer.completeExceptionally(translate(peer, failure));
         }
 
         @Override
@@ -391,8 +405,8 @@ public final class PeerClient implements AutoCloseable {
         }
     }
 
-    /** The addresses that are dialled are those that were checked. */
-    private final class Checked implements DnsResolver {
+    /** Makes the HTTP client connect only to addresses that were checked. */
+    private final class CheckedResolver implements DnsResolver {
         @Override
         public InetAddress[] resolve(String host) {
             CompletableFuture<InetAddress[]> known = resolved.getIfPresent(host);

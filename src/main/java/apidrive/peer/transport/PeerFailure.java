@@ -1,20 +1,23 @@
 package apidrive.peer.transport;
 
-/** A peer was not spoken to, or gave no answer that could be used. What it answers as a problem is a ProblemException instead. */
+/**
+ * A call to a peer was not sent or got no usable answer. A problem that the peer reports is a ProblemException
+ * instead.
+ */
 public final class PeerFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     /** What went wrong. */
     public enum Kind {
-        /** Its URL or one of its addresses is none that this node speaks to. */
+        /** This node may not call the peer's URL or one of its addresses. */
         REFUSED,
-        /** Its name is not known, nobody listens, or the connection broke off. */
+        /** The name is unknown, or the connection was refused or lost. */
         UNREACHABLE,
-        /** No whole answer in the time given. */
+        /** No complete answer arrived in time. */
         TIMED_OUT,
-        /** The answer is longer than was asked for. */
+        /** The answer exceeds the size limit. */
         TOO_LONG,
-        /** What answers is no node of this network: a redirect, a page, an answer that the shared key does not prove. */
+        /** The answer is not from a node of this network: a redirect, a web page, or no proof of the shared key. */
         NOT_A_PEER
     }
 

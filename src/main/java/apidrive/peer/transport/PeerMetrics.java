@@ -13,7 +13,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 
-/** Counts the calls to peers by route and by how they ended, and their bytes. */
+/** Measures calls to peers: their number and duration by route and outcome, and their bytes. */
 final class PeerMetrics {
     private final MeterRegistry registry;
     private final Map<String, Timer> calls = new ConcurrentHashMap<>();
@@ -31,14 +31,21 @@ final class PeerMetrics {
 
     private Counter bytes(String route, String direction) {
         return bytes.computeIfAbsent(route + ' ' + direction, key -> Counter.builder("apidrive.peer.bytes")
-                .description("Bytes of bodies in calls to peers").baseUnit("bytes").tag("route", route)
+                .description("Body bytes sent and received in calls to peers").baseUnit("bytes").tag("route", route)
                 .tag("direction", direction).register(registry));
     }
 
     private static String outcome(Throwable failure) {
-        return failure == null ? "ok" : failure instanceof PeerFailure peer ? peer.kind().name().toLowerCase(Locale.ROOT)
-                : failure instanceof ProblemException problem ? problem.problem().name().toLowerCase(Locale.ROOT)
-                : failure instanceof CancellationException ? "cancelled" : "failed";
+        if (failure == null) {
+            return "ok";
+        }
+        if (failure instanceof PeerFailure peer) {
+            return peer.kind().name().toLowerCase(Locale.ROOT);
+        }
+        if (failure instanceof ProblemException problem) {
+            return problem.problem().name().toLowerCase(Locale.ROOT);
+        }
+        return failure instanceof CancellationException ? "cancelled" : "failed";
     }
 
     /** A call that is under way. */
@@ -51,7 +58,7 @@ final class PeerMetrics {
             this.beganNanos = beganNanos;
         }
 
-        /** It ended, with an answer or a failure, the other being null. */
+        /** Records the outcome; either {@code answer} or {@code failure} is null. */
         void end(byte[] answer, Throwable failure) {
             if (answer != null) {
                 bytes(route, "received").increment(answer.length);

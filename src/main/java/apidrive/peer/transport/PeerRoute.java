@@ -7,30 +7,30 @@ import java.util.function.BiFunction;
 import apidrive.wire.NodeId;
 
 /**
- * A call that peers make of this node: {@code POST /api/peer/…}, bytes in and bytes out. The envelope has been checked
- * when it is handled. Threads share it.
+ * An endpoint that peers call: {@code POST /api/peer/…}, bytes in and bytes out. The request's signature is verified
+ * before it is handled. Thread-safe.
  */
 public interface PeerRoute {
-    /** Below the context, in lower case: {@code /api/peer/ping}. */
+    /** The path below the context root, in lower case: {@code /api/peer/ping}. */
     String path();
 
     /** The longest body that is read; a longer one is refused with TOO_LARGE. */
     int mostBytes();
 
-    /** Whether the sender must be on the list already, and must name this node as the receiver. */
+    /** Whether the sender must already be a member, and must name this node as the receiver. */
     default boolean isForMembers() {
         return true;
     }
 
-    /** Whether it answers calls in this node's own name, and no others: those of a server with the same key. */
+    /** Whether it accepts only calls signed with this node's own key. */
     default boolean isForSelf() {
         return false;
     }
 
-    /** Answers the call, one part after another; what it throws is answered as its problem. */
+    /** Returns the answer as buffers to send in order. An exception becomes a problem response. */
     List<ByteBuffer> handle(NodeId sender, byte[] body);
 
-    /** A route that a function answers. */
+    /** A route implemented by a function. */
     record Of(String path, int mostBytes, boolean isForMembers, BiFunction<NodeId, byte[], List<ByteBuffer>> answer)
             implements PeerRoute {
         @Override

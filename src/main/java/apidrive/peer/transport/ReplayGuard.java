@@ -8,13 +8,10 @@ import java.time.InstantSource;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 
-/**
- * Prevents answering a call twice: remembers those of the last minute and refuses older ones. Threads may
- * share it.
- */
+/** Prevents answering a call twice: remembers those of the last minute and refuses older ones. Thread-safe. */
 final class ReplayGuard {
     private static final long TOLERANCE = Duration.ofSeconds(30).toMillis();
-    private static final int MOST_CALLS = 500_000;  // a minute: 50 MB
+    private static final int MAX_CALLS = 500_000;  // per minute; uses 50 MB
 
     private final long startedMillis;
     private final long earliest;
@@ -25,7 +22,8 @@ final class ReplayGuard {
     /** Reads {@code clock} once: if its time went back later, forgotten calls would be new again. */
     ReplayGuard(InstantSource clock) {
         this.startedMillis = clock.millis();
-        this.earliest = startedMillis + TOLERANCE;  // calls with earlier times may have been answered before this start
+        // calls with earlier times may have been answered before this start
+        this.earliest = startedMillis + TOLERANCE;
     }
 
     /** Milliseconds of this node's clock. */
@@ -39,16 +37,17 @@ final class ReplayGuard {
     }
 
     /**
-     * Remembers a call; false when it was answered before or may have been. Throws BUSY when there is no room to remember it.
+     * Remembers a call; false when it was answered before or may have been. Throws BUSY when there is no room to
+     * remember it.
      *
-     * @param time   when it was made, by this node's clock
-     * @param digest of all that it says
+     * @param time   when it was made, on this node's clock
+     * @param digest a hash of all its signed fields
      */
     boolean isNew(long time, long digest) {
         if (time < earliest || Math.abs(time - time()) > TOLERANCE) {
             return false;
         }
-        if (calls.estimatedSize() >= MOST_CALLS) {
+        if (calls.estimatedSize() >= MAX_CALLS) {
             calls.cleanUp();
             throw BUSY.because("too many calls in a minute", Duration.ofSeconds(1));
         }

@@ -28,14 +28,14 @@ import apidrive.peer.member.NodeKey;
 import apidrive.wire.NodeId;
 
 /**
- * The header fields of a call between peers. The sender signs network, path, its public key, the receiver, time, a random
- * text and the body's SHA-256 with its node key. It signs an HMAC-SHA256 (RFC 2104) of these. The HMAC of a closed network
- * uses the shared key, so one signature proves both keys. An answer is proven by the shared key, and in an open network by
- * TLS alone.
+ * Signs and verifies calls between peers. The sender computes an HMAC-SHA256 (RFC 2104) over the network, the path,
+ * its public key, the receiver, the time, a nonce and the body's SHA-256, and signs it with its node key. In a closed
+ * network the HMAC uses the shared key, so one signature proves both keys. Answers are authenticated with the shared
+ * key, or in an open network only with TLS.
  *
- * <p>A receiver answers a call once. It remembers calls for a minute, and refuses those more than 30 s from its own time, or
- * possibly from before its start. Clocks may differ by days: the refusal contains a valid time, and the sender repeats the
- * call with it. Threads may share it.
+ * <p>A receiver answers a call once. It remembers calls for a minute, and refuses those more than 30 s from its own
+ * time, or possibly from before its start. Clocks may differ by days: the refusal contains a valid time, and the
+ * sender repeats the call with it. Thread-safe.
  */
 public final class RequestSigner {
     static final String NETWORK = "Apidrive-Network";
@@ -48,7 +48,7 @@ public final class RequestSigner {
     static final String TIME = "Apidrive-Time";
     static final String NONCE = "Apidrive-Nonce";
     static final String DIGEST = "Apidrive-Digest";
-    /** Of a call the signature, of an answer an HMAC. */
+    /** The signature in a call; an HMAC in an answer. */
     public static final String PROOF = "Apidrive-Proof";
     private static final String ALGORITHM = "HmacSHA256";
     private static final String CALL = "apidrive peer call";
@@ -60,7 +60,7 @@ public final class RequestSigner {
     private static final Pattern MILLIS = Pattern.compile("\\d{1,15}");
     private static final Pattern BASE64 = Pattern.compile("[\\w-]{22,86}");
 
-    /** A call whose head is proven; {@code proof} is what its answer refers to. */
+    /** A call whose headers are verified; {@code proof} is its signature, to which the answer is tied. */
     public record Opened(NodeId sender, String proof, String digest) {
         /** Throws MALFORMED when this is not the body that was signed. */
         public void check(byte[] body) {
@@ -77,13 +77,13 @@ public final class RequestSigner {
     private final boolean isClosed;
     private final SecretKeySpec key;
     private final SecureRandom random = new SecureRandom();
-    private final ReplayGuard answered;
+    private final ReplayGuard replayGuard;
     private volatile String fence;
 
     /**
-     * Of a node that places chunks in {@code 2^partitionBits} parts.
+     * Creates the signer of a node that uses {@code 2^partitionBits} partitions.
      *
-     * @param key   what a closed network shares, empty in an open one
+     * @param key   the shared key of a closed network; empty in an open one
      * @param clock the same on all servers of this node, since a call may reach any of them
      */
     public RequestSigner(String network, int partitionBits, Optional<byte[]> key, NodeKey self, InstantSource clock) {
@@ -93,7 +93,7 @@ public final class RequestSigner {
         this.publicKey = text(self.publicKey());
         this.isClosed = key.isPresent();
         this.key = new SecretKeySpec(key.orElseGet(() -> network.getBytes(UTF_8)), ALGORITHM);
-        this.answered = new ReplayGuard(clock);
+        this.replayGuard = new ReplayGuard(clock);
     }
 
     /** Whether nodes prove to each other that they share a key. */
@@ -117,22 +117,22 @@ public final class RequestSigner {
 
     /** Milliseconds of this node's clock. */
     public long time() {
-        return answered.time();
+        return replayGuard.time();
     }
 
-    /** The SHA-256 of a body, as {@link #seal} takes it. The buffers stay as they are. */
+    /** The SHA-256 of a body, for {@link #seal}. The buffers are not modified. */
     public static String digest(List<ByteBuffer> body) {
         try {
             MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
             body.forEach(part -> sha256.update(part.duplicate()));
             return text(sha256.digest());
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("every Java platform has SHA-256", e);
         }
     }
 
     /**
-     * The header fields of a call.
+     * Signs a call and returns its header fields.
      *
      * @param path     below the peer's context
      * @param receiver empty when the peer's id is not known
@@ -154,26 +154,28 @@ public final class RequestSigner {
     }
 
     /**
-     * The node that a call claims to come from: cheap checks, before {@link #open} proves the claim. Throws FOREIGN_NETWORK,
-     * OTHER_PARTITIONS, WRONG_RECEIVER or MALFORMED. {@code field} tells header fields, null for one that is missing.
+     * Returns the claimed sender after cheap checks; {@link #open} verifies the claim. Throws FOREIGN_NETWORK,
+     * OTHER_PARTITIONS, WRONG_RECEIVER or MALFORMED. {@code field} returns a header's value, or null if it is missing.
      */
     public NodeId sender(UnaryOperator<String> field) {
-        String named = field.apply(NETWORK);
-        if (!network.equals(named)) {
-            throw FOREIGN_NETWORK.because(named == null ? "the call names no network"
-                    : "this node belongs to another network than the call");
+        String callerNetwork = field.apply(NETWORK);
+        if (!network.equals(callerNetwork)) {
+            throw FOREIGN_NETWORK.because(callerNetwork == null ? "the call names no network"
+                    : "this node and the caller belong to different networks");
         }
-        String parts = field.apply(PARTITIONS);
-        if (!partitions.equals(parts)) {
+        String callerPartitions = field.apply(PARTITIONS);
+        if (!partitions.equals(callerPartitions)) {
             throw OTHER_PARTITIONS.because("APIDRIVE_PARTITIONS is " + partitions + " on the node that was called and "
-                    + (matches(NUMBER, parts) ? parts : "no number") + " on the one that called: they would look for chunks in "
-                    + "different places; all nodes of a network have the same");
+                    + (matches(NUMBER, callerPartitions) ? callerPartitions : "not a number")
+                    + " on the one that called: "
+                    + "they would look for chunks in different places; all nodes of a network need the same value");
         }
         String receiver = field.apply(RECEIVER);
         if (receiver != null && !receiver.equals(self.id().toString())) {
-            throw WRONG_RECEIVER.because("the call is meant for another node than " + self.id());
+            throw WRONG_RECEIVER.because("the call is meant for another node, not for " + self.id());
         }
-        if (!matches(MILLIS, field.apply(TIME)) || !matches(BASE64, field.apply(NONCE)) || !matches(BASE64, field.apply(DIGEST))
+        if (!matches(MILLIS, field.apply(TIME)) || !matches(BASE64, field.apply(NONCE))
+                || !matches(BASE64, field.apply(DIGEST))
                 || !matches(BASE64, field.apply(PROOF))) {
             throw MALFORMED.because("the call is not signed");
         }
@@ -181,37 +183,40 @@ public final class RequestSigner {
     }
 
     /**
-     * Proves all but the body of a call that {@link #sender} let pass. Throws WRONG_NETWORK_KEY, and REPEATED_CALL for one
-     * that was answered before or may have been.
+     * Verifies the headers of a call that passed {@link #sender}. Throws WRONG_NETWORK_KEY, or REPEATED_CALL if it is
+     * or may be a replay.
      */
     public Opened open(String path, UnaryOperator<String> field) {
-        byte[] signed = signed(path, field);
+        byte[] bytesToSign = signed(path, field);
         byte[] sender = bytes(field.apply(SENDER), NodeKey.PUBLIC_BYTES);
         String proof = field.apply(PROOF);
-        if (!NodeKey.verify(sender, signed, bytes(proof, NodeKey.SIGNATURE_BYTES))) {
-            throw WRONG_NETWORK_KEY.because(isClosed ? "this network is closed: calls are signed with its shared key as well"
+        if (!NodeKey.verify(sender, bytesToSign, bytes(proof, NodeKey.SIGNATURE_BYTES))) {
+            throw WRONG_NETWORK_KEY.because(isClosed
+                    ? "this network is closed: calls must also be signed with its shared key"
                     : "the call is not signed by its sender for this open network");
         }
-        if (!answered.isNew(Long.parseLong(field.apply(TIME)), ByteBuffer.wrap(signed).getLong())) {
-            String time = Long.toString(answered.taken());
-            throw REPEATED_CALL.because("the call was answered before, or its time is not that of the node that was called")
+        if (!replayGuard.isNew(Long.parseLong(field.apply(TIME)), ByteBuffer.wrap(bytesToSign).getLong())) {
+            String time = Long.toString(replayGuard.taken());
+            throw REPEATED_CALL.because(
+                    "the call was answered before, or its time does not match the receiver's clock")
                     .with(TIME, time).with(PROOF, text(mac(List.of(), CLOCK, proof, time)));
         }
         return new Opened(NodeId.of(sender), proof, field.apply(DIGEST));
     }
 
-    /** What the answer to a call with this proof carries in {@link #PROOF}; empty in an open network. */
+    /** The {@link #PROOF} header for the answer to a call; empty in an open network. */
     public Optional<String> answerProof(String callProof, List<ByteBuffer> answer) {
         return isClosed ? Optional.of(text(mac(answer, ANSWER, network, callProof))) : Optional.empty();
     }
 
-    /** Whether an answer to a call with this proof comes from a node of this network, as far as anything can tell. */
+    /** Whether the answer to a call proves knowledge of the shared key; always true in an open network. */
     boolean isProven(String callProof, byte[] answer, String proof) {
-        return answerProof(callProof, List.of(ByteBuffer.wrap(answer))).map(wanted -> proof != null && areEqual(proof, wanted))
+        return answerProof(callProof, List.of(ByteBuffer.wrap(answer)))
+                .map(expected -> proof != null && areEqual(proof, expected))
                 .orElse(true);
     }
 
-    /** The time to call again by, where an answer with these header fields refuses a call as REPEATED_CALL. */
+    /** The time to retry with, if these headers are an authentic REPEATED_CALL refusal; otherwise empty. */
     OptionalLong timeOfRefusal(String callProof, UnaryOperator<String> field) {
         String time = field.apply(TIME);
         String proof = field.apply(PROOF);
@@ -221,11 +226,11 @@ public final class RequestSigner {
 
     private byte[] signed(String path, UnaryOperator<String> field) {
         String receiver = field.apply(RECEIVER);
-        return mac(List.of(), CALL, network, path, field.apply(SENDER), receiver == null ? NONE : receiver, field.apply(TIME),
-                field.apply(NONCE), field.apply(DIGEST));
+        return mac(List.of(), CALL, network, path, field.apply(SENDER), receiver == null ? NONE : receiver,
+                field.apply(TIME), field.apply(NONCE), field.apply(DIGEST));
     }
 
-    /** No text holds a line feed: HTTP forbids it in a field, and names and paths are our own. */
+    /** Line feeds safely separate the texts: HTTP forbids them in headers, and names and paths are our own. */
     private byte[] mac(List<ByteBuffer> body, String... texts) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
@@ -239,7 +244,7 @@ public final class RequestSigner {
             }
             return mac.doFinal();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has " + ALGORITHM, e);
+            throw new IllegalStateException("every Java platform has " + ALGORITHM, e);
         }
     }
 

@@ -1,7 +1,7 @@
 package apidrive.peer.exchange;
 
+import static apidrive.peer.swim.Solo.announcement;
 import static apidrive.peer.swim.Solo.id;
-import static apidrive.peer.swim.Solo.said;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -47,7 +47,7 @@ class MemberExchangeTest {
     }
 
     @Test
-    void a_newcomer_learns_all_and_is_known_at_once() {
+    void a_new_node_learns_all_members_and_becomes_known() {
         Solo newcomer = new Solo(0);
         int[] known = IntStream.range(2, 80).toArray();
         Solo host = new Solo(1, known);
@@ -59,11 +59,11 @@ class MemberExchangeTest {
     }
 
     @Test
-    void each_side_gets_what_is_newer_on_the_other() {
+    void each_side_receives_the_newer_entries() {
         Solo a = new Solo(0, 1, 2, 3, 4);
         Solo b = new Solo(1, 0, 2, 3, 5);
-        a.table.announced(said(2, 7));
-        b.table.announced(said(3, 8));
+        a.table.announced(announcement(2, 7));
+        b.table.announced(announcement(3, 8));
         a.converse(b);
 
         for (Solo node : List.of(a, b)) {
@@ -71,11 +71,11 @@ class MemberExchangeTest {
             assertThat(node.table.sequence(id(3))).isEqualTo(8);
             assertThat(node.table.size()).isEqualTo(6);
         }
-        assertThat(a.pinged(1).rumours()).contains(new Rumour.Announced(said(3, 8)));
+        assertThat(a.pinged(1).rumours()).contains(new Rumour.Announced(announcement(3, 8)));
     }
 
     @Test
-    void a_death_elsewhere_is_looked_into_and_not_believed() {
+    void probes_a_member_that_a_peer_lists_as_dead() {
         Solo a = new Solo(0, 1, 2, 3, 4, 5, 6, 7, 8);
         Solo b = new Solo(1, 0, 2, 3, 4, 5, 6, 7, 8);
         b.table.observe(id(5), ObservedState.DEAD);
@@ -89,7 +89,7 @@ class MemberExchangeTest {
     }
 
     @Test
-    void who_is_held_for_dead_itself_objects() {
+    void a_node_listed_as_dead_refutes_it() {
         Solo a = new Solo(0, 1);
         Solo b = new Solo(1, 0);
         b.table.observe(id(0), ObservedState.DEAD);
@@ -101,9 +101,9 @@ class MemberExchangeTest {
     }
 
     @Test
-    void the_dead_that_a_newcomer_hears_of_have_been_dead_for_as_long_as_they_have() {
+    void a_new_node_learns_how_long_members_have_been_dead() {
         Solo host = new Solo(1);
-        host.table.put(said(2, 1), ObservedState.DEAD, HEAL.plusMinutes(1));
+        host.table.put(announcement(2, 1), ObservedState.DEAD, HEAL.plusMinutes(1));
         Solo newcomer = new Solo(0);
         newcomer.converse(host);
 
@@ -114,7 +114,7 @@ class MemberExchangeTest {
     }
 
     @Test
-    void what_was_forgotten_by_hand_is_forgotten_by_all_who_held_it_for_long_dead() {
+    void peers_forget_a_forgotten_member_after_the_heal_delay() {
         Solo a = new Solo(0, 1, 2);
         Solo b = new Solo(1, 0, 2);
         for (Solo node : List.of(a, b)) {
@@ -133,17 +133,17 @@ class MemberExchangeTest {
     }
 
     @Test
-    void few_differences_among_many_cost_little_and_are_all_mended() {
+    void repairs_few_differences_in_a_large_list_cheaply() {
         Solo a = new Solo(0, 1);
         Solo b = new Solo(1, 0);
-        Census census = new Census(1);
+        Census generator = new Census(1);
         for (int i = 0; i < 20_000; i++) {
-            Announcement announcement = census.next();
+            Announcement announcement = generator.next();
             a.table.announced(announcement);
             b.table.announced(announcement);
         }
         for (int key = 2; key < 8; key++) {
-            (key % 2 == 0 ? a : b).table.announced(said(key, 1));
+            (key % 2 == 0 ? a : b).table.announced(announcement(key, 1));
         }
         long bytes = a.converse(b);
 
@@ -152,7 +152,7 @@ class MemberExchangeTest {
     }
 
     @Test
-    void more_than_fits_into_one_conversation_is_mended_by_several() {
+    void repairs_large_differences_over_several_exchanges() {
         SimNetwork unsigned = new SimNetwork(1, SwimSettings.DEFAULT);
         MemberTable left = new MemberTable(HEAL, FORGET);
         MemberTable right = new MemberTable(HEAL, FORGET);
@@ -162,12 +162,14 @@ class MemberExchangeTest {
         MemberExchange b = MemberScale.exchange(unsigned, right, 1);
         int conversations = 0;
         while (!Arrays.equals(left.digests(), right.digests()) && conversations++ < 60) {
-            MemberExchange.Conversation talk = (conversations % 2 == 0 ? a : b).begin();
+            MemberExchange.Conversation conversation = (conversations % 2 == 0 ? a : b).begin();
             MemberExchange other = conversations % 2 == 0 ? b : a;
-            for (Optional<byte[]> request = talk.request(); request.isPresent(); request = talk.request()) {
+            for (Optional<byte[]> request = conversation.request(); request.isPresent();
+                    request = conversation.request()) {
                 byte[] answer = other.answer(request.get(), 0);
-                assertThat(Math.max(request.get().length, answer.length)).isLessThanOrEqualTo(MemberExchange.MAX_BYTES);
-                talk.take(answer, 0);
+                assertThat(Math.max(request.get().length, answer.length))
+                        .isLessThanOrEqualTo(MemberExchange.MAX_BYTES);
+                conversation.take(answer, 0);
             }
         }
 
@@ -175,7 +177,7 @@ class MemberExchangeTest {
     }
 
     @Test
-    void nothing_enters_that_its_node_did_not_sign_for_this_network() {
+    void rejects_entries_not_signed_for_this_network() {
         Solo host = new Solo(1);
         host.table.announced(Announcement.sign(SimKeys.get(2), "other", SimNode.profile(2), 1));
         host.table.announced(new Census(1).next());
@@ -183,32 +185,34 @@ class MemberExchangeTest {
         newcomer.converse(host);
 
         assertThat(newcomer.table.size()).isEqualTo(2);
-        assertThat(newcomer.refusals.of(RejectionReason.WRONG_SIGNATURE)).isEqualTo(2);
+        assertThat(newcomer.rejections.of(RejectionReason.WRONG_SIGNATURE)).isEqualTo(2);
     }
 
     @Test
-    void a_stranger_of_another_network_is_shown_the_protocol() {
+    void rejects_a_node_of_another_network() {
         Solo host = new Solo(1, 2, 3);
-        byte[] greeting = MemberExchange.begun(MemberExchange.GREET).putBytes(Announcement.sign(SimKeys.get(0), "other",
+        byte[] greeting = MemberExchange.begun(MemberExchange.GREET)
+                .putBytes(Announcement.sign(SimKeys.get(0), "other",
                 SimNode.profile(0), 1).toBytes()).putCount(1).put64(0).toBytes();
 
         assertThatThrownBy(() -> host.exchange.answer(greeting, 0)).isInstanceOfSatisfying(ProblemException.class,
                 e -> assertThat(e.problem()).isEqualTo(Problem.FORBIDDEN));
         assertThat(host.table.size()).isEqualTo(3);
-        assertThat(host.refusals.of(RejectionReason.WRONG_SIGNATURE)).isEqualTo(1);
+        assertThat(host.rejections.of(RejectionReason.WRONG_SIGNATURE)).isEqualTo(1);
     }
 
     @Test
-    void whatever_bytes_come_are_answered_or_refused_on_either_side() {
+    void both_sides_survive_corrupt_messages() {
         List<byte[]> bodies = new ArrayList<>();
         Solo a = new Solo(0, 1, 2, 3);
         Solo b = new Solo(1, 0, 4, 5);
-        MemberExchange.Conversation talk = a.exchange.begin();
-        for (Optional<byte[]> request = talk.request(); request.isPresent(); request = talk.request()) {
+        MemberExchange.Conversation conversation = a.exchange.begin();
+        for (Optional<byte[]> request = conversation.request(); request.isPresent();
+                request = conversation.request()) {
             bodies.add(request.get());
             byte[] answer = b.exchange.answer(request.get(), 0);
             bodies.add(answer);
-            talk.take(answer, 0);
+            conversation.take(answer, 0);
         }
         bodies.add(MemberExchange.begun(MemberExchange.SPLIT).putCount(2).put8(3).put8(4).toBytes());
         bodies.add(MemberExchange.begun(MemberExchange.PAGE).putId(id(0)).toBytes());
@@ -218,16 +222,16 @@ class MemberExchangeTest {
             for (int change = random.nextInt(3); change >= 0; change--) {
                 changed[random.nextInt(changed.length)] = (byte) random.nextInt(256);
             }
-            refusedOrNot(() -> b.exchange.answer(changed, 0));
-            refusedOrNot(() -> a.exchange.begin().take(changed, 0));
+            assertSucceedsOrRejects(() -> b.exchange.answer(changed, 0));
+            assertSucceedsOrRejects(() -> a.exchange.begin().take(changed, 0));
         }
 
         assertThat(a.table.size()).isEqualTo(6);
-        assertThat(b.refusals.of(RejectionReason.MALFORMED)).isPositive();
+        assertThat(b.rejections.of(RejectionReason.MALFORMED)).isPositive();
     }
 
     @Test
-    void a_page_that_would_blow_up_is_not_inflated() {
+    void rejects_a_decompression_bomb() {
         Packer bomb = MemberExchange.begun(MemberExchange.GIVE).putCount(0).putCount(1L << 40).putBytes(new byte[100]);
 
         assertThatThrownBy(() -> new Solo(1).exchange.answer(bomb.toBytes(), 0)).isInstanceOfSatisfying(
@@ -235,7 +239,7 @@ class MemberExchangeTest {
     }
 
     @Test
-    void the_dead_are_called_now_and_then_and_always_when_nobody_else_is_left() {
+    void picks_dead_partners_sometimes_and_always_when_alone() {
         Solo node = new Solo(0, 1, 2, 3, 4);
         assertThat(new Solo(0).exchange.partner()).isEmpty();
         node.table.observe(id(1), ObservedState.DEAD);
@@ -251,7 +255,7 @@ class MemberExchangeTest {
         assertThat(node.exchange.partner()).isPresent();
     }
 
-    private static void refusedOrNot(Runnable action) {
+    private static void assertSucceedsOrRejects(Runnable action) {
         try {
             action.run();
         } catch (ProblemException e) {

@@ -17,11 +17,11 @@ class AnnouncementTest {
     private static final NodeKey KEY = SimKeys.get(0);
     private static final Profile PROFILE = new Profile(URI.create("https://a.example:8443/drive"), "zürich", "friends",
             123_456, 99, true, AnnouncedState.READ_ONLY, "1.2.3");
-    private static final Announcement SAID = Announcement.sign(KEY, "net", PROFILE, 7);
+    private static final Announcement ANNOUNCEMENT = Announcement.sign(KEY, "net", PROFILE, 7);
 
     @Test
-    void says_the_same_once_packed_and_read() {
-        Announcement read = Announcement.of(SAID.toBytes());
+    void survives_packing_and_unpacking() {
+        Announcement read = Announcement.of(ANNOUNCEMENT.toBytes());
 
         assertThat(read.verify("net")).isTrue();
         assertThat(read.id()).isEqualTo(KEY.id());
@@ -30,16 +30,16 @@ class AnnouncementTest {
     }
 
     @Test
-    void holds_in_its_own_network_only() {
-        assertThat(Announcement.of(SAID.toBytes()).verify("net2")).isFalse();
-        assertThat(Announcement.of(SAID.toBytes()).verify("")).isFalse();
+    void verifies_only_in_its_own_network() {
+        assertThat(Announcement.of(ANNOUNCEMENT.toBytes()).verify("net2")).isFalse();
+        assertThat(Announcement.of(ANNOUNCEMENT.toBytes()).verify("")).isFalse();
     }
 
     @Test
-    void no_bit_of_it_can_be_changed() {
-        for (int at = 0; at < SAID.toBytes().length; at++) {
+    void any_changed_bit_fails_verification() {
+        for (int at = 0; at < ANNOUNCEMENT.toBytes().length; at++) {
             for (int bit = 0; bit < Byte.SIZE; bit++) {
-                byte[] changed = SAID.toBytes();
+                byte[] changed = ANNOUNCEMENT.toBytes();
                 changed[at] ^= (byte) (1 << bit);
                 assertThat(verifies(changed)).as("byte %d, bit %d", at, bit).isFalse();
             }
@@ -47,16 +47,16 @@ class AnnouncementTest {
     }
 
     @Test
-    void nothing_can_be_cut_off_or_added() {
-        for (int length = 0; length < SAID.toBytes().length; length++) {
-            assertThat(verifies(Arrays.copyOf(SAID.toBytes(), length))).isFalse();
+    void truncated_or_extended_bytes_fail_verification() {
+        for (int length = 0; length < ANNOUNCEMENT.toBytes().length; length++) {
+            assertThat(verifies(Arrays.copyOf(ANNOUNCEMENT.toBytes(), length))).isFalse();
         }
-        assertThat(verifies(Arrays.copyOf(SAID.toBytes(), SAID.toBytes().length + 1))).isFalse();
+        assertThat(verifies(Arrays.copyOf(ANNOUNCEMENT.toBytes(), ANNOUNCEMENT.toBytes().length + 1))).isFalse();
         assertThat(verifies(new byte[Announcement.MAX_BYTES + 1])).isFalse();
     }
 
     @Test
-    void fields_of_a_later_version_are_kept_and_signed_though_not_understood() {
+    void preserves_and_verifies_fields_of_a_later_version() {
         Announcement later = withTail(new byte[] {1, 2, 3});
 
         assertThat(later.verify("net")).isTrue();
@@ -65,8 +65,8 @@ class AnnouncementTest {
     }
 
     @Test
-    void a_sequence_below_zero_is_none() {
-        byte[] packed = SAID.toBytes();
+    void rejects_a_negative_sequence() {
+        byte[] packed = ANNOUNCEMENT.toBytes();
         packed[Announcement.BODY_FROM] = -1;
 
         assertThatThrownBy(() -> Announcement.of(packed)).isInstanceOf(ProblemException.class);
@@ -75,14 +75,14 @@ class AnnouncementTest {
     @ParameterizedTest
     @ValueSource(strings = {"ftp://a.example/", "file:///etc/passwd", "http:///drive", "http://user@a.example/",
         "http://a.example/?q", "http://a.example/#f", "a.example", "//a.example/"})
-    void a_url_that_peers_do_not_call_is_refused(String url) {
+    void rejects_an_invalid_peer_url(String url) {
         assertThatThrownBy(() -> new Profile(URI.create(url), "", "", 1, 1, false, AnnouncedState.ACTIVE, ""))
                 .isInstanceOfSatisfying(ProblemException.class, e -> assertThat(e.problem())
                         .isEqualTo(Problem.MALFORMED));
     }
 
     @Test
-    void names_have_bounds() {
+    void rejects_profile_values_outside_their_limits() {
         URI url = URI.create("http://a.example/");
         assertThatThrownBy(() -> new Profile(url, "z".repeat(65), "", 1, 1, false, AnnouncedState.ACTIVE, ""))
                 .isInstanceOf(ProblemException.class);
@@ -115,8 +115,8 @@ class AnnouncementTest {
 
     /** Signed by hand, as a later version would. */
     private static Announcement withTail(byte[] tail) {
-        byte[] said = SAID.toBytes();
-        byte[] body = new Packer().putRaw(said, Announcement.BODY_FROM, said.length - Announcement.BODY_FROM)
+        byte[] packed = ANNOUNCEMENT.toBytes();
+        byte[] body = new Packer().putRaw(packed, Announcement.BODY_FROM, packed.length - Announcement.BODY_FROM)
                 .putRaw(tail).toBytes();
         byte[] signed = new Packer().putRaw("apidrive announcement".getBytes()).put8(0).putText("net").put8(1)
                 .putRaw(KEY.publicKey()).putRaw(body).toBytes();

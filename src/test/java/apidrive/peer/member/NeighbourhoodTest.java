@@ -14,25 +14,28 @@ import org.junit.jupiter.api.Test;
 
 class NeighbourhoodTest {
     private static final int SERVERS = 5_000;
-    private final List<NodeId> ids = IntStream.range(0, SERVERS).mapToObj(i -> new NodeId(new UUID(i * 7_919L, i))).toList();
+    private final List<NodeId> ids = IntStream.range(0, SERVERS)
+            .mapToObj(i -> new NodeId(new UUID(i * 7_919L, i))).toList();
 
     @Test
-    void some_of_the_zone_come_first_then_links_of_as_many_zones_as_possible() {
+    void lists_the_zone_first_then_links_to_distinct_zones() {
         List<NodeId> chosen = chosen("zone3", 1, 30);
 
         assertThat(chosen).hasSize(120).doesNotHaveDuplicates();
         assertThat(chosen.subList(0, 100)).allMatch(id -> zone(id, 30).equals("zone3"));
-        assertThat(chosen.subList(100, 120).stream().map(id -> zone(id, 30)).distinct()).hasSize(20).doesNotContain("zone3");
-        assertThat(new HashSet<>(chosen("zone3", 1, 4).subList(100, 120).stream().map(id -> zone(id, 4)).toList())).hasSize(3);
+        assertThat(chosen.subList(100, 120).stream().map(id -> zone(id, 30)).distinct()).hasSize(20)
+                .doesNotContain("zone3");
+        assertThat(new HashSet<>(chosen("zone3", 1, 4).subList(100, 120).stream().map(id -> zone(id, 4))
+                .toList())).hasSize(3);
     }
 
     @Test
-    void the_same_seed_chooses_the_same_and_another_seed_others() {
+    void the_seed_determines_the_sample() {
         assertThat(chosen("zone1", 5, 30)).isEqualTo(chosen("zone1", 5, 30)).isNotEqualTo(chosen("zone1", 6, 30));
     }
 
     @Test
-    void a_small_network_is_shown_whole_and_an_unknown_zone_by_its_links() {
+    void handles_a_small_network_and_an_unknown_zone() {
         Neighbourhood few = new Neighbourhood("zone0", 1, 100, 20);
         ids.stream().limit(10).forEach(id -> few.offer(id, zone(id, 3)));
         assertThat(few.chosen()).hasSize(10);
@@ -40,7 +43,7 @@ class NeighbourhoodTest {
     }
 
     @Test
-    void whoever_follows_links_from_day_to_day_gets_everywhere() {
+    void daily_samples_eventually_cover_all_servers() {
         Set<NodeId> seen = new HashSet<>();
         Random random = new Random(7);
         for (int day = 0; day < 400; day++) {

@@ -22,11 +22,12 @@ class NodeKeyTest {
     private static final byte[] MESSAGE = "message".getBytes(StandardCharsets.UTF_8);
 
     @Test
-    void signs_as_rfc_8032_says() {
+    void matches_the_test_vector_of_rfc_8032() {
         NodeKey key = NodeKey.ofEncoded(HEX.parseHex("9d61b19deffd5a60ba844af492ec2cc44449c5697b326919703bac031cae7f60"
                 + "d75a980182b10ab7d54bfed3c964073a0ee172f3daa62325af021a68f707511a"));
 
-        assertThat(HEX.formatHex(key.sign(new byte[0]))).isEqualTo("e5564300c360ac729086e2cc806e828a84877f1eb8e5d974d87"
+        assertThat(HEX.formatHex(key.sign(new byte[0])))
+                .isEqualTo("e5564300c360ac729086e2cc806e828a84877f1eb8e5d974d87"
                 + "3e065224901555fb8821590a33bacc61e39701cf9b46bd25bf5f0595bbe24655141438e7a100b");
     }
 
@@ -42,7 +43,7 @@ class NodeKeyTest {
     }
 
     @Test
-    void a_signature_is_of_one_key_and_one_message() {
+    void a_signature_fits_only_its_key_and_message() {
         byte[] signature = SimKeys.get(0).sign(MESSAGE);
 
         assertThat(NodeKey.verify(SimKeys.get(0).publicKey(), MESSAGE, signature)).isTrue();
@@ -53,7 +54,7 @@ class NodeKeyTest {
     }
 
     @Test
-    void the_id_is_the_hash_of_the_public_key_as_a_guid_of_version_8() throws Exception {
+    void derives_the_id_from_the_public_key() throws Exception {
         NodeKey key = NodeKey.generate(new SecureRandom());
         byte[] hash = Arrays.copyOf(MessageDigest.getInstance("SHA-256").digest(key.publicKey()), NodeId.BYTES);
         hash[6] = (byte) (hash[6] & 0x0F | 0x80);
@@ -66,7 +67,7 @@ class NodeKeyTest {
     }
 
     @Test
-    void what_was_encoded_is_the_same_key_again() {
+    void an_encoded_key_can_be_read_back() {
         NodeKey key = NodeKey.generate(new SecureRandom());
         NodeKey again = NodeKey.ofEncoded(key.encoded());
 
@@ -75,7 +76,7 @@ class NodeKeyTest {
     }
 
     @Test
-    void halves_that_do_not_belong_together_are_no_key() {
+    void rejects_mismatched_secret_and_public_keys() {
         byte[] mixed = SimKeys.get(0).encoded();
         mixed[63] ^= 1;
 
@@ -84,7 +85,7 @@ class NodeKeyTest {
     }
 
     @Test
-    void no_text_shows_the_secret() {
+    void to_string_hides_the_secret() {
         NodeKey key = SimKeys.get(0);
 
         assertThat(key.toString()).isEqualTo("NodeKey[" + key.id() + "]");

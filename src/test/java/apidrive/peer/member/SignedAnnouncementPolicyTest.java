@@ -11,36 +11,36 @@ import apidrive.peer.SimNode;
 import org.junit.jupiter.api.Test;
 
 class SignedAnnouncementPolicyTest {
-    private final RejectionCounts refusals = new RejectionCounts();
-    private final List<URI> asked = new ArrayList<>();
-    private final AnnouncementPolicy admission = new SignedAnnouncementPolicy("net", url -> {
-        asked.add(url);
+    private final RejectionCounts rejections = new RejectionCounts();
+    private final List<URI> checkedUrls = new ArrayList<>();
+    private final AnnouncementPolicy policy = new SignedAnnouncementPolicy("net", url -> {
+        checkedUrls.add(url);
         return !url.getHost().equals("127.0.0.1");
-    }, refusals);
+    }, rejections);
 
     @Test
-    void admits_what_its_node_signed_for_this_network() {
+    void admits_an_announcement_signed_for_this_network() {
         Announcement announcement = Announcement.sign(SimKeys.get(0), "net", SimNode.profile(0), 1);
 
-        assertThat(admission.admit(announcement)).contains(announcement);
-        assertThat(asked).containsExactly(SimNode.profile(0).url());
+        assertThat(policy.admit(announcement)).contains(announcement);
+        assertThat(checkedUrls).containsExactly(SimNode.profile(0).url());
     }
 
     @Test
-    void refuses_another_networks_and_looks_up_no_name_for_it() {
-        assertThat(admission.admit(Announcement.sign(SimKeys.get(0), "other", SimNode.profile(0), 1))).isEmpty();
+    void rejects_another_network_without_a_dns_lookup() {
+        assertThat(policy.admit(Announcement.sign(SimKeys.get(0), "other", SimNode.profile(0), 1))).isEmpty();
 
-        assertThat(refusals.of(RejectionReason.WRONG_SIGNATURE)).isEqualTo(1);
-        assertThat(asked).isEmpty();
+        assertThat(rejections.of(RejectionReason.WRONG_SIGNATURE)).isEqualTo(1);
+        assertThat(checkedUrls).isEmpty();
     }
 
     @Test
-    void refuses_an_address_that_is_not_to_be_called() {
+    void rejects_a_forbidden_address() {
         Profile here = new Profile(URI.create("http://127.0.0.1/"), "", "", 1, 1, false, AnnouncedState.ACTIVE, "");
 
-        assertThat(admission.admit(Announcement.sign(SimKeys.get(0), "net", here, 1))).isEmpty();
-        assertThat(refusals.of(RejectionReason.FORBIDDEN_ADDRESS)).isEqualTo(1);
-        assertThat(refusals.of(RejectionReason.WRONG_SIGNATURE)).isZero();
+        assertThat(policy.admit(Announcement.sign(SimKeys.get(0), "net", here, 1))).isEmpty();
+        assertThat(rejections.of(RejectionReason.FORBIDDEN_ADDRESS)).isEqualTo(1);
+        assertThat(rejections.of(RejectionReason.WRONG_SIGNATURE)).isZero();
     }
 
     @Test
@@ -48,7 +48,7 @@ class SignedAnnouncementPolicyTest {
         byte[] packed = Announcement.sign(SimKeys.get(0), "net", SimNode.profile(0), 1).toBytes();
         packed[Announcement.PROFILE_FROM] = 9;
 
-        assertThat(admission.admit(Announcement.of(packed))).isEmpty();
-        assertThat(refusals.of(RejectionReason.MALFORMED)).isEqualTo(1);
+        assertThat(policy.admit(Announcement.of(packed))).isEmpty();
+        assertThat(rejections.of(RejectionReason.MALFORMED)).isEqualTo(1);
     }
 }

@@ -6,13 +6,13 @@ import apidrive.peer.SimKeys;
 import apidrive.wire.NodeId;
 import org.junit.jupiter.api.Test;
 
-/** The small parts by which a node doubts itself before others. */
+/** The Lifeguard mechanisms that stop a slow node from declaring healthy peers dead. */
 class LifeguardTest {
     private static final NodeId[] IDS = {SimKeys.get(0).id(), SimKeys.get(1).id(), SimKeys.get(2).id(),
         SimKeys.get(3).id(), SimKeys.get(4).id()};
 
     @Test
-    void suspicion_shortens_with_every_new_accuser_down_to_the_shortest() {
+    void each_new_accuser_shortens_the_suspicion_timeout() {
         Suspicion suspicion = new Suspicion(IDS[0], 1_000, 100, 600, 3);
         assertThat(suspicion.deadline()).isEqualTo(1_600);
         assertThat(suspicion.confirm(IDS[0])).isFalse();
@@ -27,13 +27,13 @@ class LifeguardTest {
     }
 
     @Test
-    void with_too_few_nodes_to_confirm_it_is_short_from_the_start() {
+    void tiny_networks_use_the_minimum_suspicion_timeout() {
         assertThat(new Suspicion(IDS[0], 1_000, 100, 600, 0).deadline()).isEqualTo(1_100);
         assertThat(new Suspicion(IDS[0], 1_000, 100, 600, -1).deadline()).isEqualTo(1_100);
     }
 
     @Test
-    void ill_health_stretches_and_heals_within_its_bounds() {
+    void the_health_score_scales_intervals_within_its_limits() {
         LocalHealth health = new LocalHealth();
         assertThat(health.stretched(10)).isEqualTo(10);
         health.improve();
@@ -46,7 +46,7 @@ class LifeguardTest {
     }
 
     @Test
-    void time_stands_still_while_the_process_does_and_never_goes_back() {
+    void time_skips_pauses_and_never_goes_back() {
         MonotonicTime elapsed = new MonotonicTime(5_000, 100);
         assertThat(elapsed.advance(5_060)).isEqualTo(60);
         assertThat(elapsed.advance(900_000)).isEqualTo(160);

@@ -33,13 +33,13 @@ class MessageCodecTest {
 
     @ParameterizedTest
     @MethodSource("messages")
-    void is_the_same_once_encoded_and_read(Message message) {
+    void an_encoded_message_can_be_read_back(Message message) {
         assertThat(MessageCodec.decode(MessageCodec.encode(message))).isEqualTo(message);
     }
 
     @ParameterizedTest
     @MethodSource("messages")
-    void cut_short_anywhere_is_malformed(Message message) {
+    void a_truncated_message_is_malformed(Message message) {
         byte[] whole = MessageCodec.encode(message);
         for (int length = 0; length < whole.length; length++) {
             byte[] cut = Arrays.copyOf(whole, length);
@@ -49,7 +49,7 @@ class MessageCodecTest {
     }
 
     @Test
-    void whatever_bytes_come_are_read_or_malformed() {
+    void corrupt_bytes_either_decode_or_are_malformed() {
         SplittableRandom random = new SplittableRandom(1);
         byte[][] valid = messages().map(MessageCodec::encode).toArray(byte[][]::new);
         for (int i = 0; i < 50_000; i++) {
@@ -66,14 +66,14 @@ class MessageCodecTest {
     }
 
     @Test
-    void more_than_a_message_may_have_is_not_read() {
+    void rejects_an_oversized_message() {
         byte[] tooLong = Arrays.copyOf(MessageCodec.encode(new Message.Nack(A, B, List.of())), Message.MAX_BYTES + 1);
 
         assertThatThrownBy(() -> MessageCodec.decode(tooLong)).isInstanceOf(ProblemException.class);
     }
 
     @Test
-    void a_rumour_takes_as_many_bytes_as_it_says() {
+    void predicts_the_encoded_size_of_a_rumour() {
         int empty = MessageCodec.encode(new Message.Nack(A, B, List.of())).length;
         for (Rumour rumour : RUMOURS) {
             assertThat(MessageCodec.encode(new Message.Nack(A, B, List.of(rumour))).length - empty)

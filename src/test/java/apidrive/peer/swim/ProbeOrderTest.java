@@ -18,11 +18,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ProbeOrderTest {
     private final MemberTable table = new MemberTable(Duration.ofMinutes(10), Duration.ofDays(7));
-    private final Census census = new Census(1);
+    private final Census generator = new Census(1);
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 5, 16, 17, 100, 1_000})
-    void every_other_member_comes_once_a_round(int size) {
+    void probes_each_peer_once_per_round(int size) {
         NodeId self = fill(size).get(0);
         ProbeOrder order = new ProbeOrder(table, new SplittableRandom(1));
         for (int round = 0; round < 3; round++) {
@@ -31,7 +31,7 @@ class ProbeOrderTest {
     }
 
     @Test
-    void the_order_changes_from_round_to_round_and_from_node_to_node() {
+    void the_order_differs_between_rounds_and_nodes() {
         List<NodeId> ids = fill(50);
         ProbeOrder order = new ProbeOrder(table, new SplittableRandom(1));
         List<NodeId> first = draw(order, ids.get(0), 49);
@@ -41,7 +41,7 @@ class ProbeOrderTest {
     }
 
     @Test
-    void the_dead_are_passed_over_and_a_node_alone_has_nobody() {
+    void skips_dead_members_even_if_none_remain() {
         List<NodeId> ids = fill(3);
         ProbeOrder order = new ProbeOrder(table, new SplittableRandom(1));
         table.observe(ids.get(1), ObservedState.DEAD);
@@ -52,7 +52,7 @@ class ProbeOrderTest {
     }
 
     @Test
-    void a_newcomer_comes_within_two_rounds() {
+    void probes_a_new_member_within_two_rounds() {
         NodeId self = fill(40).get(0);
         ProbeOrder order = new ProbeOrder(table, new SplittableRandom(1));
         draw(order, self, 20);
@@ -64,7 +64,7 @@ class ProbeOrderTest {
     private List<NodeId> fill(int members) {
         List<NodeId> ids = new ArrayList<>();
         for (int i = 0; i < members; i++) {
-            Announcement announcement = census.next();
+            Announcement announcement = generator.next();
             table.announced(announcement);
             ids.add(announcement.id());
         }

@@ -14,7 +14,7 @@ class RumoursTest {
     private final Rumours rumours = new Rumours();
 
     @Test
-    void the_least_told_go_first_and_among_equals_the_newest() {
+    void prefers_the_least_sent_then_the_newest_rumours() {
         Rumour old = suspected(0);
         Rumour middle = suspected(1);
         rumours.add(old);
@@ -29,7 +29,7 @@ class RumoursTest {
     }
 
     @Test
-    void each_is_told_as_often_as_the_limit_says() {
+    void drops_a_rumour_after_its_retransmission_limit() {
         rumours.add(suspected(0));
         for (int i = 0; i < 4; i++) {
             assertThat(rumours.take(1_000, 4)).hasSize(1);
@@ -39,7 +39,7 @@ class RumoursTest {
     }
 
     @Test
-    void never_more_bytes_than_allowed() {
+    void never_exceeds_the_byte_limit() {
         for (int key = 0; key < 8; key++) {
             rumours.add(key % 2 == 0 ? suspected(key) : new Rumour.Announced(Announcement.sign(SimKeys.get(key), "net",
                     SimNode.profile(key), 1)));
@@ -51,7 +51,7 @@ class RumoursTest {
     }
 
     @Test
-    void news_of_a_node_replaces_older_news_of_it() {
+    void replaces_an_older_rumour_about_the_same_node() {
         rumours.add(suspected(0));
         Rumour newer = new Rumour.Died(SimKeys.get(0).id(), 1, BY);
         rumours.add(newer);
@@ -60,12 +60,12 @@ class RumoursTest {
     }
 
     @Test
-    void a_flood_takes_bounded_memory_and_spares_what_is_told_least() {
+    void a_flood_evicts_the_most_sent_rumours() {
         rumours.add(suspected(0));
         rumours.take(1_000, 5);
-        Census census = new Census(1);
+        Census generator = new Census(1);
         for (int i = 0; i < 5_000; i++) {
-            rumours.add(new Rumour.Died(census.next().id(), 1, BY));
+            rumours.add(new Rumour.Died(generator.next().id(), 1, BY));
         }
 
         assertThat(rumours.size()).isEqualTo(4_096);

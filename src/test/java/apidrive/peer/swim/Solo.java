@@ -22,13 +22,13 @@ import apidrive.peer.member.RejectionCounts;
 import apidrive.peer.member.SignedAnnouncementPolicy;
 import apidrive.wire.NodeId;
 
-/** One real node without a network: a test plays the rest of the world and holds the clock. */
+/** One real node without a network. The test acts as its peers and controls the clock. */
 public final class Solo {
     static final String NETWORK = "solo";
     static final long PERIOD = SwimSettings.DEFAULT.period().toNanos();
 
     public final MemberTable table = new MemberTable(Duration.ofMinutes(10), Duration.ofDays(7));
-    public final RejectionCounts refusals = new RejectionCounts();
+    public final RejectionCounts rejections = new RejectionCounts();
     final List<Announcement> persisted = new ArrayList<>();
     public final NodeKey key;
     final Swim swim;
@@ -43,15 +43,16 @@ public final class Solo {
     Solo(int key, Profile profile, long lastSequence, Predicate<URI> mayBeCalled, int... known) {
         this.key = SimKeys.get(key);
         for (int other : known) {
-            table.announced(said(other, 1));
+            table.announced(announcement(other, 1));
         }
-        AnnouncementPolicy admission = new SignedAnnouncementPolicy(NETWORK, mayBeCalled, refusals);
-        swim = new Swim(SwimSettings.DEFAULT, this.key, NETWORK, profile, lastSequence, table, admission, refusals,
-                new SplittableRandom(key), persisted::add, () -> new LoadReport(key, 0.25f, 0), 0);
-        exchange = new MemberExchange(swim, table, admission, refusals);
+        AnnouncementPolicy policy = new SignedAnnouncementPolicy(NETWORK, mayBeCalled, rejections);
+        LocalMember self = new LocalMember(this.key, NETWORK, profile, lastSequence, table, persisted::add);
+        swim = new Swim(SwimSettings.DEFAULT, self, table, policy, rejections, new SplittableRandom(key),
+                () -> new LoadReport(key, 0.25f, 0), 0);
+        exchange = new MemberExchange(swim, table, policy, rejections);
     }
 
-    public static Announcement said(int key, long sequence) {
+    public static Announcement announcement(int key, long sequence) {
         return Announcement.sign(SimKeys.get(key), NETWORK, SimNode.profile(key), sequence);
     }
 
@@ -67,7 +68,7 @@ public final class Solo {
         return table.observed(id(key));
     }
 
-    /** Its answer to a ping of the node of this key. */
+    /** Delivers a ping from the node with key {@code by} and returns the answer. */
     public Message.Ack pinged(int by, Rumour... rumours) {
         byte[] answer = swim.answer(MessageCodec.encode(new Message.Ping(id(by), 1, key.id(), self().sequence(),
                 List.of(rumours))), now);
@@ -75,7 +76,7 @@ public final class Solo {
         return (Message.Ack) MessageCodec.decode(answer);
     }
 
-    /** Lets time pass until it calls somebody. */
+    /** Advances time until the node makes a call. */
     public List<Call> nextCalls() {
         for (int i = 0; i < 400; i++) {
             List<Call> calls = pass(0.05);
@@ -86,7 +87,7 @@ public final class Solo {
         return List.of();
     }
 
-    /** Lets so many periods pass, without a pause that it would notice; returns what it wants sent. */
+    /** Advances time in steps too small to count as a pause; returns the node's calls. */
     List<Call> pass(double periods) {
         List<Call> calls = new ArrayList<>();
         long end = now + (long) (periods * PERIOD);
@@ -97,7 +98,7 @@ public final class Solo {
         return calls;
     }
 
-    /** The other node's answer to a call. */
+    /** Delivers the peer's ack for a call. */
     List<Call> acked(Call call, Rumour... rumours) {
         return acked(call, call.to(), rumours);
     }
@@ -109,11 +110,12 @@ public final class Solo {
         return calls;
     }
 
-    /** Talks to the other until all is said; returns the bytes that travelled. */
+    /** Runs a complete member exchange; returns the bytes sent both ways. */
     public long converse(Solo other) {
         MemberExchange.Conversation conversation = exchange.begin();
         long bytes = 0;
-        for (Optional<byte[]> request = conversation.request(); request.isPresent(); request = conversation.request()) {
+        for (Optional<byte[]> request = conversation.request(); request.isPresent();
+                request = conversation.request()) {
             byte[] answer = other.exchange.answer(request.get(), other.now);
             bytes += request.get().length + answer.length;
             conversation.take(answer, now);

@@ -1,7 +1,7 @@
 package apidrive.peer.swim;
 
+import static apidrive.peer.swim.Solo.announcement;
 import static apidrive.peer.swim.Solo.id;
-import static apidrive.peer.swim.Solo.said;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 class SwimTest {
     @Test
-    void a_rumour_about_this_node_is_answered_at_once() {
+    void refutes_a_suspicion_about_itself_at_once() {
         Solo node = new Solo(0, 1, 2);
         Message.Ack ack = node.pinged(1, new Rumour.Suspected(node.key.id(), 1, id(2)));
 
@@ -36,7 +36,7 @@ class SwimTest {
     }
 
     @Test
-    void a_liar_makes_it_object_once_a_period_only() {
+    void refutes_at_most_once_per_period() {
         Solo node = new Solo(0, 1, 2);
         node.pinged(1, new Rumour.Died(node.key.id(), 1, id(2)));
         for (int i = 0; i < 10; i++) {
@@ -51,56 +51,56 @@ class SwimTest {
     }
 
     @Test
-    void who_objects_is_alive_again_whatever_was_said() {
+    void a_refutation_revives_a_dead_member() {
         Solo node = new Solo(0, 1, 2);
         node.pinged(1, new Rumour.Died(id(2), 1, id(1)));
         assertThat(node.sees(2)).isEqualTo(ObservedState.DEAD);
 
-        node.pinged(1, new Rumour.Announced(said(2, 2)), new Rumour.Died(id(2), 1, id(1)));
+        node.pinged(1, new Rumour.Announced(announcement(2, 2)), new Rumour.Died(id(2), 1, id(1)));
         assertThat(node.sees(2)).isEqualTo(ObservedState.ALIVE);
-        assertThat(node.pinged(1).rumours()).contains(new Rumour.Announced(said(2, 2)));
+        assertThat(node.pinged(1).rumours()).contains(new Rumour.Announced(announcement(2, 2)));
     }
 
     @Test
-    void rumours_of_the_unknown_and_of_what_is_past_are_refused_and_counted() {
+    void rejects_and_counts_unknown_and_outdated_rumours() {
         Solo node = new Solo(0, 1);
-        node.pinged(1, new Rumour.Announced(said(1, 5)));
-        node.pinged(1, new Rumour.Died(id(1), 4, id(2)), new Rumour.Announced(said(1, 3)));
-        assertThat(node.refusals.of(RejectionReason.OLDER_SEQUENCE)).isEqualTo(2);
+        node.pinged(1, new Rumour.Announced(announcement(1, 5)));
+        node.pinged(1, new Rumour.Died(id(1), 4, id(2)), new Rumour.Announced(announcement(1, 3)));
+        assertThat(node.rejections.of(RejectionReason.OLDER_SEQUENCE)).isEqualTo(2);
 
         node.pinged(1, new Rumour.Died(id(1), 6, id(2)), new Rumour.Suspected(id(7), 1, id(2)));
-        assertThat(node.refusals.of(RejectionReason.UNKNOWN_NODE)).isEqualTo(2);
+        assertThat(node.rejections.of(RejectionReason.UNKNOWN_NODE)).isEqualTo(2);
         assertThat(node.sees(1)).isEqualTo(ObservedState.ALIVE);
         assertThat(node.table.size()).isEqualTo(2);
     }
 
     @Test
-    void announcements_of_another_network_or_for_a_forbidden_address_do_not_enter() {
+    void rejects_announcements_with_a_foreign_network_or_forbidden_address() {
         Solo node = new Solo(0, SimNode.profile(0), 0, url -> !url.getHost().startsWith("n3."), 1);
         node.pinged(1, new Rumour.Announced(Announcement.sign(SimKeys.get(2), "other", SimNode.profile(2), 9)),
-                new Rumour.Announced(said(3, 1)));
+                new Rumour.Announced(announcement(3, 1)));
 
-        assertThat(node.refusals.of(RejectionReason.WRONG_SIGNATURE)).isEqualTo(1);
-        assertThat(node.refusals.of(RejectionReason.FORBIDDEN_ADDRESS)).isEqualTo(1);
+        assertThat(node.rejections.of(RejectionReason.WRONG_SIGNATURE)).isEqualTo(1);
+        assertThat(node.rejections.of(RejectionReason.FORBIDDEN_ADDRESS)).isEqualTo(1);
         assertThat(node.table.size()).isEqualTo(2);
     }
 
     @Test
-    void a_ping_for_another_node_and_what_is_no_ping_are_refused() {
+    void rejects_misdirected_and_malformed_pings() {
         Solo node = new Solo(0, 1);
-        byte[] astray = MessageCodec.encode(new Message.Ping(id(1), 1, id(2), 1, List.of()));
+        byte[] misdirected = MessageCodec.encode(new Message.Ping(id(1), 1, id(2), 1, List.of()));
         byte[] noPing = MessageCodec.encode(new Message.Nack(id(1), id(2), List.of()));
 
-        assertProblem(Problem.NOT_FOUND, () -> node.swim.answer(astray, 0));
+        assertProblem(Problem.NOT_FOUND, () -> node.swim.answer(misdirected, 0));
         assertProblem(Problem.MALFORMED, () -> node.swim.answer(noPing, 0));
         assertProblem(Problem.MALFORMED, () -> node.swim.help(noPing, 0));
         assertProblem(Problem.MALFORMED, () -> node.swim.answer(new byte[] {1, 2, 3}, 0));
         assertProblem(Problem.MALFORMED, () -> node.swim.answer(new byte[Message.MAX_BYTES + 1], 0));
-        assertThat(node.refusals.of(RejectionReason.MALFORMED)).isEqualTo(4);
+        assertThat(node.rejections.of(RejectionReason.MALFORMED)).isEqualTo(4);
     }
 
     @Test
-    void who_does_not_answer_is_suspected_once_the_period_is_over_and_dies_unless_it_objects() {
+    void a_silent_member_becomes_suspect_and_then_dead() {
         Solo node = new Solo(0, 1);
         Call ping = node.nextCalls().get(0);
         assertThat(ping.to()).isEqualTo(id(1));
@@ -116,7 +116,7 @@ class SwimTest {
     }
 
     @Test
-    void a_pause_of_this_node_costs_no_suspect_its_time_to_object() {
+    void a_local_pause_does_not_expire_a_suspicion() {
         Solo node = new Solo(0, 1, 2, 3, 4, 5);
         node.pass(0.5);
         node.pinged(1, new Rumour.Suspected(id(2), 1, id(1)));
@@ -126,7 +126,7 @@ class SwimTest {
     }
 
     @Test
-    void an_ack_late_within_the_period_spares_the_target() {
+    void a_late_ack_within_the_period_prevents_suspicion() {
         Solo node = new Solo(0, 1);
         Call ping = node.nextCalls().get(0);
         node.pass(0.9);
@@ -138,21 +138,21 @@ class SwimTest {
     }
 
     @Test
-    void a_failed_ping_has_helpers_asked_at_once_and_an_ack_through_one_spares_the_target() {
+    void an_ack_through_a_helper_prevents_suspicion() {
         Solo node = new Solo(0, 1, 2, 3, 4, 5);
         Call ping = node.nextCalls().get(0);
-        List<Call> asked = node.swim.failed(ping, node.now);
+        List<Call> requests = node.swim.failed(ping, node.now);
 
-        assertThat(asked).hasSize(3).allSatisfy(call -> assertThat(call.kind()).isEqualTo(Call.Kind.PING_REQUEST));
-        assertThat(asked).extracting(Call::to).doesNotHaveDuplicates().doesNotContain(ping.to(), node.key.id());
-        node.acked(asked.get(1), ping.to());
+        assertThat(requests).hasSize(3).allSatisfy(call -> assertThat(call.kind()).isEqualTo(Call.Kind.PING_REQUEST));
+        assertThat(requests).extracting(Call::to).doesNotHaveDuplicates().doesNotContain(ping.to(), node.key.id());
+        node.acked(requests.get(1), ping.to());
         node.pass(1.1);
         assertThat(node.table.observed(ping.to())).isEqualTo(ObservedState.ALIVE);
         assertThat(node.table.find(ping.to()).orElseThrow().vitals()).isEmpty();
     }
 
     @Test
-    void a_slow_ping_has_helpers_asked_after_its_timeout() {
+    void asks_helpers_after_the_ping_times_out() {
         Solo node = new Solo(0, 1, 2, 3);
         node.nextCalls();
         assertThat(node.pass(0.4)).isEmpty();
@@ -161,7 +161,7 @@ class SwimTest {
     }
 
     @Test
-    void another_node_at_the_targets_address_is_no_ack() {
+    void an_ack_from_the_wrong_node_is_a_failure() {
         Solo node = new Solo(0, 1, 2, 3);
         Call ping = node.nextCalls().get(0);
 
@@ -169,22 +169,22 @@ class SwimTest {
     }
 
     @Test
-    void malformed_answers_count_as_none() {
+    void a_malformed_answer_is_a_failure() {
         Solo node = new Solo(0, 1, 2, 3);
         Call ping = node.nextCalls().get(0);
 
         assertThat(node.swim.replied(ping, new byte[] {1, 9, 9}, node.now)).hasSize(2);
-        assertThat(node.refusals.of(RejectionReason.MALFORMED)).isEqualTo(1);
+        assertThat(node.rejections.of(RejectionReason.MALFORMED)).isEqualTo(1);
     }
 
     @Test
-    void who_gets_nacks_is_well_and_who_gets_nothing_doubts_itself() {
+    void only_missing_nacks_worsen_local_health() {
         assertThat(healthAfterFailedProbe(true)).isZero();
         assertThat(healthAfterFailedProbe(false)).isEqualTo(3);
     }
 
     @Test
-    void a_helper_passes_the_ack_on_or_nacks_and_then_looks_itself() {
+    void a_helper_relays_the_ack_or_nacks_and_probes() {
         Solo helper = new Solo(0, 1, 2);
         byte[] request = MessageCodec.encode(new Message.PingRequest(id(1), id(2), 1, 500, List.of()));
         Relay relay = helper.swim.help(request, 0);
@@ -192,7 +192,7 @@ class SwimTest {
 
         byte[] ack = MessageCodec.encode(new Message.Ack(id(2), 1, LoadReport.NONE, List.of()));
         assertThat(MessageCodec.decode(helper.swim.helped(relay, Optional.of(ack), 0)))
-                .isInstanceOfSatisfying(Message.Ack.class, told -> assertThat(told.from()).isEqualTo(id(2)));
+                .isInstanceOfSatisfying(Message.Ack.class, relayed -> assertThat(relayed.from()).isEqualTo(id(2)));
         byte[] another = MessageCodec.encode(new Message.Ack(id(1), 1, LoadReport.NONE, List.of()));
         assertThat(MessageCodec.decode(helper.swim.helped(relay, Optional.of(another), 0)))
                 .isInstanceOf(Message.Nack.class);
@@ -202,7 +202,7 @@ class SwimTest {
     }
 
     @Test
-    void a_helper_calls_nobody_it_does_not_know() {
+    void a_helper_does_not_ping_an_unknown_target() {
         Solo helper = new Solo(0, 1);
         byte[] request = MessageCodec.encode(new Message.PingRequest(id(1), id(7), 1, 500, List.of()));
 
@@ -213,7 +213,7 @@ class SwimTest {
     }
 
     @Test
-    void a_suspect_hears_of_it_first_of_all_in_a_ping_and_in_an_ack() {
+    void messages_to_a_suspect_start_with_the_suspicion() {
         Solo node = new Solo(0, 1);
         node.pinged(1, new Rumour.Suspected(id(1), 1, id(1)));
         Rumour warning = new Rumour.Suspected(id(1), 1, node.key.id());
@@ -223,21 +223,22 @@ class SwimTest {
     }
 
     @Test
-    void who_knows_an_older_announcement_is_given_the_newer() {
+    void an_ack_updates_the_senders_outdated_announcements() {
         Solo node = new Solo(0, 1);
-        node.pinged(1, new Rumour.Announced(said(1, 5)));
+        node.pinged(1, new Rumour.Announced(announcement(1, 5)));
         node.swim.announce(SimNode.profile(0).declaring(AnnouncedState.DRAINING));
         byte[] ping = MessageCodec.encode(new Message.Ping(id(1), 4, node.key.id(), 1, List.of()));
         for (int i = 0; i < 20; i++) {
             Message ack = MessageCodec.decode(node.swim.answer(ping, 0));
-            assertThat(ack.rumours()).contains(new Rumour.Announced(node.self()), new Rumour.Announced(said(1, 5)));
+            assertThat(ack.rumours())
+                    .contains(new Rumour.Announced(node.self()), new Rumour.Announced(announcement(1, 5)));
         }
     }
 
     @Test
-    void a_flood_of_news_leaves_messages_small() {
+    void messages_stay_small_during_a_flood_of_rumours() {
         Solo node = new Solo(0, 1);
-        node.pinged(1, IntStream.range(2, 60).mapToObj(key -> new Rumour.Announced(said(key, 1)))
+        node.pinged(1, IntStream.range(2, 60).mapToObj(key -> new Rumour.Announced(announcement(key, 1)))
                 .toArray(Rumour[]::new));
 
         byte[] ping = MessageCodec.encode(new Message.Ping(id(1), 1, node.key.id(), 1, List.of()));
@@ -245,34 +246,36 @@ class SwimTest {
     }
 
     @Test
-    void says_itself_anew_only_when_it_has_something_else_to_say() {
+    void announces_again_only_if_the_profile_changed() {
         Solo node = new Solo(0);
         node.swim.announce(SimNode.profile(0));
         assertThat(node.self().sequence()).isEqualTo(1);
 
         node.swim.announce(SimNode.profile(0).declaring(AnnouncedState.READ_ONLY));
         assertThat(node.self().sequence()).isEqualTo(2);
-        assertThat(node.table.find(node.key.id()).orElseThrow().profile().declared()).isEqualTo(AnnouncedState.READ_ONLY);
+        assertThat(node.table.find(node.key.id()).orElseThrow().profile().declared())
+                .isEqualTo(AnnouncedState.READ_ONLY);
     }
 
     @Test
-    void a_restart_is_no_news_unless_something_changed() {
-        assertThat(new Solo(0, SimNode.profile(0), 1, url -> true, 0).self()).isEqualTo(said(0, 1));
+    void a_restart_reuses_an_unchanged_announcement() {
+        assertThat(new Solo(0, SimNode.profile(0), 1, url -> true, 0).self()).isEqualTo(announcement(0, 1));
         assertThat(new Solo(0, SimNode.profile(0), 8, url -> true, 0).self().sequence()).isEqualTo(9);
-        assertThat(new Solo(0, SimNode.profile(0).declaring(AnnouncedState.READ_ONLY), 1, url -> true, 0).self().sequence())
-                .isEqualTo(2);
+        assertThat(new Solo(0, SimNode.profile(0).declaring(AnnouncedState.READ_ONLY), 1, url -> true, 0)
+                .self().sequence()).isEqualTo(2);
     }
 
     @Test
-    void its_own_newer_words_are_adopted_when_they_still_hold_and_outbid_when_not() {
+    void adopts_or_supersedes_its_own_newer_announcement() {
         Solo same = new Solo(0, 1);
-        same.pinged(1, new Rumour.Announced(said(0, 50)));
-        assertThat(same.self()).isEqualTo(said(0, 50));
-        assertThat(same.persisted).last().isEqualTo(said(0, 50));
+        same.pinged(1, new Rumour.Announced(announcement(0, 50)));
+        assertThat(same.self()).isEqualTo(announcement(0, 50));
+        assertThat(same.persisted).last().isEqualTo(announcement(0, 50));
 
-        Profile moved = new Profile(URI.create("http://elsewhere.example/"), "", "", 1, 1, false, AnnouncedState.ACTIVE, "");
+        Profile moved = new Profile(URI.create("http://elsewhere.example/"), "", "", 1, 1, false,
+                AnnouncedState.ACTIVE, "");
         Solo other = new Solo(0, moved, 0, url -> true, 1);
-        other.pinged(1, new Rumour.Announced(said(0, 50)));
+        other.pinged(1, new Rumour.Announced(announcement(0, 50)));
         assertThat(other.self().sequence()).isEqualTo(51);
         assertThat(other.self().profile()).isEqualTo(moved);
     }
@@ -280,12 +283,12 @@ class SwimTest {
     private static int healthAfterFailedProbe(boolean nacks) {
         Solo node = new Solo(0, 1, 2, 3, 4, 5);
         Call ping = node.nextCalls().get(0);
-        for (Call asked : node.swim.failed(ping, node.now)) {
+        for (Call request : node.swim.failed(ping, node.now)) {
             if (nacks) {
-                byte[] nack = MessageCodec.encode(new Message.Nack(asked.to(), ping.to(), List.of()));
-                node.swim.replied(asked, nack, node.now);
+                byte[] nack = MessageCodec.encode(new Message.Nack(request.to(), ping.to(), List.of()));
+                node.swim.replied(request, nack, node.now);
             } else {
-                node.swim.failed(asked, node.now);
+                node.swim.failed(request, node.now);
             }
         }
         node.pass(1.05);

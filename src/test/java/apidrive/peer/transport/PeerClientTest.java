@@ -38,10 +38,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Against real sockets on loopback that answer as no good node would. */
+/** Runs against misbehaving servers on real loopback sockets. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class PeerClientTest {
-    private static final Duration LIMIT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final NodeKey SELF = NodeKey.generate(new SecureRandom());
     private static final String OK = "HTTP/1.1 200 OK\r\n";
 
@@ -49,7 +49,7 @@ class PeerClientTest {
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private int connections;
 
-    /** Answers each request on a connection; a null closes it. */
+    /** Answers each request on a connection; an exception closes it. */
     private interface Script {
         void answer(String request, OutputStream out) throws Exception;
     }
@@ -62,7 +62,7 @@ class PeerClientTest {
     }
 
     @Test
-    void an_answer_comes_whole_with_and_without_a_declared_length() {
+    void reads_answers_with_and_without_a_content_length() {
         byte[] body = new byte[100_000];
         body[99_999] = 7;
         URI plain = server((request, out) -> {
@@ -76,10 +76,10 @@ class PeerClientTest {
         });
         PeerClient client = client(open());
 
-        assertThat(client.call(plain, "/api/peer/x", new byte[0], LIMIT, 100_000)).isEqualTo(body);
-        assertThat(client.call(chunked, "/api/peer/x", new byte[0], LIMIT, 100_000)).isEqualTo(body);
+        assertThat(client.call(plain, "/api/peer/x", new byte[0], TIMEOUT, 100_000)).isEqualTo(body);
+        assertThat(client.call(chunked, "/api/peer/x", new byte[0], TIMEOUT, 100_000)).isEqualTo(body);
         assertThat(client.send(NodeId.LOWEST, plain, "/api/peer/x", List.of(ByteBuffer.wrap("one".getBytes(US_ASCII)),
-                ByteBuffer.wrap("two".getBytes(US_ASCII))), LIMIT, 100_000).join()).hasSize(100_000);
+                ByteBuffer.wrap("two".getBytes(US_ASCII))), TIMEOUT, 100_000).join()).hasSize(100_000);
         assertThat(requests.get(2)).startsWith("POST /api/peer/x HTTP/1.1\r\n").contains("Content-Length: 6\r\n",
                 "Apidrive-Network: test\r\n", "Apidrive-Node: ", "Apidrive-Receiver: " + NodeId.LOWEST + "\r\n",
                 "Host: 127.0.0.1:" + plain.getPort())
@@ -87,35 +87,35 @@ class PeerClientTest {
     }
 
     @Test
-    void a_call_after_the_end_fails_as_one_that_reaches_nobody() {
+    void a_call_after_close_fails_as_unreachable() {
         URI peer = server((request, out) -> out.write((OK + "Content-Length: 0\r\n\r\n").getBytes(US_ASCII)));
         PeerClient client = client(open());
         client.close();
 
-        assertThatThrownBy(() -> client.call(peer, "/api/peer/x", new byte[0], LIMIT, 0))
+        assertThatThrownBy(() -> client.call(peer, "/api/peer/x", new byte[0], TIMEOUT, 0))
                 .isInstanceOfSatisfying(PeerFailure.class, failure ->
                         assertThat(failure.kind()).isEqualTo(PeerFailure.Kind.UNREACHABLE))
                 .hasMessageContaining("this node is stopping");
     }
 
     @Test
-    void a_connection_is_kept_for_the_next_call() {
+    void reuses_the_connection_for_the_next_call() {
         URI peer = server((request, out) -> out.write((OK + "Content-Length: 0\r\n\r\n").getBytes(US_ASCII)));
         PeerClient client = client(open());
         for (int i = 0; i < 20; i++) {
-            client.call(peer, "/api/peer/x", new byte[1_000], LIMIT, 0);
+            client.call(peer, "/api/peer/x", new byte[1_000], TIMEOUT, 0);
         }
 
         assertThat(connections).isEqualTo(1);
     }
 
     @Test
-    void an_ipv6_address_is_called_as_any_other() throws IOException {
+    void calls_an_ipv6_address() throws IOException {
         URI peer = server(new ServerSocket(0, 50, InetAddress.getByName("::1")),
                 (request, out) -> out.write((OK + "Content-Length: 2\r\n\r\nhi").getBytes(US_ASCII)));
-        URI six = URI.create("http://[::1]:" + peer.getPort());
+        URI ipv6 = URI.create("http://[::1]:" + peer.getPort());
 
-        assertThat(client(open()).call(six, "/api/peer/x", new byte[0], LIMIT, 2)).hasSize(2);
+        assertThat(client(open()).call(ipv6, "/api/peer/x", new byte[0], TIMEOUT, 2)).hasSize(2);
         assertThat(requests.get(0)).contains("Host: [::1]:" + peer.getPort());
     }
 
@@ -125,13 +125,14 @@ class PeerClientTest {
         URI peer = server((request, out) -> out.write(("HTTP/1.1 307 Temporary Redirect\r\nLocation: " + target
                 + "/elsewhere\r\nContent-Length: 0\r\n\r\n").getBytes(US_ASCII)));
 
-        assertThat(failure(client(open()), peer, LIMIT, 10)).isEqualTo(PeerFailure.Kind.NOT_A_PEER);
+        assertThat(failure(client(open()), peer, TIMEOUT, 10)).isEqualTo(PeerFailure.Kind.NOT_A_PEER);
         assertThat(requests).hasSize(1);
     }
 
     @Test
     void an_endless_answer_is_cut_off() {
-        URI declared = server((request, out) -> out.write((OK + "Content-Length: 999999999999\r\n\r\n").getBytes(US_ASCII)));
+        URI declared = server((request, out) ->
+                out.write((OK + "Content-Length: 999999999999\r\n\r\n").getBytes(US_ASCII)));
         URI endless = server((request, out) -> {
             out.write((OK + "Transfer-Encoding: chunked\r\n\r\n").getBytes(US_ASCII));
             byte[] part = ("1000\r\n" + "x".repeat(4_096) + "\r\n").getBytes(US_ASCII);
@@ -148,12 +149,12 @@ class PeerClientTest {
         PeerClient client = client(open());
 
         for (URI peer : List.of(declared, endless, page)) {
-            assertThat(failure(client, peer, LIMIT, 65_536)).isEqualTo(PeerFailure.Kind.TOO_LONG);
+            assertThat(failure(client, peer, TIMEOUT, 65_536)).isEqualTo(PeerFailure.Kind.TOO_LONG);
         }
     }
 
     @Test
-    void a_silent_peer_costs_its_time_limit_and_no_more_also_when_it_trickles() {
+    void a_silent_or_trickling_peer_times_out() {
         URI silent = server((request, out) -> Thread.sleep(30_000));
         URI trickling = server((request, out) -> {
             out.write((OK + "Content-Length: 1000\r\n\r\n").getBytes(US_ASCII));
@@ -173,86 +174,92 @@ class PeerClientTest {
     }
 
     @Test
-    void nobody_there_and_a_connection_that_breaks_off_are_unreachable() throws IOException {
+    void refused_and_broken_connections_are_unreachable() throws IOException {
         URI broken = server((request, out) -> {
             out.write((OK + "Content-Length: 10\r\n\r\nabc").getBytes(US_ASCII));
             throw new IOException("enough");
         });
         PeerClient client = client(open());
 
-        assertThat(failure(client, URI.create("http://127.0.0.1:" + Ports.next()), LIMIT, 10)).isEqualTo(PeerFailure.Kind.UNREACHABLE);
-        assertThat(failure(client, broken, LIMIT, 10)).isEqualTo(PeerFailure.Kind.UNREACHABLE);
+        assertThat(failure(client, URI.create("http://127.0.0.1:" + Ports.next()), TIMEOUT, 10))
+                .isEqualTo(PeerFailure.Kind.UNREACHABLE);
+        assertThat(failure(client, broken, TIMEOUT, 10)).isEqualTo(PeerFailure.Kind.UNREACHABLE);
     }
 
     @Test
-    void a_problem_comes_back_as_it_was_thrown_with_the_time_to_wait() {
+    void rethrows_the_peers_problem_with_its_retry_delay() {
         String body = "{\"type\":\"" + Problem.BUSY.type() + "\",\"title\":\"t\",\"status\":503,\"detail\":\"later\"}";
         URI busy = server((request, out) -> out.write(("HTTP/1.1 503 Busy\r\nRetry-After: 7\r\nContent-Type: "
-                + "application/problem+json\r\nContent-Length: " + body.length() + "\r\n\r\n" + body).getBytes(US_ASCII)));
-        URI page = server((request, out) -> out.write("HTTP/1.1 404 Nope\r\nContent-Length: 4\r\n\r\n<ht>".getBytes(US_ASCII)));
+                + "application/problem+json\r\nContent-Length: " + body.length() + "\r\n\r\n" + body)
+                .getBytes(US_ASCII)));
+        URI page = server((request, out) ->
+                out.write("HTTP/1.1 404 Nope\r\nContent-Length: 4\r\n\r\n<ht>".getBytes(US_ASCII)));
         PeerClient client = client(open());
 
-        assertThatThrownBy(() -> client.call(busy, "/api/peer/x", new byte[0], LIMIT, 10))
+        assertThatThrownBy(() -> client.call(busy, "/api/peer/x", new byte[0], TIMEOUT, 10))
                 .isInstanceOfSatisfying(ProblemException.class, problem -> {
                     assertThat(problem.problem()).isEqualTo(Problem.BUSY);
                     assertThat(problem.detail()).contains("later");
                     assertThat(problem.retryAfter()).contains(Duration.ofSeconds(7));
                 });
-        assertThat(failure(client, page, LIMIT, 10)).isEqualTo(PeerFailure.Kind.NOT_A_PEER);
+        assertThat(failure(client, page, TIMEOUT, 10)).isEqualTo(PeerFailure.Kind.NOT_A_PEER);
     }
 
     @Test
     void the_log_says_once_that_a_proxy_refuses_calls() {
-        URI proxy = server((request, out) -> out.write("HTTP/1.1 413 Too Large\r\nContent-Length: 4\r\n\r\n<ht>".getBytes(US_ASCII)));
+        URI proxy = server((request, out) ->
+                out.write("HTTP/1.1 413 Too Large\r\nContent-Length: 4\r\n\r\n<ht>".getBytes(US_ASCII)));
         try (LogRecorder log = new LogRecorder()) {
             PeerClient client = client(open());
-            failure(client, proxy, LIMIT, 10);
-            failure(client, proxy, LIMIT, 10);
+            failure(client, proxy, TIMEOUT, 10);
+            failure(client, proxy, TIMEOUT, 10);
             assertThat(log.lines()).filteredOn(line -> line.contains(proxy + " answers with status 413")).hasSize(1);
         }
     }
 
     @Test
-    void in_a_closed_network_an_answer_without_the_keys_proof_is_none() {
+    void a_closed_network_rejects_answers_without_proof() {
         URI peer = server((request, out) -> out.write((OK + "Content-Length: 2\r\n\r\nhi").getBytes(US_ASCII)));
         RequestSigner closed = new RequestSigner("test", 10, Optional.of("0123456789abcdef".getBytes(US_ASCII)), SELF,
                 InstantSource.system());
 
-        assertThat(failure(client(closed), peer, LIMIT, 10)).isEqualTo(PeerFailure.Kind.NOT_A_PEER);
+        assertThat(failure(client(closed), peer, TIMEOUT, 10)).isEqualTo(PeerFailure.Kind.NOT_A_PEER);
         assertThat(requests.get(0)).contains("Apidrive-Nonce: ", "Apidrive-Proof: ");
     }
 
     @Test
-    void only_an_address_that_was_checked_is_dialled_also_when_the_name_changes_its_mind() throws Exception {
+    void dns_rebinding_cannot_bypass_the_address_check() throws Exception {
         URI inner = server((request, out) -> out.write((OK + "Content-Length: 0\r\n\r\n").getBytes(US_ASCII)));
-        List<String> asked = new ArrayList<>();
+        List<String> lookups = new ArrayList<>();
         PeerAddress rebinding = new PeerAddress(false, host -> {
-            asked.add(host);
-            return new InetAddress[] {InetAddress.getByName(asked.size() == 1 ? "192.0.2.1" : "127.0.0.1")};
+            lookups.add(host);
+            return new InetAddress[] {InetAddress.getByName(lookups.size() == 1 ? "192.0.2.1" : "127.0.0.1")};
         });
         PeerClient client = client(open(), rebinding, SSLContext.getDefault());
         URI peer = URI.create("http://node.example:" + inner.getPort());
 
-        assertThat(failure(client, peer, LIMIT, 10)).isEqualTo(PeerFailure.Kind.REFUSED);
-        assertThat(failure(client, peer, LIMIT, 10)).isEqualTo(PeerFailure.Kind.REFUSED);
-        assertThat(failure(client, inner, LIMIT, 10)).isEqualTo(PeerFailure.Kind.REFUSED);
+        assertThat(failure(client, peer, TIMEOUT, 10)).isEqualTo(PeerFailure.Kind.REFUSED);
+        assertThat(failure(client, peer, TIMEOUT, 10)).isEqualTo(PeerFailure.Kind.REFUSED);
+        assertThat(failure(client, inner, TIMEOUT, 10)).isEqualTo(PeerFailure.Kind.REFUSED);
         assertThat(requests).isEmpty();
     }
 
     @Test
-    void the_checked_address_is_dialled_under_the_urls_name_and_asked_for_once() throws Exception {
-        URI inner = server((request, out) -> out.write((OK + "Content-Length: 0\r\nConnection: close\r\n\r\n").getBytes(US_ASCII)));
-        List<String> asked = new CopyOnWriteArrayList<>();
+    void resolves_once_and_sends_the_urls_host_name() throws Exception {
+        URI inner = server((request, out) ->
+                out.write((OK + "Content-Length: 0\r\nConnection: close\r\n\r\n").getBytes(US_ASCII)));
+        List<String> lookups = new CopyOnWriteArrayList<>();
         PeerClient client = client(open(), new PeerAddress(true, host -> {
-            asked.add(host);
+            lookups.add(host);
             return new InetAddress[] {InetAddress.getLoopbackAddress()};
         }), SSLContext.getDefault());
         URI peer = URI.create("http://node.example:" + inner.getPort() + "/drive");
-        client.call(peer, "/api/peer/x", new byte[0], LIMIT, 10);
-        client.call(peer, "/api/peer/x", new byte[0], LIMIT, 10);
+        client.call(peer, "/api/peer/x", new byte[0], TIMEOUT, 10);
+        client.call(peer, "/api/peer/x", new byte[0], TIMEOUT, 10);
 
-        assertThat(requests.get(0)).startsWith("POST /drive/api/peer/x ").contains("Host: node.example:" + inner.getPort());
-        assertThat(asked).containsExactly("node.example");
+        assertThat(requests.get(0)).startsWith("POST /drive/api/peer/x ")
+                .contains("Host: node.example:" + inner.getPort());
+        assertThat(lookups).containsExactly("node.example");
     }
 
     @Test
@@ -263,16 +270,18 @@ class PeerClientTest {
                 (request, out) -> out.write((OK + "Content-Length: 2\r\n\r\nhi").getBytes(US_ASCII)));
         PeerClient client = client(open(), everywhere, tls);
 
-        assertThat(client.call(URI.create("https://node.example:" + server.getPort()), "/api/peer/x", new byte[0], LIMIT, 10))
+        assertThat(client.call(URI.create("https://node.example:" + server.getPort()), "/api/peer/x", new byte[0],
+                TIMEOUT, 10))
                 .asString().isEqualTo("hi");
-        assertThat(failure(client, URI.create("https://other.example:" + server.getPort()), LIMIT, 10))
+        assertThat(failure(client, URI.create("https://other.example:" + server.getPort()), TIMEOUT, 10))
                 .isEqualTo(PeerFailure.Kind.UNREACHABLE);
         assertThat(failure(client(open(), everywhere, SSLContext.getDefault()),
-                URI.create("https://node.example:" + server.getPort()), LIMIT, 10)).isEqualTo(PeerFailure.Kind.UNREACHABLE);
+                URI.create("https://node.example:" + server.getPort()), TIMEOUT, 10))
+                .isEqualTo(PeerFailure.Kind.UNREACHABLE);
     }
 
     @Test
-    void a_slow_name_service_costs_its_own_limit() throws Exception {
+    void a_slow_dns_lookup_has_its_own_timeout() throws Exception {
         PeerClient client = client(open(), new PeerAddress(true, host -> {
             try {
                 Thread.sleep(20_000);
@@ -285,19 +294,20 @@ class PeerClientTest {
 
         assertThat(failure(client, URI.create("http://slow.example"), Duration.ofSeconds(15), 10))
                 .isEqualTo(PeerFailure.Kind.UNREACHABLE);
-        assertThat(Duration.ofNanos(System.nanoTime() - began)).isBetween(Duration.ofSeconds(2), Duration.ofSeconds(10));
+        assertThat(Duration.ofNanos(System.nanoTime() - began))
+                .isBetween(Duration.ofSeconds(2), Duration.ofSeconds(10));
     }
 
     @Test
     void cancelling_closes_the_connection() throws Exception {
         CompletableFuture<Boolean> closed = new CompletableFuture<>();
-        CompletableFuture<Void> came = new CompletableFuture<>();
+        CompletableFuture<Void> received = new CompletableFuture<>();
         ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         opened.add(socket);
         Thread thread = new Thread(() -> {
             try (Socket one = socket.accept()) {
                 read(one.getInputStream());
-                came.complete(null);
+                received.complete(null);
                 closed.complete(one.getInputStream().read() < 0);
             } catch (IOException e) {
                 closed.complete(true);
@@ -306,16 +316,16 @@ class PeerClientTest {
         thread.setDaemon(true);
         thread.start();
         CompletableFuture<byte[]> answer = client(open()).send(NodeId.LOWEST,
-                URI.create("http://127.0.0.1:" + socket.getLocalPort()), "/api/peer/x", List.of(ByteBuffer.allocate(10)),
-                Duration.ofSeconds(30), 10);
-        came.get(10, TimeUnit.SECONDS);
+                URI.create("http://127.0.0.1:" + socket.getLocalPort()), "/api/peer/x",
+                List.of(ByteBuffer.allocate(10)), Duration.ofSeconds(30), 10);
+        received.get(10, TimeUnit.SECONDS);
         answer.cancel(true);
 
         assertThat(closed.get(10, TimeUnit.SECONDS)).isTrue();
     }
 
-    private static PeerFailure.Kind failure(PeerClient client, URI peer, Duration limit, int most) {
-        Throwable thrown = catchThrowable(() -> client.call(peer, "/api/peer/x", new byte[0], limit, most));
+    private static PeerFailure.Kind failure(PeerClient client, URI peer, Duration timeout, int maxBytes) {
+        Throwable thrown = catchThrowable(() -> client.call(peer, "/api/peer/x", new byte[0], timeout, maxBytes));
         assertThat(thrown).isInstanceOf(PeerFailure.class);
         return ((PeerFailure) thrown).kind();
     }
@@ -324,16 +334,16 @@ class PeerClientTest {
         return new RequestSigner("test", 10, Optional.empty(), SELF, InstantSource.system());
     }
 
-    private PeerClient client(RequestSigner envelope) {
+    private PeerClient client(RequestSigner signer) {
         try {
-            return client(envelope, new PeerAddress(true, InetAddress::getAllByName), SSLContext.getDefault());
+            return client(signer, new PeerAddress(true, InetAddress::getAllByName), SSLContext.getDefault());
         } catch (java.security.NoSuchAlgorithmException e) {
             throw new IllegalStateException(e);
         }
     }
 
-    private PeerClient client(RequestSigner envelope, PeerAddress addresses, SSLContext tls) {
-        PeerClient client = new PeerClient(envelope, addresses, tls, new SimpleMeterRegistry());
+    private PeerClient client(RequestSigner signer, PeerAddress addresses, SSLContext tls) {
+        PeerClient client = new PeerClient(signer, addresses, tls, new SimpleMeterRegistry());
         opened.add(client);
         return client;
     }
@@ -386,7 +396,7 @@ class PeerClientTest {
             try {
                 task.call();
             } catch (Exception e) {
-                return;  // the test ended, or the client had enough
+                return;  // the test ended, or the client disconnected
             }
         });
         thread.setDaemon(true);
@@ -407,9 +417,11 @@ class PeerClientTest {
     /** Keys and trust of a certificate for node.example, made by the JDK's keytool. */
     private static SSLContext selfSigned() throws Exception {
         java.nio.file.Path file = java.nio.file.Files.createTempDirectory("tls").resolve("store.p12");
-        Process keytool = new ProcessBuilder(java.nio.file.Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-                "-genkeypair", "-alias", "node", "-keyalg", "EC", "-dname", "CN=node.example", "-ext", "SAN=dns:node.example",
-                "-storetype", "PKCS12", "-storepass", "changeit", "-keystore", file.toString(), "-validity", "2")
+        Process keytool =
+                new ProcessBuilder(java.nio.file.Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+                "-genkeypair", "-alias", "node", "-keyalg", "EC", "-dname", "CN=node.example", "-ext",
+                "SAN=dns:node.example", "-storetype", "PKCS12", "-storepass", "changeit", "-keystore", file.toString(),
+                "-validity", "2")
                 .redirectErrorStream(true).start();
         keytool.getInputStream().readAllBytes();
         assertThat(keytool.waitFor()).isZero();

@@ -24,7 +24,7 @@ class ReplayGuardTest {
     }
 
     @Test
-    void calls_are_refused_rather_than_forgotten_when_there_are_too_many() {
+    void refuses_calls_when_too_many_are_remembered() {
         long time = calls.taken();
         for (int i = 0; i < 500_000; i++) {
             assertThat(calls.isNew(time, i)).isTrue();

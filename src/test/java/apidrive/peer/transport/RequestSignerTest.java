@@ -27,32 +27,33 @@ class RequestSignerTest {
     private static final Optional<byte[]> KEY = Optional.of("0123456789abcdef".getBytes(US_ASCII));
     private static final byte[] BODY = "the body".getBytes(US_ASCII);
 
-    private final RequestSigner sender = envelope("net", KEY, SENDER);
-    private final RequestSigner receiver = envelope("net", KEY, RECEIVER);
+    private final RequestSigner sender = signer("net", KEY, SENDER);
+    private final RequestSigner receiver = signer("net", KEY, RECEIVER);
 
     @Test
-    void the_receiver_knows_the_sender_by_its_signature_in_open_and_closed_networks() {
+    void verifies_the_sender_in_open_and_closed_networks() {
         for (Optional<byte[]> key : List.of(KEY, Optional.<byte[]>empty())) {
-            Map<String, String> fields = call(envelope("net", key, SENDER));
-            RequestSigner other = envelope("net", key, RECEIVER);
+            Map<String, String> fields = call(signer("net", key, SENDER));
+            RequestSigner other = signer("net", key, RECEIVER);
             assertThat(other.sender(fields::get)).isEqualTo(SENDER.id());
             RequestSigner.Opened call = other.open(PATH, fields::get);
             assertThat(call.sender()).isEqualTo(SENDER.id());
             call.check(BODY);
             assertThatThrownBy(() -> call.check(new byte[8])).hasMessageContaining("not the one that was signed");
         }
-        assertThat(RequestSigner.digest(List.of(ByteBuffer.wrap(BODY, 0, 3), ByteBuffer.wrap(BODY, 3, 5)))).as("in parts")
-                .isEqualTo(RequestSigner.digest(List.of(ByteBuffer.wrap(BODY))));
+        assertThat(RequestSigner.digest(List.of(ByteBuffer.wrap(BODY, 0, 3), ByteBuffer.wrap(BODY, 3, 5))))
+                .as("in parts").isEqualTo(RequestSigner.digest(List.of(ByteBuffer.wrap(BODY))));
     }
 
     @Test
     void other_networks_other_receivers_and_unsigned_calls_are_refused() {
         Map<String, String> fields = call(sender);
 
-        assertRefused(Problem.FOREIGN_NETWORK, envelope("other", KEY, RECEIVER), fields);
+        assertRefused(Problem.FOREIGN_NETWORK, signer("other", KEY, RECEIVER), fields);
         assertRefused(Problem.FOREIGN_NETWORK, receiver, Map.of());
-        assertRefused(Problem.WRONG_RECEIVER, envelope("net", KEY, NodeKey.generate(new SecureRandom())), fields);
-        for (String name : List.of(RequestSigner.SENDER, RequestSigner.TIME, RequestSigner.NONCE, RequestSigner.DIGEST, RequestSigner.PROOF)) {
+        assertRefused(Problem.WRONG_RECEIVER, signer("net", KEY, NodeKey.generate(new SecureRandom())), fields);
+        for (String name : List.of(RequestSigner.SENDER, RequestSigner.TIME, RequestSigner.NONCE, RequestSigner.DIGEST,
+                RequestSigner.PROOF)) {
             assertRefused(Problem.MALFORMED, receiver, with(fields, name, null));
             assertRefused(Problem.MALFORMED, receiver, with(fields, name, "A".repeat(1_000)));
         }
@@ -60,55 +61,63 @@ class RequestSignerTest {
     }
 
     @Test
-    void other_partitions_are_refused_with_the_setting_and_both_values() {
+    void a_partition_mismatch_names_the_setting_and_both_values() {
         Map<String, String> fields = call(sender);
         RequestSigner other = new RequestSigner("net", 12, KEY, RECEIVER, InstantSource.fixed(NOON));
 
         assertThatThrownBy(() -> other.sender(fields::get)).isInstanceOfSatisfying(ProblemException.class, refused -> {
             assertThat(refused.problem()).isEqualTo(Problem.OTHER_PARTITIONS);
-            assertThat(refused.detail()).contains("APIDRIVE_PARTITIONS", "4096 on the node that was called", "1024 on the one that called");
+            assertThat(refused.detail()).contains("APIDRIVE_PARTITIONS", "4096 on the node that was called",
+                    "1024 on the one that called");
         });
-        assertThatThrownBy(() -> other.sender(with(fields, RequestSigner.PARTITIONS, "<b>")::get)).hasMessageNotContaining("<b>");
+        assertThatThrownBy(() -> other.sender(with(fields, RequestSigner.PARTITIONS, "<b>")::get))
+                .hasMessageNotContaining("<b>");
     }
 
     @Test
     void a_change_of_any_signed_field_breaks_the_signature() {
         Map<String, String> fields = call(sender);
-        Map<String, String> another = call(envelope("net", KEY, NodeKey.generate(new SecureRandom())));
+        Map<String, String> another = call(signer("net", KEY, NodeKey.generate(new SecureRandom())));
 
         assertThatThrownBy(() -> receiver.open("/api/peer/y", fields::get)).hasMessageContaining("signed");
         for (String name : List.of(RequestSigner.SENDER, RequestSigner.NONCE, RequestSigner.PROOF)) {
             assertRefused(Problem.WRONG_NETWORK_KEY, receiver, with(fields, name, another.get(name)));
         }
-        assertRefused(Problem.WRONG_NETWORK_KEY, receiver, with(fields, RequestSigner.DIGEST, RequestSigner.digest(List.of())));
+        assertRefused(Problem.WRONG_NETWORK_KEY, receiver,
+                with(fields, RequestSigner.DIGEST, RequestSigner.digest(List.of())));
         assertRefused(Problem.WRONG_NETWORK_KEY, receiver, with(fields, RequestSigner.TIME, "1"));
         assertRefused(Problem.WRONG_NETWORK_KEY, receiver, with(fields, RequestSigner.RECEIVER, null));
-        assertRefused(Problem.WRONG_NETWORK_KEY, receiver, call(envelope("net", Optional.empty(), SENDER)));
-        assertRefused(Problem.WRONG_NETWORK_KEY, envelope("net", Optional.empty(), RECEIVER), fields);
-        assertRefused(Problem.WRONG_NETWORK_KEY, envelope("net", Optional.of("another".getBytes(US_ASCII)), RECEIVER), fields);
+        assertRefused(Problem.WRONG_NETWORK_KEY, receiver, call(signer("net", Optional.empty(), SENDER)));
+        assertRefused(Problem.WRONG_NETWORK_KEY, signer("net", Optional.empty(), RECEIVER), fields);
+        assertRefused(Problem.WRONG_NETWORK_KEY, signer("net", Optional.of("another".getBytes(US_ASCII)), RECEIVER),
+                fields);
         assertThat(receiver.open(PATH, fields::get).sender()).as("unchanged").isEqualTo(SENDER.id());
     }
 
     @Test
-    void a_call_is_opened_once_and_near_its_time_and_the_refusal_tells_the_time() {
+    void refuses_replayed_and_stale_calls_with_a_retry_time() {
         Map<String, String> fields = call(sender);
         receiver.open(PATH, fields::get);
         assertRefused(Problem.REPEATED_CALL, receiver, fields);
         assertRefused(Problem.REPEATED_CALL, receiver, call(sender, NOON.plusSeconds(60)));
-        assertRefused(Problem.REPEATED_CALL, receiver, call(sender, NOON.plusSeconds(29)));  // perhaps before a restart
+        // perhaps before a restart
+        assertRefused(Problem.REPEATED_CALL, receiver, call(sender, NOON.plusSeconds(29)));
 
         Map<String, String> late = call(sender, NOON.minus(Duration.ofDays(3)));
-        assertThatThrownBy(() -> receiver.open(PATH, late::get)).isInstanceOfSatisfying(ProblemException.class, refused -> {
+        assertThatThrownBy(() -> receiver.open(PATH, late::get))
+                .isInstanceOfSatisfying(ProblemException.class, refused -> {
             String proof = late.get(RequestSigner.PROOF);
             assertThat(sender.timeOfRefusal(proof, refused.headers()::get).orElseThrow())
                     .isGreaterThanOrEqualTo(NOON.toEpochMilli());
-            assertThat(sender.timeOfRefusal(proof, with(refused.headers(), RequestSigner.TIME, "1")::get)).as("changed").isEmpty();
-            assertThat(sender.timeOfRefusal(fields.get(RequestSigner.PROOF), refused.headers()::get)).as("of another call").isEmpty();
+            assertThat(sender.timeOfRefusal(proof, with(refused.headers(), RequestSigner.TIME, "1")::get))
+                    .as("changed").isEmpty();
+            assertThat(sender.timeOfRefusal(fields.get(RequestSigner.PROOF), refused.headers()::get))
+                    .as("of another call").isEmpty();
         });
     }
 
     @Test
-    void an_answer_is_proven_for_the_one_call_it_was_made_for() {
+    void an_answer_proof_is_valid_for_only_one_call() {
         String call = call(sender).get(RequestSigner.PROOF);
         String another = call(sender).get(RequestSigner.PROOF);
         String proof = receiver.answerProof(call, List.of(ByteBuffer.wrap(BODY))).orElseThrow();
@@ -118,10 +127,10 @@ class RequestSignerTest {
         assertThat(sender.isProven(another, BODY, proof)).isFalse();
         assertThat(sender.isProven(call, new byte[0], proof)).isFalse();
         assertThat(sender.isProven(call, BODY, null)).isFalse();
-        assertThat(envelope("net", Optional.empty(), SENDER).answerProof("", List.of(ByteBuffer.wrap(BODY)))).isEmpty();
+        assertThat(signer("net", Optional.empty(), SENDER).answerProof("", List.of(ByteBuffer.wrap(BODY)))).isEmpty();
     }
 
-    private static RequestSigner envelope(String network, Optional<byte[]> key, NodeKey node) {
+    private static RequestSigner signer(String network, Optional<byte[]> key, NodeKey node) {
         return new RequestSigner(network, 10, key, node, InstantSource.fixed(NOON));
     }
 
