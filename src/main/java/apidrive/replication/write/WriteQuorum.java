@@ -14,152 +14,124 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 
 import apidrive.problem.Problem;
 import apidrive.problem.ProblemException;
 import apidrive.wire.NodeId;
 
 /**
- * The state of one store: which nodes got the chunk, which have it, which stand-in replaces a node that fails, and when
- * the store is confirmed. It does not send anything itself.
+ * Counts the answers to one write, chooses fallback nodes, and decides whether the write succeeds. It sends nothing
+ * itself. Thread-safe; the future completes outside of the lock.
  */
 final class WriteQuorum {
     private static final Duration RETRY = Duration.ofSeconds(2);
 
-    private final int promised;
-    private final Consumer<NodeId> send;
-    private final Deque<NodeId> standIns;
-    private final Set<NodeId> open = new HashSet<>();
-    private final List<NodeId> holders = new ArrayList<>();
+    private final int required;
+    private final Set<NodeId> inFlight;
+    private final Deque<NodeId> fallbacks;
+    private final List<NodeId> stored = new ArrayList<>();
     private final List<String> failures = new ArrayList<>();
-    private final CompletableFuture<List<NodeId>> acknowledged = new CompletableFuture<>();
     private final List<Problem> refusals = new ArrayList<>();
+    private final CompletableFuture<List<NodeId>> acknowledged = new CompletableFuture<>();
 
     /**
-     * The store is confirmed when {@code promised} copies, 1 or more, are durable. {@code send} sends the chunk to one
-     * of {@code standIns}, in their order, for each node that fails; it must not wait for the answer.
+     * Creates the quorum for a chunk that the caller sends to {@code targets}.
+     *
+     * @param required  copies that must be durable, 1 or more
+     * @param fallbacks nodes that can replace a target, the best first
      */
-    WriteQuorum(int promised, Collection<NodeId> standIns, Consumer<NodeId> send) {
-        this.promised = promised;
-        this.standIns = new ArrayDeque<>(standIns);
-        this.send = send;
+    WriteQuorum(int required, Collection<NodeId> targets, Collection<NodeId> fallbacks) {
+        this.required = required;
+        this.inFlight = new HashSet<>(targets);
+        this.fallbacks = new ArrayDeque<>(fallbacks);
+    }
+
+    /** Records that the copy on this node is durable. */
+    void onStored(NodeId node) {
+        List<NodeId> copies;
+        synchronized (this) {
+            inFlight.remove(node);
+            stored.add(node);
+            copies = List.copyOf(stored);
+        }
+        if (copies.size() >= required) {
+            acknowledged.complete(copies);
+        }
+    }
+
+    /** Records that the node refused the chunk. */
+    synchronized void onRefused(NodeId node, Problem reason) {
+        inFlight.remove(node);
+        failures.add(node + ": " + reason.title());
+        refusals.add(reason);
+    }
+
+    /** Records that the call failed, so that it is unknown whether the node has the chunk. */
+    synchronized void onFailed(NodeId node, Throwable failure) {
+        inFlight.remove(node);
+        failures.add(node + ": " + (failure instanceof ProblemException problem ? problem.detail() : "failed"));
     }
 
     /**
-     * Notes that the chunk is being sent to these nodes. If they are fewer than promised, sends it to stand-ins, too.
+     * Returns another node that must get the chunk, if too few copies are durable or in flight. Fails the write if no
+     * fallback is left. Call this until it is empty: after sending to the targets, and after each refusal or failure.
      */
-    void begin(Collection<NodeId> targets) {
+    Optional<NodeId> nextFallback() {
         synchronized (this) {
-            open.addAll(targets);
-        }
-        targets.forEach(send);
-        fill();
-    }
-
-    /** Notes that the copy on this node is durable. */
-    void kept(NodeId node) {
-        List<NodeId> enough = null;
-        synchronized (this) {
-            open.remove(node);
-            holders.add(node);
-            if (holders.size() >= promised) {
-                enough = List.copyOf(holders);
+            if (acknowledged.isDone() || stored.size() + inFlight.size() >= required) {
+                return Optional.empty();
+            }
+            if (!fallbacks.isEmpty()) {
+                return Optional.of(useFallback());
             }
         }
-        if (enough != null) {
-            acknowledged.complete(enough);
-        }
-    }
-
-    /** Notes that the node refused the chunk. */
-    void refused(NodeId node, Problem why) {
-        synchronized (this) {
-            open.remove(node);
-            failures.add(node + ": " + why.title());
-            refusals.add(why);
-        }
-        fill();
-    }
-
-    /** Notes that the call failed, so that it is unknown whether the node has the chunk. */
-    void failed(NodeId node, Throwable why) {
-        synchronized (this) {
-            open.remove(node);
-            failures.add(node + ": " + (why instanceof ProblemException told ? told.detail() : "failed"));
-        }
-        fill();
-    }
-
-    /** Sends the chunk to a stand-in for each node that has not answered yet. */
-    void hurry() {
-        for (int lacking = lacking(); lacking > 0; lacking--) {
-            NodeId next;
-            synchronized (this) {
-                next = standIns.poll();
-                if (next != null) {
-                    open.add(next);
-                }
-            }
-            if (next == null) {
-                return;  // slow nodes may still answer
-            }
-            send.accept(next);
-        }
+        acknowledged.completeExceptionally(failure());
+        return Optional.empty();
     }
 
     /**
-     * Completes with the nodes that have the chunk, once they are enough. Fails with ID_TAKEN, CHUNK_BLOCKED,
-     * OBJECT_DELETED, NO_FREE_SLOT, TOO_FEW_SERVERS or BUSY if they cannot be.
+     * Returns a fallback node for each required copy that is not durable yet, as far as there are any. Never fails the
+     * write, because slow nodes may still answer.
+     */
+    synchronized List<NodeId> hedge() {
+        int missing = acknowledged.isDone() ? 0 : required - stored.size();
+        List<NodeId> nodes = new ArrayList<>();
+        while (nodes.size() < missing && !fallbacks.isEmpty()) {
+            nodes.add(useFallback());
+        }
+        return nodes;
+    }
+
+    /**
+     * Completes with the nodes that have the chunk, once the quorum is reached. Fails with ID_TAKEN, CHUNK_BLOCKED,
+     * OBJECT_DELETED, NO_FREE_SLOT, TOO_FEW_SERVERS or BUSY if it cannot be reached.
      */
     CompletableFuture<List<NodeId>> acknowledged() {
         return acknowledged;
     }
 
-    /**
-     * Sends the chunk to stand-ins while too few nodes have it or may get it. Fails the store if no stand-in is left.
-     */
-    private void fill() {
-        while (true) {
-            NodeId next;
-            synchronized (this) {
-                if (acknowledged.isDone() || holders.size() + open.size() >= promised) {
-                    return;
-                }
-                next = standIns.poll();
-                if (next != null) {
-                    open.add(next);
-                }
-            }
-            if (next == null) {
-                acknowledged.completeExceptionally(failure());
-                return;
-            }
-            send.accept(next);
-        }
-    }
-
-    /** Returns how many promised copies are not durable yet. */
-    private synchronized int lacking() {
-        return acknowledged.isDone() ? 0 : promised - holders.size();
+    private NodeId useFallback() {
+        NodeId node = fallbacks.remove();
+        inFlight.add(node);
+        return node;
     }
 
     private synchronized RuntimeException failure() {
         if (failures.isEmpty()) {
-            return TOO_FEW_SERVERS.because("this write needs copies on " + promised + " servers, but only "
-                    + (holders.size() + open.size()) + " can be reached. Start the other servers, add a server, or "
+            return TOO_FEW_SERVERS.because("this write needs copies on " + required + " servers, but only "
+                    + (stored.size() + inFlight.size()) + " can be reached. Start the other servers, add a server, or "
                     + "ask for fewer acknowledgements (ack, APIDRIVE_ACK).");
         }
-        String told = "the chunk is kept on " + holders.size() + " of the " + promised + " servers promised ("
+        String detail = "the chunk is kept on " + stored.size() + " of the " + required + " servers promised ("
                 + String.join("; ", failures) + ")";
-        for (Problem everywhere : List.of(ID_TAKEN, CHUNK_BLOCKED, OBJECT_DELETED)) {
-            if (refusals.contains(everywhere)) {
-                return everywhere.because(told);
+        for (Problem permanent : List.of(ID_TAKEN, CHUNK_BLOCKED, OBJECT_DELETED)) {
+            if (refusals.contains(permanent)) {
+                return permanent.because(detail);
             }
         }
-        return !refusals.isEmpty() && refusals.size() == failures.size() ? NO_FREE_SLOT.because(told)
-                : BUSY.because(told, RETRY);
+        return refusals.size() == failures.size() ? NO_FREE_SLOT.because(detail) : BUSY.because(detail, RETRY);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 
@@ -21,105 +22,114 @@ class WriteQuorumTest {
     private final List<NodeId> sent = new ArrayList<>();
 
     @Test
-    void acknowledges_with_those_that_keep_it_once_they_are_as_many_as_promised() {
-        WriteQuorum spread = spread(2, D);
-        spread.begin(List.of(A, B, C));
-        spread.kept(B);
-        assertThat(spread.acknowledged()).isNotDone();
-        spread.kept(A);
+    void succeeds_once_the_required_copies_are_durable() {
+        WriteQuorum quorum = begin(2, List.of(A, B, C), D);
+        quorum.onStored(B);
+        assertThat(quorum.acknowledged()).isNotDone();
+        quorum.onStored(A);
 
-        assertThat(spread.acknowledged()).isCompletedWithValue(List.of(B, A));
+        assertThat(quorum.acknowledged()).isCompletedWithValue(List.of(B, A));
         assertThat(sent).containsExactly(A, B, C);
     }
 
     @Test
-    void asks_a_stand_in_only_when_those_under_way_are_too_few() {
-        WriteQuorum spread = spread(2, D);
-        spread.begin(List.of(A, B, C));
-        spread.refused(A, Problem.NO_FREE_SLOT);
+    void uses_a_fallback_only_if_too_few_copies_remain() {
+        WriteQuorum quorum = begin(2, List.of(A, B, C), D);
+        quorum.onRefused(A, Problem.NO_FREE_SLOT);
+        sendToFallbacks(quorum);
         assertThat(sent).containsExactly(A, B, C);
-        spread.failed(B, new RuntimeException());
+        quorum.onFailed(B, new RuntimeException());
+        sendToFallbacks(quorum);
 
         assertThat(sent).containsExactly(A, B, C, D);
     }
 
     @Test
-    void too_few_holders_are_filled_up_at_once() {
-        spread(2, C, D).begin(List.of(A));
+    void uses_fallbacks_at_once_if_targets_are_too_few() {
+        begin(2, List.of(A), C, D);
 
         assertThat(sent).containsExactly(A, C);
     }
 
     @Test
-    void those_silent_for_too_long_are_stood_in_for_and_count_when_they_answer_after_all() {
-        WriteQuorum spread = spread(2, D);
-        spread.begin(List.of(A, B));
-        spread.kept(A);
-        spread.hurry();
+    void hedges_slow_nodes_and_counts_their_late_answers() {
+        WriteQuorum quorum = begin(2, List.of(A, B), D);
+        quorum.onStored(A);
+        sent.addAll(quorum.hedge());
         assertThat(sent).containsExactly(A, B, D);
-        spread.kept(B);
+        quorum.onStored(B);
 
-        assertThat(spread.acknowledged()).isCompletedWithValue(List.of(A, B));
+        assertThat(quorum.acknowledged()).isCompletedWithValue(List.of(A, B));
     }
 
     @Test
-    void slow_ones_are_waited_for_where_nobody_can_stand_in() {
-        WriteQuorum spread = spread(2);
-        spread.begin(List.of(A, B));
-        spread.hurry();
-        assertThat(spread.acknowledged()).isNotDone();
-        spread.kept(B);
-        spread.kept(A);
+    void waits_for_slow_nodes_if_there_is_no_fallback() {
+        WriteQuorum quorum = begin(2, List.of(A, B));
+        sent.addAll(quorum.hedge());
+        assertThat(quorum.acknowledged()).isNotDone();
+        quorum.onStored(B);
+        quorum.onStored(A);
 
-        assertThat(spread.acknowledged()).isCompletedWithValue(List.of(B, A));
+        assertThat(quorum.acknowledged()).isCompletedWithValue(List.of(B, A));
     }
 
     @Test
-    void full_nodes_alone_make_the_network_full() {
-        WriteQuorum spread = spread(1);
-        spread.begin(List.of(A, B));
-        spread.refused(A, Problem.NO_FREE_SLOT);
-        spread.refused(B, Problem.NO_FREE_SLOT);
+    void reports_no_free_slot_if_all_nodes_are_full() {
+        WriteQuorum quorum = begin(1, List.of(A, B));
+        quorum.onRefused(A, Problem.NO_FREE_SLOT);
+        sendToFallbacks(quorum);
+        quorum.onRefused(B, Problem.NO_FREE_SLOT);
+        sendToFallbacks(quorum);
 
-        assertThat(problem(spread)).isEqualTo(Problem.NO_FREE_SLOT);
+        assertThat(problem(quorum)).isEqualTo(Problem.NO_FREE_SLOT);
     }
 
     @Test
-    void a_taken_id_is_told_and_what_cannot_be_reached_is_worth_another_try() {
-        WriteQuorum taken = spread(2);
-        taken.begin(List.of(A, B));
-        taken.refused(A, Problem.ID_TAKEN);
+    void reports_refusals_as_such_and_failed_calls_as_busy() {
+        WriteQuorum taken = begin(2, List.of(A, B));
+        taken.onRefused(A, Problem.ID_TAKEN);
+        sendToFallbacks(taken);
         assertThat(problem(taken)).isEqualTo(Problem.ID_TAKEN);
 
-        WriteQuorum away = spread(2);
-        away.begin(List.of(A, B));
-        away.refused(A, Problem.NO_FREE_SLOT);
+        WriteQuorum away = begin(2, List.of(A, B));
+        away.onRefused(A, Problem.NO_FREE_SLOT);
+        sendToFallbacks(away);
         assertThat(problem(away)).as("one is full, and there is no other").isEqualTo(Problem.NO_FREE_SLOT);
 
-        WriteQuorum silent = spread(1);
-        silent.begin(List.of(A));
-        silent.failed(A, new RuntimeException("gone"));
+        WriteQuorum silent = begin(1, List.of(A));
+        silent.onFailed(A, new RuntimeException("gone"));
+        sendToFallbacks(silent);
         assertThat(problem(silent)).isEqualTo(Problem.BUSY);
     }
 
     @Test
-    void one_that_knows_of_a_deletion_counts_for_more_than_those_that_are_full_or_silent() {
-        WriteQuorum spread = spread(2);
-        spread.begin(List.of(A, B, C));
-        spread.refused(A, Problem.OBJECT_DELETED);
-        spread.failed(B, new RuntimeException("gone"));
+    void reports_a_deletion_in_preference_to_other_failures() {
+        WriteQuorum quorum = begin(2, List.of(A, B, C));
+        quorum.onRefused(A, Problem.OBJECT_DELETED);
+        sendToFallbacks(quorum);
+        quorum.onFailed(B, new RuntimeException("gone"));
+        sendToFallbacks(quorum);
 
-        assertThat(problem(spread)).isEqualTo(Problem.OBJECT_DELETED);
+        assertThat(problem(quorum)).isEqualTo(Problem.OBJECT_DELETED);
     }
 
-    private WriteQuorum spread(int promised, NodeId... standIns) {
-        return new WriteQuorum(promised, List.of(standIns), sent::add);
+    private WriteQuorum begin(int required, List<NodeId> targets, NodeId... fallbacks) {
+        WriteQuorum quorum = new WriteQuorum(required, targets, List.of(fallbacks));
+        sent.addAll(targets);
+        sendToFallbacks(quorum);
+        return quorum;
     }
 
-    private static Problem problem(WriteQuorum spread) {
-        assertThat(spread.acknowledged()).isCompletedExceptionally();
+    private void sendToFallbacks(WriteQuorum quorum) {
+        for (Optional<NodeId> node = quorum.nextFallback(); node.isPresent(); node = quorum.nextFallback()) {
+            sent.add(node.get());
+        }
+    }
+
+    private static Problem problem(WriteQuorum quorum) {
+        assertThat(quorum.acknowledged()).isCompletedExceptionally();
         try {
-            spread.acknowledged().get();
+            quorum.acknowledged().get();
         } catch (ExecutionException e) {
             return ((ProblemException) e.getCause()).problem();
         } catch (InterruptedException e) {
