@@ -20,9 +20,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A few threads each take the writes that have arrived while earlier transactions were being committed. A single
  * write is committed at once. If several writes came together a moment ago, the next transaction waits for as many of
- * them, but only for milliseconds. (PostgreSQL's {@code commit_delay} has the same purpose, but shares only the flush.)
- * The more transactions run, the more writes the next one needs to begin, because PostgreSQL is fastest with few large
- * transactions. The queue is bounded, and a write that has waited too long is refused.
+ * them, but only for milliseconds. (PostgreSQL's {@code commit_delay} has the same purpose, but shares only the
+ * flush.) The more transactions run, the more writes the next one needs to begin, because PostgreSQL is fastest with
+ * few large transactions. The queue is bounded, and a write that has waited too long is refused.
  *
  * @param <W> what is written, such as a chunk
  * @param <R> the result of a write
@@ -30,9 +30,9 @@ import org.slf4j.LoggerFactory;
 public final class GroupCommit<W, R> implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GroupCommit.class);
     private static final Duration RETRY = Duration.ofSeconds(1);
-    private static final Duration STOP_PATIENCE = Duration.ofSeconds(20);
-    private static final Duration GATHERING = Duration.ofMillis(5);  // twice what a flush takes
-    private static final int LONGEST = 3;  // times as long, if transactions take longer
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration LINGER = Duration.ofMillis(5);  // twice what a flush takes
+    private static final int MAX_LINGER_FACTOR = 3;  // how much slow transactions can extend the linger time
 
     /**
      * How writes share transactions.
@@ -48,40 +48,41 @@ public final class GroupCommit<W, R> implements AutoCloseable {
     }
 
     private final Function<List<W>, List<R>> transaction;
-    private final Sharing sharing;
-    private final long patienceNanos;
+    private final Sharing limits;
+    private final long maxWaitNanos;
     private final int capacity;
-    private final long gatheringNanos;
+    private final long lingerNanos;
     private final Deque<Waiting<W, R>> queue = new ArrayDeque<>();
     private final List<Thread> writers = new ArrayList<>();
-    private int underWay;
+    private int inFlight;
     private int expected = 1;
     private long expectedUntil;
     private boolean stopping;
 
     /**
-     * Starts the threads. At most {@code capacity} writes wait, each for at most {@code patience}.
+     * Starts the threads. At most {@code capacity} writes wait, each for at most {@code maxWait}.
      *
      * @param name        part of the names of the threads
      * @param transaction commits writes, and returns a result for each, in order; if it throws, all of them fail
      */
-    public GroupCommit(String name, Function<List<W>, List<R>> transaction, Sharing sharing, int capacity, Duration patience) {
-        this(name, transaction, sharing, capacity, patience, GATHERING);
+    public GroupCommit(String name, Function<List<W>, List<R>> transaction, Sharing limits, int capacity,
+            Duration maxWait) {
+        this(name, transaction, limits, capacity, maxWait, LINGER);
     }
 
     /**
-     * Like the public constructor. {@code gathering} is how long a transaction waits for more writes after the last one
-     * ended. If that one took longer, it waits as long, but at most three times {@code gathering}.
+     * Starts the threads with a given linger time: how long a transaction waits for more writes after the last one
+     * ended. If that one took longer, the next waits as long as it took, but at most three times {@code linger}.
      */
-    GroupCommit(String name, Function<List<W>, List<R>> transaction, Sharing sharing, int capacity, Duration patience,
-            Duration gathering) {
+    GroupCommit(String name, Function<List<W>, List<R>> transaction, Sharing limits, int capacity, Duration maxWait,
+            Duration linger) {
         this.transaction = transaction;
-        this.sharing = sharing;
-        this.patienceNanos = patience.toNanos();
+        this.limits = limits;
+        this.maxWaitNanos = maxWait.toNanos();
         this.capacity = capacity;
-        this.gatheringNanos = gathering.toNanos();
+        this.lingerNanos = linger.toNanos();
         this.expectedUntil = System.nanoTime();
-        for (int i = 0; i < sharing.writers(); i++) {
+        for (int i = 0; i < limits.writers(); i++) {
             Thread writer = new Thread(this::write, "apidrive-" + name + "-" + i);
             writer.setDaemon(true);
             writer.start();
@@ -113,7 +114,7 @@ public final class GroupCommit<W, R> implements AutoCloseable {
         return results;
     }
 
-    /** Returns how many writes wait. */
+    /** Returns how many writes are waiting. */
     public synchronized int waiting() {
         return queue.size();
     }
@@ -130,7 +131,7 @@ public final class GroupCommit<W, R> implements AutoCloseable {
             notifyAll();
         }
         try {
-            long until = System.nanoTime() + STOP_PATIENCE.toNanos();
+            long until = System.nanoTime() + STOP_TIMEOUT.toNanos();
             for (Thread writer : writers) {
                 writer.join(Math.max(1, TimeUnit.NANOSECONDS.toMillis(until - System.nanoTime())));
             }
@@ -151,9 +152,9 @@ public final class GroupCommit<W, R> implements AutoCloseable {
         return waiting.result();
     }
 
-    /** Wakes a thread if a transaction can begin, or must wait for more writes. */
+    /** Wakes a thread, either to begin a transaction or to start the linger time. */
     private void beginIfWorthIt() {
-        if (!queue.isEmpty() && (underWay == 0 || isWorthATransaction())) {
+        if (!queue.isEmpty() && (inFlight == 0 || isWorthATransaction())) {
             notify();
         }
     }
@@ -183,25 +184,27 @@ public final class GroupCommit<W, R> implements AutoCloseable {
     /** Waits until a transaction can begin, and returns its writes; empty if the node stops and none are left. */
     private synchronized List<Waiting<W, R>> take() throws InterruptedException {
         while (!isWorthATransaction() && !stopping) {
-            boolean isGathering = underWay == 0 && !queue.isEmpty();
-            wait(isGathering ? Math.max(1, TimeUnit.NANOSECONDS.toMillis(expectedUntil - System.nanoTime())) : 0);
+            boolean isLingering = inFlight == 0 && !queue.isEmpty();
+            wait(isLingering ? Math.max(1, TimeUnit.NANOSECONDS.toMillis(expectedUntil - System.nanoTime())) : 0);
         }
-        List<Waiting<W, R>> group = new ArrayList<>(Math.min(queue.size(), sharing.most()));
-        while (!queue.isEmpty() && group.size() < sharing.most()) {
+        List<Waiting<W, R>> group = new ArrayList<>(Math.min(queue.size(), limits.most()));
+        while (!queue.isEmpty() && group.size() < limits.most()) {
             group.add(queue.remove());
         }
-        underWay++;
+        inFlight++;
         return group;
     }
 
     /**
-     * Whether enough writes wait: the expected number if no transaction runs, {@code company} if one runs, its square
-     * if two run, and so on.
+     * Whether enough writes are waiting: the expected number if no transaction runs, {@link Sharing#company} if one
+     * runs, its square if two run, and so on.
      */
     private boolean isWorthATransaction() {
-        int least = underWay > 0 ? (int) Math.min(sharing.most(), Math.pow(sharing.company(), underWay))
-                : System.nanoTime() - expectedUntil < 0 ? expected : 1;
-        return queue.size() >= least;
+        if (inFlight > 0) {
+            return queue.size() >= (int) Math.min(limits.most(), Math.pow(limits.company(), inFlight));
+        }
+        boolean isLingering = System.nanoTime() - expectedUntil < 0;
+        return queue.size() >= (isLingering ? expected : 1);
     }
 
     /**
@@ -209,19 +212,19 @@ public final class GroupCommit<W, R> implements AutoCloseable {
      * next writes come right after these.
      */
     private synchronized void expect(int written, long took) {
-        expected = Math.min(Math.min(sharing.company(), sharing.most()), written + queue.size());
-        expectedUntil = System.nanoTime() + Math.max(gatheringNanos, Math.min(took, LONGEST * gatheringNanos));
+        expected = Math.min(Math.min(limits.company(), limits.most()), written + queue.size());
+        expectedUntil = System.nanoTime() + Math.max(lingerNanos, Math.min(took, MAX_LINGER_FACTOR * lingerNanos));
     }
 
     private synchronized void ended() {
-        underWay--;
+        inFlight--;
         beginIfWorthIt();
     }
 
     private boolean isTooLate(Waiting<W, R> waiting) {
-        boolean late = System.nanoTime() - waiting.sinceNanos() > patienceNanos;
+        boolean late = System.nanoTime() - waiting.sinceNanos() > maxWaitNanos;
         if (late) {
-            waiting.result().completeExceptionally(busy("it waited too long to be stored"));
+            waiting.result().completeExceptionally(busy("the write waited too long in the queue"));
         }
         return late;
     }
@@ -230,9 +233,9 @@ public final class GroupCommit<W, R> implements AutoCloseable {
         if (group.isEmpty()) {
             return;
         }
-        long begun = System.nanoTime();
+        long start = System.nanoTime();
         List<R> results = transaction.apply(group.stream().map(Waiting::write).toList());
-        expect(group.size(), System.nanoTime() - begun);
+        expect(group.size(), System.nanoTime() - start);
         for (int i = 0; i < group.size(); i++) {
             group.get(i).result().complete(results.get(i));
         }

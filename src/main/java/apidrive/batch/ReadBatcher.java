@@ -20,15 +20,15 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
 /**
- * Runs concurrent reads in shared statements, like {@link GroupCommit} for writes. If a place is free, a read runs at
- * once on its own thread. The others wait; when a place becomes free, the first of them reads for itself and for those
- * behind it. The queue is bounded, and so is the waiting time. Thread-safe.
+ * Runs concurrent reads in shared statements, like {@link GroupCommit} for writes. If a permit is free, a read runs at
+ * once on the caller's thread. The others wait; when a permit is released, the first of them reads for itself and for
+ * those behind it. Queue length and waiting time are limited. Thread-safe.
  *
  * @param <K> the key, such as the id of a chunk
  * @param <V> the value
  */
 public final class ReadBatcher<K, V> {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration RETRY = Duration.ofSeconds(1);
 
     /**
@@ -39,19 +39,19 @@ public final class ReadBatcher<K, V> {
     }
 
     private final Function<Set<K>, Map<K, V>> statement;
-    private final int most;
+    private final int maxKeys;
     private final int capacity;
     private final Deque<Waiting<K, V>> queue = new ArrayDeque<>();
-    private int freePlaces;
+    private int freePermits;
 
     /**
      * Runs at most {@code readers} statements at a time; at most {@code capacity} reads wait. {@code statement} reads
-     * at most {@code most} keys, unless one caller requests more.
+     * at most {@code maxKeys} keys, unless one caller requests more.
      */
-    public ReadBatcher(Function<Set<K>, Map<K, V>> statement, int most, int readers, int capacity) {
+    public ReadBatcher(Function<Set<K>, Map<K, V>> statement, int maxKeys, int readers, int capacity) {
         this.statement = statement;
-        this.most = most;
-        this.freePlaces = readers;
+        this.maxKeys = maxKeys;
+        this.freePermits = readers;
         this.capacity = capacity;
     }
 
@@ -60,49 +60,52 @@ public final class ReadBatcher<K, V> {
      * for 10 s.
      */
     public Map<K, V> get(Collection<K> ids) {
-        Waiting<K, V> mine = new Waiting<>(ids, new CompletableFuture<>());
-        return (takesPlace(mine) ? Optional.<Map<K, V>>empty() : await(mine)).orElseGet(() -> read(mine));
+        Waiting<K, V> request = new Waiting<>(ids, new CompletableFuture<>());
+        if (takesPlace(request)) {
+            return read(request);
+        }
+        return await(request).orElseGet(() -> read(request));
     }
 
-    /** Returns how many reads wait. */
+    /** Returns how many reads are waiting. */
     public synchronized int waiting() {
         return queue.size();
     }
 
-    private synchronized boolean takesPlace(Waiting<K, V> mine) {
-        if (freePlaces > 0) {
-            freePlaces--;
+    private synchronized boolean takesPlace(Waiting<K, V> request) {
+        if (freePermits > 0) {
+            freePermits--;
             return true;
         }
         if (queue.size() >= capacity) {
             throw busy(null);
         }
-        queue.add(mine);
+        queue.add(request);
         return false;
     }
 
-    private Optional<Map<K, V>> await(Waiting<K, V> mine) {
+    private Optional<Map<K, V>> await(Waiting<K, V> request) {
         try {
-            return mine.turn().get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            return request.turn().get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RuntimeException failure ? failure : new CompletionException(e.getCause());
         } catch (TimeoutException | InterruptedException e) {
             if (e instanceof InterruptedException) {
                 Thread.currentThread().interrupt();
             }
-            if (!leaves(mine)) {  // its turn came, or its chunks are being read
-                return mine.turn().join();
+            if (!leaves(request)) {  // its turn came, or its chunks are being read
+                return request.turn().join();
             }
             throw busy(e);
         }
     }
 
-    private synchronized boolean leaves(Waiting<K, V> mine) {
-        return queue.remove(mine);
+    private synchronized boolean leaves(Waiting<K, V> request) {
+        return queue.remove(request);
     }
 
-    private Map<K, V> read(Waiting<K, V> mine) {
-        List<Waiting<K, V>> group = new ArrayList<>(List.of(mine));
+    private Map<K, V> read(Waiting<K, V> request) {
+        List<Waiting<K, V>> group = new ArrayList<>(List.of(request));
         try {
             Map<K, V> results = statement.apply(gather(group));
             group.forEach(one -> one.turn().complete(Optional.of(results)));
@@ -118,7 +121,7 @@ public final class ReadBatcher<K, V> {
     /** Adds waiting reads to the group, in their order, as long as there is room for their keys. Returns all keys. */
     private synchronized Set<K> gather(List<Waiting<K, V>> group) {
         Set<K> ids = new LinkedHashSet<>(group.get(0).ids());
-        while (!queue.isEmpty() && ids.size() + queue.peek().ids().size() <= most) {
+        while (!queue.isEmpty() && ids.size() + queue.peek().ids().size() <= maxKeys) {
             Waiting<K, V> next = queue.remove();
             ids.addAll(next.ids());
             group.add(next);
@@ -129,7 +132,7 @@ public final class ReadBatcher<K, V> {
     private synchronized void passOn() {
         Waiting<K, V> next = queue.poll();
         if (next == null) {
-            freePlaces++;
+            freePermits++;
         } else {
             next.turn().complete(Optional.empty());
         }
