@@ -7,7 +7,7 @@ import java.util.Optional;
  * A fault that a check found.
  *
  * @param subject id of the chunk, or name of the count, that is wrong
- * @param detail  description for people
+ * @param detail  human-readable description
  * @param repair  corrects the fault if it still exists, or lets a job do so; throws ProblemException if that failed.
  *                Empty if the fault cannot be repaired here
  */
@@ -17,9 +17,9 @@ public record Finding(Kind kind, String subject, String detail, Optional<Runnabl
         return new Finding(kind, subject, object + ": " + detail, repair);
     }
 
-    /** What may be wrong. */
+    /** The kinds of faults. */
     public enum Kind {
-        /** No server that answers keeps a chunk of an object. */
+        /** No reachable server has a chunk that an object needs. */
         CHUNK_MISSING,
         /** A chunk of an object has fewer copies than are wanted. */
         COPIES_MISSING,
@@ -32,7 +32,7 @@ public record Finding(Kind kind, String subject, String detail, Optional<Runnabl
         /** The counts of slots and bytes do not match the chunks. */
         SLOTS_UNEQUAL;
 
-        /** In lower case, with hyphens. */
+        /** Returns the name in lower case, with hyphens. */
         public String text() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
