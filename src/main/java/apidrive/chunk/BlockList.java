@@ -7,15 +7,15 @@ import java.util.List;
 import apidrive.wire.ChunkId;
 
 /**
- * The chunks that administrators blocked. A node neither stores nor serves a blocked chunk, and deletes its bytes a day
- * after it learned of the block. Nodes exchange entries in any order and any number of times: of each chunk the entry
- * with the highest version counts. Thread-safe.
+ * The chunks that administrators blocked. A node neither stores nor serves a blocked chunk, and deletes its bytes a
+ * day after it learned of the block. Nodes exchange entries in any order and any number of times: of each chunk the
+ * entry with the highest version counts. Thread-safe.
  */
 public interface BlockList {
     /**
      * The last decision of an administrator about a chunk.
      *
-     * @param version   microseconds since 1970 by the clock of that administrator's node, and above the version that it
+     * @param version   microseconds since 1970 on the administrator's node, and higher than any version that this node
      *                  knew
      * @param isBlocked false if the chunk was unblocked
      */

@@ -13,17 +13,18 @@ import com.github.benmanes.caffeine.cache.Ticker;
 
 /**
  * Caches chunks that clients retrieve often, with a limit for bytes and time. The chunks that are retrieved most also
- * have a {@link OffHeapResponse}, which counts towards the limit.
+ * have an {@link OffHeapResponse}, which counts towards the limit.
  */
 final class ChunkCache {
     /** After this time a chunk is read again, because an administrator may have deleted it through another process. */
     static final Duration LONGEST = Duration.ofMinutes(10);
-    private static final int BESIDE_DATA = 256;  // bytes of heap an entry takes besides its data, about
-    private static final int HITS_A_COPY = 16;  // one hit in 16 makes a copy, so rarely retrieved chunks seldom get one
+    private static final int ENTRY_OVERHEAD = 256;  // bytes of heap an entry takes besides its data, about
+    // one hit in 16 makes a copy, so rarely retrieved chunks seldom get one
+    private static final int HITS_PER_COPY = 16;
     private static final int PART_DIRECT = 2;  // half of the limit
 
     private final Cache<ChunkId, StoredChunk> chunks;
-    private final OffHeapBudget room;
+    private final OffHeapBudget offHeap;
 
     /** Caches at most {@code maxBytes}, up to half of them outside of the heap; 0 turns the cache off. */
     ChunkCache(long maxBytes) {
@@ -31,7 +32,7 @@ final class ChunkCache {
     }
 
     ChunkCache(long maxBytes, Ticker ticker) {
-        this.room = new OffHeapBudget(maxBytes / PART_DIRECT);
+        this.offHeap = new OffHeapBudget(maxBytes / PART_DIRECT);
         this.chunks = Caffeine.newBuilder()
                 .maximumWeight(maxBytes)
                 .weigher(ChunkCache::weight)
@@ -73,15 +74,15 @@ final class ChunkCache {
     }
 
     private static int weight(ChunkId id, StoredChunk stored) {
-        return stored.chunk().size() * (stored.direct().isPresent() ? PART_DIRECT : 1) + BESIDE_DATA;
+        return stored.chunk().size() * (stored.direct().isPresent() ? PART_DIRECT : 1) + ENTRY_OVERHEAD;
     }
 
-    /** Returns the chunk. At some hits, it also gets a direct answer if there is memory for it. */
+    /** Returns the chunk. Some hits also create its off-heap response, if there is memory for it. */
     private StoredChunk warmed(StoredChunk hit) {
-        if (hit.direct().isPresent() || ThreadLocalRandom.current().nextInt(HITS_A_COPY) > 0) {
+        if (hit.direct().isPresent() || ThreadLocalRandom.current().nextInt(HITS_PER_COPY) > 0) {
             return hit;
         }
-        Optional<OffHeapResponse> answer = OffHeapResponse.of(hit.chunk(), room);
+        Optional<OffHeapResponse> answer = OffHeapResponse.of(hit.chunk(), offHeap);
         answer.ifPresent(made -> chunks.asMap().replace(hit.chunk().id(), hit,
                 new StoredChunk(hit.chunk(), hit.copies(), hit.leasedUntil(), hit.isPinned(), answer)));
         return hit;

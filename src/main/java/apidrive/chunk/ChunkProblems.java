@@ -18,10 +18,10 @@ public final class ChunkProblems {
 
     public static ProblemException of(Problem problem, ChunkId id) {
         return problem.because(switch (problem) {
-            case CHUNK_NOT_FOUND -> "chunk " + id + " is not kept here";
-            case CHUNK_DAMAGED -> "this node's bytes of chunk " + id + " fail their digest; fetch it from another holder, "
-                    + "or store it again to repair it";
-            case ID_TAKEN -> "other bytes are kept under the id " + id;
+            case CHUNK_NOT_FOUND -> "chunk " + id + " is not stored here";
+            case CHUNK_DAMAGED -> "this node's bytes of chunk " + id + " do not match their digest; "
+                    + "fetch it from another replica, or store it again to repair it";
+            case ID_TAKEN -> "different bytes are stored under the id " + id;
             case CHUNK_BLOCKED -> "an administrator blocked chunk " + id;
             case OBJECT_DELETED -> "the object that chunk " + id + " is stored for was deleted";
             case NO_FREE_SLOT -> "every slot of this node is taken; see /api/drive/servers for others";

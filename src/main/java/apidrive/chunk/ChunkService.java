@@ -29,7 +29,7 @@ import io.micrometer.core.instrument.Timer;
 
 /** Stores, retrieves and renews chunks for clients, and stores and returns copies for peers. Thread-safe. */
 public final class ChunkService implements LocalChunks, AutoCloseable {
-    private static final int COMPANY = 8;  // chunks in a transaction
+    private static final int GOOD_BATCH = 8;  // chunks in a transaction
 
     /** The limits of a service; see the settings of the same names. */
     public record Bounds(int writers, int queue, Duration patience, int readers, int others, int readQueue,
@@ -41,53 +41,59 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
     private final BlockList blocks;
     private final InstantSource clock;
     private final Lease lease;
-    private final Bounds bounds;
+    private final Bounds limits;
     private final GroupCommit<Put, PutResult> commits;
     private final ReadBatcher<ChunkId, GetResult> reads;
-    private final Bulkhead others;
+    private final Bulkhead bulkhead;
     private final ChunkCache cache;
     private final LeaseRenewals renewals;
-    private final Timer storing;
-    private final Timer retrieving;
+    private final Timer storeTimer;
+    private final Timer retrieveTimer;
     private final Counter damaged;
 
-    /** Starts the writers. The caller runs {@link #renewals()} as a job, and closes the service before the database. */
-    public ChunkService(ChunkStore store, Inventory inventory, BlockList blocks, InstantSource clock, Lease lease, Bounds bounds,
+    /**
+     * Starts the writers. The caller runs {@link #renewals()} as a job, and closes the service before the database.
+     */
+    public ChunkService(ChunkStore store, Inventory inventory, BlockList blocks, InstantSource clock, Lease lease,
+            Bounds limits,
             MeterRegistry metrics) {
         this.store = store;
         this.inventory = inventory;
         this.blocks = blocks;
         this.clock = clock;
         this.lease = lease;
-        this.bounds = bounds;
+        this.limits = limits;
         this.commits = new GroupCommit<>("store", puts -> store.put(puts, lease.from(clock.instant())),
-                new GroupCommit.Sharing(ChunkStore.MAX_PUT, COMPANY, bounds.writers()), bounds.queue(), bounds.patience());
-        this.reads = new ReadBatcher<>(ids -> store.get(ids, clock.instant()), ChunkStore.MAX_GET, bounds.readers(), bounds.readQueue());
-        this.others = new Bulkhead(bounds.others(), bounds.readQueue());
-        this.cache = new ChunkCache(bounds.cacheBytes());
+                new GroupCommit.Sharing(ChunkStore.MAX_PUT, GOOD_BATCH, limits.writers()), limits.queue(),
+                limits.patience());
+        this.reads = new ReadBatcher<>(ids -> store.get(ids, clock.instant()), ChunkStore.MAX_GET, limits.readers(),
+                limits.readQueue());
+        this.bulkhead = new Bulkhead(limits.others(), limits.readQueue());
+        this.cache = new ChunkCache(limits.cacheBytes());
         this.renewals = new LeaseRenewals(store, lease, clock);
-        this.storing = timer("apidrive.store", "From a chunk's bytes being whole to its flushed commit", metrics);
-        this.retrieving = timer("apidrive.retrieve", "From a chunk being asked for to its checked bytes", metrics);
+        this.storeTimer = timer("apidrive.store", "Time from receiving a whole chunk to its durable commit", metrics);
+        this.retrieveTimer = timer("apidrive.retrieve", "Time to read and verify a requested chunk", metrics);
         this.damaged = Counter.builder("apidrive.chunks.damaged")
-                .description("Retrievals whose bytes failed their digest").register(metrics);
+                .description("Retrievals whose bytes did not match their digest").register(metrics);
         measure(metrics);
     }
 
     @Override
     public List<CompletableFuture<PutResult>> keep(List<Put> puts) {
-        Timer.Sample began = Timer.start();
-        Set<ChunkId> blocked = puts.stream().map(put -> put.chunk().id()).filter(blocks::isBlocked).collect(Collectors.toSet());
-        Iterator<CompletableFuture<PutResult>> kept =
+        Timer.Sample sample = Timer.start();
+        Set<ChunkId> blocked = puts.stream().map(put -> put.chunk().id()).filter(blocks::isBlocked)
+                .collect(Collectors.toSet());
+        Iterator<CompletableFuture<PutResult>> committed =
                 commits.submit(puts.stream().filter(put -> !blocked.contains(put.chunk().id())).toList()).iterator();
         return puts.stream().map(put -> blocked.contains(put.chunk().id())
                 ? CompletableFuture.completedFuture(PutResult.refused(CHUNK_BLOCKED))
-                : kept.next().thenApply(result -> counted(put, result, began))).toList();
+                : committed.next().thenApply(result -> counted(put, result, sample))).toList();
     }
 
-    private PutResult counted(Put put, PutResult result, Timer.Sample began) {
+    private PutResult counted(Put put, PutResult result, Timer.Sample sample) {
         if (result.refusal().isEmpty()) {
             if (put.isFresh()) {
-                began.stop(storing);
+                sample.stop(storeTimer);
             }
             cache.merge(new InventoryEntry(put.chunk().id(), put.copies(), result.leasedUntil()), clock.instant());
         }
@@ -130,19 +136,22 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
     }
 
     /**
-     * Describes a chunk; empty if it is unknown or its lease has ended. Does not renew the lease. Throws CHUNK_BLOCKED,
-     * CHUNK_DAMAGED, BUSY.
+     * Describes a chunk; empty if it is unknown or its lease has ended. Does not renew the lease. Throws
+     * CHUNK_BLOCKED, CHUNK_DAMAGED, BUSY.
      */
     public Optional<ChunkInfo> info(ChunkId id) {
         if (blocks.isBlocked(id)) {
             throw ChunkProblems.of(CHUNK_BLOCKED, id);
         }
-        return others.pass(() -> store.info(id, clock.instant()));
+        return bulkhead.pass(() -> store.info(id, clock.instant()));
     }
 
-    /** Begins or extends leases at once and durably; returns the end of each. Chunks that the node does not have are left out. */
+    /**
+     * Begins or extends leases at once and durably; returns the end of each. Chunks that the node does not have are
+     * left out.
+     */
     public Map<ChunkId, Instant> renew(List<ChunkId> ids) {
-        return others.pass(() -> store.renew(ids, lease.from(clock.instant()), false));
+        return bulkhead.pass(() -> store.renew(ids, lease.from(clock.instant()), false));
     }
 
     @Override
@@ -151,8 +160,8 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
     }
 
     @Override
-    public List<ChunkId> takeRenewedLate(int most) {
-        return renewals.takeLate(most);
+    public List<ChunkId> takeRenewedLate(int max) {
+        return renewals.takeLate(max);
     }
 
     /**
@@ -163,30 +172,30 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
     public void merge(Collection<InventoryEntry> leases) {
         Instant now = clock.instant();
         Instant latest = lease.from(now).until();
-        List<InventoryEntry> bounded = leases.stream().map(held -> held.leasedUntil().isAfter(latest)
-                ? new InventoryEntry(held.id(), held.copies(), latest) : held).toList();
-        others.pass(() -> {
-            inventory.merge(bounded, now);
+        List<InventoryEntry> capped = leases.stream().map(entry -> entry.leasedUntil().isAfter(latest)
+                ? new InventoryEntry(entry.id(), entry.copies(), latest) : entry).toList();
+        bulkhead.pass(() -> {
+            inventory.merge(capped, now);
             return null;
         });
-        bounded.forEach(held -> cache.merge(held, now));
+        capped.forEach(entry -> cache.merge(entry, now));
     }
 
     @Override
     public int release(Collection<InventoryEntry> copies) {
-        int released = others.pass(() -> inventory.release(copies));
+        int released = bulkhead.pass(() -> inventory.release(copies));
         forget(copies.stream().map(InventoryEntry::id).toList());
         return released;
     }
 
     /** Adds pins to chunks, like {@link Inventory#pin}. */
-    public Set<ChunkId> pin(Map<ChunkId, Set<UUID>> told) {
-        return others.pass(() -> inventory.pin(told));
+    public Set<ChunkId> pin(Map<ChunkId, Set<UUID>> pins) {
+        return bulkhead.pass(() -> inventory.pin(pins));
     }
 
     /** Removes chunks that were deleted from the cache and from the waiting renewals. */
-    public void forget(Collection<ChunkId> gone) {
-        gone.forEach(id -> {
+    public void forget(Collection<ChunkId> deleted) {
+        deleted.forEach(id -> {
             cache.remove(id);
             renewals.forget(id);
         });
@@ -215,7 +224,7 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
         return inventory;
     }
 
-    /** Chunks and retrievals that wait for the database. */
+    /** Returns how many writes and reads are waiting for the database. */
     public int waiting() {
         return commits.waiting() + readsWaiting();
     }
@@ -223,7 +232,7 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
     /** How full the fuller of the two queues is, 0 to 1. */
     public double pressure() {
         return Math.min(1, Math.max((double) commits.waiting() / commits.capacity(),
-                (double) readsWaiting() / bounds.readQueue()));
+                (double) readsWaiting() / limits.readQueue()));
     }
 
     /** The job that writes renewed leases. */
@@ -231,7 +240,7 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
         return renewals;
     }
 
-    /** Stores the chunks and writes the leases that wait. */
+    /** Commits the queued chunks and lease renewals. */
     @Override
     public void close() {
         commits.close();
@@ -240,7 +249,7 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
 
     /** Reads chunks from the cache or the store, and renews their leases. Unknown chunks are left out. */
     private Map<ChunkId, GetResult> read(Collection<ChunkId> ids) {
-        Timer.Sample began = Timer.start();
+        Timer.Sample sample = Timer.start();
         Instant now = clock.instant();
         Map<ChunkId, GetResult> results = cached(ids, now);
         List<ChunkId> missing = missing(ids, results);
@@ -250,7 +259,8 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
         }
         Lease.Term term = lease.from(now);
         results.replaceAll((id, result) -> result.refusal().isPresent() ? result : renewed(result, term));
-        results.values().stream().filter(result -> result.refusal().isEmpty()).forEach(found -> began.stop(retrieving));
+        results.values().stream().filter(result -> result.refusal().isEmpty())
+                .forEach(found -> sample.stop(retrieveTimer));
         return results;
     }
 
@@ -272,7 +282,7 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
     }
 
     private int readsWaiting() {
-        return reads.waiting() + others.waiting();
+        return reads.waiting() + bulkhead.waiting();
     }
 
     private GetResult arrived(GetResult read) {
@@ -293,8 +303,8 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
     private GetResult renewed(GetResult found, Lease.Term term) {
         StoredChunk stored = found.stored();
         Instant until = stored.leasedUntil();
-        if (!until.isBefore(term.renewBelow()) || !until.isAfter(term.now())
-                || !renewals.add(stored.chunk().id(), lease.isLate(Duration.between(term.now(), until)))) {
+        boolean isDue = until.isBefore(term.renewBelow()) && until.isAfter(term.now());
+        if (!isDue || !renewals.add(stored.chunk().id(), lease.isLate(Duration.between(term.now(), until)))) {
             return found;
         }
         StoredChunk renewed = stored.leasedUntil(term.until());
@@ -302,17 +312,17 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
         return GetResult.found(renewed);
     }
 
-    private static Timer timer(String name, String meaning, MeterRegistry metrics) {
-        return Timer.builder(name).description(meaning).publishPercentiles(0.5, 0.95, 0.99).register(metrics);
+    private static Timer timer(String name, String description, MeterRegistry metrics) {
+        return Timer.builder(name).description(description).publishPercentiles(0.5, 0.95, 0.99).register(metrics);
     }
 
     private void measure(MeterRegistry metrics) {
         Gauge.builder("apidrive.store.queue", commits, GroupCommit::waiting)
-                .description("Chunks that wait to be stored").register(metrics);
+                .description("Chunks waiting to be stored").register(metrics);
         Gauge.builder("apidrive.retrieve.queue", this, ChunkService::readsWaiting)
-                .description("Retrievals that wait for the database").register(metrics);
+                .description("Retrievals waiting for the database").register(metrics);
         Gauge.builder("apidrive.renewal.queue", renewals, LeaseRenewals::waiting)
-                .description("Renewed leases that wait to be written").register(metrics);
+                .description("Renewed leases waiting to be written").register(metrics);
         FunctionCounter.builder("apidrive.cache.hits", cache, hot -> hot.stats().hitCount())
                 .description("Retrievals answered from the cache").register(metrics);
         FunctionCounter.builder("apidrive.cache.misses", cache, hot -> hot.stats().missCount())

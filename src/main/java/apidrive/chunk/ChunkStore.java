@@ -13,24 +13,24 @@ import apidrive.wire.ChunkId;
  * returns. {@link Inventory} deletes chunks before they expire.
  */
 public interface ChunkStore {
-    /** The most chunks one {@link #put} takes: 64 × 64 KiB = 4 MiB a transaction. */
+    /** The maximum number of chunks one {@link #put} takes: 64 × 64 KiB = 4 MiB per transaction. */
     int MAX_PUT = 64;
 
-    /** The most chunks one {@link #get} reads: 16 × 64 KiB = 1 MiB on the heap for each connection. */
+    /** The maximum number of chunks one {@link #get} reads: 16 × 64 KiB = 1 MiB on the heap for each connection. */
     int MAX_GET = 16;
 
     /**
-     * Stores at most {@link #MAX_PUT} chunks; returns a result for each, in order. A known chunk gets the later lease, the greater number
-     * of copies and all pins. Damaged bytes are written again, and missing copies are noted. A put is refused with ID_TAKEN when other bytes
-     * have the id, NO_FREE_SLOT when the node is full, OBJECT_DELETED when its pins are released, and CHUNK_NOT_FOUND when the lease
-     * of a peer's copy has ended and it has no pins.
+     * Stores at most {@link #MAX_PUT} chunks; returns a result for each, in order. A known chunk gets the later lease,
+     * the greater number of copies and all pins. Damaged bytes are written again, and missing copies are recorded. A
+     * put is refused with ID_TAKEN when other bytes have the id, NO_FREE_SLOT when the node is full, OBJECT_DELETED
+     * when its pins are released, and CHUNK_NOT_FOUND when the lease of a peer's copy has ended and it has no pins.
      */
     List<PutResult> put(List<Put> puts, Lease.Term term);
 
     /**
-     * Those of at most {@link #MAX_GET} distinct chunks that a lease or a pin keeps at {@code now}, their bytes checked against their
-     * digest; others are left out. Bytes that fail the check are marked damaged and never
-     * returned: refused as CHUNK_DAMAGED, now and until they are stored again.
+     * Reads at most {@link #MAX_GET} distinct chunks, and verifies their digests. Leaves out chunks that have no lease
+     * or pin at {@code now}. A chunk that fails the check is marked as damaged, and refused with CHUNK_DAMAGED until
+     * it is stored again.
      */
     Map<ChunkId, GetResult> get(Collection<ChunkId> ids, Instant now);
 
@@ -40,8 +40,10 @@ public interface ChunkStore {
     Optional<ChunkInfo> info(ChunkId id, Instant now);
 
     /**
-     * Extends leases that end before {@code term.renewBelow()}, and returns the end of each lease. {@code wereRead}: a client read the bytes,
-     * which also notes that they match their digest; this begins no lease for chunks that only pins keep. False: a client asks for leases.
+     * Extends leases that end before {@code term.renewBelow()}, and returns the end of each lease.
+     *
+     * @param wereRead true if a client read the chunks: this records that their bytes were verified, and starts no
+     *                 lease for chunks that have only pins. False if a client requests leases
      */
     Map<ChunkId, Instant> renew(Collection<ChunkId> ids, Lease.Term term, boolean wereRead);
 
@@ -55,6 +57,6 @@ public interface ChunkStore {
      */
     boolean sweep(Instant now);
 
-    /** Returns how many chunks of due partitions {@link #sweep} still has to delete or move. */
+    /** Returns how many chunks of expired partitions {@link #sweep} still has to delete or move. */
     long due(Instant now);
 }

@@ -20,8 +20,8 @@ public record GetResult(StoredChunk stored, Optional<Problem> refusal, ProblemEx
         return new GetResult(null, Optional.of(problem), null);
     }
 
-    public static GetResult refused(ProblemException told) {
-        return new GetResult(null, Optional.of(told.problem()), told);
+    public static GetResult refused(ProblemException failure) {
+        return new GetResult(null, Optional.of(failure.problem()), failure);
     }
 
     /** Returns the exception for the chunk that was requested as {@code id}; empty if the chunk was found. */

@@ -17,13 +17,16 @@ import apidrive.wire.IdPrefix;
  * updates the cache. Thread-safe; each method is one transaction.
  */
 public interface Inventory {
-    /** The most entries that {@link #list} returns at once. */
+    /** The maximum number of entries that {@link #list} returns at once. */
     int MAX_LIST = 65_536;
 
     /**
-     * The chunks within {@code within} (prefixes of one length, at most {@code bits}) that were not stored between
-     * {@code settled} and {@code now} (what was stored after now was so before the clock was set back), summed up by their
-     * leading {@code bits}; parts without any are left out. Ascending by prefix, then by copies.
+     * Returns summaries of chunks, grouped by their leading {@code bits}, and ordered by prefix, then by copies. Empty
+     * groups are left out.
+     *
+     * @param within  prefixes of one length, at most {@code bits}
+     * @param settled chunks stored between this time and {@code now} are left out. Later ones count: they were stored
+     *                before the clock was set back
      */
     List<Summary> summaries(Collection<IdPrefix> within, int bits, Instant now, Instant settled);
 
@@ -33,7 +36,7 @@ public interface Inventory {
      */
     List<InventoryEntry> list(Collection<IdPrefix> within, ChunkId after, int limit, Instant now);
 
-    /** Returns those of {@code ids} that are kept, in no order. */
+    /** Returns the entries of these chunks, in no order; leaves out chunks that this node does not have. */
     List<InventoryEntry> held(Collection<ChunkId> ids, Instant now);
 
     /**
@@ -43,21 +46,24 @@ public interface Inventory {
      */
     void merge(Collection<InventoryEntry> leases, Instant now);
 
-    /** Notes that the bytes of these chunks were read and match their ids. */
+    /** Records that the bytes of these chunks were read and match their ids. */
     void checked(Collection<ChunkId> ids, Instant now);
 
     /**
-     * Deletes copies that other nodes have, with their pins, and frees their slots; returns how many. A copy whose lease, pins or
-     * wanted copies differ from the given ones stays, because a client stored or retrieved it since.
+     * Deletes copies that other nodes have, with their pins, and frees their slots; returns how many. A copy whose
+     * lease, pins or wanted copies differ from the given ones stays, because a client stored or retrieved it since.
      */
     int release(Collection<InventoryEntry> copies);
 
-    /** Returns the pins of each chunk above {@code after}, at most {@code most} of each, ascending; chunks without any are left out. */
-    Map<ChunkId, Set<UUID>> pins(Collection<ChunkId> ids, UUID after, int most);
+    /**
+     * Returns the pins of each chunk above {@code after}, at most {@code max} of each, ascending; chunks without any
+     * are left out.
+     */
+    Map<ChunkId, Set<UUID>> pins(Collection<ChunkId> ids, UUID after, int max);
 
     /** Returns the objects whose roots are among these chunks. */
     Map<ChunkId, StoredObject> objects(Collection<ChunkId> ids);
 
     /** Adds pins to chunks, except released pins. Returns those of the chunks that this node has. */
-    Set<ChunkId> pin(Map<ChunkId, Set<UUID>> told);
+    Set<ChunkId> pin(Map<ChunkId, Set<UUID>> pins);
 }

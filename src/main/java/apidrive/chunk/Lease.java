@@ -8,8 +8,8 @@ import java.time.Instant;
  * updated at most once a day for this.
  */
 public record Lease(Duration lifetime) {
-    private static final int WRITES_A_LIFETIME = 30;
-    private static final Duration LONGEST_STEP = Duration.ofDays(1);
+    private static final int WRITES_PER_LIFETIME = 30;
+    private static final Duration MAX_STEP = Duration.ofDays(1);
     private static final Duration LATE = Duration.ofDays(3);  // nodes compare all leases within two
 
     /** A lease that begins now. A chunk whose lease ends before {@code renewBelow} is renewed until {@code until}. */
@@ -23,18 +23,18 @@ public record Lease(Duration lifetime) {
     }
 
     /** Returns the end of a lease with this remaining time, at most one lifetime from now; 1970 if there is none. */
-    public Instant end(Instant now, Duration left) {
-        return left.isZero() ? Instant.EPOCH : now.plus(left.compareTo(lifetime) < 0 ? left : lifetime);
+    public Instant end(Instant now, Duration remaining) {
+        return remaining.isZero() ? Instant.EPOCH : now.plus(remaining.compareTo(lifetime) < 0 ? remaining : lifetime);
     }
 
     /** Whether other nodes may delete their copies before they find out by themselves that the lease was renewed. */
-    public boolean isLate(Duration left) {
-        return left.compareTo(LATE) < 0;
+    public boolean isLate(Duration remaining) {
+        return remaining.compareTo(LATE) < 0;
     }
 
     /** Returns the shortest extension of a lease: a thirtieth of the lifetime, but at most a day. */
     public Duration step() {
-        Duration part = lifetime.dividedBy(WRITES_A_LIFETIME);
-        return part.compareTo(LONGEST_STEP) < 0 ? part : LONGEST_STEP;
+        Duration part = lifetime.dividedBy(WRITES_PER_LIFETIME);
+        return part.compareTo(MAX_STEP) < 0 ? part : MAX_STEP;
     }
 }

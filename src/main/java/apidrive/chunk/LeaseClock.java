@@ -14,7 +14,7 @@ import apidrive.sql.Instants;
 import apidrive.sql.Sql;
 
 /**
- * The running time of the node, by which leases end. It stands still while the node is off, and ignores jumps of the
+ * The running time of the node, in which leases are measured. It stops while the node is off, and ignores jumps of the
  * database's clock, so neither ends a lease. {@link #tick} must be called every 30 seconds. Thread-safe.
  */
 public final class LeaseClock implements InstantSource {
@@ -31,7 +31,9 @@ public final class LeaseClock implements InstantSource {
             INSERT INTO apidrive.running_period (starts_at, real_start, seen_at) VALUES (?, ?, ?)
                 ON CONFLICT (starts_at) DO UPDATE SET real_start = EXCLUDED.real_start, seen_at = EXCLUDED.seen_at""";
 
-    /** This clock showed {@code time} at {@code real} time, when the monotonic clock of this host showed {@code nanos}. */
+    /**
+     * This clock showed {@code time} at {@code real} time, when the monotonic clock of this host showed {@code nanos}.
+     */
     private record Reading(Instant time, Instant real, long nanos) {
     }
 
@@ -58,7 +60,7 @@ public final class LeaseClock implements InstantSource {
         return time.plus(Duration.between(reading.time(), reading.real()));
     }
 
-    /** Saves that the node runs, for all processes that share the database. */
+    /** Records that the node is running, for all processes that share the database. */
     public void tick() {
         last = database.inTransaction(connection -> {
             try (Statement statement = connection.createStatement()) {
@@ -68,13 +70,15 @@ public final class LeaseClock implements InstantSource {
                     row.next();
                     Instant now = Instants.instant(row, 1);
                     return new Reading(row.getObject(2) == null ? start(connection, now, now)
-                            : next(connection, Instants.instant(row, 2), Instants.instant(row, 3), Instants.instant(row, 4), now), now, nanos);
+                            : next(connection, Instants.instant(row, 2), Instants.instant(row, 3),
+                                    Instants.instant(row, 4), now), now, nanos);
                 }
             }
         });
     }
 
-    private static Instant next(Connection connection, Instant startsAt, Instant realStart, Instant seenAt, Instant now) throws SQLException {
+    private static Instant next(Connection connection, Instant startsAt, Instant realStart, Instant seenAt,
+            Instant now) throws SQLException {
         Duration pause = Duration.between(seenAt, now);
         if (pause.isNegative() || pause.compareTo(LONGEST_PAUSE) > 0) {
             return start(connection, startsAt.plus(Duration.between(realStart, seenAt)), now);

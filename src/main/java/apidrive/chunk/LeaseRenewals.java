@@ -18,8 +18,8 @@ import apidrive.wire.ChunkId;
  */
 final class LeaseRenewals implements Job {
     static final Duration INTERVAL = Duration.ofSeconds(1);
-    private static final int BATCH = 1_000;  // small rows a transaction
-    private static final int MOST = 65_536;  // ids held: about 6 MiB of heap
+    private static final int BATCH = 1_000;  // small rows per transaction
+    private static final int MAX_PENDING = 65_536;  // ids held: about 6 MiB of heap
 
     private final ChunkStore store;
     private final Lease lease;
@@ -34,30 +34,27 @@ final class LeaseRenewals implements Job {
     }
 
     /**
-     * Notes that a retrieval renews the lease of this chunk. {@code isLate}: other nodes must be told. Returns false if
+     * Queues the renewal of a lease; if {@code isLate}, it must also be sent to other nodes. Returns false if
      * too many renewals wait, for example while the database does not answer; the next retrieval then tries again.
      */
     boolean add(ChunkId id, boolean isLate) {
-        if (pending.size() >= MOST && !pending.containsKey(id)) {
+        if (pending.size() >= MAX_PENDING && !pending.containsKey(id)) {
             return false;
         }
         pending.merge(id, isLate, Boolean::logicalOr);
         return true;
     }
 
-    /**
-     * Notes that other nodes must be told of these renewals. If there is no room for some, {@code sync} tells them
-     * later.
-     */
+    /** Queues renewals that must be sent to other nodes. If the queue is full, a later sync sends them. */
     void addLate(Collection<ChunkId> ids) {
-        if (late.size() < MOST) {
+        if (late.size() < MAX_PENDING) {
             late.addAll(ids);
         }
     }
 
-    /** Returns at most {@code most} chunks whose renewal other nodes must be told, and forgets them. */
-    List<ChunkId> takeLate(int most) {
-        List<ChunkId> some = late.stream().limit(most).toList();
+    /** Removes and returns at most {@code max} chunks whose renewal must be sent to other nodes. */
+    List<ChunkId> takeLate(int max) {
+        List<ChunkId> some = late.stream().limit(max).toList();
         some.forEach(late::remove);
         return some;
     }
@@ -68,7 +65,7 @@ final class LeaseRenewals implements Job {
         late.remove(id);
     }
 
-    /** Returns how many leases wait to be written. */
+    /** Returns how many leases are waiting to be written. */
     int waiting() {
         return pending.size();
     }

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 
 import apidrive.wire.ChunkId;
 
-/** The chunks of this node, for the jobs that repair copies. Thread-safe. */
+/** The chunks of this node, as replication reads and writes them. Thread-safe. */
 public interface LocalChunks {
     /**
      * Stores several chunks; returns one future for each, in order. It completes after the commit was flushed, and
@@ -27,14 +27,11 @@ public interface LocalChunks {
      */
     Map<ChunkId, GetResult> copies(Collection<ChunkId> ids);
 
-    /**
-     * Notes that retrievals renewed the leases of these chunks shortly before their end, so that other nodes must be
-     * told.
-     */
+    /** Records that retrievals renewed these leases shortly before their end, so they must be sent to other nodes. */
     void renewedLate(Collection<ChunkId> ids);
 
-    /** Returns at most {@code most} chunks whose late renewal other nodes must be told, and forgets them. */
-    List<ChunkId> takeRenewedLate(int most);
+    /** Removes and returns at most {@code max} chunks whose late renewal must be sent to other nodes. */
+    List<ChunkId> takeRenewedLate(int max);
 
     /** Extends leases like {@link Inventory#merge}. */
     void merge(Collection<InventoryEntry> leases);
@@ -42,7 +39,7 @@ public interface LocalChunks {
     /** Deletes copies like {@link Inventory#release}. */
     int release(Collection<InventoryEntry> copies);
 
-    /** Returns the time by which leases end. */
+    /** Returns the current time of the {@link LeaseClock}. */
     Instant now();
 
     /** Returns the list of blocked chunks. */

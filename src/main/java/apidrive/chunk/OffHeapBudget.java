@@ -10,27 +10,27 @@ import java.util.concurrent.atomic.AtomicLong;
  * freed earlier, it could be overwritten while the system sends it. Thread-safe.
  */
 final class OffHeapBudget {
-    private static final Cleaner FREED = Cleaner.create();
+    private static final Cleaner CLEANER = Cleaner.create();
     private static final long NONE_LEFT = Long.MAX_VALUE / 2;
 
-    private final AtomicLong taken = new AtomicLong();
-    private final long most;
+    private final AtomicLong allocated = new AtomicLong();
+    private final long maxBytes;
 
-    /** {@code most} is the limit in bytes. */
-    OffHeapBudget(long most) {
-        this.most = most;
+    /** {@code maxBytes} is the limit in bytes. */
+    OffHeapBudget(long maxBytes) {
+        this.maxBytes = maxBytes;
     }
 
     /** Returns a buffer, which is freed when nothing refers to it any more; empty if the limit is reached. */
     Optional<ByteBuffer> take(int bytes) {
-        AtomicLong count = taken;
-        if (count.addAndGet(bytes) > most) {
+        AtomicLong count = allocated;
+        if (count.addAndGet(bytes) > maxBytes) {
             count.addAndGet(-bytes);
             return Optional.empty();
         }
         try {
             ByteBuffer buffer = ByteBuffer.allocateDirect(bytes);
-            FREED.register(buffer, () -> count.addAndGet(-bytes));
+            CLEANER.register(buffer, () -> count.addAndGet(-bytes));
             return Optional.of(buffer);
         } catch (OutOfMemoryError e) {
             count.set(NONE_LEFT);  // -XX:MaxDirectMemorySize is lower, and Java collects garbage before each refusal

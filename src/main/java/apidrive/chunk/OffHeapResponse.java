@@ -12,8 +12,8 @@ import apidrive.wire.Format;
  * send it without copying it first. Immutable.
  */
 public final class OffHeapResponse {
-    private static final int AROUND_DATA = Format.BSON.encode(document(new byte[0])).limit();
-    private static final int BEHIND_DATA = 1;  // last byte of the document
+    private static final int OVERHEAD_BYTES = Format.BSON.encode(document(new byte[0])).limit();
+    private static final int TRAILER_BYTES = 1;  // last byte of the document
 
     private final ByteBuffer bson;
     private final int size;
@@ -28,10 +28,10 @@ public final class OffHeapResponse {
         return new Document().with("Id", null).with("Data", data);
     }
 
-    /** Creates the answer for a chunk in memory from {@code room}; empty if there is too little. */
-    static Optional<OffHeapResponse> of(Chunk chunk, OffHeapBudget room) {
-        return room.take(AROUND_DATA + chunk.size()).map(taken -> new OffHeapResponse(
-                taken.put(Format.BSON.encode(document(chunk.data()))).flip().asReadOnlyBuffer(), chunk.size()));
+    /** Creates the answer for a chunk in memory from {@code budget}; empty if there is too little. */
+    static Optional<OffHeapResponse> of(Chunk chunk, OffHeapBudget budget) {
+        return budget.take(OVERHEAD_BYTES + chunk.size()).map(buffer -> new OffHeapResponse(
+                buffer.put(Format.BSON.encode(document(chunk.data()))).flip().asReadOnlyBuffer(), chunk.size()));
     }
 
     /** Returns the whole document. */
@@ -41,6 +41,6 @@ public final class OffHeapResponse {
 
     /** Returns only the bytes of the chunk. */
     public ByteBuffer bytes() {
-        return bson.slice(bson.limit() - BEHIND_DATA - size, size);
+        return bson.slice(bson.limit() - TRAILER_BYTES - size, size);
     }
 }

@@ -12,9 +12,9 @@ public interface PinOwners {
     /** Returns at most {@code limit} pins above {@code after}, each once, in the order of PostgreSQL. */
     List<UUID> after(UUID after, int limit);
 
-    /** Notes that the owner of this pin does not answer; returns since when that is so. */
+    /** Records that the owner of this pin is unreachable; returns when this was first recorded. */
     Instant silentSince(UUID pin, Instant now);
 
-    /** Notes that the nodes with these ids answer. */
+    /** Records that the nodes with these ids answer. */
     void answered(Collection<UUID> owners);
 }

@@ -23,7 +23,7 @@ import apidrive.wire.NodeId;
  * @param copies      copies that the network should have, 1 to {@link #MAX_COPIES}
  * @param isFresh     whether a client stores it now; false for a copy that a peer sends
  * @param leasedUntil end of its lease, shortened to one lifetime from now; in the past: no lease
- * @param owed        nodes that still lack a copy, which the same transaction notes in {@code heal}
+ * @param owed        nodes that still lack a copy; the same transaction stores hints for them in {@code heal}
  * @param pins        pins of the objects that contain it
  * @param object      the object whose root it is; empty for other chunks
  */
@@ -36,7 +36,7 @@ public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil,
     /** Time for the storing node to send missing copies itself, before the heal queue does. */
     public static final Duration OWED_AFTER = Duration.ofSeconds(30);
     /** If a client stores a chunk twice within this time, the lease is written once. */
-    private static final Duration AT_ONCE = Duration.ofMinutes(1);
+    private static final Duration LEASE_TOLERANCE = Duration.ofMinutes(1);
 
     public Put {
         if (copies < 1 || copies > MAX_COPIES) {
@@ -45,14 +45,14 @@ public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil,
     }
 
     /** A chunk that a client stores by itself: its lease begins now. */
-    public static Put leased(Chunk chunk, int copies, Collection<NodeId> owed) {
-        return new Put(chunk, copies, true, Instant.MAX, owed, Set.of(), Optional.empty());
+    public static Put leased(Chunk chunk, int copies, Collection<NodeId> hints) {
+        return new Put(chunk, copies, true, Instant.MAX, hints, Set.of(), Optional.empty());
     }
 
     /** A chunk that a client stores as part of an object. */
-    public static Put pinned(Chunk chunk, int copies, Collection<NodeId> owed, UUID pin,
+    public static Put pinned(Chunk chunk, int copies, Collection<NodeId> hints, UUID pin,
             Optional<StoredObject> object) {
-        return new Put(chunk, copies, true, Instant.EPOCH, owed, Set.of(pin), object);
+        return new Put(chunk, copies, true, Instant.EPOCH, hints, Set.of(pin), object);
     }
 
     /** A copy that a peer sends. */
@@ -77,12 +77,12 @@ public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil,
     }
 
     /**
-     * Whether this put changes the row of a known chunk. A new lease of a client is written unless the last one began a
-     * moment ago: a node that is about to delete its copy then sees that the chunk was stored again.
+     * Whether this put changes the row of a known chunk. A new lease of a client is written unless the last one began
+     * a moment ago: a node that is about to delete its copy then sees that the chunk was stored again.
      */
     public boolean adds(int knownCopies, Instant knownUntil) {
-        return !pins.isEmpty() || copies > knownCopies
-                || knownUntil.isBefore(isFresh ? leasedUntil.minus(AT_ONCE) : leasedUntil);
+        boolean extendsLease = knownUntil.isBefore(isFresh ? leasedUntil.minus(LEASE_TOLERANCE) : leasedUntil);
+        return !pins.isEmpty() || copies > knownCopies || extendsLease;
     }
 
     public boolean isOfSameBytes(Put other) {
@@ -109,11 +109,11 @@ public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil,
         if (!isOfSameBytes(other)) {
             return this;
         }
-        List<NodeId> allOwed = Stream.concat(owed.stream(), other.owed().stream()).distinct().toList();
+        List<NodeId> allHints = Stream.concat(owed.stream(), other.owed().stream()).distinct().toList();
         Set<UUID> allPins = new HashSet<>(pins);
         allPins.addAll(other.pins());
         return new Put(chunk, Math.max(copies, other.copies()), isFresh || other.isFresh(),
-                leasedUntil.isAfter(other.leasedUntil()) ? leasedUntil : other.leasedUntil(), allOwed, allPins,
+                leasedUntil.isAfter(other.leasedUntil()) ? leasedUntil : other.leasedUntil(), allHints, allPins,
                 other.object().or(() -> object));
     }
 }

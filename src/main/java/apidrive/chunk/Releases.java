@@ -11,8 +11,8 @@ import apidrive.wire.ChunkId;
 
 /**
  * Released pins. A release is final: the node refuses chunks that are stored with a released pin, and deletes the rows
- * of the pin with all chunks that nothing else keeps. It searches for such rows three times, because a transaction that
- * stores a chunk may have begun before the release. Thread-safe; each method is one transaction.
+ * of the pin with all chunks that nothing else keeps. It searches for such rows three times, because a transaction
+ * that stores a chunk may have begun before the release. Thread-safe; each method is one transaction.
  */
 public interface Releases {
     /** How long a node remembers a released pin. */
@@ -40,7 +40,7 @@ public interface Releases {
     /** Releases at most {@code limit} scheduled pins whose time has come. */
     void releaseDue(Instant now, int limit);
 
-    /** Notes that other nodes have released these pins. */
+    /** Records that other nodes have released these pins. */
     void add(Collection<UUID> pins, Instant now);
 
     /**
@@ -55,12 +55,12 @@ public interface Releases {
     /** Returns at most {@code limit} released pins of this node that are still to be sent to other nodes. */
     List<UUID> unsent(int limit);
 
-    /** Notes that these were sent to the other nodes. */
+    /** Records that these were sent to the other nodes. */
     void sent(Collection<UUID> pins);
 
     /**
-     * Forgets at most {@code limit} pins that were released longer ago than {@link #REMEMBERED}; returns how many. Pins
-     * that were released at a later time than now, before the clock was set back, are due at once.
+     * Forgets at most {@code limit} pins that were released longer ago than {@link #REMEMBERED}; returns how many.
+     * Pins that were released at a later time than now, before the clock was set back, are due at once.
      */
     int forget(Instant now, int limit);
 

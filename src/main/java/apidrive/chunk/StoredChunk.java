@@ -14,7 +14,8 @@ import apidrive.wire.Chunk;
  * @param isPinned    whether an object contains it
  * @param direct      an answer outside of the heap; empty for a chunk that is not retrieved often
  */
-public record StoredChunk(Chunk chunk, int copies, Instant leasedUntil, boolean isPinned, Optional<OffHeapResponse> direct) {
+public record StoredChunk(Chunk chunk, int copies, Instant leasedUntil, boolean isPinned,
+        Optional<OffHeapResponse> direct) {
     public StoredChunk(Chunk chunk, int copies, Instant leasedUntil, boolean isPinned) {
         this(chunk, copies, leasedUntil, isPinned, Optional.empty());
     }
@@ -24,12 +25,12 @@ public record StoredChunk(Chunk chunk, int copies, Instant leasedUntil, boolean 
         return isPinned || leasedUntil.isAfter(now);
     }
 
-    /** Returns the chunk with another end of its lease, and without a direct answer. */
+    /** Returns the chunk with another end of its lease, and without an off-heap response. */
     StoredChunk leasedUntil(Instant until) {
         return new StoredChunk(chunk, copies, until, isPinned, Optional.empty());
     }
 
-    /** Returns the bytes, from the direct answer if there is one. The caller must not change them. */
+    /** Returns the bytes, from the off-heap response if there is one. The caller must not change them. */
     public ByteBuffer bytes() {
         return direct.map(OffHeapResponse::bytes).orElseGet(() -> ByteBuffer.wrap(chunk.data()));
     }

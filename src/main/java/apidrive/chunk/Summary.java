@@ -3,7 +3,7 @@ package apidrive.chunk;
 import apidrive.wire.IdPrefix;
 
 /**
- * A checksum of the chunks in one part of the id space that should have the same number of copies. If two nodes have
+ * A checksum of the chunks in one partition that should have the same number of copies. If two nodes have
  * equal summaries, they have the same chunks there, except with a probability of 1 in 2^64.
  *
  * @param count number of chunks, at least 1

@@ -1,11 +1,11 @@
 /**
  * Stores chunks in PostgreSQL, and decides how long they are kept.
  *
- * <p>A chunk is kept while it has a lease or a pin. A {@link apidrive.chunk.Lease} is for chunks that clients store one
- * by one: it ends 30 days after the last retrieval, by the {@link apidrive.chunk.LeaseClock}. A pin is for chunks of
- * objects.
+ * <p>A chunk is kept while it has a lease or a pin. A {@link apidrive.chunk.Lease} is for chunks that clients store
+ * one by one: it ends 30 days after the last retrieval, measured with the {@link apidrive.chunk.LeaseClock}. A pin is
+ * for chunks of objects.
  *
- * <p><b>Why a kept object cannot vanish.</b>
+ * <p><b>Why a stored object cannot vanish.</b>
  * <ol>
  * <li>Each object that is stored gets a pin: a new id, which only the node that created it may release.
  * <li>Beside every copy of each of its chunks is a row (pin, chunk), written in the transaction that stores the chunk.
@@ -20,28 +20,29 @@
  * <li>A node deletes a copy, or reports that it is drained, only after every node that should have the chunk confirmed
  * a copy that counts.
  * <li>Every ten minutes nodes compare chunks and pins and copy missing ones; every three weeks they verify all bytes.
- * <li>No pin expires: a node may be off for years, or show any date, and still has its objects. Only in an open network
- * are the pins of a node released that has not answered for 60 days.
+ * <li>No pin expires: a node may be off for years, or show any date, and still has its objects. Only in an open
+ * network are the pins of a node released that has not answered for 60 days.
  * </ol>
  *
- * <p>{@link apidrive.chunk.ChunkService} is what the rest of the node calls. Concurrent stores share a transaction
- * ({@link apidrive.batch.GroupCommit}), and each is answered after the commit was flushed. Retrievals are answered from
- * a {@link apidrive.chunk.ChunkCache}, or share statements ({@link apidrive.batch.ReadBatcher}).
+ * <p>{@link apidrive.chunk.ChunkService} is the entry point. Concurrent stores share a transaction
+ * ({@link apidrive.batch.GroupCommit}), and each is answered after the commit was flushed. Retrievals are answered
+ * from a {@link apidrive.chunk.ChunkCache}, or share statements ({@link apidrive.batch.ReadBatcher}).
  * {@link apidrive.chunk.LeaseRenewals} collects the leases that retrievals extend and writes them together.
  * {@link apidrive.chunk.Inventory} lists chunks for peers and jobs.
  *
  * <p>Bytes are in another table than the small rows, partitioned by the day on which leases end
- * ({@link apidrive.chunk.postgres.ExpiryPartitions}). Dropping a partition deletes a day's chunks with almost no WAL; deleting them one by
- * one would write as much WAL as they have bytes. {@link apidrive.chunk.postgres.PartitionSweepJob} moves the chunks that are still kept
- * out of a due partition first. Bytes of pinned chunks are in a partition of their own, which is never dropped.
+ * ({@link apidrive.chunk.postgres.ExpiryPartitions}). Dropping a partition deletes a day's chunks with almost no WAL;
+ * deleting them one by one would write as much WAL as they have bytes.
+ * {@link apidrive.chunk.postgres.PartitionSweepJob} moves the chunks that are still kept out of an expired partition
+ * first. Bytes of pinned chunks are in a partition of their own, which is never dropped.
  *
- * <p>Chunks that are deleted before their day free their slots at once. A job deletes their bytes later
+ * <p>Chunks that are deleted before they expire free their slots at once. A job deletes their bytes later
  * ({@link apidrive.chunk.postgres.DeferredDeletes}), because both in one transaction took 5 s for 1 GiB.
- * {@link apidrive.chunk.postgres.SlotCounter} counts slots in the transaction that takes them, in several rows: a single one
- * would make each commit wait for the one before.
+ * {@link apidrive.chunk.postgres.SlotCounter} counts slots in the transaction that takes them, in several rows: a
+ * single one would make each commit wait for the one before.
  *
  * <p>{@link apidrive.chunk.BlockList} lists the chunks that an administrator blocked. Each {@link apidrive.fsck.Check}
  * compares tables that must agree, page by page, and repairs each {@link apidrive.fsck.Finding} in its own transaction
- * after looking again.
+ * after checking it again.
  */
 package apidrive.chunk;

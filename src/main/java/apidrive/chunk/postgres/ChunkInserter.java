@@ -21,14 +21,16 @@ import apidrive.wire.NodeId;
 /** Inserts the rows of new chunks within a transaction: the chunks, their bytes, and the nodes that lack a copy. */
 final class ChunkInserter {
     private static final String INSERT = """
-            INSERT INTO apidrive.chunk (id, digest, size, copies, expiry_partition, leased_until, is_pinned, pins, stored_at)
+            INSERT INTO apidrive.chunk
+                (id, digest, size, copies, expiry_partition, leased_until, is_pinned, pins, stored_at)
             SELECT id, digest, size, copies, expiry_partition, leased_until, is_pinned, pins, ?
-              FROM unnest(?, ?, ?, ?, ?, ?, ?, ?) AS fresh (id, digest, size, copies, expiry_partition, leased_until, is_pinned, pins)
+              FROM unnest(?, ?, ?, ?, ?, ?, ?, ?)
+                  AS fresh (id, digest, size, copies, expiry_partition, leased_until, is_pinned, pins)
                 ON CONFLICT (id) DO NOTHING
             RETURNING id, size""";
-    private static final String OWE = """
+    private static final String INSERT_HINTS = """
             INSERT INTO apidrive.heal (chunk, node, created_at, due_at)
-            SELECT owed.chunk, owed.node, ?, ? FROM unnest(?, ?) AS owed (chunk, node)""";
+            SELECT hint.chunk, hint.node, ?, ? FROM unnest(?, ?) AS hint (chunk, node)""";
     private static final String UNLESS_KNOWN = " ON CONFLICT DO NOTHING";
     /**
      * Three statements in one round trip. Each sees what was committed before it began. The second inserts the chunks,
@@ -37,7 +39,7 @@ final class ChunkInserter {
      * generic plan serves all transactions, because planning takes as long as running the statement. OFFSET 0 makes
      * PostgreSQL search for each chunk: a plan made for an empty table would read all of it.
      */
-    private static final String INSERT_BESIDE_OTHERS = """
+    private static final String INSERT_CONCURRENTLY = """
             SELECT pg_advisory_xact_lock_shared(?), set_config('plan_cache_mode', 'force_generic_plan', true);
             WITH added AS (%s),%s
                  counted AS (
@@ -48,11 +50,12 @@ final class ChunkInserter {
             SELECT added.id, (SELECT shard FROM counted) FROM added;
             SELECT COALESCE(sum(used), 0),
                    EXISTS (SELECT FROM unnest(?) AS stored (id)
-                            WHERE EXISTS (SELECT FROM apidrive.deferred_delete WHERE deferred_delete.id = stored.id OFFSET 0))
+                            WHERE EXISTS (SELECT FROM apidrive.deferred_delete
+                                WHERE deferred_delete.id = stored.id OFFSET 0))
               FROM apidrive.slot_shard""";
-    private static final String INSERT_OWING_NOTHING = INSERT_BESIDE_OTHERS.formatted(INSERT, "");
-    private static final String INSERT_OWING = INSERT_BESIDE_OTHERS.formatted(INSERT,
-            "noted AS (" + OWE + " JOIN added ON added.id = owed.chunk" + UNLESS_KNOWN + "),");
+    private static final String INSERT_WITHOUT_HINTS = INSERT_CONCURRENTLY.formatted(INSERT, "");
+    private static final String INSERT_WITH_HINTS = INSERT_CONCURRENTLY.formatted(INSERT,
+            "hinted AS (" + INSERT_HINTS + " JOIN added ON added.id = hint.chunk" + UNLESS_KNOWN + "),");
     private static final String INSERT_BYTES = "INSERT INTO %s (id, expiry_partition, data) VALUES (?, ?, ?)";
 
     /**
@@ -76,26 +79,27 @@ final class ChunkInserter {
      * Inserts those of the chunks that are new, and returns them. Does not count them; no other transaction may add
      * chunks meanwhile.
      */
-    List<ChunkId> insert(List<PreparedPut> arrivals) throws SQLException {
-        List<ChunkId> inserted = Columns.ids(connection, INSERT, rows(arrivals).toArray());
+    List<ChunkId> insert(List<PreparedPut> batch) throws SQLException {
+        List<ChunkId> inserted = Columns.ids(connection, INSERT, rows(batch).toArray());
         DeferredDeletes.clear(connection, inserted);
         return inserted;
     }
 
     /**
-     * Inserts those of the chunks that are new, counts them, and notes which nodes lack them. Other transactions may
+     * Inserts those of the chunks that are new, counts them, and records which nodes lack them. Other transactions may
      * add chunks meanwhile.
      */
-    Inserted insertBesideOthers(Collection<PreparedPut> arrivals) throws SQLException {
+    Inserted insertBesideOthers(Collection<PreparedPut> batch) throws SQLException {
         List<ChunkId> inserted = new ArrayList<>();
-        boolean owes = arrivals.stream().anyMatch(arrival -> !arrival.put().owed().isEmpty());
+        boolean hasHints = batch.stream().anyMatch(prepared -> !prepared.put().owed().isEmpty());
         List<Object> values = new ArrayList<>(List.of(SlotCounter.LOCK));
-        values.addAll(rows(arrivals));
-        if (owes) {
-            values.addAll(owed(arrivals));
+        values.addAll(rows(batch));
+        if (hasHints) {
+            values.addAll(owed(batch));
         }
-        values.add(Columns.uuids(connection, arrivals.stream().map(PreparedPut::id).toList()));
-        try (PreparedStatement statement = connection.prepareStatement(owes ? INSERT_OWING : INSERT_OWING_NOTHING)) {
+        values.add(Columns.uuids(connection, batch.stream().map(PreparedPut::id).toList()));
+        try (PreparedStatement statement = connection.prepareStatement(hasHints ? INSERT_WITH_HINTS
+                : INSERT_WITHOUT_HINTS)) {
             Sql.bind(statement, values.toArray());
             statement.execute();
             statement.getMoreResults();
@@ -117,26 +121,27 @@ final class ChunkInserter {
         }
     }
 
-    /** Inserts the bytes of chunks into the partitions of their expiry partitions. */
-    void insertBytes(Collection<PreparedPut> arrivals) throws SQLException {
-        Map<Integer, List<PreparedPut>> byExpiryPartition = arrivals.stream()
+    /** Inserts the bytes of chunks into their expiry partitions. */
+    void insertBytes(Collection<PreparedPut> batch) throws SQLException {
+        Map<Integer, List<PreparedPut>> byPartition = batch.stream()
                 .collect(Collectors.groupingBy(PreparedPut::expiryPartition, TreeMap::new, Collectors.toList()));
-        for (Map.Entry<Integer, List<PreparedPut>> expiryPartition : byExpiryPartition.entrySet()) {
-            insertBytes(expiryPartition.getKey(), expiryPartition.getValue());
+        for (Map.Entry<Integer, List<PreparedPut>> partition : byPartition.entrySet()) {
+            insertBytes(partition.getKey(), partition.getValue());
         }
     }
 
-    /** Notes which nodes lack the chunks, unless this is noted already. */
-    void owe(Collection<PreparedPut> owing) throws SQLException {
-        if (!owing.isEmpty()) {
-            Sql.run(connection, OWE + UNLESS_KNOWN, owed(owing).toArray());
+    /** Stores hints for the nodes that lack the chunks, unless the hints exist already. */
+    void owe(Collection<PreparedPut> batch) throws SQLException {
+        if (!batch.isEmpty()) {
+            Sql.run(connection, INSERT_HINTS + UNLESS_KNOWN, owed(batch).toArray());
         }
     }
 
-    private void insertBytes(int expiryPartition, List<PreparedPut> arrivals) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(INSERT_BYTES.formatted(ExpiryPartitions.table(expiryPartition)))) {
-            for (PreparedPut arrival : arrivals) {
-                Sql.bind(statement, arrival.id().uuid(), expiryPartition, arrival.chunk().data());
+    private void insertBytes(int partition, List<PreparedPut> batch) throws SQLException {
+        try (PreparedStatement statement =
+                connection.prepareStatement(INSERT_BYTES.formatted(ExpiryPartitions.table(partition)))) {
+            for (PreparedPut prepared : batch) {
+                Sql.bind(statement, prepared.id().uuid(), partition, prepared.chunk().data());
                 statement.addBatch();
             }
             statement.executeBatch();
@@ -144,23 +149,24 @@ final class ChunkInserter {
     }
 
     /** The values of {@link #INSERT}. */
-    private List<Object> rows(Collection<PreparedPut> arrivals) throws SQLException {
-        return List.of(term.now(), Columns.uuids(connection, arrivals.stream().map(PreparedPut::id).toList()),
+    private List<Object> rows(Collection<PreparedPut> batch) throws SQLException {
+        return List.of(term.now(), Columns.uuids(connection, batch.stream().map(PreparedPut::id).toList()),
                 connection.createArrayOf("bytea",
-                        arrivals.stream().map(one -> one.chunk().digest().bytes()).toArray(byte[][]::new)),
-                Columns.integers(connection, arrivals.stream().map(one -> one.chunk().size()).toList()),
-                Columns.smallints(connection, arrivals.stream().map(one -> one.put().copies()).toList()),
-                Columns.integers(connection, arrivals.stream().map(PreparedPut::expiryPartition).toList()),
-                Columns.instants(connection, arrivals.stream().map(one -> one.put().leasedUntil()).toList()),
+                        batch.stream().map(one -> one.chunk().digest().bytes()).toArray(byte[][]::new)),
+                Columns.integers(connection, batch.stream().map(one -> one.chunk().size()).toList()),
+                Columns.smallints(connection, batch.stream().map(one -> one.put().copies()).toList()),
+                Columns.integers(connection, batch.stream().map(PreparedPut::expiryPartition).toList()),
+                Columns.instants(connection, batch.stream().map(one -> one.put().leasedUntil()).toList()),
                 connection.createArrayOf("boolean",
-                        arrivals.stream().map(one -> !one.put().pins().isEmpty()).toArray()),
-                Columns.bigints(connection, arrivals.stream().map(one -> InventoryEntry.checksum(one.put().pins())).toList()));
+                        batch.stream().map(one -> !one.put().pins().isEmpty()).toArray()),
+                Columns.bigints(connection,
+                        batch.stream().map(one -> InventoryEntry.checksum(one.put().pins())).toList()));
     }
 
-    /** The values of {@link #OWE}. */
-    private List<Object> owed(Collection<PreparedPut> arrivals) throws SQLException {
-        List<ChunkId> chunks = arrivals.stream().flatMap(one -> one.put().owed().stream().map(node -> one.id())).toList();
-        Object[] nodes = arrivals.stream().flatMap(one -> one.put().owed().stream()).map(NodeId::uuid).toArray();
+    /** The values of {@link #INSERT_HINTS}. */
+    private List<Object> owed(Collection<PreparedPut> batch) throws SQLException {
+        List<ChunkId> chunks = batch.stream().flatMap(one -> one.put().owed().stream().map(node -> one.id())).toList();
+        Object[] nodes = batch.stream().flatMap(one -> one.put().owed().stream()).map(NodeId::uuid).toArray();
         return List.of(term.now(), term.now().plus(Put.OWED_AFTER), Columns.uuids(connection, chunks),
                 connection.createArrayOf("uuid", nodes));
     }

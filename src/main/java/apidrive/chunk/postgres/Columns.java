@@ -49,6 +49,7 @@ final class Columns {
     }
 
     static Array instants(Connection connection, Collection<Instant> instants) throws SQLException {
-        return connection.createArrayOf("timestamptz", instants.stream().map(instant -> instant == null ? null : instant.toString()).toArray());
+        return connection.createArrayOf("timestamptz",
+                instants.stream().map(instant -> instant == null ? null : instant.toString()).toArray());
     }
 }

@@ -7,7 +7,7 @@ import apidrive.job.Job;
 
 /** Deletes the bytes of deleted chunks, whose slots are free already. */
 public final class DeferredDeleteJob implements Job {
-    private static final int BATCH = 250;  // chunks a transaction: 16 MiB of dead rows at most
+    private static final int BATCH = 250;  // chunks per transaction: 16 MiB of dead rows at most
     private static final Duration PAUSE = Duration.ofMillis(20);  // between batches, so that clients do not wait
     private static final Duration IDLE = Duration.ofSeconds(1);
 

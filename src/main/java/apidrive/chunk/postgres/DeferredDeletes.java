@@ -22,17 +22,21 @@ public final class DeferredDeletes {
     /** Number of chunks, up to 2 GiB. */
     public static final int MOST = 32_768;
 
-    private static final String COUNT = "SELECT count(*) FROM (SELECT FROM apidrive.deferred_delete LIMIT ?) AS bounded";
-    private static final String LEAVE = """
-            INSERT INTO apidrive.deferred_delete (id, expiry_partition) SELECT id, expiry_partition FROM unnest(?, ?) AS gone (id, expiry_partition) ON CONFLICT DO NOTHING""";
-    private static final String TAKE = """
+    private static final String COUNT =
+            "SELECT count(*) FROM (SELECT FROM apidrive.deferred_delete LIMIT ?) AS bounded";
+    private static final String ENQUEUE = """
+            INSERT INTO apidrive.deferred_delete (id, expiry_partition)
+            SELECT id, expiry_partition FROM unnest(?, ?) AS gone (id, expiry_partition) ON CONFLICT DO NOTHING""";
+    private static final String DEQUEUE = """
             WITH taken AS (SELECT id, expiry_partition FROM apidrive.deferred_delete LIMIT ? FOR UPDATE SKIP LOCKED)
-            DELETE FROM apidrive.deferred_delete USING taken WHERE deferred_delete.id = taken.id AND deferred_delete.expiry_partition = taken.expiry_partition
+            DELETE FROM apidrive.deferred_delete USING taken
+            WHERE deferred_delete.id = taken.id AND deferred_delete.expiry_partition = taken.expiry_partition
             RETURNING deferred_delete.id, deferred_delete.expiry_partition""";
-    private static final String TAKE_THESE = "DELETE FROM apidrive.deferred_delete WHERE id = ANY (?) RETURNING id, expiry_partition";
+    private static final String DEQUEUE_BY_ID =
+            "DELETE FROM apidrive.deferred_delete WHERE id = ANY (?) RETURNING id, expiry_partition";
     private static final String DELETE_BYTES = "DELETE FROM %s WHERE id = ANY (?) RETURNING id";
     private static final String ALL_EXPIRY_PARTITIONS = "apidrive.chunk_data";
-    private static final String IS_THERE = "SELECT to_regclass(?) IS NOT NULL";
+    private static final String EXISTS = "SELECT to_regclass(?) IS NOT NULL";
 
     /** A deleted chunk, and the expiry partition of its bytes. */
     record DeferredDelete(ChunkId id, int expiryPartition) {
@@ -46,25 +50,24 @@ public final class DeferredDeletes {
 
     /** Deletes the bytes of at most {@code limit} chunks; returns how many. */
     public int delete(int limit) {
-        return database.inTransactionByIndex(connection -> take(connection, TAKE, limit));
+        return database.inTransactionByIndex(connection -> take(connection, DEQUEUE, limit));
     }
 
     /**
-     * Notes that this transaction deletes the rows of these chunks. If many bytes are left already, deletes the bytes
-     * as well.
+     * Queues the bytes of chunks whose rows this transaction deletes. If the queue is full, deletes the bytes at once.
      */
-    static void leave(Connection connection, List<DeferredDelete> gone) throws SQLException {
-        if (count(connection) + gone.size() > MOST) {
-            deleteBytes(connection, gone);
+    static void leave(Connection connection, List<DeferredDelete> deleted) throws SQLException {
+        if (count(connection) + deleted.size() > MOST) {
+            deleteBytes(connection, deleted);
             return;
         }
-        Sql.run(connection, LEAVE, Columns.uuids(connection, gone.stream().map(DeferredDelete::id).toList()),
-                Columns.integers(connection, gone.stream().map(DeferredDelete::expiryPartition).toList()));
+        Sql.run(connection, ENQUEUE, Columns.uuids(connection, deleted.stream().map(DeferredDelete::id).toList()),
+                Columns.integers(connection, deleted.stream().map(DeferredDelete::expiryPartition).toList()));
     }
 
     /** Deletes old bytes of chunks that this transaction stores again. */
     static void clear(Connection connection, Collection<ChunkId> ids) throws SQLException {
-        take(connection, TAKE_THESE, Columns.uuids(connection, ids));
+        take(connection, DEQUEUE_BY_ID, Columns.uuids(connection, ids));
     }
 
     private static int count(Connection connection) throws SQLException {
@@ -72,19 +75,21 @@ public final class DeferredDeletes {
     }
 
     private static int take(Connection connection, String sql, Object which) throws SQLException {
-        List<DeferredDelete> taken = Sql.rows(connection, sql, row -> new DeferredDelete(Columns.id(row, 1), row.getInt(2)), which);
-        deleteBytes(connection, taken);
-        return taken.size();
+        List<DeferredDelete> batch = Sql.rows(connection, sql,
+                row -> new DeferredDelete(Columns.id(row, 1), row.getInt(2)), which);
+        deleteBytes(connection, batch);
+        return batch.size();
     }
 
-    private static void deleteBytes(Connection connection, List<DeferredDelete> some) throws SQLException {
-        Map<Integer, Set<ChunkId>> byExpiryPartition = some.stream().collect(Collectors.groupingBy(DeferredDelete::expiryPartition,
+    private static void deleteBytes(Connection connection, List<DeferredDelete> batch) throws SQLException {
+        Map<Integer, Set<ChunkId>> byPartition = batch.stream()
+                .collect(Collectors.groupingBy(DeferredDelete::expiryPartition,
                 Collectors.mapping(DeferredDelete::id, Collectors.toSet())));
-        Set<ChunkId> left = some.stream().map(DeferredDelete::id).collect(Collectors.toCollection(TreeSet::new));
-        for (Map.Entry<Integer, Set<ChunkId>> expiryPartition : byExpiryPartition.entrySet()) {
-            String table = ExpiryPartitions.table(expiryPartition.getKey());
+        Set<ChunkId> left = batch.stream().map(DeferredDelete::id).collect(Collectors.toCollection(TreeSet::new));
+        for (Map.Entry<Integer, Set<ChunkId>> partition : byPartition.entrySet()) {
+            String table = ExpiryPartitions.table(partition.getKey());
             if (isThere(connection, table)) {
-                left.removeAll(deleteBytes(connection, expiryPartition.getValue(), table));
+                left.removeAll(deleteBytes(connection, partition.getValue(), table));
             }
         }
         if (!left.isEmpty()) {  // the row had the wrong expiry partition
@@ -93,10 +98,11 @@ public final class DeferredDeletes {
     }
 
     private static boolean isThere(Connection connection, String table) throws SQLException {
-        return Sql.first(connection, IS_THERE, row -> row.getBoolean(1), table).orElseThrow();
+        return Sql.first(connection, EXISTS, row -> row.getBoolean(1), table).orElseThrow();
     }
 
-    private static List<ChunkId> deleteBytes(Connection connection, Collection<ChunkId> ids, String table) throws SQLException {
+    private static List<ChunkId> deleteBytes(Connection connection, Collection<ChunkId> ids, String table)
+            throws SQLException {
         return Columns.ids(connection, DELETE_BYTES.formatted(table), Columns.uuids(connection, ids));
     }
 }

@@ -14,21 +14,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The partitions of {@code chunk_data}. An expiry partition has the bytes of chunks whose lease ends within it, and is dropped as
- * a whole. The bytes of pinned chunks are in a partition that is never dropped. The list of expiry partitions is cached, and read
- * again if an expiry partition is missing in it.
+ * The partitions of {@code chunk_data}. An expiry partition has the bytes of chunks whose lease ends within it, and is
+ * dropped as a whole. The bytes of pinned chunks are in a partition that is never dropped. The list of partitions is
+ * cached, and reloaded after a miss.
  */
 final class ExpiryPartitions {
     private static final Logger LOG = LoggerFactory.getLogger(ExpiryPartitions.class);
     /** Number of the partition for pinned chunks. */
     static final int PINNED = 0;
-    private static final int EXPIRY_PARTITIONS_A_LIFETIME = 30;  // a month of days
+    private static final int PARTITIONS_PER_LIFETIME = 30;  // a month of days
     private static final int AHEAD = 2;  // expiry partitions made before they are needed
 
-    private static final String LIST = "SELECT expiry_partition, starts_at, ends_at FROM apidrive.expiry_partition ORDER BY starts_at";
+    private static final String LIST =
+            "SELECT expiry_partition, starts_at, ends_at FROM apidrive.expiry_partition ORDER BY starts_at";
     /** Creating a partition locks chunk_data: while it waits, other transactions that insert must wait behind it. */
     private static final String SHORT_LOCKS = "SET LOCAL lock_timeout = '1s'";
-    private static final String OPEN = "SELECT apidrive.create_expiry_partition(?, ?)";
+    private static final String CREATE = "SELECT apidrive.create_expiry_partition(?, ?)";
 
     /** A partition: the bytes of leases that end in [{@code starts}, {@code ends}). */
     record ExpiryPartition(int number, Instant starts, Instant ends) {
@@ -39,7 +40,7 @@ final class ExpiryPartitions {
 
     private final Database database;
     private final Lease lease;
-    private volatile List<ExpiryPartition> known = List.of();
+    private volatile List<ExpiryPartition> cached = List.of();
 
     ExpiryPartitions(Database database, Lease lease) {
         this.database = database;
@@ -47,13 +48,13 @@ final class ExpiryPartitions {
     }
 
     /** Returns the name of the table with the bytes of an expiry partition. */
-    static String table(int expiryPartition) {
-        return "apidrive.chunk_data_" + expiryPartition;
+    static String table(int partition) {
+        return "apidrive.chunk_data_" + partition;
     }
 
     /** Returns the length of new expiry partitions. */
     Duration length() {
-        return lease.lifetime().dividedBy(EXPIRY_PARTITIONS_A_LIFETIME);
+        return lease.lifetime().dividedBy(PARTITIONS_PER_LIFETIME);
     }
 
     /** Returns the expiry partition for a lease that ends at this time; empty if there is none. */
@@ -64,74 +65,76 @@ final class ExpiryPartitions {
 
     /** Returns the expiry partitions that ended at or before {@code now}, the oldest first. */
     List<ExpiryPartition> due(Instant now) {
-        return refreshed().stream().filter(expiryPartition -> !expiryPartition.ends().isAfter(now)).toList();
+        return refreshed().stream().filter(partition -> !partition.ends().isAfter(now)).toList();
     }
 
     /**
-     * Creates expiry partitions for leases that begin soon after {@code now}. If a transaction such as a dump uses the table, it
-     * creates none; a later call does, and the existing ones last until then.
+     * Creates expiry partitions for leases that begin soon after {@code now}. If a transaction such as a dump uses the
+     * table, it creates none; a later call does, and the existing ones last until then.
      */
     void openAhead(Instant now) {
         Instant wanted = now.plus(lease.lifetime()).plus(length().multipliedBy(AHEAD));
-        List<ExpiryPartition> expiryPartitions = refreshed();
+        List<ExpiryPartition> partitions = refreshed();
         try {
-            for (Instant from = covered(expiryPartitions, now); from.isBefore(wanted); from = covered(expiryPartitions, now)) {
-                open(from, before(expiryPartitions, from, from.plus(length())));
-                expiryPartitions = refreshed();
+            for (Instant from = covered(partitions, now); from.isBefore(wanted); from = covered(partitions, now)) {
+                open(from, before(partitions, from, from.plus(length())));
+                partitions = refreshed();
             }
         } catch (SqlFailure failure) {
             if (!failure.is(SqlFailure.LOCK_NOT_AVAILABLE)) {
                 throw failure;
             }
-            LOG.info("postponed creating expiry_partitions: chunk_data is locked created_until={}", covered(expiryPartitions, now));
+            LOG.info("postponed creating expiry partitions: chunk_data is locked created_until={}",
+                    covered(partitions, now));
         }
     }
 
     /** Returns the expiry partition like {@link #at}, but only from the cached list. */
     Optional<ExpiryPartition> find(Instant leasedUntil) {
-        return find(leasedUntil, known);
+        return find(leasedUntil, cached);
     }
 
-    private static Optional<ExpiryPartition> find(Instant leasedUntil, List<ExpiryPartition> expiryPartitions) {
-        return expiryPartitions.stream().filter(expiryPartition -> expiryPartition.holds(leasedUntil)).findFirst();
+    private static Optional<ExpiryPartition> find(Instant leasedUntil, List<ExpiryPartition> partitions) {
+        return partitions.stream().filter(partition -> partition.holds(leasedUntil)).findFirst();
     }
 
     /**
-     * Returns the time until which there are expiry partitions without a gap; the start of the current expiry partition if it does not exist.
-     * Gaps before now do not count: an expiry partition there would be due at once, and be dropped and created again for ever.
+     * Returns the time up to which partitions exist without a gap; the start of the current one if it is missing. Gaps
+     * in the past do not count: a partition there would expire at once, and be dropped and created endlessly.
      */
-    private Instant covered(List<ExpiryPartition> expiryPartitions, Instant now) {
+    private Instant covered(List<ExpiryPartition> partitions, Instant now) {
         long length = length().toMillis();
         Instant covered = Instant.ofEpochMilli(Math.floorDiv(now.toEpochMilli(), length) * length);
-        for (ExpiryPartition expiryPartition : expiryPartitions) {
-            boolean adjoins = !expiryPartition.starts().isAfter(covered) || !expiryPartition.starts().isAfter(now);
-            if (adjoins && expiryPartition.ends().isAfter(covered)) {
-                covered = expiryPartition.ends();
+        for (ExpiryPartition partition : partitions) {
+            boolean adjoins = !partition.starts().isAfter(covered) || !partition.starts().isAfter(now);
+            if (adjoins && partition.ends().isAfter(covered)) {
+                covered = partition.ends();
             }
         }
         return covered;
     }
 
     /**
-     * Returns {@code until}, or the start of the first expiry partition between {@code from} and it, which was created when expiry partitions
-     * had another length.
+     * Returns the end of a new partition: {@code until}, or the start of an existing partition before that. Such a
+     * partition was created when the length was different.
      */
-    private static Instant before(List<ExpiryPartition> expiryPartitions, Instant from, Instant until) {
-        return expiryPartitions.stream().map(ExpiryPartition::starts).filter(starts -> starts.isAfter(from) && starts.isBefore(until))
+    private static Instant before(List<ExpiryPartition> partitions, Instant from, Instant until) {
+        return partitions.stream().map(ExpiryPartition::starts)
+                .filter(starts -> starts.isAfter(from) && starts.isBefore(until))
                 .min(Instant::compareTo).orElse(until);
     }
 
     private void open(Instant starts, Instant ends) {
         database.inTransaction(connection -> {
             Sql.run(connection, SHORT_LOCKS);
-            return Sql.run(connection, OPEN, starts, ends);
+            return Sql.run(connection, CREATE, starts, ends);
         });
     }
 
     private List<ExpiryPartition> refreshed() {
         List<ExpiryPartition> fresh = database.autocommit(connection -> Sql.rows(connection, LIST,
                 row -> new ExpiryPartition(row.getInt(1), Instants.instant(row, 2), Instants.instant(row, 3))));
-        known = fresh;
+        cached = fresh;
         return fresh;
     }
 }

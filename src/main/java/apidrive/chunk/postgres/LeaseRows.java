@@ -22,16 +22,19 @@ final class LeaseRows {
                 SELECT id FROM apidrive.chunk
                  WHERE id = ANY (?) AND leased_until < ? AND (leased_until > ? OR is_pinned AND ?)
                  ORDER BY id FOR UPDATE)
-            UPDATE apidrive.chunk SET leased_until = ?, checked_at = COALESCE(?, checked_at) FROM due WHERE chunk.id = due.id""";
+            UPDATE apidrive.chunk SET leased_until = ?, checked_at = COALESCE(?, checked_at)
+            FROM due WHERE chunk.id = due.id""";
     private static final String MERGE = """
             WITH due AS (
-                SELECT chunk.id, told.copies, told.leased_until, told.is_pinned
-                  FROM unnest(?, ?, ?, ?) AS told (id, copies, leased_until, is_pinned) JOIN apidrive.chunk ON chunk.id = told.id
+                SELECT chunk.id, given.copies, given.leased_until, given.is_pinned
+                  FROM unnest(?, ?, ?, ?) AS given (id, copies, leased_until, is_pinned)
+                  JOIN apidrive.chunk ON chunk.id = given.id
                  WHERE (chunk.is_pinned OR chunk.leased_until > ?)
-                   AND (chunk.leased_until < told.leased_until OR chunk.copies < told.copies OR told.is_pinned)
+                   AND (chunk.leased_until < given.leased_until OR chunk.copies < given.copies OR given.is_pinned)
                  ORDER BY chunk.id FOR UPDATE OF chunk)
             UPDATE apidrive.chunk SET leased_until = GREATEST(chunk.leased_until, due.leased_until),
-                                      copies = GREATEST(chunk.copies, due.copies), is_pinned = chunk.is_pinned OR due.is_pinned
+                                      copies = GREATEST(chunk.copies, due.copies),
+                                      is_pinned = chunk.is_pinned OR due.is_pinned
               FROM due WHERE chunk.id = due.id
             RETURNING chunk.id, chunk.leased_until""";
 
@@ -39,27 +42,34 @@ final class LeaseRows {
     }
 
     /**
-     * Extends leases that end before {@code term.renewBelow()} to the end of the term. {@code checkedAt} is when the bytes were
-     * read for a client, whose reading extends only leases that have not ended; null: a client asked for the lease.
+     * Extends leases that end before {@code term.renewBelow()} to the end of the term.
+     *
+     * @param checkedAt when a client read the bytes, which extends only leases that have not ended; null if a client
+     *                  requested the lease
      */
-    static void renew(Connection connection, Collection<ChunkId> ids, Lease.Term term, Instant checkedAt) throws SQLException {
+    static void renew(Connection connection, Collection<ChunkId> ids, Lease.Term term, Instant checkedAt)
+            throws SQLException {
         Sql.run(connection, RENEW, Columns.uuids(connection, ids), term.renewBelow(), term.now(), checkedAt == null,
                 term.until(), checkedAt);
     }
 
     /**
-     * Gives chunks that a pin or a lease keeps at {@code now} the later lease, the greater number of copies, and the mark of a
-     * pinned chunk. Locks their rows; returns the end of the lease of those that changed.
+     * Gives chunks that a pin or a lease keeps at {@code now} the later lease, the greater number of copies, and the
+     * mark of a pinned chunk. Locks their rows; returns the end of the lease of those that changed.
      */
     static Map<ChunkId, Instant> merge(Connection connection, Collection<Put> puts, Instant now) throws SQLException {
-        return merge(connection, puts.stream().map(put -> put.chunk().id()).toList(), puts.stream().map(Put::copies).toList(),
-                puts.stream().map(Put::leasedUntil).toList(), puts.stream().map(put -> !put.pins().isEmpty()).toList(), now);
+        return merge(connection, puts.stream().map(put -> put.chunk().id()).toList(),
+                puts.stream().map(Put::copies).toList(),
+                puts.stream().map(Put::leasedUntil).toList(), puts.stream().map(put -> !put.pins().isEmpty()).toList(),
+                now);
     }
 
     /** Extends leases like {@link #merge(Connection, Collection, Instant)}, with values from a peer; adds no pins. */
-    static void mergeHeld(Connection connection, Collection<InventoryEntry> told, Instant now) throws SQLException {
-        merge(connection, told.stream().map(InventoryEntry::id).toList(), told.stream().map(InventoryEntry::copies).toList(),
-                told.stream().map(InventoryEntry::leasedUntil).toList(), told.stream().map(one -> false).toList(), now);
+    static void mergeHeld(Connection connection, Collection<InventoryEntry> entries, Instant now) throws SQLException {
+        merge(connection, entries.stream().map(InventoryEntry::id).toList(),
+                entries.stream().map(InventoryEntry::copies).toList(),
+                entries.stream().map(InventoryEntry::leasedUntil).toList(),
+                entries.stream().map(one -> false).toList(), now);
     }
 
     private static Map<ChunkId, Instant> merge(Connection connection, List<ChunkId> ids, List<Integer> copies,

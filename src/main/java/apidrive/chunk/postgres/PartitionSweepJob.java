@@ -9,23 +9,25 @@ import apidrive.chunk.Lease;
 import apidrive.job.Job;
 import apidrive.job.Progress;
 
-/** Creates partitions in advance, and deletes those that are due. */
+/** Creates expiry partitions in advance, and drops expired ones. */
 public final class PartitionSweepJob implements Job {
-    private static final int LOOKS_AN_EXPIRY_PARTITION = 8;  // so that a slot is freed at most an eighth of an expiry partition late
-    private static final Duration OFTENEST = Duration.ofSeconds(1);
-    private static final Duration SELDOMEST = Duration.ofMinutes(10);
-    private static final Duration COUNT_AGAIN = Duration.ofSeconds(10);  // counting reads an index entry for each due chunk
+    private static final int SWEEPS_PER_PARTITION = 8;  // limits how late a slot is freed
+    private static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration MAX_INTERVAL = Duration.ofMinutes(10);
+    // counting reads an index entry for each due chunk
+    private static final Duration COUNT_INTERVAL = Duration.ofSeconds(10);
 
     private final ChunkStore store;
     private final Duration interval;
-    private Instant counted = Instant.MIN;
-    private volatile Progress progress;  // null at rest
+    private Instant countedAt = Instant.MIN;
+    private volatile Progress progress;  // null while idle
 
-    /** Sweeps {@code store}, whose leases are {@code lease}. */
+    /** Creates the job; its interval depends on the lifetime of {@code lease}. */
     public PartitionSweepJob(ChunkStore store, Lease lease) {
         this.store = store;
-        Duration part = lease.lifetime().dividedBy(30L * LOOKS_AN_EXPIRY_PARTITION);
-        this.interval = part.compareTo(OFTENEST) < 0 ? OFTENEST : part.compareTo(SELDOMEST) > 0 ? SELDOMEST : part;
+        Duration wanted = lease.lifetime().dividedBy(30L * SWEEPS_PER_PARTITION);
+        Duration capped = wanted.compareTo(MAX_INTERVAL) > 0 ? MAX_INTERVAL : wanted;
+        this.interval = capped.compareTo(MIN_INTERVAL) < 0 ? MIN_INTERVAL : capped;
     }
 
     @Override
@@ -35,12 +37,12 @@ public final class PartitionSweepJob implements Job {
 
     @Override
     public String description() {
-        return "Makes partitions ahead, frees the slots of expired chunks and drops partitions that are due";
+        return "Creates partitions in advance, frees the slots of expired chunks and drops expired partitions";
     }
 
     @Override
     public Duration step(Instant now) {
-        if (progress == null || !now.isBefore(counted.plus(COUNT_AGAIN))) {
+        if (progress == null || !now.isBefore(countedAt.plus(COUNT_INTERVAL))) {
             progress = count(now);
         }
         if (store.sweep(now)) {
@@ -56,7 +58,7 @@ public final class PartitionSweepJob implements Job {
     }
 
     private Progress count(Instant now) {
-        counted = now;
+        countedAt = now;
         long left = store.due(now);
         long all = progress == null ? left : Math.max(left, progress.all());
         return new Progress(all - left, all, "chunks");

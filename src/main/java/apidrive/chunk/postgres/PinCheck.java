@@ -13,16 +13,16 @@ import apidrive.sql.Database;
 import apidrive.sql.Sql;
 import apidrive.wire.ChunkId;
 
-/** Checks that the rows of chunks say whether they have pins, and with the right checksum. */
+/** Checks that the pin flag and the pin checksum of each chunk match its pins. */
 public final class PinCheck implements Check {
     private static final int PAGE = 1_000;  // small rows
 
-    /** What the row of a chunk should say; the checksum is that of {@link apidrive.chunk.InventoryEntry#checksum}. */
+    /** The correct flag and checksum of a chunk; see {@link apidrive.chunk.InventoryEntry#checksum}. */
     private static final String KNOWN = """
             SELECT count(*) > 0 AS is_pinned,
                    COALESCE(bit_xor(('x' || right(replace(pin::text, '-', ''), 16))::bit(64)::bigint), 0) AS pins
               FROM apidrive.pin WHERE chunk = %s""";
-    private static final String LOOK = """
+    private static final String CHECK = """
             SELECT page.id, (page.is_pinned, page.pins) IS DISTINCT FROM (known.is_pinned, known.pins), known.is_pinned
               FROM (SELECT id, is_pinned, pins FROM apidrive.chunk WHERE id > ? ORDER BY id LIMIT ?) AS page
              CROSS JOIN LATERAL (%s) AS known
@@ -30,7 +30,8 @@ public final class PinCheck implements Check {
     /** A chunk without pins gets a lease, because its pins may have been lost. */
     private static final String REPAIR = """
             UPDATE apidrive.chunk SET is_pinned = known.is_pinned, pins = known.pins,
-                                      leased_until = CASE WHEN known.is_pinned THEN leased_until ELSE GREATEST(leased_until, ?) END
+                                      leased_until = CASE WHEN known.is_pinned THEN leased_until
+                                          ELSE GREATEST(leased_until, ?) END
               FROM (%s) AS known
              WHERE id = ?""".formatted(KNOWN.formatted("?"));
 
@@ -51,7 +52,7 @@ public final class PinCheck implements Check {
     public Page look(String after) {
         ChunkId from = after.isEmpty() ? ChunkId.LOWEST
                 : ChunkId.parse(after).orElseThrow(() -> MALFORMED.because("'" + after + "' is not a chunk's id"));
-        List<Row> rows = database.inTransactionByIndex(connection -> Sql.rows(connection, LOOK,
+        List<Row> rows = database.inTransactionByIndex(connection -> Sql.rows(connection, CHECK,
                 row -> new Row(Columns.id(row, 1), row.getBoolean(2), row.getBoolean(3)), from.uuid(), PAGE));
         return new Page(rows.size(), rows.stream().filter(Row::isWrong).map(this::finding).toList(),
                 rows.size() < PAGE ? Optional.empty() : Optional.of(rows.get(PAGE - 1).id().toString()));
@@ -59,7 +60,7 @@ public final class PinCheck implements Check {
 
     private Finding finding(Row row) {
         return new Finding(Finding.Kind.PIN_MARK_WRONG, row.id().toString(),
-                row.isPinned() ? "it has pins that its row does not say" : "its row says that it has pins, and it has none",
+                row.isPinned() ? "its row does not match its pins" : "it is marked as pinned, but has no pins",
                 Optional.of(() -> repair(row.id())));
     }
 

@@ -23,7 +23,7 @@ final class PinRows {
     private static final String LOCK = "SELECT id FROM apidrive.chunk WHERE id = ANY (?) ORDER BY id FOR UPDATE";
     private static final String RELEASED = "SELECT pin FROM apidrive.released_pin WHERE pin = ANY (?)";
     private static final String INSERT = """
-            INSERT INTO apidrive.pin (pin, chunk) SELECT pin, chunk FROM unnest(?, ?) AS told (pin, chunk)
+            INSERT INTO apidrive.pin (pin, chunk) SELECT pin, chunk FROM unnest(?, ?) AS given (pin, chunk)
                 ON CONFLICT DO NOTHING RETURNING pin, chunk""";
     private static final String MARK = """
             UPDATE apidrive.chunk SET is_pinned = true, pins = chunk.pins # added.pins
@@ -47,10 +47,11 @@ final class PinRows {
     }
 
     /** Adds pins to chunks that this transaction has inserted with them; returns those that were new. */
-    static Map<ChunkId, Set<UUID>> insert(Connection connection, Map<ChunkId, Set<UUID>> told) throws SQLException {
+    static Map<ChunkId, Set<UUID>> insert(Connection connection, Map<ChunkId, Set<UUID>> pinsByChunk)
+            throws SQLException {
         List<UUID> pins = new ArrayList<>();
         List<ChunkId> chunks = new ArrayList<>();
-        told.forEach((id, some) -> some.forEach(pin -> {
+        pinsByChunk.forEach((id, some) -> some.forEach(pin -> {
             pins.add(pin);
             chunks.add(id);
         }));
@@ -64,12 +65,13 @@ final class PinRows {
     }
 
     /** Adds pins to chunks whose rows this transaction has locked. */
-    static void add(Connection connection, Map<ChunkId, Set<UUID>> told) throws SQLException {
-        Map<ChunkId, Set<UUID>> added = insert(connection, told);
+    static void add(Connection connection, Map<ChunkId, Set<UUID>> pinsByChunk) throws SQLException {
+        Map<ChunkId, Set<UUID>> added = insert(connection, pinsByChunk);
         if (!added.isEmpty()) {
             List<ChunkId> ids = List.copyOf(added.keySet());
             Sql.run(connection, MARK, Columns.uuids(connection, ids),
-                    Columns.bigints(connection, ids.stream().map(id -> InventoryEntry.checksum(added.get(id))).toList()));
+                    Columns.bigints(connection,
+                            ids.stream().map(id -> InventoryEntry.checksum(added.get(id))).toList()));
         }
     }
 }

@@ -27,7 +27,7 @@ import apidrive.wire.ChunkId;
 public final class PostgresBlockList implements BlockList, Job {
     public static final Duration BYTES_STAY = Duration.ofDays(1);
     private static final Duration INTERVAL = Duration.ofSeconds(10);
-    private static final int BATCH = 64;  // chunks a transaction: 4 MiB of dead rows
+    private static final int BATCH = 64;  // chunks per transaction: 4 MiB of dead rows
 
     private static final String BLOCKED = "SELECT chunk FROM apidrive.block_list WHERE is_blocked";
     private static final String CHANGE = """
@@ -39,7 +39,7 @@ public final class PostgresBlockList implements BlockList, Job {
             RETURNING version""";
     private static final String MERGE = """
             INSERT INTO apidrive.block_list AS known (chunk, version, is_blocked, changed_at)
-            SELECT chunk, version, is_blocked, ? FROM unnest(?, ?, ?) AS told (chunk, version, is_blocked)
+            SELECT chunk, version, is_blocked, ? FROM unnest(?, ?, ?) AS given (chunk, version, is_blocked)
                 ON CONFLICT (chunk) DO UPDATE
                SET version = EXCLUDED.version, is_blocked = EXCLUDED.is_blocked, changed_at = EXCLUDED.changed_at,
                    has_bytes = true

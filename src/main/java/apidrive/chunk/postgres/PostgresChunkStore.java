@@ -29,7 +29,7 @@ import apidrive.sql.Sql;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Digest;
 
-/** Chunks as rows of {@code chunk} and {@code chunk_data}; their expiry is {@link PartitionSweeper}'s. */
+/** Stores chunks as rows of {@code chunk} and {@code chunk_data}. {@link PartitionSweeper} deletes expired ones. */
 public final class PostgresChunkStore implements ChunkStore {
     private static final Duration OUTAGE_RETRY = Duration.ofSeconds(5);
 
@@ -37,31 +37,37 @@ public final class PostgresChunkStore implements ChunkStore {
             SELECT digest, size, leased_until, damaged_at IS NOT NULL
               FROM apidrive.chunk WHERE id = ? AND (is_pinned OR leased_until > ?)""";
     private static final String SELECT_LEASES = """
-            SELECT id, leased_until FROM apidrive.chunk WHERE id = ANY (?) AND leased_until > ? AND damaged_at IS NULL""";
+            SELECT id, leased_until
+            FROM apidrive.chunk WHERE id = ANY (?) AND leased_until > ? AND damaged_at IS NULL""";
     private static final String COUNT_DUE = """
             SELECT count(*) FROM apidrive.chunk
              WHERE expiry_partition IN (SELECT expiry_partition FROM apidrive.expiry_partition WHERE ends_at <= ?)""";
 
     private final Database database;
-    private final SlotCounter ledger;
-    private final ExpiryPartitions expiryPartitions;
-    private final PartitionSweeper sweep;
+    private final SlotCounter slotCounter;
+    private final ExpiryPartitions partitions;
+    private final PartitionSweeper sweeper;
 
     /** Creates a store with {@code slots} slots. The length of its partitions depends on {@code lease}. */
     public PostgresChunkStore(Database database, long slots, Lease lease) {
         this.database = database;
-        this.ledger = new SlotCounter(slots);
-        this.expiryPartitions = new ExpiryPartitions(database, lease);
-        this.sweep = new PartitionSweeper(database, expiryPartitions);
+        this.slotCounter = new SlotCounter(slots);
+        this.partitions = new ExpiryPartitions(database, lease);
+        this.sweeper = new PartitionSweeper(database, partitions);
     }
 
     @Override
     public List<PutResult> put(List<Put> puts, Lease.Term term) {
-        Map<ChunkId, PreparedPut> arrivals = new TreeMap<>();  // ascending, which avoids deadlocks
-        Put.distinct(puts, term).forEach((id, put) -> arrivals.put(id, arrival(put)));
-        Function<Put, PutResult> results = arrivals.isEmpty() ? put -> null : store(arrivals, term);
-        return puts.stream().map(put -> !put.isAlive(term.now()) ? PutResult.refused(CHUNK_NOT_FOUND)
-                : put.isOfSameBytes(arrivals.get(put.chunk().id()).put()) ? results.apply(put) : PutResult.refused(ID_TAKEN)).toList();
+        Map<ChunkId, PreparedPut> batch = new TreeMap<>();  // ascending, which avoids deadlocks
+        Put.distinct(puts, term).forEach((id, put) -> batch.put(id, arrival(put)));
+        Function<Put, PutResult> results = batch.isEmpty() ? put -> null : store(batch, term);
+        return puts.stream().map(put -> {
+            if (!put.isAlive(term.now())) {
+                return PutResult.refused(CHUNK_NOT_FOUND);
+            }
+            Put merged = batch.get(put.chunk().id()).put();
+            return put.isOfSameBytes(merged) ? results.apply(put) : PutResult.refused(ID_TAKEN);
+        }).toList();
     }
 
     @Override
@@ -93,12 +99,12 @@ public final class PostgresChunkStore implements ChunkStore {
 
     @Override
     public Slots slots() {
-        return new Slots(ledger.total(), database.autocommit(ledger::used));
+        return new Slots(slotCounter.total(), database.autocommit(slotCounter::used));
     }
 
     @Override
     public boolean sweep(Instant now) {
-        return sweep.step(now);
+        return sweeper.step(now);
     }
 
     @Override
@@ -109,31 +115,36 @@ public final class PostgresChunkStore implements ChunkStore {
 
     /** Creates the partitions that stores need. A node calls this before it serves requests. */
     public void openAhead(Instant now) {
-        expiryPartitions.openAhead(now);
+        partitions.openAhead(now);
     }
 
     /** Whether there is a partition for chunks that are stored at {@code term}. */
     public boolean isReady(Lease.Term term) {
-        return expiryPartitions.at(term.until()).isPresent();
+        return partitions.at(term.until()).isPresent();
     }
 
-    private Function<Put, PutResult> store(Map<ChunkId, PreparedPut> arrivals, Lease.Term term) {
+    private Function<Put, PutResult> store(Map<ChunkId, PreparedPut> batch, Lease.Term term) {
         return database.inTransaction(connection -> {
-            PutTransaction work = new PutTransaction(connection, term, ledger);
-            if (work.put(arrivals)) {
-                return Optional.<Function<Put, PutResult>>of(work::result);
+            PutTransaction transaction = new PutTransaction(connection, term, slotCounter);
+            if (transaction.put(batch)) {
+                return Optional.<Function<Put, PutResult>>of(transaction::result);
             }
             connection.rollback();
             return Optional.<Function<Put, PutResult>>empty();
         }).orElseGet(() -> database.inTransaction(connection -> {
-            PutTransaction work = new PutTransaction(connection, term, ledger);
-            work.putAlone(arrivals);
-            return work::result;
+            PutTransaction transaction = new PutTransaction(connection, term, slotCounter);
+            transaction.putAlone(batch);
+            return transaction::result;
         }));
     }
 
     private PreparedPut arrival(Put put) {
-        return new PreparedPut(put, !put.pins().isEmpty() ? ExpiryPartitions.PINNED : expiryPartitions.at(put.leasedUntil()).orElseThrow(() ->
-                NOT_READY.because("no partition was made yet for leases that end " + put.leasedUntil(), OUTAGE_RETRY)).number());
+        if (!put.pins().isEmpty()) {
+            return new PreparedPut(put, ExpiryPartitions.PINNED);
+        }
+        return partitions.at(put.leasedUntil())
+                .map(partition -> new PreparedPut(put, partition.number()))
+                .orElseThrow(() -> NOT_READY.because(
+                        "no partition exists yet for leases that end " + put.leasedUntil(), OUTAGE_RETRY));
     }
 }

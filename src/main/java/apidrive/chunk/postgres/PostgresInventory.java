@@ -27,33 +27,34 @@ import apidrive.sql.Sql;
 import apidrive.wire.ChunkId;
 import apidrive.wire.IdPrefix;
 
-/** The rows of {@code chunk}, walked by their ids. */
+/** Lists and updates the rows of {@code chunk}, in the order of their ids. */
 public final class PostgresInventory implements Inventory {
     /** The columns of {@link InventoryEntry}. */
-    private static final String TOLD = "id, copies, leased_until, pins";
+    private static final String COLUMNS = "id, copies, leased_until, pins";
     private static final String LIST = """
             SELECT held.*
               FROM unnest(?, ?) AS part (first, last)
              CROSS JOIN LATERAL (
                 SELECT %s FROM apidrive.chunk
-                 WHERE id BETWEEN part.first AND part.last AND id > ? AND (is_pinned OR leased_until > ?) AND damaged_at IS NULL
+                 WHERE id BETWEEN part.first AND part.last AND id > ?
+                     AND (is_pinned OR leased_until > ?) AND damaged_at IS NULL
                  ORDER BY id LIMIT ?) AS held
-             ORDER BY held.id LIMIT ?""".formatted(TOLD);
-    private static final String HELD = """
-            SELECT %s
-              FROM apidrive.chunk WHERE id = ANY (?) AND (is_pinned OR leased_until > ?) AND damaged_at IS NULL""".formatted(TOLD);
-    private static final String ANY = "SELECT %s FROM apidrive.chunk WHERE id = ANY (?)".formatted(TOLD);
-    private static final String CHECKED = """
+             ORDER BY held.id LIMIT ?""".formatted(COLUMNS);
+    private static final String FIND = """
+            SELECT %s FROM apidrive.chunk
+            WHERE id = ANY (?) AND (is_pinned OR leased_until > ?) AND damaged_at IS NULL""".formatted(COLUMNS);
+    private static final String ANY = "SELECT %s FROM apidrive.chunk WHERE id = ANY (?)".formatted(COLUMNS);
+    private static final String MARK_VERIFIED = """
             WITH read AS (SELECT id FROM apidrive.chunk WHERE id = ANY (?) ORDER BY id FOR UPDATE)
             UPDATE apidrive.chunk SET checked_at = ? FROM read WHERE chunk.id = read.id""";
     private static final String PINS = """
-            SELECT asked.id, found.pin
-              FROM unnest(?) AS asked (id)
+            SELECT given.id, found.pin
+              FROM unnest(?) AS given (id)
              CROSS JOIN LATERAL (
-                SELECT pin FROM apidrive.pin WHERE chunk = asked.id AND pin > ? ORDER BY pin LIMIT ?) AS found
-             ORDER BY asked.id, found.pin""";
+                SELECT pin FROM apidrive.pin WHERE chunk = given.id AND pin > ? ORDER BY pin LIMIT ?) AS found
+             ORDER BY given.id, found.pin""";
     private static final String DELETE_PINS = "DELETE FROM apidrive.pin WHERE chunk = ANY (?)";
-    private static final String DELETE_NEEDS = "DELETE FROM apidrive.heal WHERE chunk = ANY (?)";
+    private static final String DELETE_HINTS = "DELETE FROM apidrive.heal WHERE chunk = ANY (?)";
     /** Fails if a chunk has a pin: the foreign key of {@code pin} protects it. */
     private static final String DELETE = """
             WITH gone AS (SELECT id FROM apidrive.chunk WHERE id = ANY (?) ORDER BY id FOR UPDATE)
@@ -81,7 +82,7 @@ public final class PostgresInventory implements Inventory {
     @Override
     public List<InventoryEntry> held(Collection<ChunkId> ids, Instant now) {
         return database.autocommit(connection ->
-                Sql.rows(connection, HELD, PostgresInventory::held, Columns.uuids(connection, ids), now));
+                Sql.rows(connection, FIND, PostgresInventory::entry, Columns.uuids(connection, ids), now));
     }
 
     @Override
@@ -94,17 +95,18 @@ public final class PostgresInventory implements Inventory {
 
     @Override
     public void checked(Collection<ChunkId> ids, Instant now) {
-        database.inTransaction(connection -> Sql.run(connection, CHECKED, Columns.uuids(connection, ids), now));
+        database.inTransaction(connection -> Sql.run(connection, MARK_VERIFIED, Columns.uuids(connection, ids), now));
     }
 
     @Override
     public int release(Collection<InventoryEntry> copies) {
         List<ChunkId> ids = copies.stream().map(InventoryEntry::id).toList();
-        Set<InventoryEntry> told = new HashSet<>(copies);
+        Set<InventoryEntry> requested = new HashSet<>(copies);
         return database.inTransaction(connection -> {
             PinRows.lock(connection, ids);  // no other transaction can add a pin now
-            List<ChunkId> unchanged = Sql.rows(connection, ANY, PostgresInventory::held, Columns.uuids(connection, ids))
-                    .stream().filter(told::contains).map(InventoryEntry::id).toList();
+            List<ChunkId> unchanged = Sql.rows(connection, ANY, PostgresInventory::entry,
+                    Columns.uuids(connection, ids))
+                    .stream().filter(requested::contains).map(InventoryEntry::id).toList();
             if (unchanged.isEmpty()) {
                 return 0;
             }
@@ -114,11 +116,11 @@ public final class PostgresInventory implements Inventory {
     }
 
     @Override
-    public Map<ChunkId, Set<UUID>> pins(Collection<ChunkId> ids, UUID after, int most) {
+    public Map<ChunkId, Set<UUID>> pins(Collection<ChunkId> ids, UUID after, int max) {
         return database.inTransactionByIndex(connection -> {
             Map<ChunkId, Set<UUID>> pins = new HashMap<>();
             Sql.each(connection, PINS, row -> pins.computeIfAbsent(Columns.id(row, 1), id -> new LinkedHashSet<>())
-                    .add(row.getObject(2, UUID.class)), Columns.uuids(connection, ids), after, most);
+                    .add(row.getObject(2, UUID.class)), Columns.uuids(connection, ids), after, max);
             return pins;
         });
     }
@@ -129,14 +131,14 @@ public final class PostgresInventory implements Inventory {
     }
 
     @Override
-    public Set<ChunkId> pin(Map<ChunkId, Set<UUID>> told) {
+    public Set<ChunkId> pin(Map<ChunkId, Set<UUID>> requested) {
         return database.inTransaction(connection -> {
-            Set<ChunkId> known = PinRows.lock(connection, told.keySet());
+            Set<ChunkId> known = PinRows.lock(connection, requested.keySet());
             Set<UUID> released = PinRows.released(connection,
-                    told.values().stream().flatMap(Set::stream).distinct().toList());
+                    requested.values().stream().flatMap(Set::stream).distinct().toList());
             Map<ChunkId, Set<UUID>> added = new HashMap<>();
             known.forEach(id -> {
-                Set<UUID> pins = new HashSet<>(told.get(id));
+                Set<UUID> pins = new HashSet<>(requested.get(id));
                 pins.removeAll(released);
                 if (!pins.isEmpty()) {
                     added.put(id, pins);
@@ -149,13 +151,13 @@ public final class PostgresInventory implements Inventory {
 
     /** Deletes chunks without pins, and their rows in the heal queue; returns those that existed. */
     static Set<ChunkId> delete(Connection connection, Collection<ChunkId> ids) throws SQLException {
-        Sql.run(connection, DELETE_NEEDS, Columns.uuids(connection, ids));
+        Sql.run(connection, DELETE_HINTS, Columns.uuids(connection, ids));
         return deleteRows(connection, ids);
     }
 
     /**
-     * Reads the first rows of the given parts. It queries one part first, then two, four, and so on, to read few rows
-     * that the page has no room for.
+     * Reads the first rows of the given partitions. It queries one range first, then two, four, and so on, to avoid
+     * reading many rows beyond the limit.
      */
     private List<InventoryEntry> page(Collection<IdPrefix> within, ChunkId after, int limit, Instant now) {
         List<IdRange> ranges = IdRange.of(within).stream().filter(range -> !range.isBelow(after)).toList();
@@ -164,14 +166,14 @@ public final class PostgresInventory implements Inventory {
             for (int from = 0, count = 1; from < ranges.size() && page.size() < limit; from += count, count *= 2) {
                 List<IdRange> some = ranges.subList(from, Math.min(ranges.size(), from + count));
                 int left = limit - page.size();
-                page.addAll(Sql.rows(connection, LIST, PostgresInventory::held, IdRange.firsts(connection, some),
+                page.addAll(Sql.rows(connection, LIST, PostgresInventory::entry, IdRange.firsts(connection, some),
                         IdRange.lasts(connection, some), after.uuid(), now, left, left));
             }
             return page;
         });
     }
 
-    private static InventoryEntry held(ResultSet row) throws SQLException {
+    private static InventoryEntry entry(ResultSet row) throws SQLException {
         return new InventoryEntry(Columns.id(row, 1), row.getInt(2), Instants.instant(row, 3), row.getLong(4));
     }
 

@@ -27,10 +27,10 @@ public final class PostgresPins implements PinOwners {
                  WHERE page.pin IS NOT NULL AND place < ?)
             SELECT pin FROM page WHERE pin IS NOT NULL ORDER BY pin""";
 
-    private static final String SILENT =
+    private static final String MARK_UNREACHABLE =
             "INSERT INTO apidrive.silent_owner (owner, since) VALUES (?, ?) ON CONFLICT DO NOTHING";
-    private static final String SILENT_SINCE = "SELECT since FROM apidrive.silent_owner WHERE owner = ?";
-    private static final String ANSWERED = "DELETE FROM apidrive.silent_owner WHERE owner = ANY (?)";
+    private static final String UNREACHABLE_SINCE = "SELECT since FROM apidrive.silent_owner WHERE owner = ?";
+    private static final String MARK_REACHABLE = "DELETE FROM apidrive.silent_owner WHERE owner = ANY (?)";
 
     private final Database database;
 
@@ -53,18 +53,18 @@ public final class PostgresPins implements PinOwners {
     @Override
     public Instant silentSince(UUID pin, Instant now) {
         return database.inTransaction(connection -> {
-            Sql.run(connection, SILENT, owner(pin), now);
-            return Sql.first(connection, SILENT_SINCE, row -> Instants.instant(row, 1), owner(pin)).orElse(now);
+            Sql.run(connection, MARK_UNREACHABLE, owner(pin), now);
+            return Sql.first(connection, UNREACHABLE_SINCE, row -> Instants.instant(row, 1), owner(pin)).orElse(now);
         });
     }
 
     @Override
     public void answered(Collection<UUID> owners) {
-        database.autocommit(connection -> Sql.run(connection, ANSWERED,
+        database.autocommit(connection -> Sql.run(connection, MARK_REACHABLE,
                 connection.createArrayOf("uuid", owners.stream().map(PostgresPins::owner).toArray())));
     }
 
-    /** The first 8 bytes of the id of a node, which are all that its pins contain of it. */
+    /** Returns the first 8 bytes of a node's id, with which all its pins begin. */
     private static UUID owner(UUID pinOrNode) {
         return new UUID(pinOrNode.getMostSignificantBits(), 0);
     }

@@ -30,13 +30,14 @@ public final class PostgresReleases implements Releases {
     public static final Duration SEARCH_AGAIN = Duration.ofMinutes(2);
 
     private static final String SCHEDULE = """
-            INSERT INTO apidrive.pending_release (pin, due_at) SELECT pin, ? FROM unnest(?) AS told (pin)
+            INSERT INTO apidrive.pending_release (pin, due_at) SELECT pin, ? FROM unnest(?) AS given (pin)
                 ON CONFLICT (pin) DO UPDATE SET due_at = least(pending_release.due_at, excluded.due_at)""";
-    private static final String HASTEN = "UPDATE apidrive.pending_release SET due_at = ? WHERE due_at > ?";
+    private static final String EXPEDITE = "UPDATE apidrive.pending_release SET due_at = ? WHERE due_at > ?";
     private static final String POSTPONE = "UPDATE apidrive.pending_release SET due_at = ? WHERE due_at < ?";
     private static final String RELEASE_DUE = """
             WITH due AS (
-                SELECT pin FROM apidrive.pending_release WHERE due_at <= ? ORDER BY due_at LIMIT ? FOR UPDATE SKIP LOCKED),
+                SELECT pin FROM apidrive.pending_release WHERE due_at <= ?
+                ORDER BY due_at LIMIT ? FOR UPDATE SKIP LOCKED),
             moved AS (DELETE FROM apidrive.pending_release AS pending USING due WHERE pending.pin = due.pin),
             known AS (DELETE FROM apidrive.unknown_pin USING due WHERE unknown_pin.pin = due.pin)
             INSERT INTO apidrive.released_pin (pin, released_at, search_at, is_sent)
@@ -44,7 +45,7 @@ public final class PostgresReleases implements Releases {
                 ON CONFLICT DO NOTHING""";
     private static final String ADD = """
             INSERT INTO apidrive.released_pin (pin, released_at, search_at, is_sent)
-            SELECT pin, ?, ?, true FROM unnest(?) AS told (pin)
+            SELECT pin, ?, ?, true FROM unnest(?) AS given (pin)
                 ON CONFLICT DO NOTHING""";
     /** Each part searches an index, or the small table of uploads. */
     private static final String NEEDED = """
@@ -52,23 +53,27 @@ public final class PostgresReleases implements Releases {
              UNION ALL SELECT pin FROM apidrive.object_pin WHERE pin = ANY (?)
              UNION ALL SELECT pin FROM apidrive.upload WHERE pin = ANY (?)
              UNION ALL SELECT pin FROM apidrive.pending_release WHERE pin = ANY (?)""";
-    private static final String FORGET_UNKNOWN = "DELETE FROM apidrive.unknown_pin WHERE pin = ANY (?)";
-    private static final String NOTE_UNKNOWN = """
-            INSERT INTO apidrive.unknown_pin (pin, since) SELECT pin, ? FROM unnest(?) AS told (pin) ON CONFLICT DO NOTHING""";
+    private static final String DELETE_UNKNOWN = "DELETE FROM apidrive.unknown_pin WHERE pin = ANY (?)";
+    private static final String INSERT_UNKNOWN = """
+            INSERT INTO apidrive.unknown_pin (pin, since) SELECT pin, ? FROM unnest(?) AS given (pin)
+            ON CONFLICT DO NOTHING""";
     private static final String UNKNOWN_FOR_LONG =
             "DELETE FROM apidrive.unknown_pin WHERE pin = ANY (?) AND since <= ? RETURNING pin";
     private static final String DUE = """
-            SELECT pin FROM apidrive.released_pin WHERE NOT is_settled AND search_at <= ? ORDER BY search_at LIMIT ?""";
+            SELECT pin FROM apidrive.released_pin WHERE NOT is_settled AND search_at <= ?
+            ORDER BY search_at LIMIT ?""";
     private static final String UNSENT =
             "SELECT pin FROM apidrive.released_pin WHERE NOT is_sent ORDER BY released_at LIMIT ?";
     private static final String SENT = "UPDATE apidrive.released_pin SET is_sent = true WHERE pin = ANY (?)";
     private static final String SEARCHED = """
-            UPDATE apidrive.released_pin SET search_at = released_at + make_interval(secs => CASE WHEN released_at > ? THEN ? ELSE ? END),
+            UPDATE apidrive.released_pin
+            SET search_at = released_at + make_interval(secs => CASE WHEN released_at > ? THEN ? ELSE ? END),
                                              is_settled = (released_at <= ?)
              WHERE pin = ?""";
-    private static final String FORGET = """
+    private static final String PURGE = """
             WITH past AS (
-                SELECT pin FROM apidrive.released_pin WHERE released_at <= ? AND is_settled LIMIT ? FOR UPDATE SKIP LOCKED)
+                SELECT pin FROM apidrive.released_pin WHERE released_at <= ? AND is_settled
+                LIMIT ? FOR UPDATE SKIP LOCKED)
             DELETE FROM apidrive.released_pin USING past WHERE released_pin.pin = past.pin""";
     /** The time of the next search is at most two minutes away, unless the clock was set back. */
     private static final String SET_BACK = """
@@ -76,7 +81,8 @@ public final class PostgresReleases implements Releases {
     private static final String CHUNKS = "SELECT chunk FROM apidrive.pin WHERE pin = ? ORDER BY chunk LIMIT ?";
     private static final String DELETE = "DELETE FROM apidrive.pin WHERE pin = ? AND chunk = ANY (?) RETURNING chunk";
     private static final String UNPINNED = """
-            UPDATE apidrive.chunk SET pins = pins # ?, is_pinned = EXISTS (SELECT FROM apidrive.pin WHERE pin.chunk = chunk.id)
+            UPDATE apidrive.chunk
+            SET pins = pins # ?, is_pinned = EXISTS (SELECT FROM apidrive.pin WHERE pin.chunk = chunk.id)
              WHERE id = ANY (?)
             RETURNING id, is_pinned, leased_until""";
 
@@ -103,7 +109,7 @@ public final class PostgresReleases implements Releases {
 
     @Override
     public void hasten(Instant now) {
-        database.inTransaction(connection -> Sql.run(connection, HASTEN, now, now));
+        database.inTransaction(connection -> Sql.run(connection, EXPEDITE, now, now));
     }
 
     @Override
@@ -128,13 +134,13 @@ public final class PostgresReleases implements Releases {
     public Set<UUID> released(Collection<UUID> pins, Instant now, Instant runningTime) {
         return database.inTransactionByIndex(connection -> {
             Set<UUID> released = PinRows.released(connection, pins);
-            Array asked = pins(connection, pins);
+            Array requested = pins(connection, pins);
             Set<UUID> unknown = new TreeSet<>(pins);
             unknown.removeAll(released);
-            List<UUID> needed = rows(connection, NEEDED, asked, asked, asked, asked);
+            List<UUID> needed = rows(connection, NEEDED, requested, requested, requested, requested);
             needed.forEach(unknown::remove);
-            Sql.run(connection, FORGET_UNKNOWN, pins(connection, needed));
-            Sql.run(connection, NOTE_UNKNOWN, runningTime, pins(connection, unknown));
+            Sql.run(connection, DELETE_UNKNOWN, pins(connection, needed));
+            Sql.run(connection, INSERT_UNKNOWN, runningTime, pins(connection, unknown));
             schedule(connection, rows(connection, UNKNOWN_FOR_LONG, pins(connection, unknown),
                     runningTime.minus(UNKNOWN_KEPT)), now);
             return released;
@@ -160,7 +166,7 @@ public final class PostgresReleases implements Releases {
     public int forget(Instant now, int limit) {
         return database.inTransactionByIndex(connection -> {
             Sql.run(connection, SET_BACK, now, now, now.plus(SEARCH_AGAIN));
-            return Sql.run(connection, FORGET, now.minus(REMEMBERED), limit);
+            return Sql.run(connection, PURGE, now.minus(REMEMBERED), limit);
         });
     }
 

@@ -32,12 +32,15 @@ import apidrive.wire.Digest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One put within its transaction: inserts new chunks, adds leases and pins to known ones, and repairs damaged ones. */
+/**
+ * One put within its transaction: inserts new chunks, adds leases and pins to known ones, and repairs damaged ones.
+ */
 final class PutTransaction {
     private static final Logger LOG = LoggerFactory.getLogger(PutTransaction.class);
 
     private static final String SELECT_ALL = """
-            SELECT id, digest, copies, leased_until, damaged_at IS NOT NULL, size FROM apidrive.chunk WHERE id = ANY (?)""";
+            SELECT id, digest, copies, leased_until, damaged_at IS NOT NULL, size
+            FROM apidrive.chunk WHERE id = ANY (?)""";
     private static final String REPAIR = """
             UPDATE apidrive.chunk SET expiry_partition = ?, damaged_at = NULL, digest = ?, size = ? WHERE id = ?""";
     /** In all partitions: the row of a damaged chunk may name a wrong one, or one that was dropped. */
@@ -49,113 +52,115 @@ final class PutTransaction {
 
     private final Connection connection;
     private final Lease.Term term;
-    private final SlotCounter ledger;
-    private final ChunkInserter rows;
+    private final SlotCounter slotCounter;
+    private final ChunkInserter inserter;
     private final Map<ChunkId, PutResult> results = new HashMap<>();
     private Set<UUID> released = Set.of();
 
-    PutTransaction(Connection connection, Lease.Term term, SlotCounter ledger) {
+    PutTransaction(Connection connection, Lease.Term term, SlotCounter slotCounter) {
         this.connection = connection;
         this.term = term;
-        this.ledger = ledger;
-        this.rows = new ChunkInserter(connection, term);
+        this.slotCounter = slotCounter;
+        this.inserter = new ChunkInserter(connection, term);
     }
 
     /**
      * Stores chunks while other transactions may store some, too. Rows are locked in ascending order, which avoids
      * deadlocks. Returns false if there may be too few slots; then the caller rolls back the transaction.
      */
-    boolean put(Map<ChunkId, PreparedPut> brought) throws SQLException {
-        Map<ChunkId, PreparedPut> arrivals = new TreeMap<>(unreleased(brought));
-        while (!arrivals.isEmpty()) {
-            ChunkInserter.Inserted fresh = rows.insertBesideOthers(arrivals.values());
-            if (!fresh.isCounted() || !ledger.hasRoomBeside(fresh.used())) {
+    boolean put(Map<ChunkId, PreparedPut> requested) throws SQLException {
+        Map<ChunkId, PreparedPut> batch = new TreeMap<>(unreleased(requested));
+        while (!batch.isEmpty()) {
+            ChunkInserter.Inserted fresh = inserter.insertBesideOthers(batch.values());
+            if (!fresh.isCounted() || !slotCounter.hasRoomBeside(fresh.used())) {
                 return false;
             }
-            store(fresh.ids(), arrivals);
-            arrivals.keySet().removeAll(fresh.ids());
-            storeKnown(arrivals);
-            owe(arrivals.values().stream().filter(arrival -> results.containsKey(arrival.id())));
-            arrivals.keySet().removeAll(results.keySet());  // those left were deleted meanwhile, and are inserted again
+            store(fresh.ids(), batch);
+            batch.keySet().removeAll(fresh.ids());
+            storeKnown(batch);
+            owe(batch.values().stream().filter(prepared -> results.containsKey(prepared.id())));
+            batch.keySet().removeAll(results.keySet());  // those left were deleted meanwhile, and are inserted again
         }
         return true;
     }
 
     /** Stores chunks like {@link #put}, but while no other transaction adds any, so that the last slot can be used. */
-    void putAlone(Map<ChunkId, PreparedPut> brought) throws SQLException {
-        Map<ChunkId, PreparedPut> arrivals = unreleased(brought);
-        SlotCounter.Permit permit = ledger.enterAlone(connection);
-        Set<ChunkId> known = known(arrivals.keySet()).keySet();
+    void putAlone(Map<ChunkId, PreparedPut> requested) throws SQLException {
+        Map<ChunkId, PreparedPut> batch = unreleased(requested);
+        SlotCounter.Permit permit = slotCounter.enterAlone(connection);
+        Set<ChunkId> known = known(batch.keySet()).keySet();
         List<PreparedPut> fresh = new ArrayList<>();
-        for (PreparedPut arrival : arrivals.values()) {
-            if (known.contains(arrival.id())) {
+        for (PreparedPut prepared : batch.values()) {
+            if (known.contains(prepared.id())) {
                 continue;
             }
             if (fresh.size() < permit.room()) {
-                fresh.add(arrival);
+                fresh.add(prepared);
             } else {
-                results.put(arrival.id(), PutResult.refused(NO_FREE_SLOT));
+                results.put(prepared.id(), PutResult.refused(NO_FREE_SLOT));
             }
         }
         if (!fresh.isEmpty()) {
-            List<ChunkId> inserted = rows.insert(fresh);
-            store(inserted, arrivals);
-            ledger.add(connection, permit, inserted.size(), inserted.stream().mapToLong(id -> arrivals.get(id).chunk().size()).sum());
+            List<ChunkId> inserted = inserter.insert(fresh);
+            store(inserted, batch);
+            slotCounter.add(connection, permit, inserted.size(),
+                    inserted.stream().mapToLong(id -> batch.get(id).chunk().size()).sum());
         }
-        Map<ChunkId, PreparedPut> others = new TreeMap<>(arrivals);
+        Map<ChunkId, PreparedPut> others = new TreeMap<>(batch);
         others.keySet().retainAll(known);
         storeKnown(others);
         if (!results.keySet().containsAll(known)) {
             throw new SQLException("a chunk was deleted while it was stored again", SqlFailure.SERIALIZATION_FAILURE);
         }
-        owe(arrivals.values().stream());
+        owe(batch.values().stream());
     }
 
     /** Returns the result of a put, which may have been merged with others of the same chunk. */
     PutResult result(Put put) {
-        return put.without(released, term.now()).isPresent() ? results.get(put.chunk().id()) : PutResult.refused(OBJECT_DELETED);
+        return put.without(released, term.now()).isPresent() ? results.get(put.chunk().id())
+                : PutResult.refused(OBJECT_DELETED);
     }
 
     /** Removes released pins, and chunks that nothing else keeps. */
-    private Map<ChunkId, PreparedPut> unreleased(Map<ChunkId, PreparedPut> brought) throws SQLException {
+    private Map<ChunkId, PreparedPut> unreleased(Map<ChunkId, PreparedPut> requested) throws SQLException {
         released = PinRows.released(connection,
-                brought.values().stream().flatMap(one -> one.put().pins().stream()).collect(Collectors.toSet()));
+                requested.values().stream().flatMap(one -> one.put().pins().stream()).collect(Collectors.toSet()));
         if (released.isEmpty()) {
-            return brought;
+            return requested;
         }
         Map<ChunkId, PreparedPut> left = new TreeMap<>();
-        brought.forEach((id, arrival) -> arrival.put().without(released, term.now())
-                .ifPresent(put -> left.put(id, new PreparedPut(put, arrival.expiryPartition()))));
+        requested.forEach((id, prepared) -> prepared.put().without(released, term.now())
+                .ifPresent(put -> left.put(id, new PreparedPut(put, prepared.expiryPartition()))));
         return left;
     }
 
-    private void store(List<ChunkId> inserted, Map<ChunkId, PreparedPut> arrivals) throws SQLException {
-        List<PreparedPut> some = inserted.stream().map(arrivals::get).toList();
-        rows.insertBytes(some);
+    private void store(List<ChunkId> inserted, Map<ChunkId, PreparedPut> batch) throws SQLException {
+        List<PreparedPut> some = inserted.stream().map(batch::get).toList();
+        inserter.insertBytes(some);
         PinRows.insert(connection, pins(some));
         ObjectTable.save(connection, objects(some));
-        some.forEach(arrival -> results.put(arrival.id(), PutResult.kept(arrival.put().leasedUntil())));
+        some.forEach(prepared -> results.put(prepared.id(), PutResult.kept(prepared.put().leasedUntil())));
     }
 
     /** Updates known chunks. A chunk that was deleted meanwhile gets no result. */
-    private void storeKnown(Map<ChunkId, PreparedPut> arrivals) throws SQLException {
-        if (arrivals.isEmpty()) {
+    private void storeKnown(Map<ChunkId, PreparedPut> batch) throws SQLException {
+        if (batch.isEmpty()) {
             return;
         }
-        Map<ChunkId, Known> known = known(arrivals.keySet());
+        Map<ChunkId, Known> known = known(batch.keySet());
         List<PreparedPut> adding = new ArrayList<>();
         for (Map.Entry<ChunkId, Known> entry : known.entrySet()) {
-            PreparedPut arrival = arrivals.get(entry.getKey());
+            PreparedPut prepared = batch.get(entry.getKey());
             Known row = entry.getValue();
             if (row.isDamaged()) {  // the digest may be what is damaged
-                repair(arrival, row);
-                adding.add(arrival);
-            } else if (!row.digest().equals(arrival.chunk().digest())) {
-                results.put(arrival.id(), PutResult.refused(ID_TAKEN));
-            } else if (arrival.put().adds(row.copies(), row.leasedUntil())) {
-                adding.add(arrival);
+                repair(prepared, row);
+                adding.add(prepared);
+            } else if (!row.digest().equals(prepared.chunk().digest())) {
+                results.put(prepared.id(), PutResult.refused(ID_TAKEN));
+            } else if (prepared.put().adds(row.copies(), row.leasedUntil())) {
+                adding.add(prepared);
             } else {
-                results.put(arrival.id(), PutResult.kept(row.leasedUntil()));
+                results.put(prepared.id(), PutResult.kept(row.leasedUntil()));
             }
         }
         merge(adding);
@@ -170,41 +175,44 @@ final class PutTransaction {
         if (!adding.isEmpty()) {
             LeaseRows.merge(connection, adding.stream().map(PreparedPut::put).toList(), Instant.EPOCH)
                     .forEach((id, until) -> results.put(id, PutResult.kept(until)));
-            List<PreparedPut> known = adding.stream().filter(arrival -> results.containsKey(arrival.id())).toList();
+            List<PreparedPut> known = adding.stream().filter(prepared -> results.containsKey(prepared.id())).toList();
             PinRows.add(connection, pins(known));
             ObjectTable.save(connection, objects(known));
         }
     }
 
-    private static Map<ChunkId, Set<UUID>> pins(List<PreparedPut> arrivals) {
-        return arrivals.stream().filter(one -> !one.put().pins().isEmpty())
+    private static Map<ChunkId, Set<UUID>> pins(List<PreparedPut> batch) {
+        return batch.stream().filter(one -> !one.put().pins().isEmpty())
                 .collect(Collectors.toMap(PreparedPut::id, one -> one.put().pins()));
     }
 
-    private static List<StoredObject> objects(List<PreparedPut> arrivals) {
-        return arrivals.stream().sorted(Comparator.comparing(PreparedPut::id))
+    private static List<StoredObject> objects(List<PreparedPut> batch) {
+        return batch.stream().sorted(Comparator.comparing(PreparedPut::id))
                 .flatMap(one -> one.put().object().stream()).toList();
     }
 
     private Map<ChunkId, Known> known(Collection<ChunkId> ids) throws SQLException {
         Map<ChunkId, Known> known = new TreeMap<>();
-        Sql.each(connection, SELECT_ALL, row -> known.put(Columns.id(row, 1), new Known(Digest.ofBytes(row.getBytes(2)),
+        Sql.each(connection, SELECT_ALL,
+                row -> known.put(Columns.id(row, 1), new Known(Digest.ofBytes(row.getBytes(2)),
                 row.getInt(3), Instants.instant(row, 4), row.getBoolean(5), row.getInt(6))),
                 Columns.uuids(connection, ids));
         return known;
     }
 
-    /** Notes which nodes lack a copy of the stored chunks. */
-    private void owe(Stream<PreparedPut> arrivals) throws SQLException {
-        rows.owe(arrivals.filter(one -> !one.put().owed().isEmpty() && results.get(one.id()).refusal().isEmpty()).toList());
+    /** Records which nodes lack a copy of the stored chunks. */
+    private void owe(Stream<PreparedPut> batch) throws SQLException {
+        inserter.owe(batch.filter(one -> !one.put().owed().isEmpty()
+                && results.get(one.id()).refusal().isEmpty()).toList());
     }
 
-    private void repair(PreparedPut arrival, Known row) throws SQLException {
-        Sql.run(connection, REPAIR, arrival.expiryPartition(), arrival.chunk().digest().bytes(), arrival.chunk().size(),
-                arrival.id().uuid());
-        Sql.run(connection, DELETE_BYTES, arrival.id().uuid());
-        rows.insertBytes(List.of(arrival));
-        SlotCounter.free(connection, 0, row.size() - arrival.chunk().size());
+    private void repair(PreparedPut prepared, Known row) throws SQLException {
+        Sql.run(connection, REPAIR, prepared.expiryPartition(), prepared.chunk().digest().bytes(),
+                prepared.chunk().size(),
+                prepared.id().uuid());
+        Sql.run(connection, DELETE_BYTES, prepared.id().uuid());
+        inserter.insertBytes(List.of(prepared));
+        SlotCounter.free(connection, 0, row.size() - prepared.chunk().size());
         LOG.info("A damaged chunk was repaired.");
     }
 }

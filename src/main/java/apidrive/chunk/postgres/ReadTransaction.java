@@ -48,7 +48,7 @@ final class ReadTransaction {
         this.now = now;
     }
 
-    /** As {@link apidrive.chunk.ChunkStore#get}. */
+    /** Reads and verifies chunks; see {@link apidrive.chunk.ChunkStore#get}. */
     Map<ChunkId, GetResult> get(Collection<ChunkId> ids) throws SQLException {
         Collection<ChunkId> left = ids;
         for (int attempt = 1; attempt <= ATTEMPTS && !left.isEmpty(); attempt++) {
@@ -61,23 +61,23 @@ final class ReadTransaction {
         return results;
     }
 
-    /** Returns those whose bytes did not match their row. */
+    /** Reads the chunks once; returns those whose bytes did not match their row. */
     private List<ChunkId> attempt(Collection<ChunkId> ids) throws SQLException {
-        Map<Integer, Map<ChunkId, Row>> byExpiryPartition = new TreeMap<>();
+        Map<Integer, Map<ChunkId, Row>> byPartition = new TreeMap<>();
         Sql.each(connection, SELECT_LIVE, row -> {
             ChunkId id = Columns.id(row, 1);
             if (row.getBoolean(6)) {
                 results.put(id, GetResult.refused(CHUNK_DAMAGED));
             } else {
-                byExpiryPartition.computeIfAbsent(row.getInt(4), expiryPartition -> new HashMap<>()).put(id, new Row(
+                byPartition.computeIfAbsent(row.getInt(4), partition -> new HashMap<>()).put(id, new Row(
                         Digest.ofBytes(row.getBytes(2)), row.getInt(3), row.getInt(7), Instants.instant(row, 5),
                         row.getBoolean(8)));
             }
         }, Columns.uuids(connection, ids), now);
         List<ChunkId> unmatched = new ArrayList<>();
-        for (Map.Entry<Integer, Map<ChunkId, Row>> expiryPartition : byExpiryPartition.entrySet()) {
-            Map<ChunkId, byte[]> bytes = bytes(expiryPartition.getKey(), expiryPartition.getValue().keySet());
-            expiryPartition.getValue().forEach((id, row) -> {
+        for (Map.Entry<Integer, Map<ChunkId, Row>> partition : byPartition.entrySet()) {
+            Map<ChunkId, byte[]> bytes = bytes(partition.getKey(), partition.getValue().keySet());
+            partition.getValue().forEach((id, row) -> {
                 if (!matches(id, row, bytes.get(id))) {
                     unmatched.add(id);
                 }
@@ -102,16 +102,16 @@ final class ReadTransaction {
      * Returns bytes by id. Leaves out missing bytes, also if the whole partition is missing, and those that PostgreSQL
      * reports as corrupt.
      */
-    private Map<ChunkId, byte[]> bytes(int expiryPartition, Collection<ChunkId> ids) throws SQLException {
+    private Map<ChunkId, byte[]> bytes(int partition, Collection<ChunkId> ids) throws SQLException {
         Map<ChunkId, byte[]> bytes = new HashMap<>();
         try {
-            Sql.each(connection, SELECT_BYTES.formatted(ExpiryPartitions.table(expiryPartition)),
+            Sql.each(connection, SELECT_BYTES.formatted(ExpiryPartitions.table(partition)),
                     row -> bytes.put(Columns.id(row, 1), row.getBytes(2)), Columns.uuids(connection, ids));
         } catch (SQLException e) {
             SqlFailure failure = new SqlFailure(e);
             if (failure.isCorruption() && ids.size() > 1) {  // only some are corrupt
                 for (ChunkId id : ids) {
-                    bytes.putAll(bytes(expiryPartition, List.of(id)));
+                    bytes.putAll(bytes(partition, List.of(id)));
                 }
             } else if (!failure.isCorruption() && !failure.is(SqlFailure.UNDEFINED_TABLE)) {
                 throw e;

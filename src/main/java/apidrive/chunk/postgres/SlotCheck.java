@@ -11,16 +11,17 @@ import apidrive.sql.Database;
 import apidrive.sql.Sql;
 
 /**
- * Checks that the counts of {@code slot_shard} match the chunks. One statement reads both at the same moment, so stores
- * can continue; it takes about a third of a second for a million chunks. Only a repair waits for running stores, and
- * delays new ones.
+ * Checks that the counts of {@code slot_shard} match the chunks. One statement reads both at the same moment, so
+ * stores can continue; it takes about a third of a second for a million chunks. Only a repair waits for running
+ * stores, and delays new ones.
  */
 public final class SlotCheck implements Check {
     private static final String COUNT = """
             SELECT counted.used, counted.bytes, kept.chunks, kept.bytes
               FROM (SELECT COALESCE(sum(used), 0)::bigint AS used, COALESCE(sum(bytes), 0)::bigint AS bytes
                       FROM apidrive.slot_shard) AS counted
-             CROSS JOIN (SELECT count(*) AS chunks, COALESCE(sum(size), 0)::bigint AS bytes FROM apidrive.chunk) AS kept""";
+             CROSS JOIN (SELECT count(*) AS chunks, COALESCE(sum(size), 0)::bigint AS bytes
+                 FROM apidrive.chunk) AS kept""";
 
     private record Count(long used, long usedBytes, long chunks, long bytes) {
         private boolean isEqual() {
@@ -38,7 +39,8 @@ public final class SlotCheck implements Check {
     public Page look(String after) {
         Count count = database.autocommit(SlotCheck::count);
         List<Finding> findings = count.isEqual() ? List.of() : List.of(new Finding(Finding.Kind.SLOTS_UNEQUAL, "slots",
-                count.used() + " slots with " + count.usedBytes() + " bytes are counted, " + count.chunks() + " chunks with "
+                count.used() + " slots with " + count.usedBytes() + " bytes are counted, " + count.chunks()
+                + " chunks with "
                 + count.bytes() + " bytes are kept", Optional.of(this::repair)));
         return new Page(count.chunks(), findings, Optional.empty());
     }

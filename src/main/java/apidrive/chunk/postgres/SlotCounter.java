@@ -12,8 +12,8 @@ import apidrive.sql.Sql;
  * Counts slots in the transaction that takes or frees them, and never lets more be taken than there are.
  *
  * <p>The count is split over the rows of {@code slot_shard}. A transaction that adds chunks locks one of these rows
- * before it reads the sum, until it commits. So at most {@link #SHARDS} transactions can have added chunks that the sum
- * lacks, each at most {@link ChunkStore#MAX_PUT}. While the sum is further than that from the limit, they run in
+ * before it reads the sum, until it commits. So at most {@link #SHARDS} transactions can have added chunks that the
+ * sum lacks, each at most {@link ChunkStore#MAX_PUT}. While the sum is further than that from the limit, they run in
  * parallel. Otherwise a transaction takes an exclusive lock, which waits for all others and keeps new ones out; then
  * the sum is exact.
  */
@@ -28,7 +28,8 @@ final class SlotCounter {
             SELECT shard FROM apidrive.slot_shard ORDER BY shard LIMIT 1 FOR UPDATE SKIP LOCKED""";
     private static final String CLAIM = "SELECT shard FROM apidrive.slot_shard WHERE shard = ? FOR UPDATE";
     private static final String USED = "SELECT COALESCE(sum(used), 0) FROM apidrive.slot_shard";
-    private static final String ADD = "UPDATE apidrive.slot_shard SET used = used + ?, bytes = bytes + ? WHERE shard = ?";
+    private static final String ADD =
+            "UPDATE apidrive.slot_shard SET used = used + ?, bytes = bytes + ? WHERE shard = ?";
 
     /** Permission to add up to {@code room} slots, which are counted in {@code shard}. */
     record Permit(int shard, long room) {

@@ -18,15 +18,16 @@ import apidrive.wire.IdPrefix;
 
 /**
  * Computes summaries of {@code chunk} in one statement. If they cover a small part of the table, it searches the
- * primary key. Because chunks are not stored in the order of their ids, reading the whole table is soon faster: for 640
- * of 1,024 parts of 1,000,000 rows it took 0.3 s instead of 1.4 s.
+ * primary key. Because chunks are not stored in the order of their ids, reading the whole table is soon faster: for
+ * 640 of 1,024 partitions of 1,000,000 rows it took 0.3 s instead of 1.4 s.
  */
 final class SummaryQuery {
-    /** The share of the id space from which on the whole table is read; measured, both ways take equally long there. */
-    private static final double WHOLE = 1 / 8.0;
-    private static final Comparator<Summary> ORDER = Comparator.comparing(Summary::prefix).thenComparing(Summary::copies);
+    /** From this fraction of the id space on, the whole table is read: the measured break-even point. */
+    private static final double FULL_SCAN_FRACTION = 1 / 8.0;
+    private static final Comparator<Summary> ORDER = Comparator.comparing(Summary::prefix)
+            .thenComparing(Summary::copies);
 
-    /** Sorted afterwards: asked for an order, the planner sorts every row in place of the sums, which takes twice as long. */
+    /** Java sorts the result: with ORDER BY, PostgreSQL sorts all rows before grouping, which takes twice as long. */
     private static final String SUM = """
             SELECT %1$s AS part, copies, count(*), bit_xor(uuid_hash_extended(id, pins))
               FROM %2$s
@@ -41,7 +42,7 @@ final class SummaryQuery {
     private final Instant now;
     private final Instant settled;
 
-    /** As {@link apidrive.chunk.Inventory#summaries}. */
+    /** Creates the query for {@link apidrive.chunk.Inventory#summaries}, which describes the parameters. */
     SummaryQuery(Collection<IdPrefix> within, int bits, Instant now, Instant settled) {
         this.within = Set.copyOf(within);
         this.bits = bits;
@@ -54,10 +55,10 @@ final class SummaryQuery {
             return List.of();
         }
         int length = within.iterator().next().bits();
-        boolean isWhole = within.size() >= WHOLE * (1L << length);
-        String sql = SUM.formatted(prefix(bits), isWhole ? WHOLE_TABLE : RANGES);
+        boolean isFullScan = within.size() >= FULL_SCAN_FRACTION * (1L << length);
+        String sql = SUM.formatted(prefix(bits), isFullScan ? WHOLE_TABLE : RANGES);
         List<Summary> summaries = database.autocommit(connection -> {
-            if (isWhole) {
+            if (isFullScan) {
                 return Sql.rows(connection, sql, this::summary, now, settled, now);
             }
             List<IdRange> ranges = IdRange.of(within);
@@ -72,7 +73,7 @@ final class SummaryQuery {
         return new Summary(new IdPrefix(bits, row.getLong(1)), row.getInt(2), row.getLong(3), row.getLong(4));
     }
 
-    /** The leading {@code bits} of an id as a number, made of as many bytes as hold them. */
+    /** Returns an SQL expression for the leading {@code bits} of an id, as a number. */
     private static String prefix(int bits) {
         int bytes = (bits + Byte.SIZE - 1) / Byte.SIZE;
         String number = IntStream.range(0, bytes).mapToObj(i -> "(get_byte(uuid_send(id), " + i + ")::bigint << "

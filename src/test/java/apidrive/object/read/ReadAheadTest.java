@@ -63,7 +63,7 @@ class ReadAheadTest {
         handedOver.remove().run();
 
         assertThat(leaves.next().data()).isEqualTo(chunks.get(0).data());
-        assertThatThrownBy(leaves::next).hasMessageContaining("fail their digest");
+        assertThatThrownBy(leaves::next).hasMessageContaining("do not match their digest");
     }
 
     @Test
