@@ -34,7 +34,7 @@ final class OtherReplicas {
     private final InstantSource clock;
     private final int copies;
 
-    /** {@code copies} is the usual number of copies of a chunk. */
+    /** {@code copies} is the default number of copies of a chunk. */
     OtherReplicas(ClusterView network, ReplicaStores peers, InstantSource clock, int copies) {
         this.network = network;
         this.peers = peers;
@@ -48,9 +48,9 @@ final class OtherReplicas {
      */
     Map<ChunkId, Instant> renew(Collection<ChunkId> ids, Duration lifetime) {
         Map<ChunkId, Instant> renewed = new HashMap<>();
-        ask(ids, (replicaStore, part) -> {
-            replicaStore.renew(part.stream().map(id -> new LeaseInfo(id, 1, lifetime)).toList());
-            replicaStore.held(part).forEach(leased -> renewed.merge(leased.id(), clock.instant().plus(leased.left()),
+        ask(ids, (replicaStore, batch) -> {
+            replicaStore.renew(batch.stream().map(id -> new LeaseInfo(id, 1, lifetime)).toList());
+            replicaStore.held(batch).forEach(leased -> renewed.merge(leased.id(), clock.instant().plus(leased.left()),
                     (one, other) -> one.isAfter(other) ? one : other));
         });
         return renewed;
@@ -61,30 +61,31 @@ final class OtherReplicas {
      */
     Set<ChunkId> pin(Collection<ChunkId> ids, UUID pin) {
         Set<ChunkId> pinned = new HashSet<>();
-        ask(ids, (replicaStore, part) ->
-                pinned.addAll(replicaStore.pin(part.stream().collect(Collectors.toMap(id -> id, id -> Set.of(pin))))));
+        ask(ids, (replicaStore, batch) ->
+                pinned.addAll(replicaStore.pin(batch.stream()
+                        .collect(Collectors.toMap(id -> id, id -> Set.of(pin))))));
         return pinned;
     }
 
     /**
-     * Calls {@code question} for each node with its chunks, at most {@link ReplicaStore#MAX_IDS} at a time. Ignores nodes that
-     * do not answer.
+     * Calls {@code call} for each node with its chunks, at most {@link ReplicaStore#MAX_IDS} at a time. Ignores nodes
+     * that do not answer.
      */
-    private void ask(Collection<ChunkId> ids, BiConsumer<ReplicaStore, List<ChunkId>> question) {
-        Map<NodeId, List<ChunkId>> byHolder = new HashMap<>();
-        ids.forEach(id -> of(id).forEach(holder ->
-                byHolder.computeIfAbsent(holder, node -> new ArrayList<>()).add(id)));
-        byHolder.forEach((holder, some) -> LocalReplicaStore.parts(some, ReplicaStore.MAX_IDS).forEach(part -> {
+    private void ask(Collection<ChunkId> ids, BiConsumer<ReplicaStore, List<ChunkId>> call) {
+        Map<NodeId, List<ChunkId>> byReplica = new HashMap<>();
+        ids.forEach(id -> of(id).forEach(replica ->
+                byReplica.computeIfAbsent(replica, node -> new ArrayList<>()).add(id)));
+        byReplica.forEach((replica, some) -> LocalReplicaStore.parts(some, ReplicaStore.MAX_IDS).forEach(batch -> {
             try {
-                question.accept(peers.replicaStore(holder), part);
+                call.accept(peers.replicaStore(replica), batch);
             } catch (ProblemException e) {
-                LOG.debug("server {} did not answer for its chunks: {}", holder, e.detail());
+                LOG.debug("server {} did not answer for its chunks: {}", replica, e.detail());
             }
         }));
     }
 
     private List<NodeId> of(ChunkId id) {
         return network.placement().holders(id, copies).stream()
-                .filter(holder -> !holder.equals(network.self()) && network.isReachable(holder)).toList();
+                .filter(replica -> !replica.equals(network.self()) && network.isReachable(replica)).toList();
     }
 }

@@ -50,42 +50,48 @@ import com.github.benmanes.caffeine.cache.Caffeine;
  */
 public final class ReplicatedChunks {
     private static final Duration RETRY = Duration.ofSeconds(1);
-    private static final Duration FETCHED_LATELY = Duration.ofSeconds(5);  // then it may have been deleted
-    private static final int BESIDE_DATA = 256;  // bytes of heap that a cached chunk takes besides its data
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    private static final Duration REMOTE_CACHE_TTL = Duration.ofSeconds(5);  // short: the chunk may be deleted
+    private static final int ENTRY_OVERHEAD = 256;  // bytes of heap that a cached chunk takes besides its data
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
-    private final ChunkService own;
+    private final ChunkService local;
     private final ClusterView network;
-    private final ReplicatedWriter spreading;
-    private final HedgedReader fetching;
+    private final ReplicatedWriter writer;
+    private final HedgedReader reader;
     private final HealQueue queue;
     private final LeaseClock clock;
-    private final WriteConcern usual;
-    private final Cache<ChunkId, StoredChunk> fetchedLately;
+    private final WriteConcern defaultConcern;
+    private final Cache<ChunkId, StoredChunk> remoteCache;
     private final OtherReplicas others;
 
     /**
-     * {@code usual} is the write concern if a client asks for none; {@code cacheBytes} limits the cache for chunks of
-     * other nodes.
+     * {@code defaultConcern} is the write concern if a client asks for none; {@code cacheBytes} limits the cache for
+     * chunks of other nodes.
      */
-    public ReplicatedChunks(ChunkService own, ClusterView network, ReplicaStores peers, ReplicatedWriter spreading, HedgedReader fetching,
-            HealQueue queue, LeaseClock clock, WriteConcern usual, long cacheBytes) {
-        this.own = own;
+    public ReplicatedChunks(ChunkService local, ClusterView network, ReplicaStores peers, ReplicatedWriter writer,
+            HedgedReader reader,
+            HealQueue queue, LeaseClock clock, WriteConcern defaultConcern, long cacheBytes) {
+        this.local = local;
         this.network = network;
-        this.others = new OtherReplicas(network, peers, clock, usual.copies());
-        this.spreading = spreading;
-        this.fetching = fetching;
+        this.others = new OtherReplicas(network, peers, clock, defaultConcern.copies());
+        this.writer = writer;
+        this.reader = reader;
         this.queue = queue;
         this.clock = clock;
-        this.usual = usual;
-        this.fetchedLately = Caffeine.newBuilder().maximumWeight(cacheBytes).expireAfterWrite(FETCHED_LATELY)
-                .weigher((ChunkId id, StoredChunk stored) -> stored.chunk().size() + BESIDE_DATA).executor(Runnable::run).build();
+        this.defaultConcern = defaultConcern;
+        this.remoteCache = Caffeine.newBuilder().maximumWeight(cacheBytes).expireAfterWrite(REMOTE_CACHE_TTL)
+                .weigher((ChunkId id, StoredChunk stored) -> stored.chunk().size() + ENTRY_OVERHEAD)
+                .executor(Runnable::run).build();
     }
 
-    /** Returns the write concern with these numbers; null stands for the usual number. */
+    /** Returns the write concern with these numbers; null stands for the default number. */
     public WriteConcern writeConcern(Integer copies, Integer ack) {
-        return copies == null && ack == null ? usual
-                : new WriteConcern(copies == null ? usual.copies() : copies, ack == null ? usual.ack() : ack, copies != null);
+        if (copies == null && ack == null) {
+            return defaultConcern;
+        }
+        boolean isRequested = copies != null;
+        return new WriteConcern(isRequested ? copies : defaultConcern.copies(), ack == null ? defaultConcern.ack()
+                : ack, isRequested);
     }
 
     /** Returns the URLs of the servers that have a stored chunk, in the order of their ranking. */
@@ -94,12 +100,12 @@ public final class ReplicatedChunks {
     }
 
     /**
-     * Stores the chunk, and returns when the promised copies are durable. Throws what {@link ReplicatedWriter#store} fails
-     * with.
+     * Stores the chunk, and returns when a quorum of copies is durable. Throws the failures of
+     * {@link ReplicatedWriter#store}.
      */
     public WriteResult store(Chunk chunk, WriteConcern writeConcern) {
         try {
-            return submit(chunk, writeConcern).get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            return submit(chunk, writeConcern).get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RuntimeException failure ? failure : new IllegalStateException(e.getCause());
         } catch (TimeoutException e) {
@@ -117,17 +123,19 @@ public final class ReplicatedChunks {
 
     /**
      * Stores a chunk of an object, which is kept until the pin is released. Without a pin the chunk gets a lease.
-     * {@code object} is given with the root only, so that all nodes find the object by its hashes. Throws BUSY at once.
+     * {@code object} is given with the root only, so that all nodes find the object by its hashes. Throws BUSY at
+     * once.
      */
-    public CompletableFuture<WriteResult> submit(Chunk chunk, WriteConcern writeConcern, Optional<UUID> pin, Optional<StoredObject> object) {
-        return spreading.store(chunk, writeConcern, pin, object)
+    public CompletableFuture<WriteResult> submit(Chunk chunk, WriteConcern writeConcern, Optional<UUID> pin,
+            Optional<StoredObject> object) {
+        return writer.store(chunk, writeConcern, pin, object)
                 .thenApply(stored -> new WriteResult(forClients(stored.info()), stored.holders()));
     }
 
     /** Adds the pin to chunks, here and on the other nodes that have them; returns the chunks that no node has. */
     public Set<ChunkId> pin(Collection<ChunkId> ids, UUID pin) {
         Set<ChunkId> missing = new HashSet<>(ids);
-        missing.removeAll(own.pin(missing.stream().collect(Collectors.toMap(id -> id, id -> Set.of(pin)))));
+        missing.removeAll(local.pin(missing.stream().collect(Collectors.toMap(id -> id, id -> Set.of(pin)))));
         missing.removeAll(others.pin(ids, pin));
         return missing;
     }
@@ -149,11 +157,11 @@ public final class ReplicatedChunks {
     }
 
     /**
-     * Retrieves at most {@link apidrive.chunk.ChunkStore#MAX_GET} chunks like {@link #retrieve(ChunkId)}, with a result
-     * for each.
+     * Retrieves at most {@link apidrive.chunk.ChunkStore#MAX_GET} chunks like {@link #retrieve(ChunkId)}, with a
+     * result for each.
      */
     public Map<ChunkId, GetResult> retrieve(Collection<ChunkId> ids) {
-        Map<ChunkId, GetResult> results = own.retrieve(ids);
+        Map<ChunkId, GetResult> results = local.retrieve(ids);
         if (isAlone() || results.values().stream().allMatch(result -> result.refusal().isEmpty())) {
             return results;
         }
@@ -164,17 +172,17 @@ public final class ReplicatedChunks {
                 lacking.add(id);
             }
         });
-        fetchedLately.getAllPresent(lacking).forEach((id, stored) -> {
+        remoteCache.getAllPresent(lacking).forEach((id, stored) -> {
             all.put(id, GetResult.found(stored));
             lacking.remove(id);
         });
-        fetching.fetch(lacking).forEach((id, fetch) -> all.put(id, fetched(id, all.get(id), fetch)));
+        reader.fetch(lacking).forEach((id, fetch) -> all.put(id, fetched(id, all.get(id), fetch)));
         return all;
     }
 
     /** Retrieves chunks for a check, without renewing leases or caching anything. */
     public Map<ChunkId, GetResult> look(Collection<ChunkId> ids) {
-        Map<ChunkId, GetResult> results = new HashMap<>(own.copies(ids));
+        Map<ChunkId, GetResult> results = new HashMap<>(local.copies(ids));
         ids.forEach(id -> results.putIfAbsent(id, GetResult.refused(CHUNK_NOT_FOUND)));
         if (!isAlone()) {
             results.replaceAll((id, here) -> here.refusal().isEmpty() || isBlocked(here) ? here : looked(id, here));
@@ -189,7 +197,7 @@ public final class ReplicatedChunks {
         Optional<ChunkInfo> here = Optional.empty();
         ProblemException damaged = null;
         try {
-            here = own.info(id);
+            here = local.info(id);
         } catch (ProblemException e) {
             if (e.problem() == CHUNK_BLOCKED) {
                 throw e;
@@ -202,7 +210,7 @@ public final class ReplicatedChunks {
             }
             return here.map(this::forClients);
         }
-        return Futures.join(fetching.look(id)).map(replica -> forClients(new ChunkInfo(id, replica.chunk().digest(),
+        return Futures.join(reader.look(id)).map(replica -> forClients(new ChunkInfo(id, replica.chunk().digest(),
                 replica.chunk().size(), leasedUntil(replica))));
     }
 
@@ -211,13 +219,13 @@ public final class ReplicatedChunks {
      * CHUNK_DAMAGED.
      */
     public Optional<ChunkInfo> infoHere(ChunkId id) {
-        return own.info(id).map(this::forClients);
+        return local.info(id).map(this::forClients);
     }
 
     /** Renews leases here and on the other nodes. Returns the end of each; chunks that no node has are left out. */
     public Map<ChunkId, Instant> renew(List<ChunkId> ids) {
-        Map<ChunkId, Instant> renewed = new HashMap<>(own.renew(ids));
-        others.renew(ids, own.lifetime()).forEach((id, until) -> renewed.merge(id, until,
+        Map<ChunkId, Instant> renewed = new HashMap<>(local.renew(ids));
+        others.renew(ids, local.lifetime()).forEach((id, until) -> renewed.merge(id, until,
                 (one, other) -> one.isAfter(other) ? one : other));
         renewed.replaceAll((id, until) -> clock.real(until));
         return renewed;
@@ -234,7 +242,8 @@ public final class ReplicatedChunks {
     }
 
     private StoredChunk stored(Replica replica) {
-        return new StoredChunk(replica.chunk(), replica.copies(), clock.instant().plus(replica.left()), replica.left().isZero());
+        return new StoredChunk(replica.chunk(), replica.copies(), clock.instant().plus(replica.left()),
+                replica.left().isZero());
     }
 
     private Optional<Instant> leasedUntil(Replica replica) {
@@ -247,7 +256,7 @@ public final class ReplicatedChunks {
 
     private GetResult looked(ChunkId id, GetResult here) {
         try {
-            return Futures.join(fetching.look(id)).map(found -> GetResult.found(stored(found))).orElse(here);
+            return Futures.join(reader.look(id)).map(found -> GetResult.found(stored(found))).orElse(here);
         } catch (ProblemException e) {
             return GetResult.refused(e);
         }
@@ -269,7 +278,7 @@ public final class ReplicatedChunks {
         }
         StoredChunk stored = stored(found.get());
         if (!isDamagedHere) {
-            fetchedLately.put(id, stored);
+            remoteCache.put(id, stored);
         }
         return GetResult.found(stored);
     }

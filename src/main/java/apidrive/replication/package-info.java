@@ -1,26 +1,31 @@
 /**
  * Keeps copies of each chunk on several nodes.
  *
- * <p>{@link apidrive.replication.ReplicatedChunks} is what the rest of the node calls. {@link apidrive.replication.write.ReplicatedWriter} sends
- * a stored chunk to the nodes that {@link apidrive.placement} names. One of them lists those that may lack it in its
- * {@link apidrive.replication.replica.HealQueue}, in the transaction that stores the chunk. {@link apidrive.replication.read.HedgedReader} reads
- * chunks that this node does not have.
+ * <p>{@link apidrive.replication.ReplicatedChunks} is the entry point.
+ * {@link apidrive.replication.write.ReplicatedWriter} sends a new chunk to the replicas that
+ * {@link apidrive.placement} chooses. One of them stores hints for the others in its
+ * {@link apidrive.replication.replica.HealQueue}, in the same transaction as the chunk.
+ * {@link apidrive.replication.read.HedgedReader} reads chunks that this node does not have.
  *
- * <p>Nodes ask each other for what is on a {@link apidrive.replication.replica.ReplicaStore}: their own chunks, never those that they would
- * have to fetch. Four jobs repair what is wrong, on each node for itself. {@link apidrive.replication.repair.SyncJob} compares this
- * node's chunks and pins with those of its peers. {@link apidrive.replication.repair.HealJob} makes the missing copies.
- * {@link apidrive.replication.repair.HandoffJob} deletes copies that belong on other nodes, after all of these have theirs.
- * {@link apidrive.replication.repair.ScrubJob} reads all bytes and finds damage. A {@link apidrive.replication.repair.RepairThrottle} limits how much they
- * move. Clock, randomness and peers are arguments, so the same classes run in a node and in a simulation.
+ * <p>Nodes call each other through {@link apidrive.replication.replica.ReplicaStore}, which covers only the local
+ * chunks of the called node. Each node runs four repair jobs. {@link apidrive.replication.repair.SyncJob} compares
+ * this node's chunks and pins with those of its peers. {@link apidrive.replication.repair.HealJob} makes the missing
+ * copies. {@link apidrive.replication.repair.HandoffJob} deletes copies that belong on other nodes, after all of these
+ * have theirs. {@link apidrive.replication.repair.ScrubJob} reads all bytes and finds damage. A
+ * {@link apidrive.replication.repair.RepairThrottle} limits how much they move. Clock, randomness and peers are
+ * arguments, so the same classes run in a node and in a simulation.
  *
- * <p>Chunks are copied with their pins. Each pin belongs to the node that created it ({@link apidrive.replication.release.PinId}),
- * and only this owner may release it. {@link apidrive.replication.release.PinReleaseJob} sends releases to all nodes, and deletes the
- * chunks of released pins. {@link apidrive.replication.release.PinCollectorJob} asks the owners for releases that this node has missed.
+ * <p>Chunks are copied with their pins. Each pin belongs to the node that created it
+ * ({@link apidrive.replication.release.PinId}), and only this owner may release it.
+ * {@link apidrive.replication.release.PinReleaseJob} sends releases to all nodes, and deletes the chunks of released
+ * pins. {@link apidrive.replication.release.PinCollectorJob} asks the owners for releases that this node has missed.
  *
  * <p>A retrieval extends one copy's lease, and the others follow when nodes compare their leases, within two days. If
- * less than three days were left, {@link apidrive.replication.repair.ExpiringLeaseSync} sends the new lease soon, before the old ones end.
+ * less than three days were left, {@link apidrive.replication.repair.ExpiringLeaseSync} sends the new lease soon,
+ * before the old ones end.
  *
- * <p>{@link apidrive.replication.status.ReplicationStatusCollector} adds up what is known of all copies, for the admin page, metrics and views.
+ * <p>{@link apidrive.replication.status.ReplicationStatusCollector} counts the known copies, for the admin page,
+ * metrics and views.
  *
  * <p>A coordinator that repairs for all nodes could fail itself, and its view of them would be out of date. Merkle
  * trees that each store updates would slow down stores; three levels of checksums, computed on request, cost a scan of

@@ -32,31 +32,32 @@ import apidrive.wire.NodeId;
  */
 public final class HedgedReader {
     /**
-     * How long a node has for its answer before the next one is asked as well: longer than a healthy node takes at half
-     * of its highest load.
+     * How long a node has for its answer before the next one is asked as well: longer than a healthy node takes at
+     * half of its highest load.
      */
     public static final Duration HEDGE = Duration.ofMillis(200);
-    private static final int MOST_ASKED = 32;  // servers that are asked for one chunk
+    private static final int MAX_CANDIDATES = 32;  // servers that are asked for one chunk
     private static final Duration RETRY = Duration.ofSeconds(5);
 
     private final ClusterView network;
     private final ReplicaStores peers;
     private final int copies;
     private final Executor executor;
-    private final Executor later;
+    private final Executor hedgeTimer;
     private final RandomGenerator random;
-    private final Map<ChunkId, CompletableFuture<Optional<Replica>>> underWay = new ConcurrentHashMap<>();
+    private final Map<ChunkId, CompletableFuture<Optional<Replica>>> inFlight = new ConcurrentHashMap<>();
 
     /**
-     * {@code copies} is the usual number of copies of a chunk. {@code executor} begins calls to peers; {@code later}
-     * runs a task after {@link #HEDGE}.
+     * {@code copies} is the default number of copies of a chunk. {@code executor} starts calls to peers;
+     * {@code hedgeTimer} runs a task after {@link #HEDGE}.
      */
-    public HedgedReader(ClusterView network, ReplicaStores peers, int copies, Executor executor, Executor later, RandomGenerator random) {
+    public HedgedReader(ClusterView network, ReplicaStores peers, int copies, Executor executor, Executor hedgeTimer,
+            RandomGenerator random) {
         this.network = network;
         this.peers = peers;
         this.copies = copies;
         this.executor = executor;
-        this.later = later;
+        this.hedgeTimer = hedgeTimer;
         this.random = random;
     }
 
@@ -66,11 +67,11 @@ public final class HedgedReader {
      */
     public CompletableFuture<Optional<Replica>> fetch(ChunkId id) {
         CompletableFuture<Optional<Replica>> fresh = new CompletableFuture<>();
-        CompletableFuture<Optional<Replica>> found = underWay.putIfAbsent(id, fresh);
+        CompletableFuture<Optional<Replica>> found = inFlight.putIfAbsent(id, fresh);
         if (found != null) {
             return found;
         }
-        fresh.whenComplete((replica, thrown) -> underWay.remove(id));
+        fresh.whenComplete((replica, thrown) -> inFlight.remove(id));
         new Search(id, candidates(id), true, fresh).next();
         return fresh;
     }
@@ -83,8 +84,8 @@ public final class HedgedReader {
     }
 
     /**
-     * Fetches several chunks like {@link #fetch(ChunkId)}. One call gets all chunks that have the same first candidate;
-     * those that are missing there are then fetched one by one.
+     * Fetches several chunks like {@link #fetch(ChunkId)}. One call gets all chunks that have the same first
+     * candidate; those that are missing there are then fetched one by one.
      */
     public Map<ChunkId, CompletableFuture<Optional<Replica>>> fetch(Collection<ChunkId> ids) {
         Map<ChunkId, CompletableFuture<Optional<Replica>>> results = new HashMap<>();
@@ -97,34 +98,35 @@ public final class HedgedReader {
                 byNode.computeIfAbsent(candidates.get(0), node -> new ArrayList<>()).add(id);
             }
         }
-        byNode.forEach((node, wanted) -> LocalReplicaStore.parts(wanted, ReplicaStore.MAX_CHUNKS).forEach(part -> {
-            CompletableFuture<Map<ChunkId, Replica>> call = ask(node, part, true).exceptionally(failed -> Map.of());
-            part.forEach(id -> results.put(id, call.thenCompose(replicas -> replicas.containsKey(id)
+        byNode.forEach((node, wanted) -> LocalReplicaStore.parts(wanted, ReplicaStore.MAX_CHUNKS).forEach(batch -> {
+            CompletableFuture<Map<ChunkId, Replica>> call = ask(node, batch, true).exceptionally(failed -> Map.of());
+            batch.forEach(id -> results.put(id, call.thenCompose(replicas -> replicas.containsKey(id)
                     ? CompletableFuture.completedFuture(Optional.of(replicas.get(id))) : fetch(id))));
         }));
         return results;
     }
 
-    private CompletableFuture<Map<ChunkId, Replica>> ask(NodeId node, List<ChunkId> ids, boolean forUser) {
-        return CompletableFuture.supplyAsync(() -> peers.replicaStore(node).ask(ids, forUser), executor).thenCompose(Function.identity());
+    private CompletableFuture<Map<ChunkId, Replica>> ask(NodeId node, List<ChunkId> ids, boolean forClient) {
+        return CompletableFuture.supplyAsync(() -> peers.replicaStore(node).ask(ids, forClient), executor)
+                .thenCompose(Function.identity());
     }
 
-    /** Returns the nodes to ask, those first that should have the chunk. */
+    /** Returns the nodes to ask, beginning with the replicas. */
     private List<NodeId> candidates(ChunkId id) {
         List<NodeId> ranking = network.placement().ranking(network.placement().part(id));
-        List<NodeId> holders = new ArrayList<>(ranking.subList(0, Math.min(copies, ranking.size())));
-        holders.removeIf(node -> node.equals(network.self()) || !network.isReachable(node));
-        if (holders.size() > 1) {
-            swap(holders, 0, random.nextInt(holders.size()));
-            swap(holders, 1, 1 + random.nextInt(holders.size() - 1));
-            if (network.load(holders.get(1)) < network.load(holders.get(0))) {
-                swap(holders, 0, 1);
+        List<NodeId> nodes = new ArrayList<>(ranking.subList(0, Math.min(copies, ranking.size())));
+        nodes.removeIf(node -> node.equals(network.self()) || !network.isReachable(node));
+        if (nodes.size() > 1) {
+            swap(nodes, 0, random.nextInt(nodes.size()));
+            swap(nodes, 1, 1 + random.nextInt(nodes.size() - 1));
+            if (network.load(nodes.get(1)) < network.load(nodes.get(0))) {
+                swap(nodes, 0, 1);
             }
         }
-        Set<NodeId> seen = new HashSet<>(holders);
+        Set<NodeId> seen = new HashSet<>(nodes);
         seen.add(network.self());
-        ranking.stream().filter(network::isReachable).filter(seen::add).forEach(holders::add);
-        return holders;
+        ranking.stream().filter(network::isReachable).filter(seen::add).forEach(nodes::add);
+        return nodes;
     }
 
     /** Returns nodes that should not have the chunk but might, up to the limit. */
@@ -132,7 +134,7 @@ public final class HedgedReader {
         Set<NodeId> seen = new HashSet<>(likely);
         seen.add(network.self());
         return network.reachable().stream().filter(node -> !seen.contains(node)).sorted()
-                .limit(Math.max(0, MOST_ASKED - likely.size())).toList();
+                .limit(Math.max(0, MAX_CANDIDATES - likely.size())).toList();
     }
 
     /**
@@ -140,8 +142,8 @@ public final class HedgedReader {
      * and more than one node.
      */
     private boolean isCutOff() {
-        int away = network.size() - 1 - network.reachable().size();
-        return away > 1 && 2 * away >= network.size();
+        int unreachable = network.size() - 1 - network.reachable().size();
+        return unreachable > 1 && 2 * unreachable >= network.size();
     }
 
     private static void swap(List<NodeId> nodes, int one, int other) {
@@ -150,21 +152,22 @@ public final class HedgedReader {
         nodes.set(other, moved);
     }
 
-    /** The search for one chunk, in one node after the other. */
+    /** Searches for one chunk on one node after another. */
     private final class Search {
         private final ChunkId id;
         private final List<NodeId> candidates;
-        private final boolean forUser;
+        private final boolean forClient;
         private final CompletableFuture<Optional<Replica>> result;
-        private boolean isWide;
-        private int asked;
+        private boolean includesOthers;
+        private int requested;
         private int answered;
         private int failed;
 
-        private Search(ChunkId id, List<NodeId> candidates, boolean forUser, CompletableFuture<Optional<Replica>> result) {
+        private Search(ChunkId id, List<NodeId> candidates, boolean forClient,
+                CompletableFuture<Optional<Replica>> result) {
             this.id = id;
             this.candidates = candidates;
-            this.forUser = forUser;
+            this.forClient = forClient;
             this.result = result;
         }
 
@@ -176,28 +179,28 @@ public final class HedgedReader {
             NodeId node;
             int turn;
             synchronized (this) {
-                if (asked == candidates.size() && !isWide) {
-                    isWide = true;
+                if (requested == candidates.size() && !includesOthers) {
+                    includesOthers = true;
                     candidates.addAll(others(candidates));
                 }
-                if (asked == candidates.size()) {
-                    if (answered == asked) {
+                if (requested == candidates.size()) {
+                    if (answered == requested) {
                         end();
                     }
                     return;
                 }
-                node = candidates.get(asked++);
-                turn = asked;
+                node = candidates.get(requested++);
+                turn = requested;
             }
-            later.execute(() -> hedge(turn));
-            ask(node, List.of(id), forUser).whenComplete(this::arrived);
+            hedgeTimer.execute(() -> hedge(turn));
+            ask(node, List.of(id), forClient).whenComplete(this::arrived);
         }
 
         /** Asks the next candidate as well if the last one has not answered yet. */
         private void hedge(int turn) {
             boolean isSlow;
             synchronized (this) {
-                isSlow = asked == turn && asked < candidates.size() && !result.isDone();
+                isSlow = requested == turn && requested < candidates.size() && !result.isDone();
             }
             if (isSlow) {
                 next();
@@ -213,7 +216,7 @@ public final class HedgedReader {
             synchronized (this) {
                 answered++;
                 failed += thrown == null ? 0 : 1;
-                isLast = asked == answered;
+                isLast = requested == answered;
             }
             if (isLast) {
                 next();
@@ -221,15 +224,15 @@ public final class HedgedReader {
         }
 
         private void end() {
-            List<NodeId> holders = network.placement().holders(id, copies);
-            long away = failed + holders.stream().filter(node -> !network.isReachable(node)).count();
-            if (away == 0 && !isCutOff()) {
+            List<NodeId> nodes = network.placement().holders(id, copies);
+            long unreachable = failed + nodes.stream().filter(node -> !network.isReachable(node)).count();
+            if (unreachable == 0 && !isCutOff()) {
                 result.complete(Optional.empty());
-            } else if (away == 0) {
+            } else if (unreachable == 0) {
                 result.completeExceptionally(CHUNK_AWAY.because("chunk " + id + " is not here, and half "
-                        + "of the servers or more have not answered for long", RETRY));
+                        + "of the servers or more have not answered for a long time", RETRY));
             } else {
-                result.completeExceptionally(CHUNK_AWAY.because("chunk " + id + " is not here, and " + away
+                result.completeExceptionally(CHUNK_AWAY.because("chunk " + id + " is not here, and " + unreachable
                         + " of the servers that may have it do not answer", RETRY));
             }
         }

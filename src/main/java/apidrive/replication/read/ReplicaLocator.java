@@ -20,7 +20,7 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.NodeId;
 
 /**
- * Finds out which nodes have a chunk. It asks all nodes that may have to keep one. A node confirms only undamaged
+ * Finds out which nodes have a chunk, by asking all possible replicas. A node confirms only undamaged
  * copies that it will not delete. Thread-safe.
  */
 public final class ReplicaLocator {
@@ -34,62 +34,63 @@ public final class ReplicaLocator {
     public record Answer(Map<ChunkId, Set<NodeId>> keepers, Map<ChunkId, Set<NodeId>> lacking, Set<NodeId> silent) {
     }
 
-    private static final int MOST_COPIES = 8;  // the most that a client can ask for
+    private static final int MAX_COPIES = 8;  // the most that a client can ask for
 
     private final ClusterView network;
     private final ReplicaStores peers;
-    private final ReplicaStore own;
+    private final ReplicaStore local;
     private final Executor executor;
 
-    /** {@code own} is the replica store of this node; {@code executor} runs calls to the others. */
-    public ReplicaLocator(ClusterView network, ReplicaStores peers, ReplicaStore own, Executor executor) {
+    /** {@code local} is the replica store of this node; {@code executor} runs calls to the others. */
+    public ReplicaLocator(ClusterView network, ReplicaStores peers, ReplicaStore local, Executor executor) {
         this.network = network;
         this.peers = peers;
-        this.own = own;
+        this.local = local;
         this.executor = executor;
     }
 
     /** Returns which nodes have each of at most {@link ReplicaStore#MAX_IDS} chunks. */
     public Answer of(Collection<ChunkId> ids) {
-        Map<NodeId, List<ChunkId>> questions = new HashMap<>();
-        Map<ChunkId, Set<NodeId>> keepers = new HashMap<>();
-        Set<NodeId> silent = new HashSet<>();
+        Map<NodeId, List<ChunkId>> idsByNode = new HashMap<>();
+        Map<ChunkId, Set<NodeId>> present = new HashMap<>();
+        Set<NodeId> unreachable = new HashSet<>();
         for (ChunkId id : new HashSet<>(ids)) {
-            keepers.put(id, new HashSet<>());
-            for (NodeId node : network.placement().ranking(network.placement().part(id)).stream().limit(MOST_COPIES).toList()) {
-                questions.computeIfAbsent(node, one -> new ArrayList<>()).add(id);
+            present.put(id, new HashSet<>());
+            for (NodeId node
+                    : network.placement().ranking(network.placement().part(id)).stream().limit(MAX_COPIES).toList()) {
+                idsByNode.computeIfAbsent(node, one -> new ArrayList<>()).add(id);
             }
         }
         Map<ChunkId, Integer> wanted = new HashMap<>();
         Map<NodeId, CompletableFuture<List<LeaseInfo>>> calls = new HashMap<>();
-        questions.forEach((node, asked) -> {
+        idsByNode.forEach((node, batch) -> {
             if (node.equals(network.self()) || network.isReachable(node)) {
-                calls.put(node, CompletableFuture.supplyAsync(() -> replicaStore(node).held(asked), executor));
+                calls.put(node, CompletableFuture.supplyAsync(() -> replicaStore(node).held(batch), executor));
             } else {
-                silent.add(node);
+                unreachable.add(node);
             }
         });
         calls.forEach((node, call) -> {
             try {
-                Futures.join(call).forEach(kept -> {
-                    keepers.getOrDefault(kept.id(), new HashSet<>()).add(node);
-                    wanted.merge(kept.id(), kept.copies(), Math::max);
+                Futures.join(call).forEach(lease -> {
+                    present.getOrDefault(lease.id(), new HashSet<>()).add(node);
+                    wanted.merge(lease.id(), lease.copies(), Math::max);
                 });
             } catch (ProblemException e) {
-                silent.add(node);
+                unreachable.add(node);
             }
         });
         Map<ChunkId, Set<NodeId>> lacking = new HashMap<>();
-        keepers.forEach((id, nodes) -> {
+        present.forEach((id, nodes) -> {
             Set<NodeId> others = new HashSet<>(network.placement().holders(id, wanted.getOrDefault(id, 0)));
             others.removeAll(nodes);
-            others.removeAll(silent);
+            others.removeAll(unreachable);
             lacking.put(id, others);
         });
-        return new Answer(keepers, lacking, silent);
+        return new Answer(present, lacking, unreachable);
     }
 
     private ReplicaStore replicaStore(NodeId node) {
-        return node.equals(network.self()) ? own : peers.replicaStore(node);
+        return node.equals(network.self()) ? local : peers.replicaStore(node);
     }
 }

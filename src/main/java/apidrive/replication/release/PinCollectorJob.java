@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Asks the owner of each pin here whether it has released the pin, because this node may have missed the message. It
  * asks once a month, after a start, when an owner answers again, and when another node says that an object is deleted.
- * While an owner does not answer, its pins stay. Only in an open network, where anybody can store chunks and leave,
- * this node releases them after 60 days. Times are running times of this node.
+ * While an owner does not answer, its pins stay. Only in an open network, where any node can store chunks and leave,
+ * does this node release them after 60 days. Times are running times of this node.
  */
 public final class PinCollectorJob implements Job {
     public static final Duration INTERVAL = Duration.ofDays(30);
@@ -35,25 +35,27 @@ public final class PinCollectorJob implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(PinCollectorJob.class);
     private static final Duration PAUSE = Duration.ofSeconds(1);  // between pages of some thousand pins
     static final Duration IDLE = Duration.ofSeconds(10);
-    private static final int TRIES = 3;  // for a page; then the next round begins again with the first one
+    private static final int MAX_ATTEMPTS = 3;  // for a page; then the next round begins again with the first one
 
     private final ClusterView network;
     private final ReplicaStores peers;
     private final PinOwners pins;
-    private final PinReleaseJob releasing;
+    private final PinReleaseJob releaseJob;
     private final BooleanSupplier hasMissedRelease;
     /** When each owner was last asked about all of its pins, by the first 8 bytes of its id. */
-    private final Map<Long, Instant> askedAt = new HashMap<>();
+    private final Map<Long, Instant> checkedAt = new HashMap<>();
     private UUID after = PinSender.FIRST;
     private int failures;  // in a row, of the page after {@code after}
 
-    /** {@code hasMissedRelease} is called once a round: {@link apidrive.replication.repair.HealJob#takeMissedRelease}. */
-    public PinCollectorJob(ClusterView network, ReplicaStores peers, PinOwners pins, PinReleaseJob releasing,
+    /**
+     * {@code hasMissedRelease} is called once a round: {@link apidrive.replication.repair.HealJob#takeMissedRelease}.
+     */
+    public PinCollectorJob(ClusterView network, ReplicaStores peers, PinOwners pins, PinReleaseJob releaseJob,
             BooleanSupplier hasMissedRelease) {
         this.network = network;
         this.peers = peers;
         this.pins = pins;
-        this.releasing = releasing;
+        this.releaseJob = releaseJob;
         this.hasMissedRelease = hasMissedRelease;
     }
 
@@ -75,7 +77,7 @@ public final class PinCollectorJob implements Job {
             pins.answered(network.reachable().stream().map(NodeId::uuid).toList());
             after = PinSender.FIRST;
             if (hasMissedRelease.getAsBoolean()) {
-                askedAt.clear();
+                checkedAt.clear();
             }
             return IDLE;
         }
@@ -83,9 +85,9 @@ public final class PinCollectorJob implements Job {
         long owner = first.getMostSignificantBits();
         Optional<NodeId> node = node(owner);
         if (node.isEmpty()) {
-            askedAt.remove(owner);
+            checkedAt.remove(owner);
         }
-        if (!isDue(owner, now) || node.isEmpty() && !isSilentForLong(first, now)) {
+        if (!isDue(owner, now) || !canCollect(first, node, now)) {
             after = PinId.last(first);
             return Duration.ZERO;
         }
@@ -101,29 +103,33 @@ public final class PinCollectorJob implements Job {
         long owner = first.getMostSignificantBits();
         List<UUID> page = pins.after(after, ReplicaStore.MAX_IDS + 1).stream()
                 .filter(pin -> pin.getMostSignificantBits() == owner).toList();
-        List<UUID> some = page.subList(0, Math.min(page.size(), ReplicaStore.MAX_IDS));
+        List<UUID> batch = page.subList(0, Math.min(page.size(), ReplicaStore.MAX_IDS));
         try {
-            releasing.obey(node.isPresent() ? released(node.get(), some) : some);
+            releaseJob.obey(node.isPresent() ? released(node.get(), batch) : batch);
         } catch (ProblemException e) {
             LOG.debug("server {} did not say which of its pins are released: {}", node, e.problem().title());
-            failures = (failures + 1) % TRIES;
+            failures = (failures + 1) % MAX_ATTEMPTS;
             return failures == 0 ? PinId.last(first) : after;
         }
         failures = 0;
-        if (page.size() > some.size()) {
-            return some.get(some.size() - 1);
+        if (page.size() > batch.size()) {
+            return batch.get(batch.size() - 1);
         }
-        askedAt.put(owner, now);
+        checkedAt.put(owner, now);
         return PinId.last(first);
     }
 
-    private Collection<UUID> released(NodeId owner, List<UUID> some) {
-        return owner.equals(network.self()) ? releasing.released(some)
-                : peers.replicaStore(owner).released(some).stream().filter(Set.copyOf(some)::contains).toList();
+    private Collection<UUID> released(NodeId owner, List<UUID> batch) {
+        return owner.equals(network.self()) ? releaseJob.released(batch)
+                : peers.replicaStore(owner).released(batch).stream().filter(Set.copyOf(batch)::contains).toList();
+    }
+
+    private boolean canCollect(UUID pin, Optional<NodeId> owner, Instant now) {
+        return owner.isPresent() || isSilentForLong(pin, now);
     }
 
     private boolean isDue(long owner, Instant now) {
-        Instant before = askedAt.get(owner);
+        Instant before = checkedAt.get(owner);
         return before == null || !now.isBefore(before.plus(INTERVAL));
     }
 

@@ -26,51 +26,52 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Releases pins of this node, and deletes the chunks of all released pins. It sends each release to all nodes that
- * answer; the others ask for it later ({@link PinCollectorJob}). Each node finds the chunks of a pin in its own rows. One
- * step is one batch.
+ * answer; the others ask for it later ({@link PinCollectorJob}). Each node finds the chunks of a pin in its own rows.
+ * One step is one batch.
  */
 public final class PinReleaseJob implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(PinReleaseJob.class);
     private static final Duration IDLE = Duration.ofMillis(500);  // the longest time until a deletion begins
     private static final Duration PAUSE = Duration.ofMillis(5);  // between batches of small rows, for clients
-    private static final Duration SENDING = Duration.ofSeconds(2);
-    private static final Duration SENDING_AGAIN = Duration.ofSeconds(10);
-    private static final int TRIES = 30;  // after these, a node that fails no longer delays the next releases
+    private static final Duration SEND_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration SEND_RETRY = Duration.ofSeconds(10);
+    private static final int MAX_ATTEMPTS = 30;  // after these, a node that fails no longer delays the next releases
     /**
-     * Until this node knows whether another one has taken its place, with a restored directory that needs deleted
-     * files.
+     * No pin is released for this long after a start. By then this node knows whether it was replaced by a node with a
+     * restored directory, which may need the deleted files.
      */
-    private static final Duration STARTING = Duration.ofMinutes(1);
-    private static final Duration FORGETTING = Duration.ofHours(1);
-    private static final int FORGOTTEN = 1_000;  // rows a transaction
-    private static final Duration SLOTS_CHECKED = Duration.ofSeconds(10);
-    private static final int BATCH = 1_000;  // chunks a transaction
-    private static final int AT_ONCE = 64;  // pins a step, with one batch each
+    private static final Duration STARTUP_GRACE = Duration.ofMinutes(1);
+    private static final Duration PURGE_INTERVAL = Duration.ofHours(1);
+    private static final int PURGE_BATCH = 1_000;  // rows per transaction
+    private static final Duration SLOT_CHECK_INTERVAL = Duration.ofSeconds(10);
+    private static final int BATCH = 1_000;  // chunks per transaction
+    private static final int PINS_PER_STEP = 64;  // pins per step, with one batch each
 
     private final ClusterView network;
     private final ReplicaStores peers;
     private final Releases releases;
-    private final Consumer<Collection<ChunkId>> deleted;
+    private final Consumer<Collection<ChunkId>> onDeleted;
     private final BooleanSupplier isFull;
     private final InstantSource clock;
     private final InstantSource runningTime;
     private final Executor executor;
     private Instant startingUntil;  // null before the first step
-    private Instant forgotAt = Instant.MIN;
+    private Instant purgedAt = Instant.MIN;
     private Instant slotsCheckedAt = Instant.MIN;
     private Instant sendAgainAt = Instant.MIN;
     private int failures;  // in a row, of sending the same releases
 
     /**
-     * {@code deleted} gets the ids of deleted chunks. If {@code isFull} is true, few slots are free, and pins are
+     * {@code onDeleted} gets the ids of deleted chunks. If {@code isFull} is true, few slots are free, and pins are
      * released before their restore window ends. {@code executor} runs calls to peers.
      */
-    public PinReleaseJob(Releases releases, ClusterView network, ReplicaStores peers, Consumer<Collection<ChunkId>> deleted,
+    public PinReleaseJob(Releases releases, ClusterView network, ReplicaStores peers,
+            Consumer<Collection<ChunkId>> onDeleted,
             BooleanSupplier isFull, InstantSource clock, InstantSource runningTime, Executor executor) {
         this.network = network;
         this.peers = peers;
         this.releases = releases;
-        this.deleted = deleted;
+        this.onDeleted = onDeleted;
         this.isFull = isFull;
         this.clock = clock;
         this.runningTime = runningTime;
@@ -84,7 +85,8 @@ public final class PinReleaseJob implements Job {
 
     /** Returns those of these pins that this node has released: {@link ReplicaStore#released}. */
     public Set<UUID> released(Collection<UUID> pins) {
-        return releases.released(pins.stream().filter(pin -> PinId.isOf(pin, network.self())).toList(), clock.instant(),
+        return releases.released(pins.stream().filter(pin -> PinId.isOf(pin, network.self())).toList(),
+                clock.instant(),
                 runningTime.instant());
     }
 
@@ -95,7 +97,8 @@ public final class PinReleaseJob implements Job {
 
     @Override
     public String description() {
-        return "Deletes the chunks of deleted files and objects that nothing else needs, and tells the other servers";
+        return "Deletes the chunks of deleted files and objects that nothing else needs, and notifies the other "
+                + "servers";
     }
 
     @Override
@@ -104,47 +107,48 @@ public final class PinReleaseJob implements Job {
             return IDLE;  // the other database may still have the files that this one has deleted
         }
         if (startingUntil == null) {
-            releases.postpone(now.plus(STARTING));
-            startingUntil = now.plus(STARTING);
+            releases.postpone(now.plus(STARTUP_GRACE));
+            startingUntil = now.plus(STARTUP_GRACE);
         }
-        if (!now.isBefore(slotsCheckedAt.plus(SLOTS_CHECKED))) {
+        if (!now.isBefore(slotsCheckedAt.plus(SLOT_CHECK_INTERVAL))) {
             slotsCheckedAt = now;
-            if (isFull.getAsBoolean() && !now.isBefore(startingUntil) || network.isDraining()) {
+            boolean needsSlots = isFull.getAsBoolean() && !now.isBefore(startingUntil);
+            if (needsSlots || network.isDraining()) {
                 releases.hasten(now);
             }
         }
         releases.releaseDue(now, ReplicaStore.MAX_IDS);
         send(now);
-        boolean isMore = free(now);
-        if (!now.isBefore(forgotAt.plus(FORGETTING)) && releases.forget(now, FORGOTTEN) < FORGOTTEN) {
-            forgotAt = now;
+        boolean hasMore = free(now);
+        if (!now.isBefore(purgedAt.plus(PURGE_INTERVAL)) && releases.forget(now, PURGE_BATCH) < PURGE_BATCH) {
+            purgedAt = now;
         }
-        return isMore ? PAUSE : IDLE;
+        return hasMore ? PAUSE : IDLE;
     }
 
     /** Deletes one batch of chunks for each of some released pins; returns whether there is more to do now. */
     private boolean free(Instant now) {
-        List<UUID> due = releases.due(now, AT_ONCE);
-        boolean isMore = due.size() == AT_ONCE;
+        List<UUID> due = releases.due(now, PINS_PER_STEP);
+        boolean hasMore = due.size() == PINS_PER_STEP;
         for (UUID pin : due) {
             Releases.Freed freed = releases.free(pin, BATCH, now);
-            deleted.accept(freed.chunks());
-            isMore |= freed.isMore();
+            onDeleted.accept(freed.chunks());
+            hasMore |= freed.isMore();
         }
-        return isMore;
+        return hasMore;
     }
 
     /** Sends releases until all nodes that answer have them; the others ask for them later. */
     private void send(Instant now) {
-        List<UUID> news = now.isBefore(sendAgainAt) ? List.of() : releases.unsent(ReplicaStore.MAX_IDS);
-        if (news.isEmpty()) {
+        List<UUID> unsent = now.isBefore(sendAgainAt) ? List.of() : releases.unsent(ReplicaStore.MAX_IDS);
+        if (unsent.isEmpty()) {
             return;
         }
-        if (isSentToAll(news) || ++failures == TRIES) {
-            releases.sent(news);
+        if (isSentToAll(unsent) || ++failures == MAX_ATTEMPTS) {
+            releases.sent(unsent);
             failures = 0;
         } else {
-            sendAgainAt = now.plus(SENDING_AGAIN);
+            sendAgainAt = now.plus(SEND_RETRY);
         }
     }
 
@@ -153,7 +157,7 @@ public final class PinReleaseJob implements Job {
                 .map(node -> CompletableFuture.runAsync(() -> peers.replicaStore(node).release(pins), executor))
                 .toArray(CompletableFuture[]::new);
         try {
-            CompletableFuture.allOf(calls).get(SENDING.toMillis(), TimeUnit.MILLISECONDS);
+            CompletableFuture.allOf(calls).get(SEND_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             return true;
         } catch (ExecutionException | TimeoutException e) {
             LOG.debug("a server did not receive releases", e);

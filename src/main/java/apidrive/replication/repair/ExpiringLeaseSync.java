@@ -27,36 +27,36 @@ final class ExpiringLeaseSync {
 
     private final ClusterView network;
     private final ReplicaStores peers;
-    private final LocalChunks own;
+    private final LocalChunks local;
 
-    ExpiringLeaseSync(ClusterView network, ReplicaStores peers, LocalChunks own) {
+    ExpiringLeaseSync(ClusterView network, ReplicaStores peers, LocalChunks local) {
         this.network = network;
         this.peers = peers;
-        this.own = own;
+        this.local = local;
     }
 
     /**
-     * Sends as many leases as fit into one call. If a node fails, it gets them next time; if it does not answer at all,
-     * it gets them from other nodes later.
+     * Sends as many leases as fit into one call. If a node fails, it gets them next time; if it does not answer at
+     * all, it gets them from other nodes later.
      */
     void tell(Instant now) {
-        List<ChunkId> ids = own.takeRenewedLate(ReplicaStore.MAX_IDS);
+        List<ChunkId> ids = local.takeRenewedLate(ReplicaStore.MAX_IDS);
         if (ids.isEmpty()) {
             return;
         }
-        Map<NodeId, List<LeaseInfo>> byHolder = new HashMap<>();
-        for (InventoryEntry held : own.inventory().held(ids, now)) {
-            LeaseInfo lease = LeaseInfo.of(held, now);
-            network.placement().holders(held.id(), held.copies()).stream()
-                    .filter(holder -> !holder.equals(network.self()) && network.isReachable(holder))
-                    .forEach(holder -> byHolder.computeIfAbsent(holder, node -> new ArrayList<>()).add(lease));
+        Map<NodeId, List<LeaseInfo>> byReplica = new HashMap<>();
+        for (InventoryEntry entry : local.inventory().held(ids, now)) {
+            LeaseInfo lease = LeaseInfo.of(entry, now);
+            network.placement().holders(entry.id(), entry.copies()).stream()
+                    .filter(replica -> !replica.equals(network.self()) && network.isReachable(replica))
+                    .forEach(replica -> byReplica.computeIfAbsent(replica, node -> new ArrayList<>()).add(lease));
         }
-        byHolder.forEach((holder, leases) -> {
+        byReplica.forEach((replica, leases) -> {
             try {
-                peers.replicaStore(holder).renew(leases);
+                peers.replicaStore(replica).renew(leases);
             } catch (ProblemException e) {
-                LOG.debug("late leases not sent yet server={} cause={}", holder, e.detail());
-                own.renewedLate(leases.stream().map(LeaseInfo::id).toList());
+                LOG.debug("late leases not sent yet server={} cause={}", replica, e.detail());
+                local.renewedLate(leases.stream().map(LeaseInfo::id).toList());
             }
         });
     }

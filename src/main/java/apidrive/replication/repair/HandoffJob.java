@@ -32,14 +32,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Handles chunks on this node that belong on other nodes: it stored them because another node did not answer, or their
- * part of the id space moved, or this node is draining. It notes missing copies in the heal queue. When all nodes that
+ * partition moved, or this node is draining. It records missing copies in the heal queue. When all nodes that
  * should have a chunk have confirmed it, with a lease that is as long, this node deletes its copy. A draining node
  * deletes nothing: it is switched off afterwards. One step is one page.
  */
 public final class HandoffJob implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(HandoffJob.class);
     private static final Duration INTERVAL = Duration.ofMinutes(5);
-    private static final Duration SOON = Duration.ofSeconds(10);  // while draining, or while copies are missing
+    // while draining, or while copies are missing
+    private static final Duration SHORT_INTERVAL = Duration.ofSeconds(10);
     private static final Duration IDLE = Duration.ofSeconds(1);
     private static final int PAGE = 512;
 
@@ -55,25 +56,25 @@ public final class HandoffJob implements Job {
 
     private final ClusterView network;
     private final ReplicaStores peers;
-    private final LocalChunks own;
+    private final LocalChunks local;
     private final Inventory inventory;
     private final HealQueue queue;
     private final PinSender pins;
-    private Placement looked;
-    private List<IdPrefix> strays = List.of();
+    private Placement placement;
+    private List<IdPrefix> misplaced = List.of();
     private ChunkId after;
     private Instant due = Instant.MIN;
     private long unconfirmed;
     private boolean wasDraining;
     private volatile Drain drain = new Drain(0, false);
 
-    public HandoffJob(ClusterView network, ReplicaStores peers, LocalChunks own, HealQueue queue) {
+    public HandoffJob(ClusterView network, ReplicaStores peers, LocalChunks local, HealQueue queue) {
         this.network = network;
         this.peers = peers;
-        this.own = own;
-        this.inventory = own.inventory();
+        this.local = local;
+        this.inventory = local.inventory();
         this.queue = queue;
-        this.pins = new PinSender(own);
+        this.pins = new PinSender(local);
     }
 
     @Override
@@ -95,13 +96,15 @@ public final class HandoffJob implements Job {
     public Duration step(Instant now) {
         boolean isDraining = network.isDraining();
         if (after == null) {
-            boolean isChanged = looked != network.placement() || wasDraining != isDraining;
-            if (!isChanged && now.isBefore(due) && !due.isAfter(now.plus(INTERVAL))) {
+            boolean isChanged = placement != network.placement() || wasDraining != isDraining;
+            boolean isClockSetBack = due.isAfter(now.plus(INTERVAL));
+            boolean isDue = !now.isBefore(due) || isClockSetBack;
+            if (!isChanged && !isDue) {
                 return IDLE;
             }
             begin(now, isDraining);
         }
-        List<InventoryEntry> page = strays.isEmpty() ? List.of() : inventory.list(strays, after, PAGE, now);
+        List<InventoryEntry> page = misplaced.isEmpty() ? List.of() : inventory.list(misplaced, after, PAGE, now);
         if (!page.isEmpty()) {
             after = page.get(page.size() - 1).id();
             look(page.stream().filter(this::isStray).toList(), now);
@@ -110,9 +113,10 @@ public final class HandoffJob implements Job {
             return Duration.ZERO;
         }
         after = null;
-        due = unconfirmed > 0 ? now.plus(SOON) : due;
-        boolean isDone = isDraining && wasDraining && unconfirmed == 0 && looked == network.placement()
-                && !looked.contains(network.self());
+        due = unconfirmed > 0 ? now.plus(SHORT_INTERVAL) : due;
+        boolean isDrainPass = isDraining && wasDraining;
+        boolean hasLeftPlacement = placement == network.placement() && !placement.contains(network.self());
+        boolean isDone = isDrainPass && hasLeftPlacement && unconfirmed == 0;
         if (isDone && !drain.isDone()) {
             LOG.info("drain finished: the other servers have all chunks, and this one may be switched off");
         }
@@ -121,55 +125,58 @@ public final class HandoffJob implements Job {
     }
 
     private void begin(Instant now, boolean isDraining) {
-        looked = network.placement();
+        placement = network.placement();
         wasDraining = isDraining;
-        due = now.plus(isDraining ? SOON : INTERVAL);
+        due = now.plus(isDraining ? SHORT_INTERVAL : INTERVAL);
         unconfirmed = 0;
         after = ChunkId.LOWEST;
-        Set<IdPrefix> parts = new TreeSet<>();
-        for (Summary summary : inventory.summaries(List.of(IdPrefix.ALL), looked.bits(), now, now)) {
-            int rank = looked.rank(summary.prefix(), network.self());
+        Set<IdPrefix> partitions = new TreeSet<>();
+        for (Summary summary : inventory.summaries(List.of(IdPrefix.ALL), placement.bits(), now, now)) {
+            int rank = placement.rank(summary.prefix(), network.self());
             if (rank < 0 || rank >= summary.copies()) {
-                parts.add(summary.prefix());
+                partitions.add(summary.prefix());
             }
         }
-        strays = List.copyOf(parts);
+        misplaced = List.copyOf(partitions);
     }
 
-    private boolean isStray(InventoryEntry held) {
-        int rank = looked.rank(looked.part(held.id()), network.self());
-        return (rank < 0 || rank >= held.copies()) && !own.blocks().isBlocked(held.id());
+    private boolean isStray(InventoryEntry entry) {
+        int rank = placement.rank(placement.part(entry.id()), network.self());
+        boolean isReplica = rank >= 0 && rank < entry.copies();
+        return !isReplica && !local.blocks().isBlocked(entry.id());
     }
 
-    private void look(List<InventoryEntry> strays, Instant now) {
-        Map<NodeId, List<InventoryEntry>> asked = new HashMap<>();
-        strays.forEach(held -> looked.holders(held.id(), held.copies())
-                .forEach(holder -> asked.computeIfAbsent(holder, node -> new ArrayList<>()).add(held)));
+    private void look(List<InventoryEntry> misplaced, Instant now) {
+        Map<NodeId, List<InventoryEntry>> byReplica = new HashMap<>();
+        misplaced.forEach(entry -> placement.holders(entry.id(), entry.copies())
+                .forEach(replica -> byReplica.computeIfAbsent(replica, node -> new ArrayList<>()).add(entry)));
         Map<ChunkId, Integer> confirmed = new HashMap<>();
-        List<HealQueue.Need> needs = new ArrayList<>();
-        asked.forEach((holder, chunks) -> confirmedBy(holder, chunks, now).ifPresentOrElse(
-                there -> chunks.forEach(held -> {
-                    if (there.contains(held.id())) {
-                        confirmed.merge(held.id(), 1, Integer::sum);
+        List<HealQueue.Need> hints = new ArrayList<>();
+        byReplica.forEach((replica, chunks) -> confirmedBy(replica, chunks, now).ifPresentOrElse(
+                remote -> chunks.forEach(entry -> {
+                    if (remote.contains(entry.id())) {
+                        confirmed.merge(entry.id(), 1, Integer::sum);
                     } else {
-                        needs.add(new HealQueue.Need(held.id(), holder, Set.of(network.self())));
+                        hints.add(new HealQueue.Need(entry.id(), replica, Set.of(network.self())));
                     }
-                }), () -> LOG.debug("handoff waits for server {}", holder)));
-        if (!needs.isEmpty()) {
-            queue.add(needs, now);
+                }), () -> LOG.debug("handoff waits for server {}", replica)));
+        if (!hints.isEmpty()) {
+            queue.add(hints, now);
         }
         List<InventoryEntry> released = new ArrayList<>();
-        for (InventoryEntry held : strays) {
-            int holders = looked.holders(held.id(), held.copies()).size();
-            boolean isSafe = holders > 0 && confirmed.getOrDefault(held.id(), 0) == holders
-                    && holders >= Math.min(held.copies(), network.size());  // silent nodes may have the others
+        for (InventoryEntry entry : misplaced) {
+            int replicas = placement.holders(entry.id(), entry.copies()).size();
+            boolean isConfirmedByAll = replicas > 0 && confirmed.getOrDefault(entry.id(), 0) == replicas;
+            // Unreachable nodes may have the other copies.
+            boolean isSafe = isConfirmedByAll && replicas >= Math.min(entry.copies(), network.size());
             unconfirmed += isSafe ? 0 : 1;
-            if (isSafe && holders == held.copies() && !network.isDraining()) {
-                released.add(held);
+            if (isSafe && replicas == entry.copies() && !network.isDraining()) {
+                released.add(entry);
             }
         }
-        if (!released.isEmpty() && looked == network.placement()) {  // otherwise this node may have to keep them by now
-            own.release(released);  // except chunks that a client stored again meanwhile
+        // otherwise this node may have to keep them by now
+        if (!released.isEmpty() && placement == network.placement()) {
+            local.release(released);  // except chunks that a client stored again meanwhile
             LOG.debug("copies released count={}", released.size());
         }
     }
@@ -177,16 +184,17 @@ public final class HandoffJob implements Job {
     /**
      * Returns the chunks that the node has with all leases and pins that they have here; empty if it does not answer.
      */
-    private Optional<Set<ChunkId>> confirmedBy(NodeId holder, Collection<InventoryEntry> chunks, Instant now) {
-        if (!network.isReachable(holder)) {
+    private Optional<Set<ChunkId>> confirmedBy(NodeId replica, Collection<InventoryEntry> chunks, Instant now) {
+        if (!network.isReachable(replica)) {
             return Optional.empty();
         }
         try {
-            ReplicaStore replicaStore = peers.replicaStore(holder);
-            Map<ChunkId, LeaseInfo> there = new HashMap<>();
-            replicaStore.held(chunks.stream().map(InventoryEntry::id).toList()).forEach(leased -> there.put(leased.id(), leased));
-            Set<ChunkId> complete = new HashSet<>(there.keySet());
-            complete.removeAll(pins.update(replicaStore, chunks, there, Duration.ZERO, now));
+            ReplicaStore replicaStore = peers.replicaStore(replica);
+            Map<ChunkId, LeaseInfo> remote = new HashMap<>();
+            replicaStore.held(chunks.stream().map(InventoryEntry::id).toList())
+                    .forEach(leased -> remote.put(leased.id(), leased));
+            Set<ChunkId> complete = new HashSet<>(remote.keySet());
+            complete.removeAll(pins.update(replicaStore, chunks, remote, Duration.ZERO, now));
             return Optional.of(complete);
         } catch (ProblemException e) {
             return Optional.empty();

@@ -48,20 +48,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the copies that the heal queue names, within the budget, beginning with chunks that have the fewest copies. It
- * fetches chunks that this node lacks, and sends chunks that other nodes lack, unless they have them by now. One step
- * is one batch.
+ * Makes the copies listed in the heal queue, at a throttled rate, beginning with chunks that have the fewest copies.
+ * It fetches chunks that this node lacks, and sends chunks that other nodes lack, unless they have them by now. One
+ * step is one batch.
  */
 public final class HealJob implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(HealJob.class);
-    private static final int MOST = 4 * ReplicaStore.MAX_CHUNKS;  // chunks of a batch: 16 MiB of heap
-    private static final int BATCHES_A_SECOND = 4;  // at most: a client may have to wait for one batch
+    private static final int MAX_BATCH = 4 * ReplicaStore.MAX_CHUNKS;  // chunks of a batch: 16 MiB of heap
+    private static final int BATCHES_PER_SECOND = 4;  // at most: a client may have to wait for one batch
     private static final Duration IDLE = Duration.ofSeconds(1);
     private static final Duration CLAIM = Duration.ofMinutes(2);  // longer than a call to a peer may take
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
-    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
+    private static final Duration MAX_PAUSE = Duration.ofMinutes(10);
     private static final int DOUBLINGS = 9;
-    private static final Duration WORTH_TELLING = Duration.ofMinutes(1);  // a lease that is longer by less is not sent
+    // a lease that is longer by less is not sent
+    private static final Duration LEASE_TOLERANCE = Duration.ofMinutes(1);
 
     /**
      * Refusals that mean that the copy is not needed any more: the chunk is blocked, its object is deleted, or its
@@ -75,24 +76,25 @@ public final class HealJob implements Job {
 
     private final ClusterView network;
     private final ReplicaStores peers;
-    private final LocalChunks own;
+    private final LocalChunks local;
     private final HealQueue queue;
-    private final RepairThrottle budget;
+    private final RepairThrottle throttle;
     private final PinSender pins;
     private final Lease lease;
     private final AtomicLong healed = new AtomicLong();
     private final AtomicLong healedBytes = new AtomicLong();
-    private final RateMeter pace = new RateMeter();
+    private final RateMeter rate = new RateMeter();
     private final AtomicBoolean hasMissedRelease = new AtomicBoolean();
     private Instant last = Instant.MAX;
 
-    public HealJob(ClusterView network, ReplicaStores peers, LocalChunks own, HealQueue queue, Lease lease, RepairThrottle budget) {
+    public HealJob(ClusterView network, ReplicaStores peers, LocalChunks local, HealQueue queue, Lease lease,
+            RepairThrottle throttle) {
         this.network = network;
         this.peers = peers;
-        this.own = own;
+        this.local = local;
         this.queue = queue;
-        this.budget = budget;
-        this.pins = new PinSender(own);
+        this.throttle = throttle;
+        this.pins = new PinSender(local);
         this.lease = lease;
     }
 
@@ -111,9 +113,9 @@ public final class HealJob implements Job {
         return healed.get();
     }
 
-    /** Returns how many copies were lately made per second. */
+    /** Returns the recent rate in copies per second. */
     public double pace(Instant now) {
-        return pace.perSecond(now);
+        return rate.perSecond(now);
     }
 
     /** Returns the bytes of the copies that were made since the start. */
@@ -131,15 +133,16 @@ public final class HealJob implements Job {
 
     @Override
     public Duration step(Instant now) {
-        Duration pause = budget.wait(now);
+        Duration pause = throttle.wait(now);
         if (!pause.isZero()) {
             return pause;
         }
         if (now.isBefore(last)) {
-            queue.hasten(now.plus(LONGEST_PAUSE));
+            queue.hasten(now.plus(MAX_PAUSE));
         }
         last = now;
-        int batch = (int) Math.max(ReplicaStore.MAX_CHUNKS, Math.min(MOST, budget.rate() / BATCHES_A_SECOND / Chunk.MAX_BYTES));
+        int batch = (int) Math.max(ReplicaStore.MAX_CHUNKS,
+                Math.min(MAX_BATCH, throttle.rate() / BATCHES_PER_SECOND / Chunk.MAX_BYTES));
         List<HealQueue.Task> tasks = queue.take(now, batch, CLAIM);
         Map<NodeId, List<HealQueue.Task>> byNode = new LinkedHashMap<>();
         tasks.forEach(task -> byNode.computeIfAbsent(task.need().node(), node -> new ArrayList<>()).add(task));
@@ -154,11 +157,12 @@ public final class HealJob implements Job {
     }
 
     private void pull(List<HealQueue.Task> tasks, Instant now) {
-        Set<ChunkId> kept = own.inventory().held(chunks(tasks), now).stream().map(InventoryEntry::id).collect(Collectors.toSet());
-        done(tasks.stream().filter(task -> kept.contains(task.need().chunk())).toList());
+        Set<ChunkId> stored = local.inventory().held(chunks(tasks), now).stream().map(InventoryEntry::id)
+                .collect(Collectors.toSet());
+        done(tasks.stream().filter(task -> stored.contains(task.need().chunk())).toList());
         Map<NodeId, List<HealQueue.Task>> bySource = new LinkedHashMap<>();
         for (HealQueue.Task task : tasks) {
-            if (!kept.contains(task.need().chunk())) {
+            if (!stored.contains(task.need().chunk())) {
                 Optional<NodeId> source = source(task);
                 if (candidates(task).isEmpty()) {
                     giveUp(task);
@@ -169,11 +173,11 @@ public final class HealJob implements Job {
                 }
             }
         }
-        Map<HealQueue.Task, Keeping> keeping = new LinkedHashMap<>();
+        Map<HealQueue.Task, Keeping> pending = new LinkedHashMap<>();
         bySource.forEach((source, some) -> LocalReplicaStore.parts(some, ReplicaStore.MAX_CHUNKS)
-                .forEach(part -> attempt(part, now, () -> keeping.putAll(pull(source, part, now)))));
+                .forEach(group -> attempt(group, now, () -> pending.putAll(pull(source, group, now)))));
         List<HealQueue.Task> settled = new ArrayList<>();
-        keeping.forEach((task, copy) -> attempt(List.of(task), now, () -> {
+        pending.forEach((task, copy) -> attempt(List.of(task), now, () -> {
             if (isSettled(task, Futures.join(copy.result()).refusal(), copy.bytes(), now)) {
                 settled.add(task);
             }
@@ -184,29 +188,30 @@ public final class HealJob implements Job {
     /** Fetches chunks from a node, and begins to store them; returns those that it got. */
     private Map<HealQueue.Task, Keeping> pull(NodeId source, List<HealQueue.Task> tasks, Instant now) {
         ReplicaStore replicaStore = peers.replicaStore(source);
-        Map<ChunkId, Replica> got = replicaStore.fetch(chunks(tasks), false);
-        List<HealQueue.Task> found = tasks.stream().filter(task -> got.containsKey(task.need().chunk())).toList();
-        tasks.stream().filter(task -> !got.containsKey(task.need().chunk())).forEach(task -> giveUpOrAskAnother(task, source, now));
-        List<Put> puts = found.stream().map(task -> got.get(task.need().chunk()).put(lease, now)).toList();
-        Iterator<CompletableFuture<PutResult>> kept = own.keep(puts).iterator();
-        Map<HealQueue.Task, Keeping> keeping = new LinkedHashMap<>();
+        Map<ChunkId, Replica> fetched = replicaStore.fetch(chunks(tasks), false);
+        List<HealQueue.Task> found = tasks.stream().filter(task -> fetched.containsKey(task.need().chunk())).toList();
+        tasks.stream().filter(task -> !fetched.containsKey(task.need().chunk()))
+                .forEach(task -> giveUpOrAskAnother(task, source, now));
+        List<Put> puts = found.stream().map(task -> fetched.get(task.need().chunk()).put(lease, now)).toList();
+        Iterator<CompletableFuture<PutResult>> stored = local.keep(puts).iterator();
+        Map<HealQueue.Task, Keeping> pending = new LinkedHashMap<>();
         found.forEach(task -> {
-            Replica replica = got.get(task.need().chunk());
-            CompletableFuture<PutResult> result = kept.next();
+            Replica replica = fetched.get(task.need().chunk());
+            CompletableFuture<PutResult> result = stored.next();
             if (replica.pins().size() == Replica.MOST_PINS) {
                 Futures.join(result);
                 pullPins(replicaStore, replica.chunk().id());
             }
-            keeping.put(task, new Keeping(result, replica.chunk().size()));
+            pending.put(task, new Keeping(result, replica.chunk().size()));
         });
-        return keeping;
+        return pending;
     }
 
     /** Gets all pins of a chunk that has more than a replica carries. */
     private void pullPins(ReplicaStore source, ChunkId id) {
         Set<UUID> page = source.pins(id, PinSender.FIRST);
         while (!page.isEmpty()) {
-            own.inventory().pin(Map.of(id, page));
+            local.inventory().pin(Map.of(id, page));
             page = page.size() == ReplicaStore.MAX_IDS ? source.pins(id, PinSender.last(page)) : Set.of();
         }
     }
@@ -245,36 +250,42 @@ public final class HealJob implements Job {
             failed(needed, "server " + node + " does not answer", now);
             return;
         }
-        LocalReplicaStore.parts(needed, ReplicaStore.MAX_CHUNKS).forEach(part -> attempt(part, now, () -> send(node, part, now)));
+        LocalReplicaStore.parts(needed, ReplicaStore.MAX_CHUNKS)
+                .forEach(group -> attempt(group, now, () -> send(node, group, now)));
     }
 
     private void send(NodeId node, List<HealQueue.Task> tasks, Instant now) {
         ReplicaStore replicaStore = peers.replicaStore(node);
-        Map<ChunkId, LeaseInfo> there = new HashMap<>();
-        replicaStore.held(chunks(tasks)).forEach(held -> there.put(held.id(), held));
-        Set<ChunkId> incomplete = there.isEmpty() ? Set.of()
-                : pins.update(replicaStore, own.inventory().held(there.keySet(), now), there, WORTH_TELLING, now);
-        List<ChunkId> lacking = chunks(tasks).stream().filter(id -> !there.containsKey(id)).toList();
-        Map<ChunkId, Replica> replicas = LocalReplicaStore.withPins(LocalReplicaStore.read(lacking, own, now), own);
+        Map<ChunkId, LeaseInfo> remote = new HashMap<>();
+        replicaStore.held(chunks(tasks)).forEach(entry -> remote.put(entry.id(), entry));
+        Set<ChunkId> incomplete = remote.isEmpty() ? Set.of()
+                : pins.update(replicaStore, local.inventory().held(remote.keySet(), now), remote, LEASE_TOLERANCE,
+                        now);
+        List<ChunkId> lacking = chunks(tasks).stream().filter(id -> !remote.containsKey(id)).toList();
+        Map<ChunkId, Replica> replicas = LocalReplicaStore.withPins(LocalReplicaStore.read(lacking, local, now),
+                local);
         List<HealQueue.Task> sent = tasks.stream().filter(task -> replicas.containsKey(task.need().chunk())).toList();
         done(tasks.stream().filter(task -> !replicas.containsKey(task.need().chunk())  // there already, or gone here
                 && !incomplete.contains(task.need().chunk())).toList());
         if (!sent.isEmpty()) {
-            List<Optional<Problem>> answers = replicaStore.keep(sent.stream().map(task -> replicas.get(task.need().chunk())).toList());
-            List<HealQueue.Task> settled = IntStream.range(0, sent.size()).filter(i -> isSettled(sent.get(i), answers.get(i),
+            List<Optional<Problem>> answers = replicaStore.keep(sent.stream()
+                    .map(task -> replicas.get(task.need().chunk())).toList());
+            List<HealQueue.Task> settled = IntStream.range(0, sent.size())
+                    .filter(i -> isSettled(sent.get(i), answers.get(i),
                     replicas.get(sent.get(i).need().chunk()).chunk().size(), now)).mapToObj(sent::get).toList();
-            pins.send(replicaStore, chunks(settled).stream().filter(id -> replicas.get(id).pins().size() == Replica.MOST_PINS).toList());
+            pins.send(replicaStore, chunks(settled).stream()
+                    .filter(id -> replicas.get(id).pins().size() == Replica.MOST_PINS).toList());
             done(settled);
         }
     }
 
     /** Whether the task is done: the copy is made, or not needed any more. Otherwise schedules the next attempt. */
     private boolean isSettled(HealQueue.Task task, Optional<Problem> refusal, int bytes, Instant now) {
-        budget.spend(bytes, now);
+        throttle.spend(bytes, now);
         if (refusal.isEmpty()) {
             healed.incrementAndGet();
             healedBytes.addAndGet(bytes);
-            pace.add(1, now);
+            rate.add(1, now);
             LOG.debug("chunk healed on={}", task.need().node());
             return true;
         }
@@ -320,13 +331,14 @@ public final class HealJob implements Job {
 
     private void failed(List<HealQueue.Task> tasks, String error, Instant now) {
         Map<Integer, List<HealQueue.Need>> byAttempts = new HashMap<>();
-        tasks.forEach(task -> byAttempts.computeIfAbsent(task.attempts(), attempts -> new ArrayList<>()).add(task.need()));
-        byAttempts.forEach((attempts, needs) -> queue.failed(needs, error, now.plus(pause(attempts))));
+        tasks.forEach(task ->
+                byAttempts.computeIfAbsent(task.attempts(), attempts -> new ArrayList<>()).add(task.need()));
+        byAttempts.forEach((attempts, hints) -> queue.failed(hints, error, now.plus(pause(attempts))));
     }
 
     private static Duration pause(int attempts) {
         Duration pause = FIRST_PAUSE.multipliedBy(1L << Math.min(attempts - 1, DOUBLINGS));
-        return pause.compareTo(LONGEST_PAUSE) < 0 ? pause : LONGEST_PAUSE;
+        return pause.compareTo(MAX_PAUSE) < 0 ? pause : MAX_PAUSE;
     }
 
     private static List<ChunkId> chunks(List<HealQueue.Task> tasks) {

@@ -24,26 +24,28 @@ public final class PinSender {
     private static final int CHUNKS = 64;
     private static final int PINS = ReplicaStore.MAX_IDS / CHUNKS;  // of each chunk in one call
 
-    private final LocalChunks own;
+    private final LocalChunks local;
 
-    PinSender(LocalChunks own) {
-        this.own = own;
+    PinSender(LocalChunks local) {
+        this.local = local;
     }
 
     /**
-     * Sends longer leases, higher numbers of copies, and pins of chunks to a peer that has the chunks, too. Returns the
-     * chunks that still lack pins there. A lease that is longer by at most {@code little} is not sent. Throws
+     * Sends longer leases, higher numbers of copies, and pins of chunks to a peer that has the chunks, too. Returns
+     * the chunks that still lack pins there. A lease that is longer by at most {@code tolerance} is not sent. Throws
      * ProblemException.
      */
-    Set<ChunkId> update(ReplicaStore replicaStore, Collection<InventoryEntry> chunks, Map<ChunkId, LeaseInfo> there, Duration little,
+    Set<ChunkId> update(ReplicaStore replicaStore, Collection<InventoryEntry> chunks, Map<ChunkId, LeaseInfo> remote,
+            Duration tolerance,
             Instant now) {
-        List<LeaseInfo> both = chunks.stream().filter(held -> there.containsKey(held.id()))
-                .map(held -> LeaseInfo.of(held, now)).toList();
-        List<LeaseInfo> more = both.stream().filter(mine -> mine.isMore(there.get(mine.id()), little)).toList();
+        List<LeaseInfo> both = chunks.stream().filter(entry -> remote.containsKey(entry.id()))
+                .map(entry -> LeaseInfo.of(entry, now)).toList();
+        List<LeaseInfo> more = both.stream().filter(mine -> mine.isMore(remote.get(mine.id()), tolerance)).toList();
         if (!more.isEmpty()) {
             replicaStore.renew(more);
         }
-        Set<ChunkId> incomplete = both.stream().filter(mine -> mine.hasOtherPins(there.get(mine.id()))).map(LeaseInfo::id)
+        Set<ChunkId> incomplete = both.stream().filter(mine -> mine.hasOtherPins(remote.get(mine.id())))
+                .map(LeaseInfo::id)
                 .collect(Collectors.toSet());
         incomplete.removeAll(send(replicaStore, incomplete));
         return incomplete;
@@ -52,11 +54,11 @@ public final class PinSender {
     /** Returns the chunks that the peer has with all pins that are not released. Throws ProblemException. */
     Set<ChunkId> send(ReplicaStore replicaStore, Collection<ChunkId> ids) {
         Set<ChunkId> complete = new HashSet<>(ids);
-        for (List<ChunkId> some : LocalReplicaStore.parts(ids, CHUNKS)) {
-            Map<ChunkId, Set<UUID>> first = own.inventory().pins(some, FIRST, PINS);
-            Set<ChunkId> there = replicaStore.pin(first);
+        for (List<ChunkId> batch : LocalReplicaStore.parts(ids, CHUNKS)) {
+            Map<ChunkId, Set<UUID>> first = local.inventory().pins(batch, FIRST, PINS);
+            Set<ChunkId> remote = replicaStore.pin(first);
             first.forEach((id, pins) -> {
-                if (!there.contains(id) || pins.size() == PINS && !sendRest(replicaStore, id, pins)) {
+                if (!remote.contains(id) || pins.size() == PINS && !sendRest(replicaStore, id, pins)) {
                     complete.remove(id);
                 }
             });
@@ -68,7 +70,7 @@ public final class PinSender {
     private boolean sendRest(ReplicaStore replicaStore, ChunkId id, Set<UUID> sent) {
         Set<UUID> page = sent;
         while (page.size() == PINS) {
-            Map<ChunkId, Set<UUID>> next = own.inventory().pins(List.of(id), last(page), PINS);
+            Map<ChunkId, Set<UUID>> next = local.inventory().pins(List.of(id), last(page), PINS);
             if (next.isEmpty()) {
                 return true;
             }

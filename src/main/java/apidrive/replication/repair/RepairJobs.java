@@ -15,29 +15,30 @@ import apidrive.replication.replica.ReplicaStores;
 
 /** The jobs of this node that repair and move copies, and their status. */
 public final class RepairJobs {
-    private static final Duration GOOD_FOR = Duration.ofSeconds(2);
+    private static final Duration BACKLOG_TTL = Duration.ofSeconds(2);
 
     private final HealQueue queue;
-    private final RepairThrottle budget;
+    private final RepairThrottle throttle;
     private final SyncJob sync;
     private final HealJob heal;
     private final HandoffJob handoff;
     private final ScrubJob scrub;
     private HealQueue.Backlog backlog;
-    private Instant counted;
+    private Instant countedAt;
 
     /**
      * {@code bytesPerSecond} limits what healing and scrub move together while clients do not wait; {@code
      * latencyMillis} returns the current latency of clients, NaN if there are none.
      */
-    public RepairJobs(ClusterView network, ReplicaStores peers, LocalChunks own, HealQueue queue, Lease lease, ScrubJob.Reader reader,
-            ScrubJob.Bookmark bookmark, double bytesPerSecond, DoubleSupplier latencyMillis) {
+    public RepairJobs(ClusterView network, ReplicaStores peers, LocalChunks local, HealQueue queue, Lease lease,
+            ScrubJob.Reader reader,
+            ScrubJob.Bookmark cursor, double bytesPerSecond, DoubleSupplier latencyMillis) {
         this.queue = queue;
-        this.budget = new RepairThrottle(bytesPerSecond, latencyMillis);
-        this.sync = new SyncJob(network, peers, own, queue, lease, new Random());
-        this.heal = new HealJob(network, peers, own, queue, lease, budget);
-        this.handoff = new HandoffJob(network, peers, own, queue);
-        this.scrub = new ScrubJob(network, own, reader, queue, budget, bookmark);
+        this.throttle = new RepairThrottle(bytesPerSecond, latencyMillis);
+        this.sync = new SyncJob(network, peers, local, queue, lease, new Random());
+        this.heal = new HealJob(network, peers, local, queue, lease, throttle);
+        this.handoff = new HandoffJob(network, peers, local, queue);
+        this.scrub = new ScrubJob(network, local, reader, queue, throttle, cursor);
     }
 
     /** Returns the jobs. */
@@ -47,15 +48,15 @@ public final class RepairJobs {
 
     /** Returns the size of the heal queue, which is a few seconds old because counting reads the whole queue. */
     public synchronized HealQueue.Backlog backlog(Instant now) {
-        if (backlog == null || now.isBefore(counted) || !now.isBefore(counted.plus(GOOD_FOR))) {
+        if (backlog == null || now.isBefore(countedAt) || !now.isBefore(countedAt.plus(BACKLOG_TTL))) {
             backlog = queue.backlog(now);
-            counted = now;
+            countedAt = now;
         }
         return backlog;
     }
 
     public RepairThrottle budget() {
-        return budget;
+        return throttle;
     }
 
     public SyncJob sync() {

@@ -14,7 +14,7 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.NodeId;
 
 /**
- * Orders copies that are missing: this node fetches chunks that it lacks, and sends chunks that it has. Thread-safe.
+ * Queues repairs of missing copies: this node fetches chunks that it lacks, and sends chunks that it has. Thread-safe.
  */
 public final class RepairRequests {
     private final ClusterView network;
@@ -27,18 +27,18 @@ public final class RepairRequests {
         this.clock = clock;
     }
 
-    /** Whether this node can make a missing copy of a chunk that {@code keepers} have. */
-    public boolean canMake(Set<NodeId> lacking, Set<NodeId> keepers) {
-        return lacking.contains(network.self()) || keepers.contains(network.self());
+    /** Whether this node can make a missing copy of a chunk that {@code present} have. */
+    public boolean canMake(Set<NodeId> lacking, Set<NodeId> present) {
+        return lacking.contains(network.self()) || present.contains(network.self());
     }
 
     /** Adds the copies that this node can make to the heal queue. Throws NOT_READY if it cannot make all of them. */
-    public void make(ChunkId id, Set<NodeId> lacking, Set<NodeId> keepers) {
-        boolean isKept = keepers.contains(network.self());
-        Collection<HealQueue.Need> needs = lacking.stream().filter(node -> isKept || node.equals(network.self()))
-                .map(node -> new HealQueue.Need(id, node, keepers)).toList();
-        queue.add(needs, clock.instant());
-        if (needs.size() < lacking.size()) {
+    public void make(ChunkId id, Set<NodeId> lacking, Set<NodeId> present) {
+        boolean isLocal = present.contains(network.self());
+        Collection<HealQueue.Need> hints = lacking.stream().filter(node -> isLocal || node.equals(network.self()))
+                .map(node -> new HealQueue.Need(id, node, present)).toList();
+        queue.add(hints, clock.instant());
+        if (hints.size() < lacking.size()) {
             List<NodeId> others = lacking.stream().filter(node -> !node.equals(network.self())).sorted().toList();
             throw NOT_READY.because("this server lacks the chunk and cannot send it to "
                     + others.stream().map(NodeId::toString).collect(Collectors.joining(", ")));

@@ -5,17 +5,17 @@ import java.time.Instant;
 import java.util.function.DoubleSupplier;
 
 /**
- * Limits the bytes a second that healing, sync and scrub move together. It compares the latency of clients with the
- * lowest recent value. While latency is far higher, the rate is halved; otherwise it slowly rises again (additive
- * increase, multiplicative decrease: Chiu and Jain 1989).
+ * Limits the bytes per second that background jobs, such as heal and scrub, move together. It compares the latency of
+ * clients with the lowest recent value. While latency is far higher, the rate is halved; otherwise it slowly rises
+ * again (additive increase, multiplicative decrease: Chiu and Jain 1989).
  */
 public final class RepairThrottle {
-    private static final double LEAST = 1.0 / 32;  // of the rate: healing never stops completely
+    private static final double MIN_SHARE = 1.0 / 32;  // of the rate: jobs never stop completely
     private static final double STEP = 1.0 / 16;
-    private static final double FAR_ABOVE = 3;
-    private static final double FORGETS = 1.02;  // factor by which the lowest latency rises with each check
-    private static final double NO_MATTER_MILLIS = 5;  // lower latencies do not matter
-    private static final Duration LOOK = Duration.ofSeconds(1);
+    private static final double OVERLOAD_FACTOR = 3;
+    private static final double BASELINE_DRIFT = 1.02;  // factor by which the lowest latency rises with each check
+    private static final double MIN_LATENCY_MILLIS = 5;  // lower latencies do not matter
+    private static final Duration ADJUST_INTERVAL = Duration.ofSeconds(1);
     private static final Duration BURST = Duration.ofSeconds(1);
 
     private final double bytesPerSecond;
@@ -24,7 +24,7 @@ public final class RepairThrottle {
     private double lowest = Double.NaN;
     private double available;
     private Instant last;
-    private Instant looked;
+    private Instant adjustedAt;
 
     /** {@code latencyMillis} returns the current latency of clients, NaN if there are none. */
     public RepairThrottle(double bytesPerSecond, DoubleSupplier latencyMillis) {
@@ -41,13 +41,13 @@ public final class RepairThrottle {
         return Duration.ofNanos((long) ((1 - available) / rate() * 1e9)).plusMillis(1);
     }
 
-    /** Notes that bytes were moved. If this was more than the rate allows, later waits are longer. */
+    /** Records that bytes were moved. If this was more than the rate allows, later waits are longer. */
     public synchronized void spend(long bytes, Instant now) {
         refill(now);
         available -= bytes;
     }
 
-    /** Returns the current rate in bytes a second. */
+    /** Returns the current rate in bytes per second. */
     public synchronized double rate() {
         return bytesPerSecond * share;
     }
@@ -64,18 +64,18 @@ public final class RepairThrottle {
     }
 
     private void look(Instant now) {
-        if (looked != null && !now.isBefore(looked) && now.isBefore(looked.plus(LOOK))) {
+        if (adjustedAt != null && !now.isBefore(adjustedAt) && now.isBefore(adjustedAt.plus(ADJUST_INTERVAL))) {
             return;
         }
-        looked = now;
+        adjustedAt = now;
         double latency = latencyMillis.getAsDouble();
         if (Double.isNaN(latency)) {
             share = Math.min(1, share + STEP);
             return;
         }
-        lowest = Double.isNaN(lowest) ? latency : Math.min(latency, lowest * FORGETS);
-        if (latency > NO_MATTER_MILLIS && latency > lowest * FAR_ABOVE) {
-            share = Math.max(LEAST, share / 2);
+        lowest = Double.isNaN(lowest) ? latency : Math.min(latency, lowest * BASELINE_DRIFT);
+        if (latency > MIN_LATENCY_MILLIS && latency > lowest * OVERLOAD_FACTOR) {
+            share = Math.max(MIN_SHARE, share / 2);
         } else {
             share = Math.min(1, share + STEP);
         }

@@ -28,7 +28,7 @@ public final class ScrubCursor implements ScrubJob.Bookmark {
     }
 
     @Override
-    public void write(ScrubJob.Place place) {
-        database.autocommit(connection -> Sql.run(connection, UPSERT, place.after().uuid(), place.began()));
+    public void write(ScrubJob.Place position) {
+        database.autocommit(connection -> Sql.run(connection, UPSERT, position.after().uuid(), position.began()));
     }
 }

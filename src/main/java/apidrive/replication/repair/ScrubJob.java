@@ -30,7 +30,7 @@ public final class ScrubJob implements Job {
     static final Duration PASS = Duration.ofDays(21);
     private static final Logger LOG = LoggerFactory.getLogger(ScrubJob.class);
     private static final int BATCH = ChunkStore.MAX_GET;
-    private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
+    private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
     /** The position of a pass: the last chunk that was read, and when the pass began. */
     public record Place(ChunkId after, Instant began) {
@@ -41,7 +41,7 @@ public final class ScrubJob implements Job {
         /** Returns the saved position; empty before the first pass. */
         Optional<Place> read();
 
-        void write(Place place);
+        void write(Place position);
     }
 
     /** Reads chunks from the database without a cache, and marks damaged ones, like {@link ChunkStore#get}. */
@@ -50,23 +50,24 @@ public final class ScrubJob implements Job {
     }
 
     private final ClusterView network;
-    private final LocalChunks own;
+    private final LocalChunks local;
     private final Reader reader;
     private final HealQueue queue;
-    private final RepairThrottle budget;
-    private final Bookmark bookmark;
+    private final RepairThrottle throttle;
+    private final Bookmark cursor;
     private final AtomicLong checked = new AtomicLong();
     private final AtomicLong damaged = new AtomicLong();
-    private volatile boolean isAsked;
+    private volatile boolean isRequested;
     private volatile Optional<Progress> progress = Optional.empty();
 
-    public ScrubJob(ClusterView network, LocalChunks own, Reader reader, HealQueue queue, RepairThrottle budget, Bookmark bookmark) {
+    public ScrubJob(ClusterView network, LocalChunks local, Reader reader, HealQueue queue, RepairThrottle throttle,
+            Bookmark cursor) {
         this.network = network;
-        this.own = own;
+        this.local = local;
         this.reader = reader;
         this.queue = queue;
-        this.budget = budget;
-        this.bookmark = bookmark;
+        this.throttle = throttle;
+        this.cursor = cursor;
     }
 
     @Override
@@ -79,10 +80,10 @@ public final class ScrubJob implements Job {
         return "Reads every chunk again and checks it against its digest";
     }
 
-    /** Begins a new pass now, as fast as the budget allows. */
+    /** Begins a new pass now, as fast as the throttle allows. */
     public void ask() {
-        isAsked = true;
-        bookmark.write(new Place(ChunkId.LOWEST, Instant.EPOCH));
+        isRequested = true;
+        cursor.write(new Place(ChunkId.LOWEST, Instant.EPOCH));
     }
 
     /** Returns how many chunks were checked since the start. */
@@ -102,64 +103,71 @@ public final class ScrubJob implements Job {
 
     @Override
     public Duration step(Instant now) {
-        Duration pause = budget.wait(now);
+        Duration pause = throttle.wait(now);
         if (!pause.isZero()) {
             return pause;
         }
-        Place place = bookmark.read().filter(kept -> !kept.began().isAfter(now)).orElse(new Place(ChunkId.LOWEST, now));
-        if (place.began().equals(Instant.EPOCH)) {
-            place = new Place(ChunkId.LOWEST, now);
+        Place position = cursor.read().filter(saved -> !saved.began().isAfter(now))
+                .orElse(new Place(ChunkId.LOWEST, now));
+        if (position.began().equals(Instant.EPOCH)) {
+            position = new Place(ChunkId.LOWEST, now);
         }
-        List<InventoryEntry> page = own.inventory().list(List.of(IdPrefix.ALL), place.after(), BATCH, now);
+        List<InventoryEntry> page = local.inventory().list(List.of(IdPrefix.ALL), position.after(), BATCH, now);
         if (page.isEmpty()) {
-            return finished(place, now);
+            return finished(position, now);
         }
         check(page.stream().map(InventoryEntry::id).toList(), now);
-        Place reached = new Place(page.get(page.size() - 1).id(), place.began());
-        bookmark.write(reached);
+        Place reached = new Place(page.get(page.size() - 1).id(), position.began());
+        cursor.write(reached);
         return pace(reached, now);
     }
 
     private void check(List<ChunkId> ids, Instant now) {
         Map<ChunkId, GetResult> read = reader.read(ids, now);
-        List<ChunkId> sound = ids.stream().filter(id -> read.containsKey(id) && read.get(id).refusal().isEmpty()).toList();
-        List<HealQueue.Need> broken = ids.stream().filter(id -> read.containsKey(id) && read.get(id).refusal().isPresent())
+        List<ChunkId> intact = ids.stream()
+                .filter(id -> read.containsKey(id) && read.get(id).refusal().isEmpty()).toList();
+        List<HealQueue.Need> broken = ids.stream()
+                .filter(id -> read.containsKey(id) && read.get(id).refusal().isPresent())
                 .map(id -> new HealQueue.Need(id, network.self(), Set.of())).toList();
-        own.inventory().checked(sound, now);
+        local.inventory().checked(intact, now);
         if (!broken.isEmpty()) {
             queue.add(broken, now);
-            LOG.error("The scrub found damaged chunks count={}; the view apidrive_view.chunks shows them by damaged_at",
+            LOG.error("The scrub found damaged chunks count={}; the view apidrive_view.chunks shows them by "
+                    + "damaged_at",
                     broken.size());
         }
         checked.addAndGet(ids.size());
         damaged.addAndGet(broken.size());
-        budget.spend(sound.stream().mapToLong(id -> read.get(id).stored().chunk().size()).sum(), now);
+        throttle.spend(intact.stream().mapToLong(id -> read.get(id).stored().chunk().size()).sum(), now);
     }
 
-    private Duration finished(Place place, Instant now) {
-        isAsked = false;
+    private Duration finished(Place position, Instant now) {
+        isRequested = false;
         progress = Optional.empty();
-        Instant next = place.began().plus(PASS);
+        Instant next = position.began().plus(PASS);
         if (!now.isBefore(next)) {
-            LOG.info("scrub begins a new pass, the last began at {}", place.began());
-            bookmark.write(new Place(ChunkId.LOWEST, now));
+            LOG.info("scrub begins a new pass, the last began at {}", position.began());
+            cursor.write(new Place(ChunkId.LOWEST, now));
             return Duration.ZERO;
         }
-        return LONGEST_WAIT;
+        return MAX_WAIT;
     }
 
     /**
-     * Returns how long to wait. Ids are spread evenly, so the last id shows how far the pass is, and the time shows how
-     * far it should be.
+     * Returns how long to wait. Ids are spread evenly, so the last id shows how far the pass is, and the time shows
+     * how far it should be.
      */
     private Duration pace(Place reached, Instant now) {
-        double stands = (reached.after().uuid().getMostSignificantBits() >>> 1) / (double) Long.MAX_VALUE;
-        progress = Optional.of(new Progress(Math.round(stands * 100), 100, "hundredths"));
-        if (isAsked) {
+        double fraction = (reached.after().uuid().getMostSignificantBits() >>> 1) / (double) Long.MAX_VALUE;
+        progress = Optional.of(new Progress(Math.round(fraction * 100), 100, "hundredths"));
+        if (isRequested) {
             return Duration.ZERO;
         }
-        Duration due = Duration.ofMillis(Math.round(PASS.toMillis() * stands));
+        Duration due = Duration.ofMillis(Math.round(PASS.toMillis() * fraction));
         Duration ahead = due.minus(Duration.between(reached.began(), now));
-        return ahead.isNegative() ? Duration.ZERO : ahead.compareTo(LONGEST_WAIT) < 0 ? ahead : LONGEST_WAIT;
+        if (ahead.isNegative()) {
+            return Duration.ZERO;
+        }
+        return ahead.compareTo(MAX_WAIT) < 0 ? ahead : MAX_WAIT;
     }
 }

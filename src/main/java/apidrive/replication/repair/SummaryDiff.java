@@ -12,12 +12,12 @@ import apidrive.chunk.Summary;
 import apidrive.wire.IdPrefix;
 
 /**
- * Finds the parts of the id space in which a peer may have chunks that this node should have and lacks. The first
+ * Finds the partitions in which a peer may have chunks that this node should have and lacks. The first
  * {@code n} nodes in the ranking of a chunk should have its {@code n} copies. So two nodes should have the same chunks
  * among those that both should have. Chunks that only this node should have are always compared.
  */
 final class SummaryDiff {
-    private static final int NOWHERE = Integer.MAX_VALUE;
+    private static final int UNRANKED = Integer.MAX_VALUE;
 
     private record Sum(long count, long sum) {
         private static final Sum NONE = new Sum(0, 0);
@@ -31,26 +31,29 @@ final class SummaryDiff {
     }
 
     /**
-     * Returns the prefixes of {@code there} to compare, ascending. {@code myRank} and {@code peersRank} return the
+     * Returns the prefixes of {@code remote} to compare, ascending. {@code myRank} and {@code peersRank} return the
      * positions of the nodes in the ranking of a prefix, from 0; negative if a node has none.
      */
-    static List<IdPrefix> between(List<Summary> here, List<Summary> there, ToIntFunction<IdPrefix> myRank,
+    static List<IdPrefix> between(List<Summary> local, List<Summary> remote, ToIntFunction<IdPrefix> myRank,
             ToIntFunction<IdPrefix> peersRank) {
-        Map<IdPrefix, List<Summary>> mine = byPrefix(here);
-        Map<IdPrefix, List<Summary>> theirs = byPrefix(there);
+        Map<IdPrefix, List<Summary>> mine = byPrefix(local);
+        Map<IdPrefix, List<Summary>> theirs = byPrefix(remote);
         List<IdPrefix> different = new ArrayList<>();
         for (IdPrefix prefix : new TreeSet<>(theirs.keySet())) {
             int rank = orNowhere(myRank.applyAsInt(prefix));
             int shared = Math.max(rank, orNowhere(peersRank.applyAsInt(prefix)));
-            if (rank < Put.MAX_COPIES && (isAnyFor(theirs.get(prefix), rank, shared)
-                    || !sum(theirs.get(prefix), shared).equals(sum(mine.getOrDefault(prefix, List.of()), shared)))) {
+            if (rank >= Put.MAX_COPIES) {
+                continue;
+            }
+            Sum localSum = sum(mine.getOrDefault(prefix, List.of()), shared);
+            if (isAnyFor(theirs.get(prefix), rank, shared) || !sum(theirs.get(prefix), shared).equals(localSum)) {
                 different.add(prefix);
             }
         }
         return different;
     }
 
-    /** Whether the peer has chunks that this node should have, but not the peer. */
+    /** Whether the peer has chunks that belong on this node and not on the peer. */
     private static boolean isAnyFor(List<Summary> theirs, int rank, int shared) {
         return theirs.stream().anyMatch(summary -> summary.copies() > rank && summary.copies() <= shared);
     }
@@ -65,11 +68,12 @@ final class SummaryDiff {
 
     private static Map<IdPrefix, List<Summary>> byPrefix(List<Summary> summaries) {
         Map<IdPrefix, List<Summary>> byPrefix = new HashMap<>();
-        summaries.forEach(summary -> byPrefix.computeIfAbsent(summary.prefix(), prefix -> new ArrayList<>()).add(summary));
+        summaries.forEach(summary ->
+                byPrefix.computeIfAbsent(summary.prefix(), prefix -> new ArrayList<>()).add(summary));
         return byPrefix;
     }
 
     private static int orNowhere(int rank) {
-        return rank < 0 ? NOWHERE : rank;
+        return rank < 0 ? UNRANKED : rank;
     }
 }

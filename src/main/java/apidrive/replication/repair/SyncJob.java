@@ -39,66 +39,68 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares the chunks of this node with those of each peer: first by summaries of large parts of the id space, then of
- * smaller ones, then by ids. It adds chunks that this node lacks to the heal queue, extends leases to the later end,
- * sends pins, and in a closed network reads the peer's block list. Every node does this, so differences are repaired on
- * both sides. One step is one peer.
+ * Compares the chunks of this node with those of each peer: first the summaries of partitions, then those of smaller
+ * ranges, then single ids. It adds chunks that this node lacks to the heal queue, extends leases to the later end,
+ * sends pins, and in a closed network reads the peer's block list. Every node does this, so differences are repaired
+ * on both sides. One step is one peer.
  */
 public final class SyncJob implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(SyncJob.class);
-    private static final Duration INTERVAL = Duration.ofMinutes(10);  // of a round through all servers, at most PEERS
+    private static final Duration INTERVAL = Duration.ofMinutes(10);  // between rounds, for every PEERS peers
     private static final int PEERS = 30;
     /** Time until a second round after a change of the placement, for chunks that were too new for the first. */
     public static final Duration AGAIN = LocalReplicaStore.SETTLING.plusSeconds(5);
     private static final Duration IDLE = Duration.ofSeconds(1);
     /**
-     * A part that differs is divided into 2^6 smaller ones: then few ids have to be compared, and few summaries sent.
+     * A partition that differs is divided into 2^6 smaller ones: then few ids have to be compared, and few summaries
+     * sent.
      */
     private static final int FINER_BITS = 6;
-    private static final int PARTS_A_CALL = 128;  // 8,192 finer summaries, below 200 KB
+    private static final int PARTITIONS_PER_CALL = 128;  // 8,192 finer summaries, below 200 KB
     /** Ids are compared at least this often even if the summaries are equal, because of their leases. */
-    private static final Duration LEASES_WITHIN = Duration.ofDays(2);
+    private static final Duration LEASE_SYNC_INTERVAL = Duration.ofDays(2);
 
     private final ClusterView network;
     private final ReplicaStores peers;
-    private final LocalChunks own;
+    private final LocalChunks local;
     private final Inventory inventory;
     private final HealQueue queue;
     private final Lease lease;
     private final Random random;
-    private final ExpiringLeaseSync late;
+    private final ExpiringLeaseSync expiringLeases;
     private final PinSender pins;
-    private final Deque<NodeId> left = new ArrayDeque<>();
+    private final Deque<NodeId> remainingPeers = new ArrayDeque<>();
     private final Map<NodeId, Compared> comparisons = new HashMap<>();
-    private Placement compared;
+    private Placement placement;
     private volatile Placement settled;  // of the last round that ended
-    private List<Summary> here = List.of();
+    private List<Summary> localSummaries = List.of();
     private Instant due = Instant.MIN;
     private long round;
     private long roundsOfLeases = 1;
     private int peersInRound;
-    private volatile boolean isAsked;
+    private volatile boolean isRequested;
 
     /**
      * The result of comparing this node with another.
      *
      * @param at        time of the comparison
-     * @param different the parts in which one of the two lacked a chunk that both should have
+     * @param different the partitions in which one of the two lacked a chunk that both should have
      * @param error     why the comparison failed; empty if it succeeded
      */
     public record Compared(Instant at, Set<IdPrefix> different, Optional<String> error) {
     }
 
-    public SyncJob(ClusterView network, ReplicaStores peers, LocalChunks own, HealQueue queue, Lease lease, Random random) {
+    public SyncJob(ClusterView network, ReplicaStores peers, LocalChunks local, HealQueue queue, Lease lease,
+            Random random) {
         this.network = network;
         this.peers = peers;
-        this.own = own;
-        this.inventory = own.inventory();
+        this.local = local;
+        this.inventory = local.inventory();
         this.queue = queue;
         this.lease = lease;
         this.random = random;
-        this.late = new ExpiringLeaseSync(network, peers, own);
-        this.pins = new PinSender(own);
+        this.expiringLeases = new ExpiringLeaseSync(network, peers, local);
+        this.pins = new PinSender(local);
     }
 
     @Override
@@ -108,12 +110,12 @@ public final class SyncJob implements Job {
 
     @Override
     public String description() {
-        return "Compares this server's chunks with every other server's, and notes which are missing here";
+        return "Compares this server's chunks with every other server's, and records which are missing here";
     }
 
     /** Begins a new round with the next step. */
     public void ask() {
-        isAsked = true;
+        isRequested = true;
     }
 
     /**
@@ -131,12 +133,13 @@ public final class SyncJob implements Job {
 
     @Override
     public synchronized Optional<Progress> progress() {
-        return left.isEmpty() ? Optional.empty() : Optional.of(new Progress(peersInRound - left.size(), peersInRound, "servers"));
+        return remainingPeers.isEmpty() ? Optional.empty()
+                : Optional.of(new Progress(peersInRound - remainingPeers.size(), peersInRound, "servers"));
     }
 
     @Override
     public Duration step(Instant now) {
-        late.tell(now);
+        expiringLeases.tell(now);
         Optional<NodeId> peer = next(now);
         if (peer.isEmpty()) {
             return IDLE;
@@ -156,38 +159,42 @@ public final class SyncJob implements Job {
 
     /** Returns the peer to compare with now; empty after the end of a round, until the next one is due. */
     private synchronized Optional<NodeId> next(Instant now) {
-        boolean isChanged = compared != network.placement();
-        if (left.isEmpty() && (isAsked || isChanged || !now.isBefore(due) || due.isAfter(now.plus(INTERVAL.multipliedBy(1 + peersInRound / PEERS))))) {
-            isAsked = false;
-            compared = network.placement();
+        boolean isChanged = placement != network.placement();
+        boolean isClockSetBack = due.isAfter(now.plus(INTERVAL.multipliedBy(1 + peersInRound / PEERS)));
+        boolean isDue = !now.isBefore(due) || isClockSetBack;
+        boolean needsRound = isRequested || isChanged || isDue;
+        if (remainingPeers.isEmpty() && needsRound) {
+            isRequested = false;
+            placement = network.placement();
             List<NodeId> order = new ArrayList<>(new TreeSet<>(network.reachable()));
             Collections.shuffle(order, random);
             comparisons.keySet().retainAll(order);
-            left.addAll(order);
+            remainingPeers.addAll(order);
             peersInRound = order.size();
             Duration interval = INTERVAL.multipliedBy(1 + order.size() / PEERS);
             due = now.plus(isChanged ? AGAIN : interval);
             round = round == 0 ? now.getEpochSecond() / interval.toSeconds() : round + 1;
-            roundsOfLeases = Math.max(1, LEASES_WITHIN.dividedBy(interval));
-            here = order.isEmpty() ? List.of()
-                    : inventory.summaries(List.of(IdPrefix.ALL), compared.bits(), now, now.minus(LocalReplicaStore.SETTLING));
+            roundsOfLeases = Math.max(1, LEASE_SYNC_INTERVAL.dividedBy(interval));
+            localSummaries = order.isEmpty() ? List.of()
+                    : inventory.summaries(List.of(IdPrefix.ALL), placement.bits(), now,
+                            now.minus(LocalReplicaStore.SETTLING));
         }
-        Optional<NodeId> peer = Optional.ofNullable(left.poll());
-        settled = peer.isEmpty() ? compared : settled;
+        Optional<NodeId> peer = Optional.ofNullable(remainingPeers.poll());
+        settled = peer.isEmpty() ? placement : settled;
         return peer;
     }
 
-    /** Returns the parts in which this node or the peer lacks something. */
+    /** Returns the partitions in which this node or the peer lacks something. */
     private Set<IdPrefix> compare(NodeId peer, Instant now) {
         ReplicaStore replicaStore = peers.replicaStore(peer);
-        int bits = compared.bits();
+        int bits = placement.bits();
         if (network.isClosed()) {
             readBlocks(replicaStore);
         }
-        List<Summary> there = replicaStore.summaries(List.of(IdPrefix.ALL), bits);
-        List<IdPrefix> different = difference(here, there, peer);
+        List<Summary> remoteSummaries = replicaStore.summaries(List.of(IdPrefix.ALL), bits);
+        List<IdPrefix> different = difference(localSummaries, remoteSummaries, peer);
         Set<IdPrefix> filled = new HashSet<>();
-        here.forEach(summary -> filled.add(summary.prefix()));
+        localSummaries.forEach(summary -> filled.add(summary.prefix()));
         Set<IdPrefix> listed = new TreeSet<>();
         List<IdPrefix> narrowed = new ArrayList<>();
         for (IdPrefix prefix : different) {
@@ -198,18 +205,18 @@ public final class SyncJob implements Job {
             }
         }
         for (IdPrefix prefix : filled) {
-            if (isLeaseTurn(prefix) && compared.rank(prefix, peer) >= 0) {
+            if (isLeaseTurn(prefix) && placement.rank(prefix, peer) >= 0) {
                 listed.add(prefix);
             }
         }
         look(replicaStore, peer, listed, now);
-        for (List<IdPrefix> parts : LocalReplicaStore.parts(narrowed, PARTS_A_CALL)) {
+        for (List<IdPrefix> partitions : LocalReplicaStore.parts(narrowed, PARTITIONS_PER_CALL)) {
             Instant settled = now.minus(LocalReplicaStore.SETTLING);
-            look(replicaStore, peer, difference(inventory.summaries(parts, bits + FINER_BITS, now, settled),
-                    replicaStore.summaries(parts, bits + FINER_BITS), peer), now);
+            look(replicaStore, peer, difference(inventory.summaries(partitions, bits + FINER_BITS, now, settled),
+                    replicaStore.summaries(partitions, bits + FINER_BITS), peer), now);
         }
         Set<IdPrefix> all = new HashSet<>(different);
-        all.addAll(SummaryDiff.between(there, here, prefix -> rank(prefix, peer),
+        all.addAll(SummaryDiff.between(remoteSummaries, localSummaries, prefix -> rank(prefix, peer),
                 prefix -> rank(prefix, network.self())));
         return all;
     }
@@ -218,8 +225,8 @@ public final class SyncJob implements Job {
         return SummaryDiff.between(mine, theirs, prefix -> rank(prefix, network.self()), prefix -> rank(prefix, peer));
     }
 
-    private boolean isLeaseTurn(IdPrefix part) {
-        return part.value() % roundsOfLeases == round % roundsOfLeases;
+    private boolean isLeaseTurn(IdPrefix partition) {
+        return partition.value() % roundsOfLeases == round % roundsOfLeases;
     }
 
     /** Compares ids and leases within these prefixes of one length, a page at a time. */
@@ -233,30 +240,34 @@ public final class SyncJob implements Job {
             page = replicaStore.list(within, after);
             if (!page.isEmpty()) {
                 after = page.get(page.size() - 1).id();
-                take(replicaStore, peer, page, own.now());
+                take(replicaStore, peer, page, local.now());
             }
         } while (page.size() == ReplicaStore.MAX_IDS);
     }
 
     private void take(ReplicaStore replicaStore, NodeId peer, List<LeaseInfo> theirs, Instant now) {
         Map<ChunkId, InventoryEntry> mine = new HashMap<>();
-        inventory.held(theirs.stream().map(LeaseInfo::id).toList(), now).forEach(held -> mine.put(held.id(), held));
+        inventory.held(theirs.stream().map(LeaseInfo::id).toList(), now).forEach(entry -> mine.put(entry.id(), entry));
         List<HealQueue.Need> missing = new ArrayList<>();
         List<InventoryEntry> later = new ArrayList<>();
         List<ChunkId> pinned = new ArrayList<>();
-        for (LeaseInfo their : theirs) {
-            InventoryEntry my = mine.get(their.id());
-            if (my != null && (isLater(their, my, now) || their.copies() > my.copies())) {
-                later.add(new InventoryEntry(their.id(), their.copies(), lease.end(now, their.left())));
-            } else if (my == null && isMine(their) && !own.blocks().isBlocked(their.id())) {
-                missing.add(new HealQueue.Need(their.id(), network.self(), Set.of(peer)));
+        for (LeaseInfo remote : theirs) {
+            InventoryEntry localEntry = mine.get(remote.id());
+            if (localEntry == null) {
+                if (isMine(remote) && !local.blocks().isBlocked(remote.id())) {
+                    missing.add(new HealQueue.Need(remote.id(), network.self(), Set.of(peer)));
+                }
+                continue;
             }
-            if (my != null && LeaseInfo.of(my, now).hasOtherPins(their)) {
-                pinned.add(their.id());
+            if (isLater(remote, localEntry, now) || remote.copies() > localEntry.copies()) {
+                later.add(new InventoryEntry(remote.id(), remote.copies(), lease.end(now, remote.left())));
+            }
+            if (LeaseInfo.of(localEntry, now).hasOtherPins(remote)) {
+                pinned.add(remote.id());
             }
         }
         if (!later.isEmpty()) {
-            own.merge(later);
+            local.merge(later);
         }
         pins.send(replicaStore, pinned);
         if (!missing.isEmpty()) {
@@ -264,27 +275,28 @@ public final class SyncJob implements Job {
         }
     }
 
-    private boolean isLater(LeaseInfo their, InventoryEntry my, Instant now) {
-        return lease.end(now, their.left()).isAfter(my.leasedUntil().plus(lease.step()));
+    private boolean isLater(LeaseInfo remote, InventoryEntry localEntry, Instant now) {
+        return lease.end(now, remote.left()).isAfter(localEntry.leasedUntil().plus(lease.step()));
     }
 
     /** Adds the peer's block list to this node's. */
     private void readBlocks(ReplicaStore replicaStore) {
         List<BlockList.Entry> page = replicaStore.blocks(ChunkId.LOWEST);
-        own.blocks().merge(page, own.now());
+        local.blocks().merge(page, local.now());
         while (page.size() == ReplicaStore.MAX_IDS) {
             page = replicaStore.blocks(page.get(page.size() - 1).id());
-            own.blocks().merge(page, own.now());
+            local.blocks().merge(page, local.now());
         }
     }
 
-    private boolean isMine(LeaseInfo their) {
-        int rank = rank(IdPrefix.of(their.id(), compared.bits()), network.self());
-        return rank >= 0 && rank < their.copies();
+    private boolean isMine(LeaseInfo remote) {
+        int rank = rank(IdPrefix.of(remote.id(), placement.bits()), network.self());
+        return rank >= 0 && rank < remote.copies();
     }
 
-    /** Returns the position of the node in the ranking of the part that contains {@code prefix}. */
+    /** Returns the position of the node in the ranking of the partition that contains {@code prefix}. */
     private int rank(IdPrefix prefix, NodeId node) {
-        return compared.rank(new IdPrefix(compared.bits(), prefix.value() >> prefix.bits() - compared.bits()), node);
+        return placement.rank(new IdPrefix(placement.bits(), prefix.value() >> prefix.bits() - placement.bits()),
+                node);
     }
 }

@@ -43,22 +43,22 @@ public interface HealQueue {
     }
 
     /** Adds missing copies, which are due at once. If one is known already, only its sources are added. */
-    void add(Collection<Need> needs, Instant now);
+    void add(Collection<Need> hints, Instant now);
 
     /**
-     * Takes at most {@code limit} tasks that are due, those with the fewest known sources first, then those that have
+     * Claims at most {@code limit} tasks that are due, those with the fewest known sources first, then those that have
      * been due longest. They are due again after {@code claim}, unless {@link #done} or {@link #failed} is called.
      */
     List<Task> take(Instant now, int limit, Duration claim);
 
     /** Removes copies that were made or are not needed any more. */
-    void done(Collection<Need> needs);
+    void done(Collection<Need> hints);
 
     /**
-     * Notes that these copies could not be made. They are due again at {@code dueAt}. {@code error} is cut at {@link
+     * Records that these copies could not be made. They are due again at {@code dueAt}. {@code error} is cut at {@link
      * #MAX_ERROR} characters.
      */
-    void failed(Collection<Need> needs, String error, Instant dueAt);
+    void failed(Collection<Need> hints, String error, Instant dueAt);
 
     /** Sets later due times to {@code latest}, because the clock was set back. */
     void hasten(Instant latest);

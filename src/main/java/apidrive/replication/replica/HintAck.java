@@ -3,6 +3,6 @@ package apidrive.replication.replica;
 import apidrive.wire.ChunkId;
 import apidrive.wire.NodeId;
 
-/** A copy that was noted as missing, and that the node has now. */
+/** Confirms that the node has the chunk now, so that the hint for this copy can be removed. */
 public record HintAck(ChunkId id, NodeId node) {
 }

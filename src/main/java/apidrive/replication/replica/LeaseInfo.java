@@ -7,11 +7,11 @@ import apidrive.chunk.InventoryEntry;
 import apidrive.wire.ChunkId;
 
 /**
- * A chunk of a node, as it describes it to its peers.
+ * The lease, copies and pins of a chunk, as a node reports them to its peers.
  *
  * @param copies copies that the network should have
  * @param left   remaining time of its lease; zero if it has none
- * @param pins   as {@link InventoryEntry#pins}
+ * @param pins   checksum of its pins; see {@link InventoryEntry#pins}
  */
 public record LeaseInfo(ChunkId id, int copies, Duration left, long pins) {
     /** A chunk without pins. */
@@ -19,14 +19,16 @@ public record LeaseInfo(ChunkId id, int copies, Duration left, long pins) {
         this(id, copies, left, 0);
     }
 
-    public static LeaseInfo of(InventoryEntry held, Instant now) {
-        Duration left = Duration.between(now, held.leasedUntil());
-        return new LeaseInfo(held.id(), held.copies(), left.isNegative() ? Duration.ZERO : left, held.pins());
+    public static LeaseInfo of(InventoryEntry entry, Instant now) {
+        Duration left = Duration.between(now, entry.leasedUntil());
+        return new LeaseInfo(entry.id(), entry.copies(), left.isNegative() ? Duration.ZERO : left, entry.pins());
     }
 
-    /** Whether this has more wanted copies than the other, or a lease that is longer by more than {@code by}. */
-    public boolean isMore(LeaseInfo other, Duration by) {
-        return copies > other.copies() || left.compareTo(other.left().plus(by)) > 0;
+    /**
+     * Whether this has more wanted copies than the other, or a lease that is longer by more than {@code tolerance}.
+     */
+    public boolean isMore(LeaseInfo other, Duration tolerance) {
+        return copies > other.copies() || left.compareTo(other.left().plus(tolerance)) > 0;
     }
 
     /** Whether the pins differ. */

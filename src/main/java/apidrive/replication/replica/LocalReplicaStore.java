@@ -30,21 +30,22 @@ import apidrive.replication.repair.PinSender;
 import apidrive.wire.ChunkId;
 import apidrive.wire.IdPrefix;
 
-/** The chunks of this node for its peers. Times of its clock are sent as durations, because clocks differ. */
+/** Serves the chunks of this node to its peers. Times are sent as durations, because clocks differ. */
 public final class LocalReplicaStore implements ReplicaStore {
     /** Copies of newer chunks may still be on their way to other nodes, so summaries leave these chunks out. */
     public static final Duration SETTLING = Duration.ofSeconds(10);
 
-    private final LocalChunks own;
+    private final LocalChunks local;
     private final ClusterView network;
     private final Lease lease;
     private final InstantSource clock;
     private final HealQueue queue;
     private final PinReleaseJob releases;
 
-    public LocalReplicaStore(LocalChunks own, ClusterView network, HealQueue queue, PinReleaseJob releases, Lease lease,
+    public LocalReplicaStore(LocalChunks local, ClusterView network, HealQueue queue, PinReleaseJob releases,
+            Lease lease,
             InstantSource clock) {
-        this.own = own;
+        this.local = local;
         this.queue = queue;
         this.releases = releases;
         this.network = network;
@@ -58,25 +59,26 @@ public final class LocalReplicaStore implements ReplicaStore {
             return replicas.stream().map(replica -> Optional.of(Problem.NO_FREE_SLOT)).toList();
         }
         Instant now = clock.instant();
-        return own.keep(replicas.stream().map(replica -> replica.put(lease, now)).toList())
+        return local.keep(replicas.stream().map(replica -> replica.put(lease, now)).toList())
                 .stream().map(Futures::join).map(PutResult::refusal).toList();
     }
 
     @Override
-    public Map<ChunkId, Replica> fetch(Collection<ChunkId> ids, boolean forUser) {
+    public Map<ChunkId, Replica> fetch(Collection<ChunkId> ids, boolean forClient) {
         Instant now = clock.instant();
-        Map<ChunkId, Replica> found = read(ids, own, now);
-        if (!forUser) {
-            return withPins(found, own);
+        Map<ChunkId, Replica> found = read(ids, local, now);
+        if (!forClient) {
+            return withPins(found, local);
         }
         Lease.Term term = lease.from(now);
         Duration below = Duration.between(now, term.renewBelow());
         List<Replica> due = found.values().stream()
                 .filter(replica -> !replica.left().isZero() && replica.left().compareTo(below) < 0).toList();
         if (!due.isEmpty()) {
-            own.merge(due.stream()
-                    .map(replica -> new InventoryEntry(replica.chunk().id(), replica.copies(), term.until())).toList());
-            own.renewedLate(due.stream().filter(replica -> lease.isLate(replica.left()))
+            local.merge(due.stream()
+                    .map(replica -> new InventoryEntry(replica.chunk().id(), replica.copies(),
+                            term.until())).toList());
+            local.renewedLate(due.stream().filter(replica -> lease.isLate(replica.left()))
                     .map(replica -> replica.chunk().id()).toList());
             due.forEach(replica -> found.put(replica.chunk().id(),
                     Replica.ofKept(replica.chunk(), replica.copies(), lease.lifetime())));
@@ -85,9 +87,9 @@ public final class LocalReplicaStore implements ReplicaStore {
     }
 
     /** Returns the undamaged ones of these chunks that this node has, without their pins. */
-    public static Map<ChunkId, Replica> read(Collection<ChunkId> ids, LocalChunks own, Instant now) {
+    public static Map<ChunkId, Replica> read(Collection<ChunkId> ids, LocalChunks local, Instant now) {
         Map<ChunkId, Replica> found = new HashMap<>();
-        parts(ids, ChunkStore.MAX_GET).forEach(part -> own.copies(part).forEach((id, read) -> {
+        parts(ids, ChunkStore.MAX_GET).forEach(batch -> local.copies(batch).forEach((id, read) -> {
             if (read.refusal().isEmpty()) {
                 StoredChunk stored = read.stored();
                 Duration left = Duration.between(now, stored.leasedUntil());
@@ -99,9 +101,9 @@ public final class LocalReplicaStore implements ReplicaStore {
     }
 
     /** Adds the pins that the chunks have here, and the objects whose roots they are. */
-    public static Map<ChunkId, Replica> withPins(Map<ChunkId, Replica> found, LocalChunks own) {
-        Map<ChunkId, StoredObject> objects = own.inventory().objects(found.keySet());
-        own.inventory().pins(found.keySet(), PinSender.FIRST, Replica.MOST_PINS).forEach((id, pins) -> found
+    public static Map<ChunkId, Replica> withPins(Map<ChunkId, Replica> found, LocalChunks local) {
+        Map<ChunkId, StoredObject> objects = local.inventory().objects(found.keySet());
+        local.inventory().pins(found.keySet(), PinSender.FIRST, Replica.MOST_PINS).forEach((id, pins) -> found
                 .computeIfPresent(id, (same, replica) -> replica.with(pins, Optional.ofNullable(objects.get(id)))));
         return found;
     }
@@ -109,43 +111,45 @@ public final class LocalReplicaStore implements ReplicaStore {
     @Override
     public List<LeaseInfo> held(Collection<ChunkId> ids) {
         Instant now = clock.instant();
-        return leased(own.inventory().held(ids, now).stream().filter(this::isHolder).toList(), now);
+        return leased(local.inventory().held(ids, now).stream().filter(this::isHolder).toList(), now);
     }
 
     /** Whether this node should have the chunk. Only then may other nodes rely on its copy. */
-    private boolean isHolder(InventoryEntry held) {
+    private boolean isHolder(InventoryEntry stored) {
         Placement placement = network.placement();
-        int rank = placement.rank(placement.part(held.id()), network.self());
-        return !network.isDraining() && !own.blocks().isBlocked(held.id()) && rank >= 0 && rank < held.copies();
+        int rank = placement.rank(placement.part(stored.id()), network.self());
+        boolean isRanked = rank >= 0 && rank < stored.copies();
+        return isRanked && !network.isDraining() && !local.blocks().isBlocked(stored.id());
     }
 
     @Override
     public List<Summary> summaries(Collection<IdPrefix> within, int bits) {
         Instant now = clock.instant();
-        return own.inventory().summaries(within, bits, now, now.minus(SETTLING));
+        return local.inventory().summaries(within, bits, now, now.minus(SETTLING));
     }
 
     @Override
     public List<LeaseInfo> list(Collection<IdPrefix> within, ChunkId after) {
         Instant now = clock.instant();
-        return leased(own.inventory().list(within, after, MAX_IDS, now), now);
+        return leased(local.inventory().list(within, after, MAX_IDS, now), now);
     }
 
     @Override
     public void renew(List<LeaseInfo> leases) {
         Instant now = clock.instant();
-        own.merge(leases.stream()
-                .map(told -> new InventoryEntry(told.id(), told.copies(), lease.end(now, told.left()))).toList());
+        local.merge(leases.stream()
+                .map(remote -> new InventoryEntry(remote.id(), remote.copies(),
+                        lease.end(now, remote.left()))).toList());
     }
 
     @Override
     public Set<ChunkId> pin(Map<ChunkId, Set<UUID>> pins) {
-        return own.inventory().pin(pins);
+        return local.inventory().pin(pins);
     }
 
     @Override
     public Set<UUID> pins(ChunkId id, UUID after) {
-        return own.inventory().pins(List.of(id), after, MAX_IDS).getOrDefault(id, Set.of());
+        return local.inventory().pins(List.of(id), after, MAX_IDS).getOrDefault(id, Set.of());
     }
 
     @Override
@@ -153,12 +157,12 @@ public final class LocalReplicaStore implements ReplicaStore {
         if (!network.isClosed()) {
             throw FORBIDDEN.because("in an open network, a node cannot block chunks on another");
         }
-        own.blocks().merge(entries, clock.instant());
+        local.blocks().merge(entries, clock.instant());
     }
 
     @Override
     public List<BlockList.Entry> blocks(ChunkId after) {
-        return own.blocks().after(after, MAX_IDS);
+        return local.blocks().after(after, MAX_IDS);
     }
 
     @Override
@@ -178,16 +182,17 @@ public final class LocalReplicaStore implements ReplicaStore {
                 .map(copy -> new HealQueue.Need(copy.id(), copy.node(), Set.of())).toList());
     }
 
-    public static <T> List<List<T>> parts(Collection<T> all, int most) {
+    /** Splits the items into lists of at most {@code max}, in order. */
+    public static <T> List<List<T>> parts(Collection<T> all, int max) {
         List<T> list = List.copyOf(all);
-        List<List<T>> parts = new ArrayList<>();
-        for (int from = 0; from < list.size(); from += most) {
-            parts.add(list.subList(from, Math.min(list.size(), from + most)));
+        List<List<T>> batches = new ArrayList<>();
+        for (int from = 0; from < list.size(); from += max) {
+            batches.add(list.subList(from, Math.min(list.size(), from + max)));
         }
-        return parts;
+        return batches;
     }
 
-    private static List<LeaseInfo> leased(List<InventoryEntry> held, Instant now) {
-        return held.stream().map(one -> LeaseInfo.of(one, now)).toList();
+    private static List<LeaseInfo> leased(List<InventoryEntry> stored, Instant now) {
+        return stored.stream().map(one -> LeaseInfo.of(one, now)).toList();
     }
 }

@@ -26,9 +26,11 @@ import apidrive.wire.NodeId;
  */
 public final class MemberClusterView implements ClusterView {
     /** Values computed from one revision of the table, and the URLs that were requested since. */
-    private record View(long version, long revision, long madeNanos, Placement placement, Set<NodeId> reachable, Set<NodeId> away, int size,
+    private record View(long version, long revision, long madeNanos, Placement placement, Set<NodeId> reachable,
+            Set<NodeId> away, int size,
             Map<NodeId, Optional<URI>> urls) {
-        private View(long version, long revision, Placement placement, Set<NodeId> reachable, Set<NodeId> away, int size) {
+        private View(long version, long revision, Placement placement, Set<NodeId> reachable, Set<NodeId> away,
+                int size) {
             this(version, revision, System.nanoTime(), placement, reachable, away, size, new ConcurrentHashMap<>());
         }
 
@@ -36,15 +38,18 @@ public final class MemberClusterView implements ClusterView {
          * Whether the view can still be used. In a large network it may be a second old, because something always
          * changes there.
          */
-        private boolean isGood(long now) {
-            return revision == now || reachable.size() > LARGE && System.nanoTime() - madeNanos < LARGE_FOR_NANOS;
+        private boolean isGood(long currentRevision) {
+            if (revision == currentRevision) {
+                return true;
+            }
+            return reachable.size() > LARGE_NETWORK && System.nanoTime() - madeNanos < MAX_STALE_NANOS;
         }
     }
 
     /** Within this time, the other servers learn of a failure and count their chunks. */
-    private static final Duration COUNTING = Duration.ofSeconds(10);
-    private static final int LARGE = 4_096;
-    private static final long LARGE_FOR_NANOS = 1_000_000_000;
+    private static final Duration COUNT_DELAY = Duration.ofSeconds(10);
+    private static final int LARGE_NETWORK = 4_096;
+    private static final long MAX_STALE_NANOS = 1_000_000_000;
 
     private final NodeId self;
     private final MemberTable members;
@@ -136,11 +141,11 @@ public final class MemberClusterView implements ClusterView {
     }
 
     /**
-     * Whether {@link #lackingElsewhere} includes the counts of all servers since the last failure; until then it is too
-     * low.
+     * Whether {@link #lackingElsewhere} includes the counts of all servers since the last failure; until then it is
+     * too low.
      */
     public boolean isCounted() {
-        return members.isToldSinceDeath(COUNTING);
+        return members.isToldSinceDeath(COUNT_DELAY);
     }
 
     private View view() {
@@ -156,7 +161,7 @@ public final class MemberClusterView implements ClusterView {
         }
         List<Placement.Server> servers = new ArrayList<>();
         Set<NodeId> reachable = new HashSet<>();
-        Set<NodeId> away = new HashSet<>();
+        Set<NodeId> unreachable = new HashSet<>();
         int counted = 0;
         List<Member> page = members.page(NodeId.LOWEST, MemberTable.MAX_PAGE);
         while (!page.isEmpty()) {
@@ -168,14 +173,15 @@ public final class MemberClusterView implements ClusterView {
                     reachable.add(member.id());
                 }
                 if (member.observed() == ObservedState.DEAD && member.profile().declared() != AnnouncedState.LEFT) {
-                    away.add(member.id());
+                    unreachable.add(member.id());
                 }
                 counted += member.profile().offersRoom() ? 1 : 0;
             }
             page = members.page(page.get(page.size() - 1).id(), MemberTable.MAX_PAGE);
         }
-        view = new View(version, revision, view.version() == version ? view.placement() : Placement.of(partitionBits, servers),
-                Set.copyOf(reachable), Set.copyOf(away), Math.max(1, counted));
+        view = new View(version, revision, view.version() == version ? view.placement()
+                : Placement.of(partitionBits, servers),
+                Set.copyOf(reachable), Set.copyOf(unreachable), Math.max(1, counted));
         return view;
     }
 }

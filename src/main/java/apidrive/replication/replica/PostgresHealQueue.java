@@ -31,12 +31,12 @@ import apidrive.wire.NodeId;
 public final class PostgresHealQueue implements HealQueue {
     private static final String ADD = """
             INSERT INTO apidrive.heal (chunk, node, sources, created_at, due_at)
-            SELECT chunk, node, sources::uuid[], ?, ? FROM unnest(?, ?, ?) AS need (chunk, node, sources)
+            SELECT chunk, node, sources::uuid[], ?, ? FROM unnest(?, ?, ?) AS hint (chunk, node, sources)
                 ON CONFLICT (chunk, node) DO UPDATE
                SET sources = ARRAY(SELECT DISTINCT unnest(heal.sources || EXCLUDED.sources))
              WHERE NOT heal.sources @> EXCLUDED.sources""";
     /** Searches the index once for each number of sources, beginning with the lowest, until there are enough tasks. */
-    private static final String TAKE = """
+    private static final String SELECT_DUE = """
             SELECT due.place, due.due_at, due.chunk, due.node, due.sources, due.attempts + 1
               FROM generate_series(0, 8) AS number
              CROSS JOIN LATERAL (
@@ -44,16 +44,18 @@ public final class PostgresHealQueue implements HealQueue {
                  WHERE LEAST(cardinality(sources), 8) = number AND due_at <= ?
                  ORDER BY due_at LIMIT ? FOR UPDATE SKIP LOCKED) AS due
              LIMIT ?""";
-    private static final String TAKEN = "UPDATE apidrive.heal SET due_at = ?, attempts = attempts + 1 WHERE ctid = ANY (?)";
+    private static final String CLAIM =
+            "UPDATE apidrive.heal SET due_at = ?, attempts = attempts + 1 WHERE ctid = ANY (?)";
     private static final String LOCK = """
             SELECT known.place
-              FROM unnest(?, ?) AS need (chunk, node)
+              FROM unnest(?, ?) AS hint (chunk, node)
              CROSS JOIN LATERAL (
                 SELECT ctid AS place FROM apidrive.heal
-                 WHERE heal.chunk = need.chunk AND heal.node = need.node FOR UPDATE) AS known""";
-    private static final String DONE = "DELETE FROM apidrive.heal WHERE ctid = ANY (?)";
-    private static final String FAILED = "UPDATE apidrive.heal SET last_error = ?, due_at = ? WHERE ctid = ANY (?)";
-    private static final String HASTEN = "UPDATE apidrive.heal SET due_at = ? WHERE due_at > ?";
+                 WHERE heal.chunk = hint.chunk AND heal.node = hint.node FOR UPDATE) AS known""";
+    private static final String DELETE = "DELETE FROM apidrive.heal WHERE ctid = ANY (?)";
+    private static final String RETRY_LATER =
+            "UPDATE apidrive.heal SET last_error = ?, due_at = ? WHERE ctid = ANY (?)";
+    private static final String EXPEDITE = "UPDATE apidrive.heal SET due_at = ? WHERE due_at > ?";
     private static final String BACKLOG = """
             SELECT (SELECT count(*) FROM (SELECT DISTINCT chunk FROM apidrive.heal) AS chunks), count(*),
                    count(last_error), min(created_at)
@@ -79,11 +81,12 @@ public final class PostgresHealQueue implements HealQueue {
     }
 
     @Override
-    public void add(Collection<Need> needs, Instant now) {
-        List<Need> distinct = distinct(needs);
+    public void add(Collection<Need> hints, Instant now) {
+        List<Need> distinct = distinct(hints);
         if (!distinct.isEmpty()) {
-            Object[] sources = distinct.stream().map(need ->
-                    need.sources().stream().map(NodeId::toString).collect(Collectors.joining(",", "{", "}"))).toArray();
+            Object[] sources = distinct.stream().map(hint ->
+                    hint.sources().stream().map(NodeId::toString)
+                    .collect(Collectors.joining(",", "{", "}"))).toArray();
             database.inTransaction(connection -> Sql.run(connection, ADD, now, now, chunks(connection, distinct),
                     nodes(connection, distinct), connection.createArrayOf("text", sources)));
         }
@@ -92,77 +95,80 @@ public final class PostgresHealQueue implements HealQueue {
     @Override
     public List<Task> take(Instant now, int limit, Duration claim) {
         return database.inTransactionByIndex(connection -> {
-            List<String> places = new ArrayList<>();
-            List<Due> taken = new ArrayList<>();
-            Sql.each(connection, TAKE, row -> {
-                places.add(row.getString(1));
-                taken.add(new Due(new Task(need(row), row.getInt(6)), Instants.instant(row, 2)));
+            List<String> ctids = new ArrayList<>();
+            List<Due> claimed = new ArrayList<>();
+            Sql.each(connection, SELECT_DUE, row -> {
+                ctids.add(row.getString(1));
+                claimed.add(new Due(new Task(need(row), row.getInt(6)), Instants.instant(row, 2)));
             }, now, limit, limit);
-            Sql.run(connection, TAKEN, now.plus(claim), tids(connection, places));
-            return taken.stream().sorted(Comparator.comparing(Due::sources).thenComparing(Due::since)).map(Due::task).toList();
+            Sql.run(connection, CLAIM, now.plus(claim), tids(connection, ctids));
+            return claimed.stream().sorted(Comparator.comparing(Due::sources).thenComparing(Due::since))
+                    .map(Due::task).toList();
         });
     }
 
     @Override
-    public void done(Collection<Need> needs) {
+    public void done(Collection<Need> hints) {
         database.inTransactionByIndex(connection -> {
-            List<String> places = lock(connection, needs);
-            return Sql.run(connection, DONE, tids(connection, places));
+            List<String> ctids = lock(connection, hints);
+            return Sql.run(connection, DELETE, tids(connection, ctids));
         });
     }
 
     @Override
-    public void failed(Collection<Need> needs, String error, Instant dueAt) {
+    public void failed(Collection<Need> hints, String error, Instant dueAt) {
         database.inTransactionByIndex(connection -> {
-            List<String> places = lock(connection, needs);
-            return Sql.run(connection, FAILED, error.substring(0, Math.min(error.length(), MAX_ERROR)), dueAt,
-                    tids(connection, places));
+            List<String> ctids = lock(connection, hints);
+            return Sql.run(connection, RETRY_LATER, error.substring(0, Math.min(error.length(), MAX_ERROR)), dueAt,
+                    tids(connection, ctids));
         });
     }
 
     @Override
     public void hasten(Instant latest) {
-        database.inTransaction(connection -> Sql.run(connection, HASTEN, latest, latest));
+        database.inTransaction(connection -> Sql.run(connection, EXPEDITE, latest, latest));
     }
 
     @Override
     public Backlog backlog(Instant now) {
         return database.autocommit(connection -> Sql.first(connection, BACKLOG, row -> {
-            Duration waited = Instants.nullable(row, 4).map(made -> Duration.between(made, now)).orElse(Duration.ZERO);
+            Duration waited = Instants.nullable(row, 4).map(createdAt -> Duration.between(createdAt, now))
+                    .orElse(Duration.ZERO);
             return new Backlog(row.getLong(1), row.getLong(2), row.getLong(3),
                     waited.isNegative() ? Duration.ZERO : waited);
         }).orElseThrow());
     }
 
-    /** Merges needs with the same chunk and node, and sorts them, which avoids deadlocks. */
-    private List<Need> distinct(Collection<Need> needs) {
+    /** Merges hints with the same chunk and node, and sorts them, which avoids deadlocks. */
+    private List<Need> distinct(Collection<Need> hints) {
         record Key(ChunkId chunk, NodeId node) {
         }
         Map<Key, Set<NodeId>> sources = new HashMap<>();
-        needs.forEach(need -> sources.computeIfAbsent(new Key(need.chunk(), need.node()), key -> new HashSet<>())
-                .addAll(need.sources()));
+        hints.forEach(hint -> sources.computeIfAbsent(new Key(hint.chunk(), hint.node()), key -> new HashSet<>())
+                .addAll(hint.sources()));
         sources.values().forEach(some -> some.remove(self));
-        return sources.entrySet().stream().map(one -> new Need(one.getKey().chunk(), one.getKey().node(), one.getValue()))
+        return sources.entrySet().stream()
+                .map(one -> new Need(one.getKey().chunk(), one.getKey().node(), one.getValue()))
                 .sorted(ORDER).toList();
     }
 
-    /** Locks the rows of {@code needs}, and returns their positions. */
-    private static List<String> lock(Connection connection, Collection<Need> needs) throws SQLException {
-        List<Need> ordered = needs.stream().sorted(ORDER).toList();
+    /** Locks the rows of {@code hints}, and returns their positions. */
+    private static List<String> lock(Connection connection, Collection<Need> hints) throws SQLException {
+        List<Need> ordered = hints.stream().sorted(ORDER).toList();
         return Sql.rows(connection, LOCK, row -> row.getString(1), chunks(connection, ordered),
                 nodes(connection, ordered));
     }
 
-    private static Array tids(Connection connection, List<String> places) throws SQLException {
-        return connection.createArrayOf("tid", places.toArray());
+    private static Array tids(Connection connection, List<String> ctids) throws SQLException {
+        return connection.createArrayOf("tid", ctids.toArray());
     }
 
-    private static Array chunks(Connection connection, Collection<Need> needs) throws SQLException {
-        return connection.createArrayOf("uuid", needs.stream().map(need -> need.chunk().uuid()).toArray());
+    private static Array chunks(Connection connection, Collection<Need> hints) throws SQLException {
+        return connection.createArrayOf("uuid", hints.stream().map(hint -> hint.chunk().uuid()).toArray());
     }
 
-    private static Array nodes(Connection connection, Collection<Need> needs) throws SQLException {
-        return connection.createArrayOf("uuid", needs.stream().map(need -> need.node().uuid()).toArray());
+    private static Array nodes(Connection connection, Collection<Need> hints) throws SQLException {
+        return connection.createArrayOf("uuid", hints.stream().map(hint -> hint.node().uuid()).toArray());
     }
 
     private static Need need(ResultSet row) throws SQLException {

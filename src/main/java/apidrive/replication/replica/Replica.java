@@ -21,7 +21,7 @@ import apidrive.wire.NodeId;
  * @param copies  copies that the network should have, 1 to 8
  * @param left    remaining time of its lease; zero for none. It is a duration because clocks of nodes differ
  * @param isFresh whether a client stores it now
- * @param owed    nodes that may not get it from the sender: the receiver notes them, and sends it to them
+ * @param owed    nodes that may not get it from the sender: the receiver stores hints, and sends it to them
  * @param pins    its pins, at most {@link #MOST_PINS}; the sender sends further ones afterwards
  * @param object  the object whose root it is; empty for other chunks
  */
@@ -35,14 +35,14 @@ public record Replica(Chunk chunk, int copies, Duration left, boolean isFresh, C
     }
 
     /** A chunk that a client stores now, with a lease or for an object. */
-    public static Replica ofFresh(PendingWrite fresh, Duration left, Collection<NodeId> owed) {
-        return new Replica(fresh.chunk(), fresh.writeConcern().copies(), left, true, owed,
-                fresh.pin().map(Set::of).orElse(Set.of()), fresh.object());
+    public static Replica ofFresh(PendingWrite write, Duration left, Collection<NodeId> hints) {
+        return new Replica(write.chunk(), write.writeConcern().copies(), left, true, hints,
+                write.pin().map(Set::of).orElse(Set.of()), write.object());
     }
 
     /** Returns the chunk with these pins, and the object whose root it is. */
-    public Replica with(Set<UUID> some, Optional<StoredObject> root) {
-        return new Replica(chunk, copies, left, isFresh, owed, some, root);
+    public Replica with(Set<UUID> newPins, Optional<StoredObject> root) {
+        return new Replica(chunk, copies, left, isFresh, owed, newPins, root);
     }
 
     /** Returns the chunk to store for a node that receives it at {@code now}. */

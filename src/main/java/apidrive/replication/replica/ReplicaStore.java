@@ -16,7 +16,7 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.IdPrefix;
 
 /**
- * The calls of nodes to each other. They are about the chunks of one node, which never fetches any from elsewhere for
+ * The calls that nodes make to each other. They cover only the local chunks of the called node, which never forwards
  * them. Every method may throw {@link apidrive.problem.ProblemException} if the node does not answer, or refuses the
  * call. It is then unknown what the node did, and the call can be repeated safely. Thread-safe.
  */
@@ -46,40 +46,40 @@ public interface ReplicaStore {
         }
     }
 
-    /** Tells this node that other nodes have copies now that it noted as missing, at most {@link #MAX_IDS}. */
+    /** Removes the node's hints for these copies, which exist now; at most {@link #MAX_IDS}. */
     void made(List<HintAck> copies);
 
     /**
      * Returns those of at most {@link #MAX_CHUNKS} chunks that the node has, after verifying their bytes. If {@code
      * forUser}, a client waits for them, and their leases are renewed.
      */
-    Map<ChunkId, Replica> fetch(Collection<ChunkId> ids, boolean forUser);
+    Map<ChunkId, Replica> fetch(Collection<ChunkId> ids, boolean forClient);
 
     /**
      * Fetches chunks like {@link #fetch}, without waiting. The future fails with the exception that {@link #fetch}
      * would throw.
      */
-    default CompletableFuture<Map<ChunkId, Replica>> ask(Collection<ChunkId> ids, boolean forUser) {
+    default CompletableFuture<Map<ChunkId, Replica>> ask(Collection<ChunkId> ids, boolean forClient) {
         try {
-            return CompletableFuture.completedFuture(fetch(ids, forUser));
+            return CompletableFuture.completedFuture(fetch(ids, forClient));
         } catch (ProblemException e) {
             return CompletableFuture.failedFuture(e);
         }
     }
 
     /**
-     * Returns those of at most {@link #MAX_IDS} chunks that the node has and should have: not expired, blocked or known
-     * to be damaged. Other nodes delete their copies because of this answer.
+     * Returns those of at most {@link #MAX_IDS} chunks that the node has and should have: not expired, blocked or
+     * known to be damaged. Other nodes delete their copies because of this answer.
      */
     List<LeaseInfo> held(Collection<ChunkId> ids);
 
     /**
-     * Returns summaries of the chunks within these parts of the id space, all of one length, by their leading {@code
+     * Returns summaries of the chunks within these partitions, all of one length, by their leading {@code
      * bits}: {@link apidrive.chunk.Inventory#summaries}.
      */
     List<Summary> summaries(Collection<IdPrefix> within, int bits);
 
-    /** Returns at most {@link #MAX_IDS} chunks within these parts with ids above {@code after}, ascending. */
+    /** Returns at most {@link #MAX_IDS} chunks within these partitions with ids above {@code after}, ascending. */
     List<LeaseInfo> list(Collection<IdPrefix> within, ChunkId after);
 
     /** Extends leases to the given ends. */
@@ -94,7 +94,9 @@ public interface ReplicaStore {
     /** Returns at most {@link #MAX_IDS} pins of the chunk above {@code after}, ascending. */
     Set<UUID> pins(ChunkId id, UUID after);
 
-    /** Adds entries, at most {@link #MAX_IDS}, to the node's block list. A node of an open network refuses (FORBIDDEN). */
+    /**
+     * Adds entries, at most {@link #MAX_IDS}, to the node's block list. A node of an open network refuses (FORBIDDEN).
+     */
     void block(List<BlockList.Entry> entries);
 
     /** Returns at most {@link #MAX_IDS} entries of the node's block list with ids above {@code after}, ascending. */

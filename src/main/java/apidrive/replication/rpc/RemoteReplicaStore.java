@@ -29,29 +29,29 @@ import apidrive.wire.IdPrefix;
 /** The chunks of another node, over HTTP. Chunks that were not requested are ignored. */
 public final class RemoteReplicaStore implements ReplicaStore {
     /**
-     * Sends a body to the node, and returns the body of its answer, of at most {@code mostBytes}. Throws
+     * Sends a body to the node, and returns the body of its answer, of at most {@code maxBytes}. Throws
      * ProblemException.
      */
     public interface Call {
-        byte[] post(ReplicaRpc route, List<ByteBuffer> body, int mostBytes);
+        byte[] post(ReplicaRpc route, List<ByteBuffer> body, int maxBytes);
 
         /**
          * Sends like {@link #post}, without waiting. The future fails with the exception that {@link #post} would
          * throw.
          */
-        default CompletableFuture<byte[]> send(ReplicaRpc route, List<ByteBuffer> body, int mostBytes) {
+        default CompletableFuture<byte[]> send(ReplicaRpc route, List<ByteBuffer> body, int maxBytes) {
             try {
-                return CompletableFuture.completedFuture(post(route, body, mostBytes));
+                return CompletableFuture.completedFuture(post(route, body, maxBytes));
             } catch (ProblemException e) {
                 return CompletableFuture.failedFuture(e);
             }
         }
     }
 
-    private static final int FRAME = 256;  // bytes that a chunk takes beside its own, and a body beside its chunks, at most
+    private static final int FRAME = 256;  // maximum overhead in bytes of a chunk, and of a body
     private static final int OBJECT = 2_048;  // bytes of the fields of an object, at most
     private static final int ENTRY = 48;  // bytes of an id with its lease, or of a summary, at most
-    private static final int MOST_SUMMARIES = 1 << 18;
+    private static final int MAX_SUMMARIES = 1 << 18;
 
     private final Call call;
 
@@ -67,7 +67,8 @@ public final class RemoteReplicaStore implements ReplicaStore {
 
     @Override
     public CompletableFuture<List<Optional<Problem>>> send(List<Replica> replicas) {
-        return call.send(ReplicaRpc.KEEP, new ReplicaEncoder().replicas(replicas).parts(), replicas.size() * FRAME + FRAME)
+        return call.send(ReplicaRpc.KEEP, new ReplicaEncoder().replicas(replicas).parts(),
+                replicas.size() * FRAME + FRAME)
                 .thenApply(answer -> answers(replicas.size(), answer));
     }
 
@@ -77,30 +78,35 @@ public final class RemoteReplicaStore implements ReplicaStore {
     }
 
     @Override
-    public Map<ChunkId, Replica> fetch(Collection<ChunkId> ids, boolean forUser) {
-        return wanted(ids, call.post(ReplicaRpc.FETCH, new ReplicaEncoder().flag(forUser).ids(ids).parts(), mostBytes(ids.size())));
+    public Map<ChunkId, Replica> fetch(Collection<ChunkId> ids, boolean forClient) {
+        return wanted(ids, call.post(ReplicaRpc.FETCH, new ReplicaEncoder().flag(forClient).ids(ids).parts(),
+                mostBytes(ids.size())));
     }
 
     @Override
-    public CompletableFuture<Map<ChunkId, Replica>> ask(Collection<ChunkId> ids, boolean forUser) {
-        return call.send(ReplicaRpc.FETCH, new ReplicaEncoder().flag(forUser).ids(ids).parts(), mostBytes(ids.size()))
+    public CompletableFuture<Map<ChunkId, Replica>> ask(Collection<ChunkId> ids, boolean forClient) {
+        return call.send(ReplicaRpc.FETCH, new ReplicaEncoder().flag(forClient).ids(ids).parts(),
+                mostBytes(ids.size()))
                 .thenApply(answer -> wanted(ids, answer));
     }
 
     @Override
     public List<LeaseInfo> held(Collection<ChunkId> ids) {
-        return new ReplicaDecoder(call.post(ReplicaRpc.HELD, new ReplicaEncoder().ids(ids).parts(), ids.size() * ENTRY + FRAME)).leased(ids.size());
+        return new ReplicaDecoder(call.post(ReplicaRpc.HELD, new ReplicaEncoder().ids(ids).parts(),
+                ids.size() * ENTRY + FRAME)).leased(ids.size());
     }
 
     @Override
     public List<Summary> summaries(Collection<IdPrefix> within, int bits) {
-        return new ReplicaDecoder(call.post(ReplicaRpc.SUMMARIES, new ReplicaEncoder().prefixes(within).number(bits).parts(),
-                MOST_SUMMARIES * ENTRY)).summaries(bits);
+        return new ReplicaDecoder(call.post(ReplicaRpc.SUMMARIES,
+                new ReplicaEncoder().prefixes(within).number(bits).parts(),
+                MAX_SUMMARIES * ENTRY)).summaries(bits);
     }
 
     @Override
     public List<LeaseInfo> list(Collection<IdPrefix> within, ChunkId after) {
-        return new ReplicaDecoder(call.post(ReplicaRpc.LIST, new ReplicaEncoder().prefixes(within).ids(List.of(after)).parts(),
+        return new ReplicaDecoder(call.post(ReplicaRpc.LIST,
+                new ReplicaEncoder().prefixes(within).ids(List.of(after)).parts(),
                 MAX_IDS * ENTRY + FRAME)).leased(MAX_IDS);
     }
 
@@ -111,7 +117,8 @@ public final class RemoteReplicaStore implements ReplicaStore {
 
     @Override
     public Set<ChunkId> pin(Map<ChunkId, Set<UUID>> pins) {
-        byte[] answer = call.post(ReplicaRpc.PIN, new ReplicaEncoder().pinned(pins).parts(), pins.size() * ENTRY + FRAME);
+        byte[] answer = call.post(ReplicaRpc.PIN, new ReplicaEncoder().pinned(pins).parts(),
+                pins.size() * ENTRY + FRAME);
         return new HashSet<>(new ReplicaDecoder(answer).ids(pins.size()));
     }
 
@@ -129,7 +136,8 @@ public final class RemoteReplicaStore implements ReplicaStore {
 
     @Override
     public List<BlockList.Entry> blocks(ChunkId after) {
-        return new ReplicaDecoder(call.post(ReplicaRpc.BLOCKS, new ReplicaEncoder().ids(List.of(after)).parts(), MAX_IDS * ENTRY + FRAME))
+        return new ReplicaDecoder(call.post(ReplicaRpc.BLOCKS, new ReplicaEncoder().ids(List.of(after)).parts(),
+                MAX_IDS * ENTRY + FRAME))
                 .blocks(MAX_IDS);
     }
 
@@ -145,7 +153,7 @@ public final class RemoteReplicaStore implements ReplicaStore {
         return new HashSet<>(new ReplicaDecoder(answer).pins(pins.size()));
     }
 
-    /** Returns the largest size of a body with so many replicas, in bytes. */
+    /** Returns the maximum size in bytes of a body with this many replicas. */
     static int mostBytes(int replicas) {
         return replicas * (Chunk.MAX_BYTES + Replica.MOST_PINS * 2 * Long.BYTES + OBJECT + FRAME) + FRAME;
     }

@@ -18,8 +18,8 @@ import apidrive.wire.NodeId;
 
 /** The replica stores of other nodes, over HTTP. */
 public final class RemoteReplicaStores implements ReplicaStores {
-    private static final Duration LIMIT = Duration.ofSeconds(30);  // enough for 4 MiB and a commit on a busy node
-    private static final Duration SHORT_LIMIT = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);  // enough for 4 MiB and a commit on a busy node
+    private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(10);
 
     private final PeerClient client;
     private final ClusterView network;
@@ -36,7 +36,7 @@ public final class RemoteReplicaStores implements ReplicaStores {
 
     /** The job that sends and reads releases deletes chunks as well, so it does not wait long for one server. */
     private static Duration limit(ReplicaRpc route) {
-        return route == ReplicaRpc.RELEASE || route == ReplicaRpc.RELEASED ? SHORT_LIMIT : LIMIT;
+        return route == ReplicaRpc.RELEASE || route == ReplicaRpc.RELEASED ? SHORT_TIMEOUT : TIMEOUT;
     }
 
     private URI url(NodeId node) {
@@ -51,18 +51,18 @@ public final class RemoteReplicaStores implements ReplicaStores {
         }
 
         @Override
-        public byte[] post(ReplicaRpc route, List<ByteBuffer> body, int mostBytes) {
+        public byte[] post(ReplicaRpc route, List<ByteBuffer> body, int maxBytes) {
             try {
-                return client.call(node, url(node), route.path(), body, limit(route), mostBytes);
+                return client.call(node, url(node), route.path(), body, limit(route), maxBytes);
             } catch (PeerFailure e) {
                 throw PEER_FAILED.because(e.getMessage(), e);
             }
         }
 
         @Override
-        public CompletableFuture<byte[]> send(ReplicaRpc route, List<ByteBuffer> body, int mostBytes) {
+        public CompletableFuture<byte[]> send(ReplicaRpc route, List<ByteBuffer> body, int maxBytes) {
             CompletableFuture<byte[]> answer = new CompletableFuture<>();
-            client.send(node, url(node), route.path(), body, limit(route), mostBytes).whenComplete((bytes, failure) -> {
+            client.send(node, url(node), route.path(), body, limit(route), maxBytes).whenComplete((bytes, failure) -> {
                 if (failure == null) {
                     answer.complete(bytes);
                 } else {

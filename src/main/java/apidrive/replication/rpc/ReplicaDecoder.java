@@ -37,16 +37,16 @@ import apidrive.wire.IdPrefix;
 import apidrive.wire.NodeId;
 
 /**
- * Reads what {@link ReplicaEncoder} wrote. Checks each count before it allocates memory. Every method throws MALFORMED if
- * the body is wrong.
+ * Reads what {@link ReplicaEncoder} wrote. Checks each count before it allocates memory. Every method throws MALFORMED
+ * if the body is wrong.
  */
 final class ReplicaDecoder {
     /** The fields of an object in a body, before its root chunk. */
     private record ObjectFields(long size, ObjectDigests digests, Label label) {
     }
 
-    private static final int MOST_ITEMS = 1 << 20;
-    private static final long MOST_MILLIS = Duration.ofDays(36_500).toMillis();
+    private static final int MAX_ITEMS = 1 << 20;
+    private static final long MAX_MILLIS = Duration.ofDays(36_500).toMillis();
 
     private final ByteBuffer bytes;
     private final Optional<NodeId> sender;
@@ -61,7 +61,7 @@ final class ReplicaDecoder {
         this.sender = sender;
         bytes = ByteBuffer.wrap(body);
         if (number() != VERSION) {
-            throw MALFORMED.because("a body of another version than " + VERSION);
+            throw MALFORMED.because("the version of the body is not " + VERSION);
         }
     }
 
@@ -81,31 +81,31 @@ final class ReplicaDecoder {
                 return value;
             }
         }
-        throw MALFORMED.because("a number too long");
+        throw MALFORMED.because("a number is too long");
     }
 
     boolean flag() {
         return number() == 1;
     }
 
-    List<ChunkId> ids(int most) {
-        return items(most, reader -> new ChunkId(reader.uuid()));
+    List<ChunkId> ids(int max) {
+        return items(max, reader -> new ChunkId(reader.uuid()));
     }
 
-    List<Replica> replicas(int most) {
-        return items(most, ReplicaDecoder::replica);
+    List<Replica> replicas(int max) {
+        return items(max, ReplicaDecoder::replica);
     }
 
-    List<LeaseInfo> leased(int most) {
-        return items(most, reader -> new LeaseInfo(new ChunkId(reader.uuid()), reader.copies(), reader.duration(),
+    List<LeaseInfo> leased(int max) {
+        return items(max, reader -> new LeaseInfo(new ChunkId(reader.uuid()), reader.copies(), reader.duration(),
                 reader.guarded(ByteBuffer::getLong)));
     }
 
-    /** Reads at most {@code most} chunks, with at most {@code most} pins in all. */
-    Map<ChunkId, Set<UUID>> pinned(int most) {
+    /** Reads at most {@code max} chunks, with at most {@code max} pins in all. */
+    Map<ChunkId, Set<UUID>> pinned(int max) {
         Map<ChunkId, Set<UUID>> pinned = new HashMap<>();
-        int[] left = {most};
-        items(most, reader -> {
+        int[] left = {max};
+        items(max, reader -> {
             ChunkId id = new ChunkId(reader.uuid());
             List<UUID> pins = reader.pins(left[0]);
             left[0] -= pins.size();
@@ -114,55 +114,56 @@ final class ReplicaDecoder {
         return pinned;
     }
 
-    List<UUID> pins(int most) {
-        return items(most, ReplicaDecoder::uuid);
+    List<UUID> pins(int max) {
+        return items(max, ReplicaDecoder::uuid);
     }
 
-    /** Throws FORBIDDEN if one of the pins belongs to another node than the sender. */
-    List<UUID> pinsOfSender(int most) {
-        List<UUID> pins = pins(most);
+    /** Reads pins. Throws FORBIDDEN if one of them does not belong to the sender. */
+    List<UUID> pinsOfSender(int max) {
+        List<UUID> pins = pins(max);
         if (!pins.stream().allMatch(pin -> PinId.isOf(pin, sender.orElseThrow()))) {
             throw FORBIDDEN.because("only the node that created a pin may release it");
         }
         return pins;
     }
 
-    List<BlockList.Entry> blocks(int most) {
-        return items(most, reader -> new BlockList.Entry(new ChunkId(reader.uuid()), reader.number(), reader.flag()));
+    List<BlockList.Entry> blocks(int max) {
+        return items(max, reader -> new BlockList.Entry(new ChunkId(reader.uuid()), reader.number(), reader.flag()));
     }
 
-    List<HintAck> made(int most) {
-        return items(most, reader -> new HintAck(new ChunkId(reader.uuid()), new NodeId(reader.uuid())));
+    List<HintAck> made(int max) {
+        return items(max, reader -> new HintAck(new ChunkId(reader.uuid()), new NodeId(reader.uuid())));
     }
 
     List<IdPrefix> prefixes() {
-        return items(MOST_ITEMS, reader -> reader.prefix((int) reader.bounded(IdPrefix.MAX_BITS), reader.number()));
+        return items(MAX_ITEMS, reader -> reader.prefix((int) reader.bounded(IdPrefix.MAX_BITS), reader.number()));
     }
 
     /** Reads summaries of prefixes with {@code bits} bits. */
     List<Summary> summaries(int bits) {
         long[] before = {0};
-        return items(MOST_ITEMS, reader -> {
+        return items(MAX_ITEMS, reader -> {
             before[0] += reader.number();
-            return new Summary(reader.prefix(bits, before[0]), reader.copies(), reader.number(), reader.guarded(ByteBuffer::getLong));
+            return new Summary(reader.prefix(bits, before[0]), reader.copies(), reader.number(),
+                    reader.guarded(ByteBuffer::getLong));
         });
     }
 
-    List<Optional<Problem>> answers(int most) {
-        return items(most, ReplicaDecoder::answer);
+    List<Optional<Problem>> answers(int max) {
+        return items(max, ReplicaDecoder::answer);
     }
 
     private Replica replica() {
         int copies = copies();
         boolean isFresh = flag();
         Duration left = duration();
-        List<NodeId> owed = items(Put.MAX_COPIES, reader -> new NodeId(reader.uuid()));
+        List<NodeId> hints = items(Put.MAX_COPIES, reader -> new NodeId(reader.uuid()));
         Set<UUID> pins = new HashSet<>(pins(Replica.MOST_PINS));
         Optional<ObjectFields> object = flag() ? Optional.of(object()) : Optional.empty();
         byte[] data = new byte[(int) bounded(Math.min(Chunk.MAX_BYTES, bytes.remaining()))];
         guarded(buffer -> buffer.get(data));
         Chunk chunk = Chunk.of(data);
-        return new Replica(chunk, copies, left, isFresh, owed, pins, object.map(fields ->
+        return new Replica(chunk, copies, left, isFresh, hints, pins, object.map(fields ->
                 new StoredObject(chunk.digest(), fields.size(), fields.digests(), fields.label())));
     }
 
@@ -210,23 +211,23 @@ final class ReplicaDecoder {
     }
 
     private Duration duration() {
-        return Duration.ofMillis(bounded(MOST_MILLIS));
+        return Duration.ofMillis(bounded(MAX_MILLIS));
     }
 
     private UUID uuid() {
         return new UUID(guarded(ByteBuffer::getLong), guarded(ByteBuffer::getLong));
     }
 
-    private long bounded(long most) {
+    private long bounded(long max) {
         long value = number();
-        if (value > most) {
-            throw MALFORMED.because("a number above " + most + ": " + value);
+        if (value > max) {
+            throw MALFORMED.because("a number above " + max + ": " + value);
         }
         return value;
     }
 
-    private <T> List<T> items(int most, Function<ReplicaDecoder, T> read) {
-        int count = (int) bounded(Math.min(most, bytes.remaining()));
+    private <T> List<T> items(int max, Function<ReplicaDecoder, T> read) {
+        int count = (int) bounded(Math.min(max, bytes.remaining()));
         List<T> items = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             items.add(read.apply(this));

@@ -83,8 +83,8 @@ final class ReplicaEncoder {
         return items(replicas, this::replica);
     }
 
-    ReplicaEncoder leased(Collection<LeaseInfo> leased) {
-        return items(leased, one -> uuid(one.id().uuid()).number(one.copies()).duration(one.left()).whole(one.pins()));
+    ReplicaEncoder leased(Collection<LeaseInfo> leases) {
+        return items(leases, one -> uuid(one.id().uuid()).number(one.copies()).duration(one.left()).whole(one.pins()));
     }
 
     ReplicaEncoder pinned(Map<ChunkId, Set<UUID>> pinned) {
@@ -99,8 +99,8 @@ final class ReplicaEncoder {
         return items(entries, one -> uuid(one.id().uuid()).number(one.version()).flag(one.isBlocked()));
     }
 
-    ReplicaEncoder made(Collection<HintAck> made) {
-        return items(made, one -> uuid(one.id().uuid()).uuid(one.node().uuid()));
+    ReplicaEncoder made(Collection<HintAck> acks) {
+        return items(acks, one -> uuid(one.id().uuid()).uuid(one.node().uuid()));
     }
 
     ReplicaEncoder prefixes(Collection<IdPrefix> prefixes) {
@@ -111,7 +111,8 @@ final class ReplicaEncoder {
         number(summaries.size());
         long before = 0;
         for (Summary summary : summaries) {
-            number(summary.prefix().value() - before).number(summary.copies()).number(summary.count()).whole(summary.sum());
+            number(summary.prefix().value() - before).number(summary.copies()).number(summary.count())
+                    .whole(summary.sum());
             before = summary.prefix().value();
         }
         return this;

@@ -23,8 +23,8 @@ import apidrive.wire.IdPrefix;
 import apidrive.wire.NodeId;
 
 /**
- * The calls of {@link ReplicaStore} as routes below {@code /api/peer/}. Each reads the body of a request, and writes that of
- * the answer.
+ * The calls of {@link ReplicaStore} as routes below {@code /api/peer/}. Each reads the body of a request, and writes
+ * that of the answer.
  */
 public enum ReplicaRpc {
     KEEP(RemoteReplicaStore.mostBytes(ReplicaStore.MAX_CHUNKS), body -> {
@@ -32,9 +32,9 @@ public enum ReplicaRpc {
         return replicaStore -> new ReplicaEncoder().answers(replicaStore.keep(replicas));
     }),
     FETCH(16 * 1024, body -> {
-        boolean forUser = body.flag();
+        boolean forClient = body.flag();
         List<ChunkId> ids = body.ids(ReplicaStore.MAX_CHUNKS);
-        return replicaStore -> new ReplicaEncoder().replicas(replicaStore.fetch(ids, forUser).values());
+        return replicaStore -> new ReplicaEncoder().replicas(replicaStore.fetch(ids, forClient).values());
     }),
     HELD(256 * 1024, body -> {
         List<ChunkId> ids = body.ids(ReplicaStore.MAX_IDS);
@@ -45,7 +45,7 @@ public enum ReplicaRpc {
         int bits = (int) body.number();
         if (bits < 0 || bits > IdPrefix.MAX_BITS
                 || within.stream().anyMatch(prefix -> prefix.bits() > bits || bits - prefix.bits() > 20)) {
-            throw MALFORMED.because("no parts of these parts have " + bits + " bits");
+            throw MALFORMED.because("these partitions cannot be divided into prefixes of " + bits + " bits");
         }
         return replicaStore -> new ReplicaEncoder().summaries(replicaStore.summaries(within, bits));
     }),
@@ -84,15 +84,15 @@ public enum ReplicaRpc {
         return replicaStore -> new ReplicaEncoder().pins(replicaStore.released(pins));
     }),
     MADE(256 * 1024, body -> {
-        List<HintAck> made = body.made(ReplicaStore.MAX_IDS);
-        return done(replicaStore -> replicaStore.made(made));
+        List<HintAck> acks = body.made(ReplicaStore.MAX_IDS);
+        return done(replicaStore -> replicaStore.made(acks));
     });
 
-    private final int mostBytes;
+    private final int maxBytes;
     private final Function<ReplicaDecoder, Function<ReplicaStore, ReplicaEncoder>> call;
 
-    ReplicaRpc(int mostBytes, Function<ReplicaDecoder, Function<ReplicaStore, ReplicaEncoder>> call) {
-        this.mostBytes = mostBytes;
+    ReplicaRpc(int maxBytes, Function<ReplicaDecoder, Function<ReplicaStore, ReplicaEncoder>> call) {
+        this.maxBytes = maxBytes;
         this.call = call;
     }
 
@@ -101,9 +101,9 @@ public enum ReplicaRpc {
         return "/api/peer/" + name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the route by which peers call {@code replicaStore}. */
+    /** Returns the route through which peers call {@code replicaStore}. */
     public PeerRoute to(ReplicaStore replicaStore) {
-        return new PeerRoute.Of(path(), mostBytes, true, (sender, body) -> answer(replicaStore, sender, body));
+        return new PeerRoute.Of(path(), maxBytes, true, (sender, body) -> answer(replicaStore, sender, body));
     }
 
     /** Returns the answer of {@code replicaStore} to the body. Throws MALFORMED, and what the replica store throws. */

@@ -24,8 +24,8 @@ import apidrive.wire.NodeId;
 public final class ChunkCounts {
     /**
      * Each table is read once: PostgreSQL would write a table that is named twice to a temporary file. The arrays may
-     * have nodes and sources several times, because sorting them costs more than it saves. A copy that another node has
-     * lacked only for seconds does not count as missing: after each store, the last copy is still on its way.
+     * have nodes and sources several times, because sorting them costs more than it saves. A copy that another node
+     * has lacked only for seconds does not count as missing: after each store, the last copy is still on its way.
      */
     private static final String KNOWN = """
             WITH needed AS (
@@ -41,9 +41,10 @@ public final class ChunkCounts {
              WHERE nodes IS NOT NULL OR is_pinned OR leased_until > ?
              GROUP BY 1, 2, 3, 4""";
     private static final int PAGE = 1_000;  // groups in memory: there may be as many as chunks
-    /** The leading 20 bits of an id, of which the leading bits of a part are taken. */
-    private static final String PART =
-            "((get_byte(uuid_send(id), 0) << 12) | (get_byte(uuid_send(id), 1) << 4) | (get_byte(uuid_send(id), 2) >> 4)) >> ";
+    /** The leading 20 bits of an id, to be shifted right to the number of its partition. */
+    private static final String PARTITION =
+            "((get_byte(uuid_send(id), 0) << 12) | (get_byte(uuid_send(id), 1) << 4) | (get_byte(uuid_send(id), 2) >> "
+                    + "4)) >> ";
 
     /**
      * Chunks with equal properties. Several groups may have the same properties.
@@ -66,23 +67,25 @@ public final class ChunkCounts {
     }
 
     /**
-     * Passes all groups to a listener, in parts of {@code bits} bits. If the transaction is repeated, it gets a new
-     * listener. Reads the whole queue and all rows of chunks once.
+     * Passes all groups to a listener, in partitions of {@code bits} bits. If the transaction is repeated, it gets a
+     * new listener. Reads the whole queue and all rows of chunks once.
      */
     public <T extends Consumer<Group>> T tell(int bits, Instant now, Supplier<T> listener) {
         return database.inTransaction(connection -> {
-            T told = listener.get();
-            try (PreparedStatement statement = connection.prepareStatement(KNOWN.formatted(PART + (Placement.MAX_BITS - bits)))) {
+            T consumer = listener.get();
+            try (PreparedStatement statement =
+                    connection.prepareStatement(KNOWN.formatted(PARTITION + (Placement.MAX_BITS - bits)))) {
                 statement.setFetchSize(PAGE);
                 Sql.bind(statement, self.uuid(), now.minus(LocalReplicaStore.SETTLING), now);
                 try (ResultSet rows = statement.executeQuery()) {
                     while (rows.next()) {
-                        told.accept(new Group(new IdPrefix(bits, rows.getInt(1)), nodes(rows.getArray(2)), nodes(rows.getArray(3)),
+                        consumer.accept(new Group(new IdPrefix(bits, rows.getInt(1)), nodes(rows.getArray(2)),
+                                nodes(rows.getArray(3)),
                                 Optional.ofNullable(rows.getObject(4, Integer.class)), rows.getLong(5)));
                     }
                 }
             }
-            return told;
+            return consumer;
         });
     }
 

@@ -10,7 +10,7 @@ import apidrive.wire.IdPrefix;
 import apidrive.wire.NodeId;
 
 /**
- * Counts the complete copies of a part of the id space: that of this node, and those of servers that had the same
+ * Counts the complete copies of a partition: that of this node, and those of servers that had the same
  * chunks at the last comparison.
  */
 public final class CompleteReplicas {
@@ -18,31 +18,33 @@ public final class CompleteReplicas {
     private final Map<NodeId, SyncJob.Compared> comparisons;
     private final int copies;
 
-    /** {@code copies} is the usual number of copies of a chunk. */
+    /** {@code copies} is the default number of copies of a chunk. */
     public CompleteReplicas(ClusterView network, Map<NodeId, SyncJob.Compared> comparisons, int copies) {
         this.network = network;
         this.comparisons = comparisons;
         this.copies = copies;
     }
 
-    /** Returns the servers that should have the part. */
-    public List<NodeId> holders(IdPrefix part) {
-        List<NodeId> ranking = network.placement().ranking(part);
+    /** Returns the servers that should have the partition. */
+    public List<NodeId> holders(IdPrefix partition) {
+        List<NodeId> ranking = network.placement().ranking(partition);
         return ranking.subList(0, Math.min(copies, ranking.size()));
     }
 
     /**
-     * Returns the number of complete copies; empty if this node should not have the part, because it then knows nothing
-     * about it.
+     * Returns the number of complete copies; empty if this node should not have the partition, because it then knows
+     * nothing about it.
      */
-    public OptionalInt of(IdPrefix part) {
-        List<NodeId> holders = holders(part);
-        return holders.contains(network.self())
-                ? OptionalInt.of(1 + (int) holders.stream().filter(holder -> isWhole(holder, part)).count()) : OptionalInt.empty();
+    public OptionalInt of(IdPrefix partition) {
+        List<NodeId> replicas = holders(partition);
+        return replicas.contains(network.self())
+                ? OptionalInt.of(1 + (int) replicas.stream().filter(replica -> isWhole(replica, partition)).count())
+                : OptionalInt.empty();
     }
 
-    private boolean isWhole(NodeId holder, IdPrefix part) {
-        SyncJob.Compared compared = comparisons.get(holder);
-        return compared != null && compared.error().isEmpty() && network.isReachable(holder) && !compared.different().contains(part);
+    private boolean isWhole(NodeId replica, IdPrefix partition) {
+        SyncJob.Compared comparison = comparisons.get(replica);
+        boolean wasCompared = comparison != null && comparison.error().isEmpty();
+        return wasCompared && network.isReachable(replica) && !comparison.different().contains(partition);
     }
 }

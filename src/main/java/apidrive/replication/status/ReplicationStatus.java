@@ -12,14 +12,15 @@ import apidrive.wire.NodeId;
  * copies are on this node, on the sources in the heal queue, and on each node that should have the chunk and is not in
  * the heal queue. They count while their server answers.
  *
- * @param at          time of the replication status
+ * @param at          when the copies were counted
  * @param copies      number of chunks by wanted and known copies
  * @param only        by server, the number of chunks that would be lost with it
- * @param parts       the parts of the id space that this node replicates, by the number of complete copies
+ * @param parts       the partitions that this node replicates, by the number of complete copies
  * @param comparisons result of the last comparison with each server
  * @param lacking     this node's share of the chunks that lack copies: {@link apidrive.peer.member.LoadReport#lacking}
  */
-public record ReplicationStatus(Instant at, Map<Copies, Long> copies, Map<NodeId, Long> only, Map<Integer, Parts> parts,
+public record ReplicationStatus(Instant at, Map<Copies, Long> copies, Map<NodeId, Long> only,
+        Map<Integer, Parts> parts,
         Map<NodeId, SyncJob.Compared> comparisons, double lacking) {
     /**
      * The copies of a chunk.
@@ -30,7 +31,7 @@ public record ReplicationStatus(Instant at, Map<Copies, Long> copies, Map<NodeId
     public record Copies(Optional<Integer> wanted, int known) {
     }
 
-    /** Number of parts, and of chunks in them on this node. */
+    /** Number of partitions, and of chunks in them on this node. */
     public record Parts(int parts, long chunks) {
         Parts plus(long more) {
             return new Parts(parts + 1, chunks + more);
@@ -39,7 +40,8 @@ public record ReplicationStatus(Instant at, Map<Copies, Long> copies, Map<NodeId
 
     /** Returns the number of chunks without a copy that counts. */
     public long away() {
-        return copies.entrySet().stream().filter(some -> some.getKey().known() == 0).mapToLong(Map.Entry::getValue).sum();
+        return copies.entrySet().stream().filter(some -> some.getKey().known() == 0)
+                .mapToLong(Map.Entry::getValue).sum();
     }
 
     /** Returns the number of all chunks in the replication status. */

@@ -15,13 +15,13 @@ import apidrive.wire.NodeId;
 /** Counts the copies of chunks from the database, the placement, and the last comparisons with other nodes. */
 public final class ReplicationStatusCollector {
     private final MemberClusterView network;
-    private final ChunkCounts known;
+    private final ChunkCounts chunkCounts;
     private final SyncJob sync;
     private final int copies;
     private volatile ReplicationStatus last;
     private Placement current;
-    private Instant placed;
-    private Optional<Instant> missing = Optional.empty();
+    private Instant placementChangedAt;
+    private Optional<Instant> lastMissingAt = Optional.empty();
     private Lacking lacking = new Lacking(0, 0, true);
 
     /**
@@ -33,35 +33,32 @@ public final class ReplicationStatusCollector {
     public record Lacking(long chunks, long most, boolean isCounted) {
     }
 
-    /** {@code copies} is the usual number of copies of a chunk. */
-    public ReplicationStatusCollector(MemberClusterView network, ChunkCounts known, SyncJob sync, int copies) {
+    /** {@code copies} is the default number of copies of a chunk. */
+    public ReplicationStatusCollector(MemberClusterView network, ChunkCounts chunkCounts, SyncJob sync, int copies) {
         this.network = network;
-        this.known = known;
+        this.chunkCounts = chunkCounts;
         this.sync = sync;
         this.copies = copies;
     }
 
     /**
-     * Counts the copies. When servers come or go, chunks get new holders, and only the next comparison shows what
-     * these lack: until then the last replication status stands, because a new one would find no missing copies.
+     * Counts the copies. When servers join or leave, chunks get new replicas, and only the next sync shows what these
+     * lack. Until then this returns the previous status, because a new count would find no missing copies.
      */
     public synchronized ReplicationStatus look(Instant now) {
         if (last == null || sync.isCurrent()) {
             last = count(now);
         }
         if (lacking(now).chunks() > 0) {
-            missing = Optional.of(now);
-        } else if (missing.isPresent() && now.isAfter(missing.get().plus(SyncJob.AGAIN))) {
-            missing = Optional.empty();
+            lastMissingAt = Optional.of(now);
+        } else if (lastMissingAt.isPresent() && now.isAfter(lastMissingAt.get().plus(SyncJob.AGAIN))) {
+            lastMissingAt = Optional.empty();
             sync.ask();  // the comparisons must also show that all copies exist again
         }
         return last;
     }
 
-    /**
-     * Returns this node's share of the chunks that have fewer copies than wanted, at the last replication status; 0 before the
-     * first.
-     */
+    /** Returns this node's share of the under-replicated chunks at the last count; 0 before the first. */
     public double share() {
         return last == null ? 0 : last.lacking();
     }
@@ -73,9 +70,9 @@ public final class ReplicationStatusCollector {
     public synchronized Lacking lacking(Instant now) {
         if (current != network.placement()) {
             current = network.placement();
-            placed = now;
+            placementChangedAt = now;
         }
-        if (lacking.chunks() == 0 || now.isAfter(placed.plus(SyncJob.AGAIN))) {
+        if (lacking.chunks() == 0 || now.isAfter(placementChangedAt.plus(SyncJob.AGAIN))) {
             double sum = share() + network.lackingElsewhere();
             long chunks = sum == 0 ? 0 : Math.max(1, Math.round(sum));
             lacking = new Lacking(chunks, chunks == 0 ? 0 : Math.max(lacking.most(), chunks), network.isCounted());
@@ -85,22 +82,25 @@ public final class ReplicationStatusCollector {
 
     private ReplicationStatus count(Instant now) {
         Placement placement = network.placement();
-        ReplicationCounts tally = known.tell(placement.bits(), now, () -> new ReplicationCounts(network, placement, copies));
+        ReplicationCounts counts = chunkCounts.tell(placement.bits(), now,
+                () -> new ReplicationCounts(network, placement, copies));
         Map<NodeId, SyncJob.Compared> comparisons = sync.comparisons();
-        return new ReplicationStatus(now, tally.copies(), tally.only(), parts(new CompleteReplicas(network, comparisons, copies), placement.bits(), tally),
-                comparisons, tally.lacking());
+        return new ReplicationStatus(now, counts.copies(), counts.only(),
+                parts(new CompleteReplicas(network, comparisons, copies), placement.bits(), counts),
+                comparisons, counts.lacking());
     }
 
-    private static Map<Integer, ReplicationStatus.Parts> parts(CompleteReplicas whole, int bits, ReplicationCounts tally) {
-        Map<Integer, ReplicationStatus.Parts> parts = new HashMap<>();
+    private static Map<Integer, ReplicationStatus.Parts> parts(CompleteReplicas complete, int bits,
+            ReplicationCounts counts) {
+        Map<Integer, ReplicationStatus.Parts> partitions = new HashMap<>();
         for (int value = 0; value < 1 << bits; value++) {
-            IdPrefix part = new IdPrefix(bits, value);
-            OptionalInt number = whole.of(part);
+            IdPrefix partition = new IdPrefix(bits, value);
+            OptionalInt number = complete.of(partition);
             if (number.isPresent()) {
-                parts.merge(number.getAsInt(), new ReplicationStatus.Parts(1, tally.here(part)),
+                partitions.merge(number.getAsInt(), new ReplicationStatus.Parts(1, counts.here(partition)),
                         (some, one) -> some.plus(one.chunks()));
             }
         }
-        return parts;
+        return partitions;
     }
 }

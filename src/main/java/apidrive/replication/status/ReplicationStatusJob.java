@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 
 import apidrive.job.Job;
 
-/** Counts the copies of chunks at intervals, and publishes the result. One step is one replication status. */
+/** Counts the copies of chunks at intervals, and publishes the result. */
 public final class ReplicationStatusJob implements Job {
     private static final Duration INTERVAL = Duration.ofSeconds(10);
     private static final Duration FOR_EACH_CHUNK = Duration.ofNanos(30_000);  // 30 times what it takes to count one
@@ -26,13 +26,13 @@ public final class ReplicationStatusJob implements Job {
 
     @Override
     public String description() {
-        return "Counts the copies of chunks that are known, for the views and metrics, and what would be lost with each server";
+        return "Counts the known copies of chunks, and the chunks that would be lost with each server";
     }
 
     @Override
     public Duration step(Instant now) {
-        ReplicationStatus replicationStatus = statusCollector.look(now);
-        listener.accept(replicationStatus);
-        return INTERVAL.plus(FOR_EACH_CHUNK.multipliedBy(replicationStatus.chunks()));
+        ReplicationStatus status = statusCollector.look(now);
+        listener.accept(status);
+        return INTERVAL.plus(FOR_EACH_CHUNK.multipliedBy(status.chunks()));
     }
 }

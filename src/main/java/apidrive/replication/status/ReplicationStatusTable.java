@@ -18,8 +18,10 @@ import apidrive.wire.NodeId;
 public final class ReplicationStatusTable {
     /** Runs first, so that several processes write one after the other. */
     private static final String AT = """
-            INSERT INTO apidrive.replication_status (at) VALUES (?) ON CONFLICT (only_one) DO UPDATE SET at = excluded.at""";
-    private static final List<String> FORGET = List.of("DELETE FROM apidrive.replication_status_copies", "DELETE FROM apidrive.replication_status_risk",
+            INSERT INTO apidrive.replication_status (at) VALUES (?)
+            ON CONFLICT (only_one) DO UPDATE SET at = excluded.at""";
+    private static final List<String> DELETES = List.of("DELETE FROM apidrive.replication_status_copies",
+            "DELETE FROM apidrive.replication_status_risk",
             "DELETE FROM apidrive.replication_status_partitions");
     private static final String COPIES = """
             INSERT INTO apidrive.replication_status_copies (wanted, known, chunks)
@@ -27,10 +29,10 @@ public final class ReplicationStatusTable {
     private static final String RISK = """
             INSERT INTO apidrive.replication_status_risk (server, chunks)
             SELECT * FROM unnest(?::uuid[], ?::bigint[])""";
-    private static final String PARTS = """
+    private static final String PARTITIONS = """
             INSERT INTO apidrive.replication_status_partitions (whole, parts, chunks)
             SELECT * FROM unnest(?::smallint[], ?::integer[], ?::bigint[])""";
-    private static final String FORGET_COMPARISONS = """
+    private static final String DELETE_COMPARISONS = """
             DELETE FROM apidrive.replication_status_comparison WHERE NOT server = ANY (?::uuid[])""";
     /** Only changed rows are written, because there may be many. */
     private static final String COMPARISONS = """
@@ -41,34 +43,37 @@ public final class ReplicationStatusTable {
              WHERE replication_status_comparison.at <> excluded.at""";
 
     private final Database database;
-    private final UnaryOperator<Instant> real;
+    private final UnaryOperator<Instant> toRealTime;
 
-    /** {@code real} converts running time to real time. */
-    public ReplicationStatusTable(Database database, UnaryOperator<Instant> real) {
+    /** {@code toRealTime} converts running time to real time. */
+    public ReplicationStatusTable(Database database, UnaryOperator<Instant> toRealTime) {
         this.database = database;
-        this.real = real;
+        this.toRealTime = toRealTime;
     }
 
     /** Replaces the previous replication status. */
-    public void write(ReplicationStatus replicationStatus) {
-        List<Map.Entry<ReplicationStatus.Copies, Long>> copies = List.copyOf(replicationStatus.copies().entrySet());
-        List<Map.Entry<NodeId, Long>> only = List.copyOf(replicationStatus.only().entrySet());
-        List<Map.Entry<Integer, ReplicationStatus.Parts>> parts = List.copyOf(replicationStatus.parts().entrySet());
-        List<Map.Entry<NodeId, SyncJob.Compared>> compared = List.copyOf(replicationStatus.comparisons().entrySet());
+    public void write(ReplicationStatus status) {
+        List<Map.Entry<ReplicationStatus.Copies, Long>> copies = List.copyOf(status.copies().entrySet());
+        List<Map.Entry<NodeId, Long>> soleCopies = List.copyOf(status.only().entrySet());
+        List<Map.Entry<Integer, ReplicationStatus.Parts>> partitions = List.copyOf(status.parts().entrySet());
+        List<Map.Entry<NodeId, SyncJob.Compared>> compared = List.copyOf(status.comparisons().entrySet());
         Object[] servers = column(compared, one -> one.getKey().toString());
         database.inTransaction(connection -> {
-            Sql.run(connection, AT, real.apply(replicationStatus.at()));
-            for (String forget : FORGET) {
-                run(connection, forget);
+            Sql.run(connection, AT, toRealTime.apply(status.at()));
+            for (String delete : DELETES) {
+                run(connection, delete);
             }
             run(connection, COPIES, column(copies, one -> one.getKey().wanted().map(Object::toString).orElse(null)),
                     column(copies, one -> one.getKey().known()), column(copies, Map.Entry::getValue));
-            run(connection, RISK, column(only, one -> one.getKey().toString()), column(only, Map.Entry::getValue));
-            run(connection, PARTS, column(parts, Map.Entry::getKey), column(parts, one -> one.getValue().parts()),
-                    column(parts, one -> one.getValue().chunks()));
-            run(connection, FORGET_COMPARISONS, servers);
-            run(connection, COMPARISONS, servers, column(compared, one -> real.apply(one.getValue().at())),
-                    column(compared, one -> one.getValue().different().size()), column(compared, one -> one.getValue().error().orElse(null)));
+            run(connection, RISK, column(soleCopies, one -> one.getKey().toString()),
+                    column(soleCopies, Map.Entry::getValue));
+            run(connection, PARTITIONS, column(partitions, Map.Entry::getKey),
+                    column(partitions, one -> one.getValue().parts()),
+                    column(partitions, one -> one.getValue().chunks()));
+            run(connection, DELETE_COMPARISONS, servers);
+            run(connection, COMPARISONS, servers, column(compared, one -> toRealTime.apply(one.getValue().at())),
+                    column(compared, one -> one.getValue().different().size()),
+                    column(compared, one -> one.getValue().error().orElse(null)));
             return null;
         });
     }

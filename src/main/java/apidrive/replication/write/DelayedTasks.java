@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Runs each task after the same delay, or up to an eighth later, on one thread. Adding a task is cheap and seldom wakes
- * the thread, because most of these tasks find nothing to do.
+ * Runs each task after the same delay, or up to an eighth later, on one thread. Adding a task is cheap and seldom
+ * wakes the thread, because most of these tasks find nothing to do.
  */
 public final class DelayedTasks implements Executor, AutoCloseable {
     private static final int TICKS = 8;  // checks in each delay
@@ -20,7 +20,7 @@ public final class DelayedTasks implements Executor, AutoCloseable {
 
     private final long delayNanos;
     private final ConcurrentLinkedQueue<Waiting> queue = new ConcurrentLinkedQueue<>();
-    private final AtomicBoolean isLooking = new AtomicBoolean();
+    private final AtomicBoolean isScheduled = new AtomicBoolean();
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, task -> {
         Thread thread = new Thread(task, "apidrive-later");
         thread.setDaemon(true);
@@ -45,7 +45,7 @@ public final class DelayedTasks implements Executor, AutoCloseable {
     }
 
     private void lookLater() {
-        if (!isLooking.get() && isLooking.compareAndSet(false, true)) {
+        if (!isScheduled.get() && isScheduled.compareAndSet(false, true)) {
             try {
                 timer.schedule(this::runDue, delayNanos / TICKS, TimeUnit.NANOSECONDS);
             } catch (RejectedExecutionException e) {
@@ -55,10 +55,11 @@ public final class DelayedTasks implements Executor, AutoCloseable {
     }
 
     private void runDue() {
-        for (Waiting first = queue.peek(); first != null && first.dueNanos() - System.nanoTime() <= 0; first = queue.peek()) {
+        for (Waiting first = queue.peek(); first != null && first.dueNanos() - System.nanoTime() <= 0;
+                first = queue.peek()) {
             queue.poll().task().run();
         }
-        isLooking.set(false);
+        isScheduled.set(false);
         if (!queue.isEmpty()) {
             lookLater();
         }

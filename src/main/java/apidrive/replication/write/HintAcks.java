@@ -20,18 +20,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Collects copies that were made at once, and removes them together from the heal queue that names them as missing,
- * here or on another node. If a crash or a failed call loses some, {@link apidrive.replication.repair.HealJob} finds that the copies exist.
+ * Removes the hints for confirmed copies in batches, from the heal queue of this node or of a peer. If a crash or a
+ * failed call loses some confirmations, {@link apidrive.replication.repair.HealJob} finds that the copies exist.
  */
 final class HintAcks implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(HintAcks.class);
     private static final Duration INTERVAL = Duration.ofMillis(500);
-    private static final int BATCH = 2_000;  // small rows a transaction
+    private static final int BATCH = 2_000;  // small rows per transaction
 
     private final NodeId self;
     private final HealQueue queue;
     private final ReplicaStores peers;
-    private final Map<NodeId, Queue<HintAck>> made = new ConcurrentHashMap<>();
+    private final Map<NodeId, Queue<HintAck>> pending = new ConcurrentHashMap<>();
 
     HintAcks(NodeId self, HealQueue queue, ReplicaStores peers) {
         this.self = self;
@@ -39,9 +39,9 @@ final class HintAcks implements Job {
         this.peers = peers;
     }
 
-    /** Adds a copy that the heal queue of {@code noter} names as missing. */
-    void add(NodeId noter, HintAck copy) {
-        made.computeIfAbsent(noter, node -> new ConcurrentLinkedQueue<>()).add(copy);
+    /** Queues the removal of a hint that {@code hintNode} has stored. */
+    void add(NodeId hintNode, HintAck copy) {
+        pending.computeIfAbsent(hintNode, node -> new ConcurrentLinkedQueue<>()).add(copy);
     }
 
     @Override
@@ -56,34 +56,34 @@ final class HintAcks implements Job {
 
     @Override
     public Duration step(Instant now) {
-        boolean isMore = false;
-        for (Map.Entry<NodeId, Queue<HintAck>> entry : made.entrySet()) {
+        boolean hasMore = false;
+        for (Map.Entry<NodeId, Queue<HintAck>> entry : pending.entrySet()) {
             List<HintAck> batch = batch(entry.getValue());
-            isMore |= batch.size() == BATCH;
+            hasMore |= batch.size() == BATCH;
             if (!batch.isEmpty()) {
                 strike(entry.getKey(), batch);
             }
         }
-        return isMore ? Duration.ZERO : INTERVAL;
+        return hasMore ? Duration.ZERO : INTERVAL;
     }
 
-    private static List<HintAck> batch(Queue<HintAck> made) {
+    private static List<HintAck> batch(Queue<HintAck> pending) {
         List<HintAck> batch = new ArrayList<>();
-        for (HintAck copy = made.poll(); copy != null; copy = batch.size() < BATCH ? made.poll() : null) {
+        for (HintAck copy = pending.poll(); copy != null; copy = batch.size() < BATCH ? pending.poll() : null) {
             batch.add(copy);
         }
         return batch;
     }
 
-    private void strike(NodeId noter, List<HintAck> batch) {
-        if (noter.equals(self)) {
+    private void strike(NodeId hintNode, List<HintAck> batch) {
+        if (hintNode.equals(self)) {
             queue.done(batch.stream().map(copy -> new HealQueue.Need(copy.id(), copy.node(), Set.of())).toList());
             return;
         }
         try {
-            peers.replicaStore(noter).made(batch);
+            peers.replicaStore(hintNode).made(batch);
         } catch (ProblemException e) {
-            LOG.debug("receipts lost server={} cause={}", noter, e.detail());
+            LOG.debug("hint acknowledgements lost server={} cause={}", hintNode, e.detail());
         }
     }
 }

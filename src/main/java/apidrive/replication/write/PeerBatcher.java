@@ -20,29 +20,29 @@ import apidrive.replication.replica.ReplicaStores;
 import apidrive.wire.NodeId;
 
 /**
- * Sends new chunks to other nodes. Chunks that arrive while a call to their node is running share the next call. Chunks
- * that no client waits for are sent together with others. Each queue is bounded, so that a slow node does not delay the
- * others.
+ * Sends new chunks to other nodes. Chunks that arrive while a call to their node is running share the next call.
+ * Chunks that no client waits for are sent together with others. Each queue is bounded, so that a slow node does not
+ * delay the others.
  */
 final class PeerBatcher {
-    private static final int UNDER_WAY = 2;  // calls to one node: one is sent while the other is being committed
-    private static final int WORTH_ANOTHER = 4;  // chunks: a call and its transaction cost as much as some of them
-    private static final int WAITING = 1_024;  // chunks for one node: 64 MiB
+    private static final int MAX_IN_FLIGHT = 2;  // calls to one node: one is sent while the other is being committed
+    private static final int MIN_BATCH = 4;  // chunks: a call and its transaction cost as much as several
+    private static final int MAX_WAITING = 1_024;  // chunks for one node: 64 MiB
     private static final Duration RETRY = Duration.ofSeconds(1);
 
-    private record Parcel(Replica replica, CompletableFuture<Optional<Problem>> receipt) {
+    private record QueuedCopy(Replica replica, CompletableFuture<Optional<Problem>> receipt) {
     }
 
     private final ReplicaStores peers;
     private final Executor executor;
-    private final Executor later;
-    private final Map<NodeId, Courier> couriers = new ConcurrentHashMap<>();
+    private final Executor lingerTimer;
+    private final Map<NodeId, PeerQueue> queues = new ConcurrentHashMap<>();
 
-    /** {@code executor} begins calls; {@code later} runs a task after {@link ReplicatedWriter#LEISURE}. */
-    PeerBatcher(ReplicaStores peers, Executor executor, Executor later) {
+    /** {@code executor} starts calls; {@code lingerTimer} runs a task after {@link ReplicatedWriter#LEISURE}. */
+    PeerBatcher(ReplicaStores peers, Executor executor, Executor lingerTimer) {
         this.peers = peers;
         this.executor = executor;
-        this.later = later;
+        this.lingerTimer = lingerTimer;
     }
 
     /**
@@ -50,52 +50,53 @@ final class PeerBatcher {
      * call fails. Unless {@code isAwaited}, the chunk may wait for {@link ReplicatedWriter#LEISURE}.
      */
     CompletableFuture<Optional<Problem>> send(NodeId node, Replica replica, boolean isAwaited) {
-        return couriers.computeIfAbsent(node, Courier::new).send(replica, isAwaited);
+        return queues.computeIfAbsent(node, PeerQueue::new).send(replica, isAwaited);
     }
 
     /** Sends the chunks that wait for this node now, because a client waits for them. */
     void hasten(NodeId node) {
-        Optional.ofNullable(couriers.get(node)).ifPresent(Courier::hasten);
+        Optional.ofNullable(queues.get(node)).ifPresent(PeerQueue::hasten);
     }
 
-    /** Returns how many chunks wait to be sent. */
+    /** Returns how many chunks are waiting to be sent. */
     int waiting() {
-        return couriers.values().stream().mapToInt(Courier::waiting).sum();
+        return queues.values().stream().mapToInt(PeerQueue::waiting).sum();
     }
 
-    private final class Courier {
+    private final class PeerQueue {
         private final NodeId node;
-        private final Deque<Parcel> queue = new ArrayDeque<>();
-        private int underWay;
+        private final Deque<QueuedCopy> queue = new ArrayDeque<>();
+        private int inFlight;
         private boolean isAwaited;  // whether a client waits for a chunk in the queue
-        private boolean isTimed;
+        private boolean isTimerSet;
 
-        private Courier(NodeId node) {
+        private PeerQueue(NodeId node) {
             this.node = node;
         }
 
         private CompletableFuture<Optional<Problem>> send(Replica replica, boolean awaited) {
-            Parcel parcel = new Parcel(replica, new CompletableFuture<>());
+            QueuedCopy copy = new QueuedCopy(replica, new CompletableFuture<>());
             boolean isFirst;
             synchronized (this) {
-                if (queue.size() >= WAITING) {
-                    return CompletableFuture.failedFuture(BUSY.because("too many chunks wait for server " + node, RETRY));
+                if (queue.size() >= MAX_WAITING) {
+                    return CompletableFuture.failedFuture(BUSY.because("too many chunks wait for server " + node,
+                            RETRY));
                 }
-                queue.add(parcel);
+                queue.add(copy);
                 isAwaited |= awaited;
-                isFirst = !isAwaited && !isTimed;
-                isTimed |= isFirst;
+                isFirst = !isAwaited && !isTimerSet;
+                isTimerSet |= isFirst;
             }
             if (isFirst) {
-                later.execute(this::leisureIsOver);
+                lingerTimer.execute(this::leisureIsOver);
             }
             begin();
-            return parcel.receipt();
+            return copy.receipt();
         }
 
         private void leisureIsOver() {
             synchronized (this) {
-                isTimed = false;
+                isTimerSet = false;
             }
             hasten();
         }
@@ -109,17 +110,17 @@ final class PeerBatcher {
 
         private void begin() {
             synchronized (this) {
-                if (underWay == UNDER_WAY || !isWorthACall()) {
+                if (inFlight == MAX_IN_FLIGHT || !isWorthACall()) {
                     return;
                 }
-                underWay++;
+                inFlight++;
             }
             executor.execute(this::next);
         }
 
         /** Whether a call can begin. While another one is running, this needs several chunks. */
         private boolean isWorthACall() {
-            return queue.size() >= WORTH_ANOTHER || isAwaited && underWay == 0;
+            return queue.size() >= MIN_BATCH || isAwaited && inFlight == 0;
         }
 
         private synchronized int waiting() {
@@ -128,22 +129,22 @@ final class PeerBatcher {
 
         /** Sends the waiting chunks; after the answer, sends those that have arrived meanwhile. */
         private void next() {
-            List<Parcel> load = take();
-            if (load.isEmpty()) {
+            List<QueuedCopy> batch = take();
+            if (batch.isEmpty()) {
                 return;
             }
             CompletableFuture<List<Optional<Problem>>> answers;
             try {
-                answers = peers.replicaStore(node).send(load.stream().map(Parcel::replica).toList());
+                answers = peers.replicaStore(node).send(batch.stream().map(QueuedCopy::replica).toList());
             } catch (RuntimeException | Error e) {
                 answers = CompletableFuture.failedFuture(e);
             }
-            answers.whenComplete((kept, failure) -> {
-                for (int i = 0; i < load.size(); i++) {
+            answers.whenComplete((refusals, failure) -> {
+                for (int i = 0; i < batch.size(); i++) {
                     if (failure == null) {
-                        load.get(i).receipt().complete(kept.get(i));
+                        batch.get(i).receipt().complete(refusals.get(i));
                     } else {
-                        load.get(i).receipt().completeExceptionally(failure);
+                        batch.get(i).receipt().completeExceptionally(failure);
                     }
                 }
                 next();
@@ -153,18 +154,18 @@ final class PeerBatcher {
         /**
          * Returns the chunks for the next call. If there are none, or too few, the number of running calls decreases.
          */
-        private synchronized List<Parcel> take() {
-            List<Parcel> load = new ArrayList<>();
-            if (isAwaited || queue.size() >= WORTH_ANOTHER) {
-                while (!queue.isEmpty() && load.size() < ReplicaStore.MAX_CHUNKS) {
-                    load.add(queue.remove());
+        private synchronized List<QueuedCopy> take() {
+            List<QueuedCopy> batch = new ArrayList<>();
+            if (isAwaited || queue.size() >= MIN_BATCH) {
+                while (!queue.isEmpty() && batch.size() < ReplicaStore.MAX_CHUNKS) {
+                    batch.add(queue.remove());
                 }
             }
             isAwaited &= !queue.isEmpty();
-            if (load.isEmpty()) {
-                underWay--;
+            if (batch.isEmpty()) {
+                inFlight--;
             }
-            return load;
+            return batch;
         }
     }
 }

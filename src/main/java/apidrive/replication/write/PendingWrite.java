@@ -14,5 +14,6 @@ import apidrive.wire.Chunk;
  * @param object the object whose root it is; empty for other chunks
  * @param began  when the client sent it
  */
-public record PendingWrite(Chunk chunk, WriteConcern writeConcern, Optional<UUID> pin, Optional<StoredObject> object, Instant began) {
+public record PendingWrite(Chunk chunk, WriteConcern writeConcern, Optional<UUID> pin, Optional<StoredObject> object,
+        Instant began) {
 }

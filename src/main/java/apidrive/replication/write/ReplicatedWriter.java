@@ -83,9 +83,9 @@ public final class ReplicatedWriter {
     }
 
     /**
-     * Stores the chunk for the object with the given pin, or with a lease if there is no pin. {@code object} is present
-     * only for a root. The future fails with ID_TAKEN, CHUNK_BLOCKED, NO_FREE_SLOT, BUSY, OBJECT_DELETED if the pin
-     * is released, or with the failure of the database. May throw BUSY at once.
+     * Stores the chunk for the object with the given pin, or with a lease if there is no pin. {@code object} is
+     * present only for a root. The future fails with ID_TAKEN, CHUNK_BLOCKED, NO_FREE_SLOT, BUSY, OBJECT_DELETED if
+     * the pin is released, or with the failure of the database. May throw BUSY at once.
      */
     public CompletableFuture<WriteResult> store(Chunk chunk, WriteConcern writeConcern, Optional<UUID> pin,
             Optional<StoredObject> object) {

@@ -125,7 +125,7 @@ final class WriteQuorum {
                     + (stored.size() + inFlight.size()) + " can be reached. Start the other servers, add a server, or "
                     + "ask for fewer acknowledgements (ack, APIDRIVE_ACK).");
         }
-        String detail = "the chunk is kept on " + stored.size() + " of the " + required + " servers promised ("
+        String detail = "the chunk is stored on " + stored.size() + " of the " + required + " required servers ("
                 + String.join("; ", failures) + ")";
         for (Problem permanent : List.of(ID_TAKEN, CHUNK_BLOCKED, OBJECT_DELETED)) {
             if (refusals.contains(permanent)) {

@@ -1,0 +1,10 @@
+/**
+ * The jobs that restore missing and damaged copies. {@link apidrive.replication.repair.SyncJob} finds missing copies
+ * and {@link apidrive.replication.repair.ScrubJob} damaged ones; both add hints to the heal queue, and
+ * {@link apidrive.replication.repair.HealJob} makes the copies. {@link apidrive.replication.repair.HandoffJob} moves
+ * copies that belong on other nodes.
+ *
+ * <p>When a node returns after an outage, its peers send the chunks for which they have hints, and its own sync finds
+ * the rest. The nodes that replaced it meanwhile then delete their extra copies.
+ */
+package apidrive.replication.repair;
