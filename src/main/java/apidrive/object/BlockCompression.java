@@ -91,7 +91,8 @@ public final class BlockCompression {
             }
             index.writeBytes(ByteBuffer.allocate(Long.BYTES).putLong(offset).array());
             offset += Integer.BYTES + zlib.size();
-            return ByteBuffer.allocate(Integer.BYTES + zlib.size()).putInt(zlib.size()).put(zlib.toByteArray()).array();
+            return ByteBuffer.allocate(Integer.BYTES + zlib.size()).putInt(zlib.size())
+                    .put(zlib.toByteArray()).array();
         }
     }
 }

@@ -8,7 +8,7 @@ import apidrive.object.upload.Uploads;
 
 /** Deletes uploads that have expired, and objects whose lifetime has ended, with their chunks. */
 public final class ObjectCleanupJob implements Job {
-    private static final int BATCH = 200;  // rows a transaction
+    private static final int BATCH = 200;  // rows per transaction
     private static final Duration INTERVAL = Duration.ofMinutes(1);
 
     private final Uploads uploads;
@@ -31,7 +31,7 @@ public final class ObjectCleanupJob implements Job {
 
     @Override
     public Duration step(Instant now) {
-        boolean isMore = uploads.deleteExpired(now, BATCH) == BATCH | objects.deleteDue(now, BATCH) == BATCH;
-        return isMore ? Duration.ZERO : INTERVAL;
+        boolean hasMore = uploads.deleteExpired(now, BATCH) == BATCH | objects.deleteDue(now, BATCH) == BATCH;
+        return hasMore ? Duration.ZERO : INTERVAL;
     }
 }

@@ -28,28 +28,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * While this node is drained, moves the objects that clients stored through it to other nodes. Otherwise nobody could
- * delete them after this node has left.
+ * While this node is draining, moves the objects that clients stored through it to other nodes. Otherwise no client
+ * could delete them after this node has left.
  */
 public final class ObjectHandoffJob implements Job, PeerRoute {
     private static final Logger LOG = LoggerFactory.getLogger(ObjectHandoffJob.class);
     private static final Duration IDLE = Duration.ofSeconds(10);
-    private static final Duration LIMIT = Duration.ofMinutes(10);  // to pin all chunks of a large object
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);  // to pin all chunks of a large object
     private static final int BATCH = 20;
     private static final UUID FIRST = new UUID(0, 0);
-    private static final int MOST_BYTES = 1_024;
+    private static final int MAX_BYTES = 1_024;
 
     private final ObjectPins pins;
     private final ObjectReader reader;
-    private final ObjectPinner claim;
+    private final ObjectPinner pinner;
     private final ClusterView network;
     private final PeerClient client;
     private UUID after = FIRST;
 
-    public ObjectHandoffJob(ObjectPins pins, ObjectReader reader, ObjectPinner claim, ClusterView network, PeerClient client) {
+    public ObjectHandoffJob(ObjectPins pins, ObjectReader reader, ObjectPinner pinner, ClusterView network,
+            PeerClient client) {
         this.pins = pins;
         this.reader = reader;
-        this.claim = claim;
+        this.pinner = pinner;
         this.network = network;
         this.client = client;
     }
@@ -66,21 +67,23 @@ public final class ObjectHandoffJob implements Job, PeerRoute {
 
     @Override
     public Duration step(Instant now) {
-        List<ObjectPins.Owned> some = network.isDraining() ? pins.owned(after, BATCH) : List.of();
-        if (some.isEmpty()) {
+        List<ObjectPins.Owned> batch = network.isDraining() ? pins.owned(after, BATCH) : List.of();
+        if (batch.isEmpty()) {
             after = FIRST;
             return IDLE;
         }
-        for (ObjectPins.Owned object : some) {
+        for (ObjectPins.Owned object : batch) {
             if (isTaken(object, now)) {
                 pins.delete(object.pin());
             }
         }
-        after = some.get(some.size() - 1).pin();
+        after = batch.get(batch.size() - 1).pin();
         return Duration.ZERO;
     }
 
-    /** Whether another node keeps the object now. A blocked or damaged one stays until it is usable or deleted. */
+    /**
+     * Moves the object; returns whether it succeeded. A blocked or damaged one stays until it is usable or deleted.
+     */
     private boolean isTaken(ObjectPins.Owned object, Instant now) {
         Optional<NodeId> node = network.placement().ranking(network.placement().part(object.root())).stream()
                 .filter(one -> !one.equals(network.self()) && network.isReachable(one)).findFirst();
@@ -92,8 +95,8 @@ public final class ObjectHandoffJob implements Job, PeerRoute {
                         object.endsAt().map(end -> Math.max(1, Duration.between(now, end).toSeconds())).orElse(null));
         try {
             client.call(node.get(), network.url(node.get()).orElseThrow(), path(),
-                    List.of(ByteBuffer.wrap(Format.BSON.write(body))), LIMIT,
-                    MOST_BYTES);
+                    List.of(ByteBuffer.wrap(Format.BSON.write(body))), TIMEOUT,
+                    MAX_BYTES);
             return true;
         } catch (ProblemException | PeerFailure | CompletionException e) {
             LOG.info("object not moved yet from this drained node root={} cause={}", object.root(), e.getMessage());
@@ -108,19 +111,19 @@ public final class ObjectHandoffJob implements Job, PeerRoute {
 
     @Override
     public int mostBytes() {
-        return MOST_BYTES;
+        return MAX_BYTES;
     }
 
     /** Takes over an object from a node that is drained. */
     @Override
     public List<ByteBuffer> handle(NodeId sender, byte[] body) {
-        Document asked = Format.BSON.readDocument(body);
-        ChunkId root = asked.id("Root").orElseThrow(() -> MALFORMED.because("Root is missing"));
-        Optional<Duration> lifetime = asked.number("Seconds").stream().mapToObj(Duration::ofSeconds).findFirst();
-        String proof = asked.text("Uploader").flatMap(Digest::parse).map(Digest::toString)
+        Document request = Format.BSON.readDocument(body);
+        ChunkId root = request.id("Root").orElseThrow(() -> MALFORMED.because("Root is missing"));
+        Optional<Duration> lifetime = request.number("Seconds").stream().mapToObj(Duration::ofSeconds).findFirst();
+        String proof = request.text("Uploader").flatMap(Digest::parse).map(Digest::toString)
                 .orElseThrow(() -> MALFORMED.because("Uploader is missing"));
         OpenObject object = reader.open(root);
-        claim.claim(object, object.object().label(), pins.keeper(lifetime, same -> proof));
+        pinner.claim(object, object.object().label(), pins.keeper(lifetime, same -> proof));
         return List.of(ByteBuffer.wrap(Format.BSON.write(new Document())));
     }
 }

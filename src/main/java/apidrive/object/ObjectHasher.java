@@ -38,7 +38,8 @@ public final class ObjectHasher {
     /** Returns an independent copy of the current state. */
     public ObjectHasher copy() {
         try {
-            return new ObjectHasher((MessageDigest) sha1.clone(), (MessageDigest) sha256.clone(), (MessageDigest) sha512.clone(), bytes);
+            return new ObjectHasher((MessageDigest) sha1.clone(), (MessageDigest) sha256.clone(),
+                    (MessageDigest) sha512.clone(), bytes);
         } catch (CloneNotSupportedException e) {
             throw new IllegalStateException("Java cannot copy its digests", e);
         }

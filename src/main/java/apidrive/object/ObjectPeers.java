@@ -30,13 +30,13 @@ import apidrive.wire.Document;
 import apidrive.wire.Format;
 import apidrive.wire.NodeId;
 
-/** Asks other nodes for objects by their hashes, and tells them which objects clients delete. Thread-safe. */
+/** Finds objects on other nodes by their hashes, and forwards deletions to those nodes. Thread-safe. */
 public final class ObjectPeers {
     private static final String FIND = "/api/peer/find-object";
     private static final String DELETE = "/api/peer/delete-object";
-    private static final Duration LIMIT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration RETRY = Duration.ofSeconds(2);
-    private static final int MOST_BYTES = 8_192;  // of a call or an answer
+    private static final int MAX_BYTES = 8_192;  // of a call or an answer
 
     private final ObjectTable table;
     private final ObjectPins pins;
@@ -44,7 +44,7 @@ public final class ObjectPeers {
     private final PeerClient client;
     private final int copies;
 
-    /** {@code copies} is the usual number of copies of a chunk. */
+    /** {@code copies} is the default number of copies of a chunk. */
     public ObjectPeers(ObjectTable table, ObjectPins pins, ClusterView network, PeerClient client, int copies) {
         this.table = table;
         this.pins = pins;
@@ -81,15 +81,15 @@ public final class ObjectPeers {
      * so many do not answer that they may have all copies of the root.
      */
     public Optional<StoredObject> find(String text) {
-        Collection<NodeId> asked = network.reachable();
+        Collection<NodeId> nodes = network.reachable();
         CompletableFuture<Optional<StoredObject>> first = new CompletableFuture<>();
-        AtomicInteger left = new AtomicInteger(asked.size());
-        AtomicInteger silent = new AtomicInteger(network.away().size());
-        for (NodeId node : asked) {
+        AtomicInteger left = new AtomicInteger(nodes.size());
+        AtomicInteger unreachable = new AtomicInteger(network.away().size());
+        for (NodeId node : nodes) {
             call(node, FIND, new Document().with("Object", text)).thenApply(ObjectPeers::object)
                     .whenComplete((found, failure) -> {
                 if (failure != null) {
-                    silent.incrementAndGet();
+                    unreachable.incrementAndGet();
                 } else if (found.filter(object -> isAskedFor(object, text)).isPresent()) {
                     first.complete(found);
                 }
@@ -98,9 +98,9 @@ public final class ObjectPeers {
                 }
             });
         }
-        Optional<StoredObject> found = asked.isEmpty() ? Optional.empty() : await(first);
-        if (found.isEmpty() && silent.get() >= copies) {
-            throw CHUNK_AWAY.because(silent.get() + " servers that may have the object do not answer", RETRY);
+        Optional<StoredObject> found = nodes.isEmpty() ? Optional.empty() : await(first);
+        if (found.isEmpty() && unreachable.get() >= copies) {
+            throw CHUNK_AWAY.because(unreachable.get() + " servers that may have the object do not answer", RETRY);
         }
         return found;
     }
@@ -120,26 +120,31 @@ public final class ObjectPeers {
     }
 
     /**
-     * Deletes an object that these uploaders stored without a path, on this node and on all others that answer. Returns
-     * false if they did not store it. Throws CHUNK_AWAY if that is not certain, because a node does not answer.
+     * Deletes an object that these uploaders stored without a path, on this node and on all others that answer.
+     * Returns false if they did not store it. Throws CHUNK_AWAY if that is not certain, because a node does not
+     * answer.
      *
      * @param isAll whether to delete it for all other uploaders as well, as an administrator may
      */
     public boolean delete(ChunkId root, List<Uploader> uploaders, boolean isAll) {
         ObjectPins.Selection selected = new ObjectPins.Selection(root, isAll,
                 uploaders.stream().map(uploader -> uploader.proof(root)).toList());
-        AtomicInteger silent = new AtomicInteger(network.away().size());
+        AtomicInteger unreachable = new AtomicInteger(network.away().size());
         AtomicInteger deleted = new AtomicInteger();
         pins.storedAt(selected).ifPresent(time -> deleted.addAndGet(pins.delete(selected, time)));
         await(CompletableFuture.allOf(network.reachable().stream().map(node -> deleteOn(node, selected)
-                .handle((isDeleted, failure) -> failure != null ? silent.incrementAndGet()
+                .handle((isDeleted, failure) -> failure != null ? unreachable.incrementAndGet()
                         : deleted.addAndGet(isDeleted ? 1 : 0)))
                 .toArray(CompletableFuture[]::new)));
-        if (deleted.get() == 0 && silent.get() > 0
-                && (!table.find(List.of(root)).isEmpty() || find(root.toString()).isPresent())) {
+        boolean isUncertain = deleted.get() == 0 && unreachable.get() > 0;
+        if (isUncertain && exists(root)) {
             throw CHUNK_AWAY.because("the server through which the object was stored does not answer", RETRY);
         }
         return deleted.get() > 0;
+    }
+
+    private boolean exists(ChunkId root) {
+        return !table.find(List.of(root)).isEmpty() || find(root.toString()).isPresent();
     }
 
     /**
@@ -147,12 +152,12 @@ public final class ObjectPeers {
      * again.
      */
     private CompletableFuture<Boolean> deleteOn(NodeId node, ObjectPins.Selection selected) {
-        Document asked = new Document().with("Root", selected.root()).with("IsAll", selected.isAll())
+        Document request = new Document().with("Root", selected.root()).with("IsAll", selected.isAll())
                 .with("Uploaders", selected.proofs());
-        return call(node, DELETE, asked).thenCompose(answer -> {
+        return call(node, DELETE, request).thenCompose(answer -> {
             Optional<String> storedAt = answer.text("StoredAt");
             return storedAt.isEmpty() ? CompletableFuture.completedFuture(false)
-                    : call(node, DELETE, asked.with("Until", storedAt.get())).thenApply(deleted -> true);
+                    : call(node, DELETE, request.with("Until", storedAt.get())).thenApply(deleted -> true);
         });
     }
 
@@ -161,13 +166,14 @@ public final class ObjectPeers {
         if (url.isEmpty()) {
             return CompletableFuture.failedFuture(new IllegalStateException("the server has left"));
         }
-        return client.send(node, url.get(), path, List.of(ByteBuffer.wrap(Format.BSON.write(body))), LIMIT, MOST_BYTES)
+        return client.send(node, url.get(), path, List.of(ByteBuffer.wrap(Format.BSON.write(body))), TIMEOUT,
+                MAX_BYTES)
                 .thenApply(Format.BSON::readDocument);
     }
 
     private static <T> T await(CompletableFuture<T> answer) {
         try {
-            return answer.get(2 * LIMIT.toSeconds(), TimeUnit.SECONDS);
+            return answer.get(2 * TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
             throw CHUNK_AWAY.because("a server does not answer", RETRY, e);
         } catch (InterruptedException e) {
@@ -177,7 +183,7 @@ public final class ObjectPeers {
     }
 
     private static PeerRoute route(String path, Function<Document, Document> answer) {
-        return new PeerRoute.Of(path, MOST_BYTES, true, (sender, body) ->
+        return new PeerRoute.Of(path, MAX_BYTES, true, (sender, body) ->
                 List.of(ByteBuffer.wrap(Format.BSON.write(answer.apply(Format.BSON.readDocument(body))))));
     }
 }

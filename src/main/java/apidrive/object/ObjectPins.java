@@ -41,14 +41,17 @@ public final class ObjectPins implements PinnedObjects {
     private static final String DELETE_DUE = """
             DELETE FROM apidrive.object_pin
              WHERE pin = ANY (ARRAY(
-                   SELECT pin FROM apidrive.object_pin WHERE ends_at <= ? ORDER BY ends_at LIMIT ? FOR UPDATE SKIP LOCKED))
+                   SELECT pin FROM apidrive.object_pin WHERE ends_at <= ?
+                   ORDER BY ends_at LIMIT ? FOR UPDATE SKIP LOCKED))
             RETURNING pin""";
 
     /** A stored object. It is deleted at {@code endsAt}; if that is empty, only when a client deletes it. */
     public record Stored(UUID pin, StoredObject object, Optional<Instant> endsAt) {
     }
 
-    /** The uploads of an object that a client deletes: all, or those that have one of these {@link Uploader#proof}s. */
+    /**
+     * The uploads of an object that a client deletes: all, or those that have one of these {@link Uploader#proof}s.
+     */
     record Selection(ChunkId root, boolean isAll, List<String> proofs) {
     }
 
@@ -62,7 +65,7 @@ public final class ObjectPins implements PinnedObjects {
         this.clock = clock;
     }
 
-    /** Keeps objects for {@code lifetime}; if that is empty, until a client deletes them. */
+    /** Returns a committer whose objects stay for {@code lifetime}; if that is empty, until a client deletes them. */
     public ObjectCommitter<Stored> keeper(Optional<Duration> lifetime, Uploader uploader) {
         return keeper(lifetime, uploader::proof);
     }
@@ -89,7 +92,8 @@ public final class ObjectPins implements PinnedObjects {
     }
 
     /** Adds an object within the caller's transaction. */
-    public static Stored add(Connection connection, StoredObject object, UUID pin, String proof, Optional<Duration> lifetime,
+    public static Stored add(Connection connection, StoredObject object, UUID pin, String proof,
+            Optional<Duration> lifetime,
             Instant now) throws SQLException {
         Optional<Instant> endsAt = lifetime.map(now::plus);
         Sql.run(connection, INSERT, pin, object.id().uuid(), proof, now, endsAt.orElse(null));
@@ -103,7 +107,7 @@ public final class ObjectPins implements PinnedObjects {
                 selected.root().uuid(), selected.isAll(), selected.proofs().toArray(String[]::new))).orElseThrow();
     }
 
-    /** Deletes the object as often as clients stored it until that time; returns how often. */
+    /** Deletes the selected uploads that were stored until that time; returns how many. */
     int delete(Selection selected, Instant until) {
         return delete(DELETE, selected.root().uuid(), selected.isAll(),
                 selected.proofs().toArray(String[]::new), until);
@@ -117,12 +121,14 @@ public final class ObjectPins implements PinnedObjects {
     List<Owned> owned(UUID after, int limit) {
         return database.autocommit(connection ->
                 Sql.rows(connection, OWNED, row -> new Owned(row.getObject(1, UUID.class),
-                new ChunkId(row.getObject(2, UUID.class)), Instants.nullable(row, 3), row.getString(4)), after, limit));
+                new ChunkId(row.getObject(2, UUID.class)), Instants.nullable(row, 3), row.getString(4)), after,
+                limit));
     }
 
     /** Returns how many objects and releases of this node other nodes do not know yet. */
     public long unsettled() {
-        return database.autocommit(connection -> Sql.first(connection, UNSETTLED, row -> row.getLong(1))).orElseThrow();
+        return database.autocommit(connection -> Sql.first(connection, UNSETTLED, row -> row.getLong(1)))
+                .orElseThrow();
     }
 
     /** Deletes one object that a client stored. */

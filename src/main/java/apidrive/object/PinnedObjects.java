@@ -15,6 +15,6 @@ public interface PinnedObjects {
     /** Returns at most {@code limit} objects whose pins are above {@code pin}, in the order of PostgreSQL. */
     List<Kept> after(UUID pin, int limit);
 
-    /** Returns a name for people, such as the path; empty text if the object has been deleted meanwhile. */
+    /** Returns a readable name, such as the path; empty text if the object has been deleted meanwhile. */
     String name(UUID pin);
 }

@@ -5,22 +5,26 @@
  * chunks, and the root chunk identifies the object. An object that is smaller than a full chunk is one chunk, which is
  * its own root: two chunks would double the cost of small files.
  *
- * <p>{@link apidrive.object.write.ObjectWriter} stores an object from one request, {@link apidrive.object.upload.Uploads} from
- * several. Both build the tree with {@link apidrive.object.write.ObjectChunker} and store its chunks through a {@link
- * apidrive.object.write.ChunkUploader}, which slows the client down to the speed of the network. {@link
- * apidrive.object.read.ObjectReader} opens an object, and {@link apidrive.object.read.ReadAhead} fetches its leaves.
+ * <p>{@link apidrive.object.write.ObjectWriter} stores an object from one request,
+ * {@link apidrive.object.upload.Uploads} from several. Both build the tree with
+ * {@link apidrive.object.write.ObjectChunker} and store its chunks through a
+ * {@link apidrive.object.write.ChunkUploader}, which slows the client down to the speed of the network.
+ * {@link apidrive.object.read.ObjectReader} opens an object, and {@link apidrive.object.read.ReadAhead} fetches its
+ * leaves.
  *
- * <p>All chunks of an object get a new pin. A {@link apidrive.object.write.ObjectCommitter} then records the object with its pin: as a
- * file in the directory, or as a row of {@link apidrive.object.ObjectPins} if it has no path. If that is refused, the
- * pin is released. If its result is unknown, the pin stays, and {@link apidrive.replication.release.PinCollectorJob} asks for it later.
+ * <p>All chunks of an object get a new pin. An {@link apidrive.object.write.ObjectCommitter} then records the object
+ * with its pin: as a file in the directory, or as a row of {@link apidrive.object.ObjectPins} if it has no path. If
+ * that is refused, the pin is released. If its result is unknown, the pin stays, and
+ * {@link apidrive.replication.release.PinCollectorJob} asks for it later.
  *
  * <p>Next to each copy of a root chunk is a row with the object's hashes, media type and file name. {@link
- * apidrive.object.read.ObjectLookup} searches the rows of this node, then {@link apidrive.object.ObjectPeers} asks the other
- * nodes. The hashes in the root chunk itself are not searched, because any client can store a chunk that claims the
- * hashes of other bytes.
+ * apidrive.object.read.ObjectLookup} searches the rows of this node, then {@link apidrive.object.ObjectPeers} asks the
+ * other nodes. The hashes in the root chunk itself are not searched, because any client can store a chunk that claims
+ * the hashes of other bytes.
  *
- * <p>An upload is a row with the unfinished tree and the bytes after the last full chunk, so it survives a restart. The
- * state of Java's hash functions cannot be stored. So a node keeps it in memory, and reads the stored chunks again if
- * it lacks it. Bouncy Castle's state can be stored, but its functions took 11.4 ms for a MB where Java's took 2.4 ms.
+ * <p>An upload is a row with the unfinished tree and the bytes after the last full chunk, so it survives a restart.
+ * The state of Java's hash functions cannot be stored. So a node keeps it in memory, and reads the stored chunks again
+ * if it lacks it. Bouncy Castle's state can be stored, but its functions took 11.4 ms for a MB where Java's took 2.4
+ * ms.
  */
 package apidrive.object;

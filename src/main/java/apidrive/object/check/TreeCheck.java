@@ -24,53 +24,53 @@ import apidrive.wire.ChunkId;
 public final class TreeCheck implements Check {
     private static final int PAGE = 512;  // chunks
     private static final int OBJECTS = 64;  // read at once
-    private static final Duration LIMIT = Duration.ofSeconds(10);  // after which a call checks no further objects
+    private static final Duration TIME_LIMIT = Duration.ofSeconds(10);  // after which a call checks no further objects
 
     private final PinnedObjects objects;
     private final ObjectReader reader;
-    private final ReplicaLocator whereabouts;
-    private final TreeFindings doubts;
+    private final ReplicaLocator locator;
+    private final TreeFindings treeFindings;
     private final InstantSource clock;
 
     /** {@code reader} reads trees without renewing leases. */
-    public TreeCheck(PinnedObjects objects, ObjectReader reader, ReplicaLocator whereabouts, TreeFindings doubts,
+    public TreeCheck(PinnedObjects objects, ObjectReader reader, ReplicaLocator locator, TreeFindings treeFindings,
             InstantSource clock) {
         this.objects = objects;
         this.reader = reader;
-        this.whereabouts = whereabouts;
-        this.doubts = doubts;
+        this.locator = locator;
+        this.treeFindings = treeFindings;
         this.clock = clock;
     }
 
     @Override
     public Page look(String after) {
-        TreeCursor place = TreeCursor.parse(after);
-        TreeScan pieces = new TreeScan(reader, PAGE, LIMIT);
+        TreeCursor cursor = TreeCursor.parse(after);
+        TreeScan scan = new TreeScan(reader, PAGE, TIME_LIMIT);
         boolean isEnd = false;
-        while (!isEnd && pieces.hasRoom()) {
-            List<PinnedObjects.Kept> some = objects.after(place.after(), OBJECTS);
+        while (!isEnd && scan.hasRoom()) {
+            List<PinnedObjects.Kept> some = objects.after(cursor.after(), OBJECTS);
             isEnd = some.size() < OBJECTS;
             for (PinnedObjects.Kept object : some) {
-                if (!pieces.hasRoom()) {
+                if (!scan.hasRoom()) {
                     isEnd = false;
                     break;
                 }
-                place = pieces.add(object, place);
+                cursor = scan.add(object, cursor);
             }
-            isEnd &= place.isWhole();
+            isEnd &= cursor.isWhole();
         }
-        return page(pieces, isEnd ? Optional.empty() : Optional.of(place.text()));
+        return page(scan, isEnd ? Optional.empty() : Optional.of(cursor.text()));
     }
 
-    private Page page(TreeScan pieces, Optional<String> next) {
+    private Page page(TreeScan scan, Optional<String> next) {
         Set<ChunkId> all = new HashSet<>();
-        pieces.byObject().values().forEach(some -> all.addAll(some.keySet()));
-        ReplicaLocator.Answer answer = whereabouts.of(all);
+        scan.byObject().values().forEach(some -> all.addAll(some.keySet()));
+        ReplicaLocator.Answer locations = locator.of(all);
         Instant now = clock.instant();
         List<Finding> findings = new ArrayList<>();
-        long unknown = pieces.unknown();
-        for (Map.Entry<PinnedObjects.Kept, Map<ChunkId, String>> one : pieces.byObject().entrySet()) {
-            TreeFindings.Doubts some = doubts.of(one.getKey(), one.getValue(), pieces.broken(), answer, now);
+        long unknown = scan.unknown();
+        for (Map.Entry<PinnedObjects.Kept, Map<ChunkId, String>> one : scan.byObject().entrySet()) {
+            TreeFindings.Doubts some = treeFindings.of(one.getKey(), one.getValue(), scan.broken(), locations, now);
             unknown += some.unknown();
             if (!some.findings().isEmpty()) {
                 String name = objects.name(one.getKey().pin());
@@ -79,6 +79,6 @@ public final class TreeCheck implements Check {
                 }
             }
         }
-        return new Page(pieces.checked(), unknown, findings, next, answer.silent());
+        return new Page(scan.checked(), unknown, findings, next, locations.silent());
     }
 }

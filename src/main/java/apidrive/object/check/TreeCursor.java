@@ -20,7 +20,7 @@ record TreeCursor(long leaf, Optional<ChunkId> root, UUID after) {
     private static final Pattern TEXT = Pattern.compile("(?:(\\d{1,15}):([0-9a-f-]{36}))?/([0-9a-f-]{36})");
     private static final UUID LOWEST = new UUID(0, 0);
 
-    /** The place after the object with this pin. */
+    /** Returns the cursor after the object with this pin. */
     static TreeCursor behind(UUID pin) {
         return new TreeCursor(0, Optional.empty(), pin);
     }
@@ -29,7 +29,7 @@ record TreeCursor(long leaf, Optional<ChunkId> root, UUID after) {
     static TreeCursor parse(String text) {
         Matcher parts = TEXT.matcher(text.isEmpty() ? "/" + LOWEST : text);
         if (!parts.matches()) {
-            throw MALFORMED.because("'" + text + "' is not a place that an earlier answer named");
+            throw MALFORMED.because("'" + text + "' is not a cursor from an earlier answer");
         }
         Optional<ChunkId> root = Optional.ofNullable(parts.group(2)).map(id -> ChunkId.parse(id)
                 .orElseThrow(() -> MALFORMED.because("'" + id + "' is not a chunk's id")));

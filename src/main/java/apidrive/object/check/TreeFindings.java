@@ -27,7 +27,7 @@ import apidrive.wire.NodeId;
  * may still be on their way. Thread-safe.
  */
 public final class TreeFindings {
-    private static final Duration SETTLING = Duration.ofMinutes(1);
+    private static final Duration SETTLE_TIME = Duration.ofMinutes(1);
 
     /**
      * Findings that are right if the object still exists.
@@ -38,45 +38,46 @@ public final class TreeFindings {
     }
 
     private final ReplicatedChunks chunks;
-    private final RepairRequests orders;
+    private final RepairRequests repairs;
     private final PostgresPins pins;
 
-    public TreeFindings(ReplicatedChunks chunks, RepairRequests orders, PostgresPins pins) {
+    public TreeFindings(ReplicatedChunks chunks, RepairRequests repairs, PostgresPins pins) {
         this.chunks = chunks;
-        this.orders = orders;
+        this.repairs = repairs;
         this.pins = pins;
     }
 
     /**
-     * {@code pieces} are the chunks of the object and their places in the tree; {@code broken} are chunks without a
-     * valid place.
+     * Checks the chunks of one object. {@code positions} describes their positions in the tree; {@code broken} are
+     * chunks that are not valid in their position.
      */
-    Doubts of(PinnedObjects.Kept object, Map<ChunkId, String> pieces, Set<ChunkId> broken, ReplicaLocator.Answer answer,
+    Doubts of(PinnedObjects.Kept object, Map<ChunkId, String> positions, Set<ChunkId> broken,
+            ReplicaLocator.Answer locations,
             Instant now) {
-        boolean isSettled = object.storedAt().isBefore(now.minus(SETTLING));
-        Set<ChunkId> unpinned = isSettled ? pins.lacking(object.pin(), pieces.keySet()) : Set.of();
+        boolean isSettled = object.storedAt().isBefore(now.minus(SETTLE_TIME));
+        Set<ChunkId> unpinned = isSettled ? pins.lacking(object.pin(), positions.keySet()) : Set.of();
         List<Finding> findings = new ArrayList<>();
         long unknown = 0;
-        for (Map.Entry<ChunkId, String> piece : pieces.entrySet()) {
-            ChunkId id = piece.getKey();
-            String what = piece.getValue();
-            Set<NodeId> keepers = answer.keepers().get(id);
-            Set<NodeId> lacking = answer.lacking().get(id);
-            if (keepers.isEmpty()) {
-                Optional<Boolean> isThere = answer.silent().isEmpty() ? isThere(id) : Optional.empty();
-                unknown += isThere.isEmpty() ? 1 : 0;
-                isThere.filter(kept -> !kept).ifPresent(gone -> findings.add(finding(Finding.Kind.CHUNK_MISSING, id,
-                        what + " is missing on all servers", null)));
+        for (Map.Entry<ChunkId, String> entry : positions.entrySet()) {
+            ChunkId id = entry.getKey();
+            String position = entry.getValue();
+            Set<NodeId> present = locations.keepers().get(id);
+            Set<NodeId> lacking = locations.lacking().get(id);
+            if (present.isEmpty()) {
+                Optional<Boolean> exists = locations.silent().isEmpty() ? isThere(id) : Optional.empty();
+                unknown += exists.isEmpty() ? 1 : 0;
+                exists.filter(found -> !found).ifPresent(gone -> findings.add(finding(Finding.Kind.CHUNK_MISSING, id,
+                        position + " is missing on all servers", null)));
             } else if (broken.contains(id)) {
-                findings.add(finding(Finding.Kind.TREE_BROKEN, id, what + " is not part of a tree", null));
+                findings.add(finding(Finding.Kind.TREE_BROKEN, id, position + " is not part of a tree", null));
             }
             if (isSettled && !lacking.isEmpty()) {
                 findings.add(finding(Finding.Kind.COPIES_MISSING, id,
-                        what + " is missing on " + lacking.size() + " of its servers",
-                        orders.canMake(lacking, keepers) ? () -> orders.make(id, lacking, keepers) : null));
+                        position + " is missing on " + lacking.size() + " of its servers",
+                        repairs.canMake(lacking, present) ? () -> repairs.make(id, lacking, present) : null));
             }
             if (unpinned.contains(id)) {
-                findings.add(finding(Finding.Kind.PIN_MISSING, id, what + " has lost its pin here",
+                findings.add(finding(Finding.Kind.PIN_MISSING, id, position + " has lost its pin here",
                         () -> pin(id, object.pin())));
             }
         }

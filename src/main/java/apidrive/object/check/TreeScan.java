@@ -25,24 +25,24 @@ final class TreeScan {
     private static final TreeShape SHAPE = TreeShape.STANDARD;
 
     private final ObjectReader reader;
-    private final int most;
+    private final int maxChunks;
     private final long limitNanos;
-    private final long begunNanos = System.nanoTime();
+    private final long startNanos = System.nanoTime();
     private final Map<PinnedObjects.Kept, Map<ChunkId, String>> byObject = new LinkedHashMap<>();
     private final Set<ChunkId> broken = new HashSet<>();
     private long checked;
     private long unknown;
     private ChunkId last;  // root or node that was read last
 
-    /** Collects about {@code most} chunks, and begins no further ones after {@code limit}. */
-    TreeScan(ObjectReader reader, int most, Duration limit) {
+    /** Collects about {@code maxChunks} chunks, and begins no further ones after {@code limit}. */
+    TreeScan(ObjectReader reader, int maxChunks, Duration limit) {
         this.reader = reader;
-        this.most = most;
+        this.maxChunks = maxChunks;
         this.limitNanos = limit.toNanos();
     }
 
     boolean hasRoom() {
-        return checked < most && System.nanoTime() - begunNanos < limitNanos;
+        return checked < maxChunks && System.nanoTime() - startNanos < limitNanos;
     }
 
     /** The chunks of each object, and the place of each chunk in the tree, in words. */
@@ -64,25 +64,25 @@ final class TreeScan {
         return unknown;
     }
 
-    /** Adds chunks of the object, beginning at {@code place}, until there is no more room. Returns the new place. */
-    TreeCursor add(PinnedObjects.Kept kept, TreeCursor place) {
-        TreeCursor behind = TreeCursor.behind(kept.pin());
-        long first = place.leafOf(kept.root());
-        add(kept, kept.root(), "the root");
-        last = kept.root();
+    /** Adds chunks of the object, beginning at {@code cursor}, until the scan is full. Returns the new cursor. */
+    TreeCursor add(PinnedObjects.Kept pinned, TreeCursor cursor) {
+        TreeCursor end = TreeCursor.behind(pinned.pin());
+        long first = cursor.leafOf(pinned.root());
+        add(pinned, pinned.root(), "the root");
+        last = pinned.root();
         try {
-            OpenObject object = reader.open(kept.root());
+            OpenObject object = reader.open(pinned.root());
             long count = (object.object().size() + SHAPE.leafBytes() - 1) / SHAPE.leafBytes();
-            long next = add(kept, object, first, count);
-            return next == count ? behind : new TreeCursor(next, Optional.of(kept.root()), place.after());
+            long next = add(pinned, object, first, count);
+            return next == count ? end : new TreeCursor(next, Optional.of(pinned.root()), cursor.after());
         } catch (ProblemException e) {
             fail(e);
-            return behind;
+            return end;
         }
     }
 
     /** Returns the number of the leaf at which the next call continues. */
-    private long add(PinnedObjects.Kept kept, OpenObject object, long first, long count) {
+    private long add(PinnedObjects.Kept pinned, OpenObject object, long first, long count) {
         long leaf = first;
         Iterator<TreeWalk.Leaf> walk = null;
         while (leaf < count && (leaf == first || hasRoom())) {
@@ -90,10 +90,10 @@ final class TreeScan {
                 if (walk == null) {
                     walk = object.leaves(leaf * SHAPE.leafBytes(), node -> {
                         last = ChunkId.of(node);
-                        add(kept, last, "a node");
+                        add(pinned, last, "a node");
                     });
                 }
-                add(kept, ChunkId.of(walk.next().digest()), "leaf " + leaf);
+                add(pinned, ChunkId.of(walk.next().digest()), "leaf " + leaf);
                 leaf++;
             } catch (ProblemException e) {
                 fail(e);
@@ -104,9 +104,9 @@ final class TreeScan {
         return leaf;
     }
 
-    private void add(PinnedObjects.Kept kept, ChunkId chunk, String what) {
+    private void add(PinnedObjects.Kept pinned, ChunkId chunk, String position) {
         checked++;
-        byObject.computeIfAbsent(kept, one -> new LinkedHashMap<>()).putIfAbsent(chunk, what);
+        byObject.computeIfAbsent(pinned, one -> new LinkedHashMap<>()).putIfAbsent(chunk, position);
     }
 
     private void fail(ProblemException failure) {

@@ -10,8 +10,8 @@ import apidrive.wire.ChunkId;
 @FunctionalInterface
 public interface ChunkSource {
     /**
-     * Returns a result for each of at most {@link apidrive.chunk.ChunkStore#MAX_GET} chunks, after verifying its bytes.
-     * Throws BUSY.
+     * Returns a result for each of at most {@link apidrive.chunk.ChunkStore#MAX_GET} chunks, after verifying its
+     * bytes. Throws BUSY.
      */
     Map<ChunkId, GetResult> retrieve(Collection<ChunkId> ids);
 }

@@ -26,17 +26,17 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 
 /** Opens objects, whichever node they were stored through. Thread-safe. */
 public final class ObjectReader {
-    private static final int MOST_KNOWN = 10_000;  // about 300 bytes each
-    private static final Duration KNOWN_FOR = Duration.ofMinutes(1);
+    private static final int MAX_LABELS = 10_000;  // about 300 bytes each
+    private static final Duration LABEL_TTL = Duration.ofMinutes(1);
 
     private final ChunkSource chunks;
     private final TreeNodeCache nodes;
     private final ObjectLookup lookup;
     private final int readAhead;
     private final Executor executor;
-    private final VerifiedDigests proofs = new VerifiedDigests();
-    private final Cache<ChunkId, Label> labels = Caffeine.newBuilder().maximumSize(MOST_KNOWN)
-            .expireAfterWrite(KNOWN_FOR)
+    private final VerifiedDigests verified = new VerifiedDigests();
+    private final Cache<ChunkId, Label> labels = Caffeine.newBuilder().maximumSize(MAX_LABELS)
+            .expireAfterWrite(LABEL_TTL)
             .executor(Runnable::run).build();
 
     /** {@code executor} fetches leaves before the reader needs them, at most {@code readAhead} of an object. */
@@ -50,7 +50,7 @@ public final class ObjectReader {
 
     /**
      * Opens an object by its root, or by the SHA-1, SHA-256 or SHA-512 of its bytes. Throws MALFORMED for any other
-     * text, OBJECT_NOT_FOUND, and what a retrieval throws.
+     * text, OBJECT_NOT_FOUND, and the errors of a retrieval.
      */
     public OpenObject open(String text) {
         Optional<String> hash = ObjectLookup.hash(text);
@@ -62,8 +62,8 @@ public final class ObjectReader {
     }
 
     /**
-     * Opens an object by the hash of its bytes, in lower case; empty if there is none. If another node returned a wrong
-     * object for the hash, a reader of the whole object gets DIGEST_MISMATCH instead of the last leaf.
+     * Opens an object by the hash of its bytes, in lower case; empty if there is none. If another node returned a
+     * wrong object for the hash, a reader of the whole object gets DIGEST_MISMATCH instead of the last leaf.
      */
     public Optional<OpenObject> openByHash(String hash) {
         return lookup.find(hash).map(object -> open(object, hash));
@@ -73,7 +73,7 @@ public final class ObjectReader {
      * Opens an object like {@link #open(StoredObject)}, and verifies this hash of its bytes like {@link #openByHash}.
      */
     public OpenObject open(StoredObject object, String hash) {
-        return proofs.proving(open(object), hash);
+        return verified.proving(open(object), hash);
     }
 
     /**
@@ -85,7 +85,8 @@ public final class ObjectReader {
     }
 
     /**
-     * Opens an object that the directory or another node knows. Throws OBJECT_NOT_FOUND, and what a retrieval throws.
+     * Opens an object that the directory or another node knows. Throws OBJECT_NOT_FOUND, and the errors of a
+     * retrieval.
      */
     public OpenObject open(StoredObject object) {
         OpenObject open = open(object.id(), root -> object.label());
@@ -95,7 +96,10 @@ public final class ObjectReader {
         return open;
     }
 
-    /** Opens an object that {@link apidrive.object.write.ObjectWriter#writeEncrypted} stored. Throws like {@link #open(StoredObject)}. */
+    /**
+     * Opens an object that {@link apidrive.object.write.ObjectWriter#writeEncrypted} stored. Throws like
+     * {@link #open(StoredObject)}.
+     */
     public OpenObject open(StoredObject plain, ContentEncoding encoding) {
         OpenObject stored = open(plain.id(), root -> plain.label());
         if (!stored.object().root().equals(plain.root())) {  // the id is only half of the hash
@@ -130,7 +134,7 @@ public final class ObjectReader {
         }));
     }
 
-    /** Returns the bytes of a node of a tree. Throws what a retrieval throws. */
+    /** Returns the bytes of a node of a tree. Throws the errors of a retrieval. */
     public static byte[] node(ChunkSource chunks, Digest digest) {
         ChunkId id = ChunkId.of(digest);
         return new RetryingReader(chunks, () -> true).of(List.of(id)).get(id).data();

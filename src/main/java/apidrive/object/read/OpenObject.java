@@ -46,7 +46,7 @@ public final class OpenObject {
             }
         }
 
-        /** Returns the bytes as a stream, which can be read until this passage is closed. */
+        /** Returns the bytes as a stream, which can be read until this reader is closed. */
         public InputStream stream() {
             return new BlockStream(blocks::get);
         }
@@ -68,33 +68,35 @@ public final class OpenObject {
     private final TreeWalk.Nodes nodes;
     private final int readAhead;
     private final Executor executor;
-    private final Supplier<Consumer<byte[]>> witnesses;  // one for each read of all bytes
+    private final Supplier<Consumer<byte[]>> verifiers;  // one for each read of all bytes
     private final Optional<ContentEncoding> encoding;
 
-    OpenObject(ChunkSource chunks, StoredObject object, TreeNode root, TreeWalk.Nodes nodes, int readAhead, Executor executor) {
+    OpenObject(ChunkSource chunks, StoredObject object, TreeNode root, TreeWalk.Nodes nodes, int readAhead,
+            Executor executor) {
         this(chunks, object, root, nodes, readAhead, executor, () -> leaf -> { }, Optional.empty());
     }
 
-    private OpenObject(ChunkSource chunks, StoredObject object, TreeNode root, TreeWalk.Nodes nodes, int readAhead, Executor executor,
-            Supplier<Consumer<byte[]>> witnesses, Optional<ContentEncoding> encoding) {
+    private OpenObject(ChunkSource chunks, StoredObject object, TreeNode root, TreeWalk.Nodes nodes, int readAhead,
+            Executor executor,
+            Supplier<Consumer<byte[]>> verifiers, Optional<ContentEncoding> encoding) {
         this.chunks = chunks;
         this.object = object;
         this.root = root;
         this.nodes = nodes;
         this.readAhead = readAhead;
         this.executor = executor;
-        this.witnesses = witnesses;
+        this.verifiers = verifiers;
         this.encoding = encoding;
     }
 
     /**
      * Returns the same object, whose bytes are verified when all of them are read: if they do not have this SHA-1,
-     * SHA-256 or SHA-512, the reader gets DIGEST_MISMATCH instead of the last leaf. {@code proven} runs each time they
-     * have it.
+     * SHA-256 or SHA-512, the reader gets DIGEST_MISMATCH instead of the last leaf. {@code onVerified} runs each time
+     * they have it.
      */
-    OpenObject proving(String hash, Runnable proven) {
+    OpenObject proving(String hash, Runnable onVerified) {
         return new OpenObject(chunks, object, root, nodes, readAhead, executor,
-                () -> new DigestVerifier(root.bytes(), hash, proven)::take, encoding);
+                () -> new DigestVerifier(root.bytes(), hash, onVerified)::take, encoding);
     }
 
     /** Returns the plain bytes of this encrypted object. {@code plain} has their hashes and label. */
@@ -104,7 +106,7 @@ public final class OpenObject {
 
     /** Returns the plain bytes of this private object. {@code plain} has their size, hashes and label. */
     OpenObject decoded(ContentEncoding encoding, StoredObject plain) {
-        return new OpenObject(chunks, plain, root, nodes, readAhead, executor, witnesses, Optional.of(encoding));
+        return new OpenObject(chunks, plain, root, nodes, readAhead, executor, verifiers, Optional.of(encoding));
     }
 
     /** Reads this encrypted object once, to compute the hashes of its plain bytes. */
@@ -132,14 +134,14 @@ public final class OpenObject {
             return BlockCompression.read(decrypted(encoding.get().key(), compressed), object.size(), from, to);
         }
         boolean isAll = from == 0 && to == root.bytes();
-        Consumer<byte[]> witness = isAll ? witnesses.get() : leaf -> { };
+        Consumer<byte[]> verifier = isAll ? verifiers.get() : leaf -> { };
         ReadAhead leaves = new ReadAhead(chunks, leaves(from, to), readAhead, executor);
         return new Passage(leaves, () -> {
             ReadAhead.Fetched next = leaves.next();
             if (next == null) {
                 return null;
             }
-            witness.accept(next.data());
+            verifier.accept(next.data());
             long offset = next.leaf().offset();
             byte[] plain = encoding.map(one -> one.key().decrypt(next.data(), offset)).orElse(next.data());
             return slice(plain, offset, from, to);
@@ -164,12 +166,12 @@ public final class OpenObject {
     }
 
     /**
-     * Returns the leaves in order, beginning with the one that has the byte at {@code from}. {@code below} gets each
+     * Returns the leaves in order, beginning with the one that has the byte at {@code from}. {@code onNode} gets each
      * node between the root and the leaves when the walk reaches it.
      */
-    public Iterator<TreeWalk.Leaf> leaves(long from, Consumer<Digest> below) {
+    public Iterator<TreeWalk.Leaf> leaves(long from, Consumer<Digest> onNode) {
         return new TreeWalk(TreeShape.STANDARD, root, from, root.bytes(), digest -> {
-            below.accept(digest);
+            onNode.accept(digest);
             return nodes.chunk(digest);
         });
     }

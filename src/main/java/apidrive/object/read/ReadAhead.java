@@ -22,8 +22,9 @@ import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 
 /**
- * Fetches leaves in order, before the reader needs them: in groups, two at a time. The first group is a single leaf, so
- * that the first byte comes soon. The others are as large as allowed, because each group costs a call to other servers.
+ * Fetches leaves in order, before the reader needs them: in groups, two at a time. The first group is a single leaf,
+ * so that the first byte comes soon. The others are as large as allowed, because each group costs a call to other
+ * servers.
  */
 public final class ReadAhead implements AutoCloseable {
     private static final int GROUPS = 2;
@@ -36,21 +37,21 @@ public final class ReadAhead implements AutoCloseable {
     private record Group(List<Leaf> leaves, FutureTask<Map<ChunkId, Chunk>> fetching) {
     }
 
-    private final RetryingReader retrieval;
+    private final RetryingReader reader;
     private final Iterator<Leaf> leaves;
     private final Executor executor;
-    private final int mostInGroup;
+    private final int maxGroupSize;
     private final Deque<Group> groups = new ArrayDeque<>();
     private final Deque<Fetched> ready = new ArrayDeque<>();
-    private int inGroup = 1;
+    private int groupSize = 1;
     private volatile boolean isClosed;
 
-    /** {@code executor} fetches at most {@code most} leaves, and at least one, before the reader needs them. */
-    public ReadAhead(ChunkSource chunks, Iterator<Leaf> leaves, int most, Executor executor) {
-        this.retrieval = new RetryingReader(chunks, () -> !isClosed);
+    /** {@code executor} fetches at most {@code max} leaves, and at least one, before the reader needs them. */
+    public ReadAhead(ChunkSource chunks, Iterator<Leaf> leaves, int max, Executor executor) {
+        this.reader = new RetryingReader(chunks, () -> !isClosed);
         this.leaves = leaves;
         this.executor = executor;
-        this.mostInGroup = Math.max(1, Math.min(ChunkStore.MAX_GET, most / GROUPS));
+        this.maxGroupSize = Math.max(1, Math.min(ChunkStore.MAX_GET, max / GROUPS));
     }
 
     /** Waits until the next leaf is in memory; does nothing after the last one. Throws like {@link #next}. */
@@ -58,9 +59,9 @@ public final class ReadAhead implements AutoCloseable {
         fill();
         if (ready.isEmpty() && !groups.isEmpty()) {
             Group group = groups.remove();
-            Map<ChunkId, Chunk> came = fetched(group.fetching());
+            Map<ChunkId, Chunk> chunks = fetched(group.fetching());
             fill();
-            group.leaves().forEach(leaf -> ready.add(new Fetched(leaf, checked(leaf, came).data())));
+            group.leaves().forEach(leaf -> ready.add(new Fetched(leaf, checked(leaf, chunks).data())));
         }
     }
 
@@ -79,15 +80,15 @@ public final class ReadAhead implements AutoCloseable {
     private void fill() {
         while (groups.size() < GROUPS && leaves.hasNext()) {
             List<Leaf> group = new ArrayList<>();
-            while (group.size() < inGroup && leaves.hasNext()) {
+            while (group.size() < groupSize && leaves.hasNext()) {
                 group.add(leaves.next());
             }
-            FutureTask<Map<ChunkId, Chunk>> fetching = new FutureTask<>(() -> retrieval.of(ids(group)));
+            FutureTask<Map<ChunkId, Chunk>> fetching = new FutureTask<>(() -> reader.of(ids(group)));
             if (!groups.isEmpty()) {
                 executor.execute(fetching);  // the reader's thread fetches the first
             }
             groups.add(new Group(group, fetching));
-            inGroup = mostInGroup;
+            groupSize = maxGroupSize;
         }
     }
 
@@ -95,9 +96,9 @@ public final class ReadAhead implements AutoCloseable {
         return group.stream().map(leaf -> ChunkId.of(leaf.digest())).toList();
     }
 
-    private static Chunk checked(Leaf leaf, Map<ChunkId, Chunk> came) {
+    private static Chunk checked(Leaf leaf, Map<ChunkId, Chunk> chunks) {
         ChunkId id = ChunkId.of(leaf.digest());
-        Chunk chunk = came.get(id);
+        Chunk chunk = chunks.get(id);
         if (chunk == null || chunk.size() != leaf.size() || !chunk.digest().equals(leaf.digest())) {
             throw ChunkProblems.of(CHUNK_DAMAGED, id);
         }

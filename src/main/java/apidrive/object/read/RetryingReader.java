@@ -18,28 +18,29 @@ import apidrive.problem.ProblemException;
 import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 
-/** Retrieves chunks of an object that is being read. If servers are busy or away, it tries again for some seconds. */
+/** Retrieves chunks of an object that is being read. Retries for some seconds if servers are busy or down. */
 final class RetryingReader {
-    private static final Duration PATIENCE = Duration.ofSeconds(8);
+    private static final Duration TIMEOUT = Duration.ofSeconds(8);
     private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
-    private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
+    private static final Duration MAX_PAUSE = Duration.ofMillis(500);
     private static final Duration RETRY = Duration.ofSeconds(1);
 
     private final ChunkSource chunks;
     private final BooleanSupplier isWanted;
 
-    /** {@code isWanted} tells whether the reader still needs the chunks. */
+    /** {@code isWanted} returns whether the reader still needs the chunks. */
     RetryingReader(ChunkSource chunks, BooleanSupplier isWanted) {
         this.chunks = chunks;
         this.isWanted = isWanted;
     }
 
     /**
-     * Returns the chunks, at most {@link apidrive.chunk.ChunkStore#MAX_GET}. Throws if one of them cannot be retrieved.
+     * Returns the chunks, at most {@link apidrive.chunk.ChunkStore#MAX_GET}. Throws if one of them cannot be
+     * retrieved.
      */
     Map<ChunkId, Chunk> of(Collection<ChunkId> ids) {
         Map<ChunkId, Chunk> found = new HashMap<>();
-        long begun = System.nanoTime();
+        long start = System.nanoTime();
         long pause = FIRST_PAUSE.toMillis();
         while (isWanted.getAsBoolean()) {
             List<ChunkId> missing = ids.stream().filter(id -> !found.containsKey(id)).distinct().toList();
@@ -47,12 +48,13 @@ final class RetryingReader {
             if (refused == null) {
                 return found;
             }
-            boolean passes = refused.problem() == BUSY || refused.problem() == NOT_READY || refused.problem() == CHUNK_AWAY;
-            if (!passes || System.nanoTime() - begun > PATIENCE.toNanos()) {
+            boolean isTemporary = refused.problem() == BUSY || refused.problem() == NOT_READY
+                    || refused.problem() == CHUNK_AWAY;
+            if (!isTemporary || System.nanoTime() - start > TIMEOUT.toNanos()) {
                 throw refused;
             }
             pause(ThreadLocalRandom.current().nextLong(pause / 2, pause + 1));  // random, to spread retries
-            pause = Math.min(2 * pause, LONGEST_PAUSE.toMillis());
+            pause = Math.min(2 * pause, MAX_PAUSE.toMillis());
         }
         return found;
     }

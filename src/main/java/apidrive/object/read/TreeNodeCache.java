@@ -15,8 +15,8 @@ import com.github.benmanes.caffeine.cache.Ticker;
  * again. Thread-safe.
  */
 final class TreeNodeCache implements TreeWalk.Nodes {
-    private static final int MOST = 64;  // of 64 KiB each, which have 8 GiB of objects below them
-    private static final Duration KEPT = Duration.ofMinutes(1);
+    private static final int MAX_NODES = 64;  // of 64 KiB each, which have 8 GiB of objects below them
+    private static final Duration TTL = Duration.ofMinutes(1);
 
     private final ChunkSource chunks;
     private final Cache<Digest, TreeNode> nodes;
@@ -27,10 +27,11 @@ final class TreeNodeCache implements TreeWalk.Nodes {
 
     TreeNodeCache(ChunkSource chunks, Ticker ticker) {
         this.chunks = chunks;
-        this.nodes = Caffeine.newBuilder().maximumSize(MOST).expireAfterWrite(KEPT).ticker(ticker).executor(Runnable::run).build();
+        this.nodes = Caffeine.newBuilder().maximumSize(MAX_NODES).expireAfterWrite(TTL).ticker(ticker)
+                .executor(Runnable::run).build();
     }
 
-    /** Retrieves a node from the network. Throws what a retrieval throws. */
+    /** Retrieves a node from the network. Throws the errors of a retrieval. */
     @Override
     public byte[] chunk(Digest digest) {
         return ObjectReader.node(chunks, digest);

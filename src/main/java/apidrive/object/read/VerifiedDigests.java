@@ -6,16 +6,18 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 
 /** Remembers which objects were verified against which hash. Thread-safe. */
 final class VerifiedDigests {
-    private static final long MOST = 65_536;  // a few MiB of heap; a forgotten object is hashed again
+    private static final long MAX_ENTRIES = 65_536;  // a few MiB of heap; a forgotten object is hashed again
 
     private record Key(ChunkId root, String hash) {
     }
 
-    private final Cache<Key, Boolean> proven = Caffeine.newBuilder().maximumSize(MOST).executor(Runnable::run).build();
+    private final Cache<Key, Boolean> verified = Caffeine.newBuilder().maximumSize(MAX_ENTRIES)
+            .executor(Runnable::run).build();
 
     /** Returns the object; unless this is done already, the next read of all its bytes verifies the hash. */
     OpenObject proving(OpenObject object, String hash) {
         Key key = new Key(object.object().id(), hash);
-        return proven.getIfPresent(key) != null ? object : object.proving(hash, () -> proven.put(key, Boolean.TRUE));
+        return verified.getIfPresent(key) != null ? object
+                : object.proving(hash, () -> verified.put(key, Boolean.TRUE));
     }
 }

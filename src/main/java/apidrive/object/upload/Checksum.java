@@ -16,7 +16,8 @@ import java.util.Map;
  * @param algorithm as Java names it
  */
 public record Checksum(String algorithm, byte[] expected) {
-    private static final Map<String, String> ALGORITHMS = Map.of("sha1", "SHA-1", "sha256", "SHA-256", "sha512", "SHA-512");
+    private static final Map<String, String> ALGORITHMS = Map.of("sha1", "SHA-1", "sha256", "SHA-256", "sha512",
+            "SHA-512");
     /** The supported algorithms, as clients name them. */
     public static final List<String> NAMES = List.of("sha1", "sha256", "sha512");
 
@@ -25,7 +26,8 @@ public record Checksum(String algorithm, byte[] expected) {
         String[] parts = text.strip().split(" ", 2);
         String algorithm = ALGORITHMS.get(parts[0].toLowerCase(Locale.ROOT));
         if (algorithm == null || parts.length < 2) {
-            throw MALFORMED.because("the checksum is not one of " + String.join(", ", NAMES) + " and a digest in base64");
+            throw MALFORMED.because("the checksum is not one of " + String.join(", ", NAMES)
+                    + " and a digest in base64");
         }
         try {
             return new Checksum(algorithm, Base64.getDecoder().decode(parts[1].strip()));

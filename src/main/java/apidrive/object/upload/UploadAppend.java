@@ -36,11 +36,12 @@ import com.github.benmanes.caffeine.cache.Cache;
 /** One request that appends bytes to an upload. */
 public final class UploadAppend {
     /**
-     * How long a request locks an upload without extending the lock; longer than a container waits for a silent client.
+     * How long a request locks an upload without extending the lock; longer than a container waits for a silent
+     * client.
      */
     static final Duration HOLD = Duration.ofMinutes(1);
-    private static final long SAVED_EACH_BYTES = 16 << 20;  // lost at most when the node crashes
-    private static final Duration SAVED_EACH = Duration.ofSeconds(10);
+    private static final long CHECKPOINT_BYTES = 16 << 20;  // lost at most when the node crashes
+    private static final Duration CHECKPOINT_INTERVAL = Duration.ofSeconds(10);
 
     /** Reads stored leaves again, at most {@code readAhead} at a time. */
     public record Reading(ReplicatedChunks chunks, int readAhead, Executor executor) {
@@ -49,25 +50,27 @@ public final class UploadAppend {
     private final UploadTable table;
     private final UploadTable.Claim claim;
     private final OptionalLong length;
-    private final long most;
-    private final ChunkUploader pipe;
+    private final long maxBytes;
+    private final ChunkUploader uploader;
     private final Cache<Digest, ObjectHasher> hashes;
-    private final Reading reading;
+    private final Reading leafSource;
     private final InstantSource clock;
     private final UnaryOperator<Instant> expiry;
     private Instant savedAt;
     private long savedBytes;
 
     /** {@code expiry} returns when an upload expires that receives no more bytes after the given time. */
-    UploadAppend(UploadTable table, UploadTable.Claim claim, OptionalLong length, long most, ChunkUploader pipe,
-            Cache<Digest, ObjectHasher> hashes, Reading reading, InstantSource clock, UnaryOperator<Instant> expiry) {
+    UploadAppend(UploadTable table, UploadTable.Claim claim, OptionalLong length, long maxBytes,
+            ChunkUploader uploader,
+            Cache<Digest, ObjectHasher> hashes, Reading leafSource, InstantSource clock,
+            UnaryOperator<Instant> expiry) {
         this.table = table;
         this.claim = claim;
         this.length = length;
-        this.most = most;
-        this.pipe = pipe;
+        this.maxBytes = maxBytes;
+        this.uploader = uploader;
         this.hashes = hashes;
-        this.reading = reading;
+        this.leafSource = leafSource;
         this.clock = clock;
         this.expiry = expiry;
         this.savedAt = clock.instant();
@@ -79,54 +82,55 @@ public final class UploadAppend {
                 key.map(one -> one.encrypt(plain, claim.row().upload().received())).orElse(plain);
         ObjectHasher hash = hashed();
         hashes.put(claim.id(), hash.copy());
-        ObjectChunker intake = new ObjectChunker(pipe, hash, claim.row().state());
+        ObjectChunker chunker = new ObjectChunker(uploader, hash, claim.row().state());
         if (checksum.isPresent()) {
             MessageDigest digest = checksum.get().digest();
-            take(intake, hash, stored.apply(new DigestInputStream(in, digest)), false);
+            take(chunker, hash, stored.apply(new DigestInputStream(in, digest)), false);
             checksum.get().require(digest);
         } else {
             try {
-                take(intake, hash, stored.apply(in), true);
+                take(chunker, hash, stored.apply(in), true);
             } catch (IOException broken) {
-                save(intake, hash);
+                save(chunker, hash);
                 throw broken;
             }
         }
-        return length.isPresent() && intake.bytes() == length.getAsLong() ? finished(intake) : save(intake, hash);
+        return length.isPresent() && chunker.bytes() == length.getAsLong() ? finished(chunker) : save(chunker, hash);
     }
 
     /** Stores the bytes that the client sends. Throws TOO_LARGE if they go beyond the end of the object. */
-    private void take(ObjectChunker intake, ObjectHasher hash, InputStream in, boolean isSaved) throws IOException {
-        long end = length.orElse(most);
-        boolean isOver = false;
-        while (!isOver && intake.bytes() < end) {
-            long wanted = Math.min(Chunk.MAX_BYTES, end - intake.bytes());
-            isOver = intake.take(in, wanted) < wanted;
-            if (isDue(intake.bytes())) {
-                if (isSaved) {
-                    save(intake, hash);
+    private void take(ObjectChunker chunker, ObjectHasher hash, InputStream in, boolean savesProgress)
+            throws IOException {
+        long end = length.orElse(maxBytes);
+        boolean isAtEnd = false;
+        while (!isAtEnd && chunker.bytes() < end) {
+            long wanted = Math.min(Chunk.MAX_BYTES, end - chunker.bytes());
+            isAtEnd = chunker.take(in, wanted) < wanted;
+            if (isDue(chunker.bytes())) {
+                if (savesProgress) {
+                    save(chunker, hash);
                 } else {
-                    hold(intake.bytes());
+                    hold(chunker.bytes());
                 }
             }
         }
-        if (!isOver && in.read() >= 0) {
+        if (!isAtEnd && in.read() >= 0) {
             throw TOO_LARGE.because("the client sent more than " + end
                     + " bytes, the size of the object or the limit of this node");
         }
     }
 
     private boolean isDue(long bytes) {
-        return bytes - savedBytes >= SAVED_EACH_BYTES || clock.instant().isAfter(savedAt.plus(SAVED_EACH));
+        return bytes - savedBytes >= CHECKPOINT_BYTES || clock.instant().isAfter(savedAt.plus(CHECKPOINT_INTERVAL));
     }
 
-    private Upload save(ObjectChunker intake, ObjectHasher hash) {
-        ObjectChunker.State state = intake.state();
-        Upload upload = upload(intake.bytes());
+    private Upload save(ObjectChunker chunker, ObjectHasher hash) {
+        ObjectChunker.State state = chunker.state();
+        Upload upload = upload(chunker.bytes());
         table.save(claim, upload, state, clock.instant().plus(HOLD));
         hashes.put(claim.id(), hash.copy());
         savedAt = clock.instant();
-        savedBytes = intake.bytes();
+        savedBytes = chunker.bytes();
         return upload;
     }
 
@@ -136,10 +140,11 @@ public final class UploadAppend {
         savedBytes = bytes;
     }
 
-    private Upload finished(ObjectChunker intake) {
-        StoredObject object = intake.finish(claim.row().label(), digests -> { });
+    private Upload finished(ObjectChunker chunker) {
+        StoredObject object = chunker.finish(claim.row().label(), digests -> { });
         Upload before = upload(object.size());
-        Upload upload = new Upload(before.received(), before.length(), before.metadata(), before.expiresAt(), Optional.of(object.id()));
+        Upload upload = new Upload(before.received(), before.length(), before.metadata(), before.expiresAt(),
+                Optional.of(object.id()));
         table.finish(claim, upload, object, clock.instant());
         hashes.invalidate(claim.id());
         return upload;
@@ -154,13 +159,15 @@ public final class UploadAppend {
     private ObjectHasher hashed() throws IOException {
         ObjectChunker.State state = claim.row().state();
         long bytes = claim.row().upload().received() - state.tail().length;
-        ObjectHasher hash = Optional.ofNullable(hashes.getIfPresent(claim.id())).filter(kept -> kept.bytes() <= bytes)
+        ObjectHasher hash = Optional.ofNullable(hashes.getIfPresent(claim.id()))
+                .filter(cached -> cached.bytes() <= bytes)
                 .map(ObjectHasher::copy).orElseGet(ObjectHasher::new);
         if (hash.bytes() == bytes) {
             return hash;
         }
-        try (ReadAhead leaves = new ReadAhead(reading.chunks()::retrieve, stored(state, hash.bytes(), bytes), reading.readAhead(),
-                reading.executor())) {
+        try (ReadAhead leaves = new ReadAhead(leafSource.chunks()::retrieve, stored(state, hash.bytes(), bytes),
+                leafSource.readAhead(),
+                leafSource.executor())) {
             for (ReadAhead.Fetched next = leaves.next(); next != null; next = leaves.next()) {
                 hash.update(next.data());
                 if (isDue(savedBytes)) {
@@ -178,6 +185,6 @@ public final class UploadAppend {
         TreeBuilder tree = new TreeBuilder(TreeShape.STANDARD, node -> last.put(Digest.of(node), node), state.tree());
         TreeNode root = TreeNode.decodeRoot(TreeShape.STANDARD, tree.root(new ObjectHasher().digests()));
         return new TreeWalk(TreeShape.STANDARD, root, from, to, digest -> last.containsKey(digest) ? last.get(digest)
-                : ObjectReader.node(reading.chunks()::retrieve, digest));
+                : ObjectReader.node(leafSource.chunks()::retrieve, digest));
     }
 }

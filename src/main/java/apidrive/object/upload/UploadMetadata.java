@@ -14,7 +14,9 @@ import java.util.Optional;
 import apidrive.manifest.Label;
 import apidrive.wire.Lifetime;
 
-/** The header field Upload-Metadata (tus 1.0, Creation): pairs of a name and a value in base64, separated by commas. */
+/**
+ * The header field Upload-Metadata (tus 1.0, Creation): pairs of a name and a value in base64, separated by commas.
+ */
 public final class UploadMetadata {
     /** Names that common clients use. */
     private static final List<String> TYPES = List.of("filetype", "type", "contentType", "content-type");

@@ -35,40 +35,46 @@ import apidrive.wire.Digest;
  */
 final class UploadTable {
     private static final Duration RETRY = Duration.ofSeconds(2);
-    private static final String COLUMNS = "length, received, metadata, expires_at, root, media_type, file_name, copies, ack, tree, tail, "
+    private static final String COLUMNS =
+            "length, received, metadata, expires_at, root, media_type, file_name, copies, ack, tree, tail, "
             + "created_at, pin, uploader";
     private static final String CREATE = """
-            INSERT INTO apidrive.upload (id, length, metadata, media_type, file_name, copies, ack, tree, tail, created_at, expires_at, pin,
-                                         uploader)
+            INSERT INTO apidrive.upload (id, length, metadata, media_type, file_name, copies, ack, tree, tail,
+                created_at, expires_at, pin, uploader)
             VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
     private static final String FIND = "SELECT " + COLUMNS + " FROM apidrive.upload WHERE id = ? AND expires_at > ?";
-    private static final String LOCK = "SELECT " + COLUMNS + ", writer IS NOT NULL AND writer_until > ? FROM apidrive.upload "
+    private static final String LOCK = "SELECT " + COLUMNS
+            + ", writer IS NOT NULL AND writer_until > ? FROM apidrive.upload "
             + "WHERE id = ? AND expires_at > ? FOR UPDATE";
     private static final String CLAIM = "UPDATE apidrive.upload SET writer = ?, writer_until = ? WHERE id = ?";
-    private static final String HOLD = "UPDATE apidrive.upload SET writer_until = ? WHERE id = ? AND writer = ?";
+    private static final String EXTEND_LOCK =
+            "UPDATE apidrive.upload SET writer_until = ? WHERE id = ? AND writer = ?";
     private static final String SAVE = """
             UPDATE apidrive.upload
                SET length = ?, received = ?, tree = ?, tail = ?, expires_at = ?, writer_until = ?
              WHERE id = ? AND writer = ?""";
     private static final String FINISH = """
             UPDATE apidrive.upload
-               SET length = ?, received = ?, tree = '', tail = '', root = ?, expires_at = ?, writer = NULL, writer_until = NULL,
-                   pin = NULL
+               SET length = ?, received = ?, tree = '', tail = '', root = ?, expires_at = ?,
+                   writer = NULL, writer_until = NULL, pin = NULL
              WHERE id = ? AND writer = ?""";
-    private static final String RELEASE = "UPDATE apidrive.upload SET writer = NULL, writer_until = NULL WHERE id = ? AND writer = ?";
+    private static final String RELEASE =
+            "UPDATE apidrive.upload SET writer = NULL, writer_until = NULL WHERE id = ? AND writer = ?";
     private static final String DELETE = "DELETE FROM apidrive.upload %s RETURNING pin";
     private static final String DELETE_ONE = DELETE.formatted("WHERE id = ? AND expires_at > ?");
     private static final String DELETE_OWN = DELETE.formatted("WHERE id = ? AND writer = ?");
     private static final String DELETE_EXPIRED = DELETE.formatted("""
             WHERE id = ANY (ARRAY(
-                SELECT id FROM apidrive.upload WHERE expires_at <= ? ORDER BY expires_at LIMIT ? FOR UPDATE SKIP LOCKED))""");
+                SELECT id FROM apidrive.upload WHERE expires_at <= ?
+                ORDER BY expires_at LIMIT ? FOR UPDATE SKIP LOCKED))""");
 
     /**
      * The row of an upload.
      *
      * @param pin pin of the chunks; empty once the upload is complete
      */
-    record Row(Upload upload, Label label, WriteConcern writeConcern, ObjectChunker.State state, Instant createdAt, Optional<UUID> pin,
+    record Row(Upload upload, Label label, WriteConcern writeConcern, ObjectChunker.State state, Instant createdAt,
+            Optional<UUID> pin,
             Uploader uploader) {
     }
 
@@ -86,7 +92,8 @@ final class UploadTable {
     void create(Digest id, Row row) {
         Upload upload = row.upload();
         database.autocommit(connection -> Sql.run(connection, CREATE, id.bytes(), nullable(upload.length()),
-                upload.metadata(), row.label().mediaType(), row.label().fileName().orElse(null), row.writeConcern().copies(),
+                upload.metadata(), row.label().mediaType(), row.label().fileName().orElse(null),
+                row.writeConcern().copies(),
                 row.writeConcern().ack(), row.state().tree(), row.state().tail(), row.createdAt(), upload.expiresAt(),
                 row.pin().orElse(null),
                 row.uploader().subject()));
@@ -118,7 +125,7 @@ final class UploadTable {
     /** Extends the lock. Throws UPLOAD_LOCKED if another request has locked the upload, or it was deleted. */
     void hold(Claim claim, Instant until) {
         require(database.autocommit(connection ->
-                Sql.run(connection, HOLD, until, claim.id().bytes(), claim.writer())));
+                Sql.run(connection, EXTEND_LOCK, until, claim.id().bytes(), claim.writer())));
     }
 
     /** Saves the bytes received so far, and extends the lock. Throws like {@link #hold}. */
@@ -145,7 +152,8 @@ final class UploadTable {
     }
 
     /**
-     * Deletes an upload, and its chunks if it is not complete. Throws UPLOAD_NOT_FOUND if it is unknown or has expired.
+     * Deletes an upload, and its chunks if it is not complete. Throws UPLOAD_NOT_FOUND if it is unknown or has
+     * expired.
      */
     void delete(Digest id, Instant now) {
         if (delete(now, DELETE_ONE, id.bytes(), now) == 0) {
@@ -185,10 +193,12 @@ final class UploadTable {
 
     private static Row row(ResultSet row) throws SQLException {
         Long length = row.getObject(1, Long.class);
-        Upload upload = new Upload(row.getLong(2), length == null ? OptionalLong.empty() : OptionalLong.of(length), row.getString(3),
+        Upload upload = new Upload(row.getLong(2), length == null ? OptionalLong.empty() : OptionalLong.of(length),
+                row.getString(3),
                 Instants.instant(row, 4), Optional.ofNullable(row.getObject(5, UUID.class)).map(ChunkId::new));
         return new Row(upload, new Label(row.getString(6), Optional.ofNullable(row.getString(7))),
-                new WriteConcern(row.getInt(8), row.getInt(9)), new ObjectChunker.State(row.getBytes(10), row.getBytes(11)),
+                new WriteConcern(row.getInt(8), row.getInt(9)),
+                new ObjectChunker.State(row.getBytes(10), row.getBytes(11)),
                 Instants.instant(row, 12), Optional.ofNullable(row.getObject(13, UUID.class)),
                 new Uploader(row.getString(14)));
     }

@@ -43,9 +43,9 @@ import com.github.benmanes.caffeine.cache.Caffeine;
  */
 public final class Uploads {
     private static final int ID_BYTES = 16;  // 128 random bits cannot be guessed
-    private static final int MOST_METADATA = 4_096;  // characters
-    private static final int MOST_HASHES = 10_000;  // about half a KiB each
-    private static final Duration HASHES_KEPT = Duration.ofHours(6);
+    private static final int MAX_METADATA = 4_096;  // characters
+    private static final int MAX_HASHES = 10_000;  // about half a KiB each
+    private static final Duration HASH_TTL = Duration.ofHours(6);
     /** Problems that show that stored chunks of an upload were deleted. */
     private static final Set<Problem> GONE = Set.of(OBJECT_DELETED, CHUNK_NOT_FOUND, OBJECT_NOT_FOUND);
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -53,40 +53,43 @@ public final class Uploads {
     private final UploadTable table;
     private final ReplicatedChunks chunks;
     private final NodeId self;
-    private final UploadAppend.Reading reading;
+    private final UploadAppend.Reading leafSource;
     private final InstantSource clock;
-    private final TransferLimit places;
-    private final long most;
+    private final TransferLimit bulkhead;
+    private final long maxBytes;
     private final Duration lifetime;
-    private final Cache<Digest, ObjectHasher> hashes = Caffeine.newBuilder().maximumSize(MOST_HASHES).expireAfterAccess(HASHES_KEPT)
+    private final Cache<Digest, ObjectHasher> hashes = Caffeine.newBuilder().maximumSize(MAX_HASHES)
+            .expireAfterAccess(HASH_TTL)
             .executor(Runnable::run).build();
 
     /**
-     * {@code places} limits how many requests run at the same time; an object has at most {@code most} bytes. An upload
-     * expires when it has received nothing for {@code lifetime}.
+     * {@code bulkhead} limits how many requests run at the same time; an object has at most {@code maxBytes} bytes. An
+     * upload expires when it has received nothing for {@code lifetime}.
      */
-    public Uploads(Database database, ReplicatedChunks chunks, NodeId self, UploadAppend.Reading reading, InstantSource clock,
-            TransferLimit places, long most, Duration lifetime) {
+    public Uploads(Database database, ReplicatedChunks chunks, NodeId self, UploadAppend.Reading leafSource,
+            InstantSource clock,
+            TransferLimit bulkhead, long maxBytes, Duration lifetime) {
         this.table = new UploadTable(database);
         this.chunks = chunks;
         this.self = self;
-        this.reading = reading;
+        this.leafSource = leafSource;
         this.clock = clock;
-        this.places = places;
-        this.most = most;
+        this.bulkhead = bulkhead;
+        this.maxBytes = maxBytes;
         this.lifetime = lifetime;
     }
 
     /**
-     * Begins an upload. Returns the secret by which the client continues it, in lower-case hexadecimal digits; the node
-     * does not store the secret. Throws TOO_LARGE, MALFORMED.
+     * Begins an upload. Returns the secret with which the client continues it, in lower-case hexadecimal digits; the
+     * node does not store the secret. Throws TOO_LARGE, MALFORMED.
      *
      * @param length size of the object in bytes; empty if the client sends it later
      */
-    public String create(OptionalLong length, Label label, String metadata, WriteConcern writeConcern, Uploader uploader) {
+    public String create(OptionalLong length, Label label, String metadata, WriteConcern writeConcern,
+            Uploader uploader) {
         requireSize(length.orElse(0));
-        if (metadata.length() > MOST_METADATA) {
-            throw MALFORMED.because("the metadata has more than " + MOST_METADATA + " characters");
+        if (metadata.length() > MAX_METADATA) {
+            throw MALFORMED.because("the metadata has more than " + MAX_METADATA + " characters");
         }
         UploadMetadata.lifetime(metadata);  // refuses a wrong value now, not after the last byte
         byte[] random = new byte[ID_BYTES];
@@ -112,31 +115,35 @@ public final class Uploads {
     }
 
     /**
-     * Appends the bytes that the client sends, and returns the state of the upload. If the connection breaks, the bytes
-     * so far are kept, unless the request has a checksum. Throws UPLOAD_NOT_FOUND, also if stored chunks of the upload
-     * were deleted meanwhile, UPLOAD_LOCKED, OFFSET_MISMATCH, CHECKSUM_MISMATCH, TOO_LARGE, and what a store throws.
+     * Appends the bytes that the client sends, and returns the state of the upload. If the connection breaks, the
+     * bytes so far are kept, unless the request has a checksum. Throws UPLOAD_NOT_FOUND, also if stored chunks of the
+     * upload were deleted meanwhile, UPLOAD_LOCKED, OFFSET_MISMATCH, CHECKSUM_MISMATCH, TOO_LARGE, and what a store
+     * throws.
      *
      * @param offset   number of bytes that the upload must have before
      * @param length   size of the object in bytes, if no earlier request had it
      * @param declared number of bytes in this request; -1 if unknown
      */
-    public Upload append(String secret, long offset, OptionalLong length, InputStream in, long declared, Optional<Checksum> checksum,
+    public Upload append(String secret, long offset, OptionalLong length, InputStream in, long declared,
+            Optional<Checksum> checksum,
             Runnable admission) throws IOException {
         requireSize(length.orElse(0));
         Digest id = key(secret);
-        TransferLimit.Place place = places.take();
-        try (place) {
+        TransferLimit.Place permit = bulkhead.take();
+        try (permit) {
             Instant now = clock.instant();
             UploadTable.Claim claim = table.claim(id, offset, now, now.plus(UploadAppend.HOLD));
             try {
                 Upload before = claim.row().upload();
-                OptionalLong whole = agreed(before.length(), length);
-                requireRoom(offset, whole, declared);
+                OptionalLong total = agreed(before.length(), length);
+                requireRoom(offset, total, declared);
                 if (before.root().isPresent()) {
                     return before;
                 }
-                ChunkUploader pipe = new ChunkUploader(chunks, claim.row().writeConcern(), admission, claim.row().pin().orElseThrow());
-                return new UploadAppend(table, claim, whole, most, pipe, hashes, reading, clock, this::expiry)
+                ChunkUploader uploader = new ChunkUploader(chunks, claim.row().writeConcern(), admission,
+                        claim.row().pin().orElseThrow());
+                return new UploadAppend(table, claim, total, maxBytes, uploader, hashes, leafSource, clock,
+                        this::expiry)
                         .run(in, checksum, contentKey(secret, before));
             } catch (ProblemException failure) {
                 if (!GONE.contains(failure.problem())) {
@@ -159,7 +166,7 @@ public final class Uploads {
 
     /** The largest size of an object in bytes. */
     public long most() {
-        return most;
+        return maxBytes;
     }
 
     /** Deletes at most {@code limit} uploads that have expired; returns how many. */
@@ -172,8 +179,8 @@ public final class Uploads {
     }
 
     private void requireSize(long bytes) {
-        if (bytes > most) {
-            throw TOO_LARGE.because("an object has at most " + most + " bytes here");
+        if (bytes > maxBytes) {
+            throw TOO_LARGE.because("an object has at most " + maxBytes + " bytes here");
         }
     }
 
@@ -183,11 +190,11 @@ public final class Uploads {
         }
     }
 
-    private static OptionalLong agreed(OptionalLong known, OptionalLong told) {
-        if (known.isPresent() && told.isPresent() && known.getAsLong() != told.getAsLong()) {
+    private static OptionalLong agreed(OptionalLong known, OptionalLong declared) {
+        if (known.isPresent() && declared.isPresent() && known.getAsLong() != declared.getAsLong()) {
             throw MALFORMED.because("an earlier request said that the object has " + known.getAsLong() + " bytes");
         }
-        return known.isPresent() ? known : told;
+        return known.isPresent() ? known : declared;
     }
 
     private static Digest key(String secret) {

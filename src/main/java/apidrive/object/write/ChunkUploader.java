@@ -27,21 +27,21 @@ import apidrive.wire.Chunk;
  * servers are busy for a moment, a chunk is sent again, so that an upload of hours does not fail.
  */
 public final class ChunkUploader {
-    private static final int UNDER_WAY = 32;  // chunks that are being stored: 2 MiB for each upload
-    private static final Duration LONGEST_STORE = Duration.ofSeconds(40);
-    private static final Duration PATIENCE = Duration.ofSeconds(30);  // for one chunk, while servers are busy
+    private static final int MAX_IN_FLIGHT = 32;  // chunks that are being stored: 2 MiB for each upload
+    private static final Duration STORE_TIMEOUT = Duration.ofSeconds(40);
+    private static final Duration RETRY_PERIOD = Duration.ofSeconds(30);  // for one chunk, while servers are busy
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final Duration RETRY = Duration.ofSeconds(1);
 
-    private record Errand(Chunk chunk, Optional<StoredObject> object, CompletableFuture<WriteResult> stored) {
+    private record PendingChunk(Chunk chunk, Optional<StoredObject> object, CompletableFuture<WriteResult> stored) {
     }
 
     private final ReplicatedChunks chunks;
     private final WriteConcern writeConcern;
     private final Runnable admission;
     private final UUID pin;
-    private final Deque<Errand> underWay = new ArrayDeque<>();
-    private boolean isBegun;
+    private final Deque<PendingChunk> inFlight = new ArrayDeque<>();
+    private boolean hasStoredAny;
 
     /**
      * {@code admission} runs before each chunk, and throws if the client exceeds its limits; all chunks get {@code
@@ -62,24 +62,24 @@ public final class ChunkUploader {
     /** Begins to store a chunk, with the object whose root it is. Throws like {@link #put(Chunk)}. */
     void put(Chunk chunk, Optional<StoredObject> object) {
         admission.run();
-        if (underWay.size() == UNDER_WAY) {
-            settle(underWay.remove());
+        if (inFlight.size() == MAX_IN_FLIGHT) {
+            settle(inFlight.remove());
         }
-        underWay.add(submitted(chunk, object));
+        inFlight.add(submitted(chunk, object));
     }
 
     /** Returns when all chunks are durable on as many servers as the client asked for. */
     void drain() {
-        while (!underWay.isEmpty()) {
-            settle(underWay.remove());
+        while (!inFlight.isEmpty()) {
+            settle(inFlight.remove());
         }
     }
 
     /** Waits until the chunks that are being sent are stored or have failed. */
     void abandon() {
-        for (Errand errand = underWay.poll(); errand != null; errand = underWay.poll()) {
+        for (PendingChunk pending = inFlight.poll(); pending != null; pending = inFlight.poll()) {
             try {
-                errand.stored().get(LONGEST_STORE.toSeconds(), TimeUnit.SECONDS);
+                pending.stored().get(STORE_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             } catch (ExecutionException | TimeoutException e) {
                 continue;
             } catch (InterruptedException e) {
@@ -89,37 +89,38 @@ public final class ChunkUploader {
         }
     }
 
-    private Errand submitted(Chunk chunk, Optional<StoredObject> object) {
-        long begun = System.nanoTime();
+    private PendingChunk submitted(Chunk chunk, Optional<StoredObject> object) {
+        long start = System.nanoTime();
         while (true) {
             try {
-                return new Errand(chunk, object, chunks.submit(chunk, writeConcern, Optional.of(pin), object));
+                return new PendingChunk(chunk, object, chunks.submit(chunk, writeConcern, Optional.of(pin), object));
             } catch (ProblemException refused) {
-                requirePatience(refused, begun);
-                if (underWay.isEmpty()) {
+                requirePatience(refused, start);
+                if (inFlight.isEmpty()) {
                     pause();
                 } else {
-                    settle(underWay.remove());
+                    settle(inFlight.remove());
                 }
             }
         }
     }
 
-    private void settle(Errand errand) {
-        long begun = System.nanoTime();
-        Errand now = errand;
+    private void settle(PendingChunk pending) {
+        long start = System.nanoTime();
+        PendingChunk attempt = pending;
         while (true) {
             try {
-                now.stored().get(LONGEST_STORE.toSeconds(), TimeUnit.SECONDS);
-                isBegun = true;
+                attempt.stored().get(STORE_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+                hasStoredAny = true;
                 return;
             } catch (ExecutionException e) {
                 if (!(e.getCause() instanceof ProblemException refused)) {
-                    throw e.getCause() instanceof RuntimeException failure ? failure : new IllegalStateException(e.getCause());
+                    throw e.getCause() instanceof RuntimeException failure ? failure
+                            : new IllegalStateException(e.getCause());
                 }
-                requirePatience(refused, begun);
+                requirePatience(refused, start);
                 pause();
-                now = submitted(errand.chunk(), errand.object());
+                attempt = submitted(pending.chunk(), pending.object());
             } catch (TimeoutException e) {
                 throw BUSY.because("a chunk was not committed in time", RETRY, e);
             } catch (InterruptedException e) {
@@ -128,11 +129,12 @@ public final class ChunkUploader {
         }
     }
 
-    /** Throws the refusal, unless it is temporary and {@link #PATIENCE} has not passed yet. */
-    private void requirePatience(ProblemException refused, long begun) {
+    /** Throws the refusal, unless it is temporary and {@link #RETRY_PERIOD} has not passed yet. */
+    private void requirePatience(ProblemException refused, long start) {
         Problem problem = refused.problem();
-        boolean passes = problem == BUSY || problem == NOT_READY || isBegun && problem == TOO_FEW_SERVERS;
-        if (!passes || System.nanoTime() - begun > PATIENCE.toNanos()) {
+        boolean hasLostServers = hasStoredAny && problem == TOO_FEW_SERVERS;
+        boolean isTemporary = problem == BUSY || problem == NOT_READY || hasLostServers;
+        if (!isTemporary || System.nanoTime() - start > RETRY_PERIOD.toNanos()) {
             throw refused;
         }
     }

@@ -27,16 +27,16 @@ public final class ObjectChunker {
         public static final State EMPTY = new State(new byte[Long.BYTES], new byte[0]);
     }
 
-    private final ChunkUploader pipe;
+    private final ChunkUploader uploader;
     private final TreeBuilder tree;
     private final ObjectHasher hash;
     private byte[] leaf = new byte[Chunk.MAX_BYTES];
     private int filled;
 
     /** Continues from {@code state}. {@code hash} contains all full leaves so far, and gets all that follow. */
-    public ObjectChunker(ChunkUploader pipe, ObjectHasher hash, State state) {
-        this.pipe = pipe;
-        this.tree = new TreeBuilder(TreeShape.STANDARD, node -> pipe.put(Chunk.of(node)), state.tree());
+    public ObjectChunker(ChunkUploader uploader, ObjectHasher hash, State state) {
+        this.uploader = uploader;
+        this.tree = new TreeBuilder(TreeShape.STANDARD, node -> uploader.put(Chunk.of(node)), state.tree());
         this.hash = hash;
         System.arraycopy(state.tail(), 0, leaf, 0, state.tail().length);
         this.filled = state.tail().length;
@@ -48,17 +48,17 @@ public final class ObjectChunker {
     }
 
     /**
-     * Reads at most {@code most} bytes, and returns how many there were. After an IOException, the bytes before it
+     * Reads at most {@code max} bytes, and returns how many there were. After an IOException, the bytes before it
      * count.
      */
-    public long take(InputStream in, long most) throws IOException {
-        long taken = 0;
-        while (taken < most) {
-            int read = in.read(leaf, filled, (int) Math.min(leaf.length - filled, most - taken));
+    public long take(InputStream in, long max) throws IOException {
+        long total = 0;
+        while (total < max) {
+            int read = in.read(leaf, filled, (int) Math.min(leaf.length - filled, max - total));
             if (read < 0) {
                 break;
             }
-            taken += read;
+            total += read;
             filled += read;
             if (filled == leaf.length) {
                 add(leaf);
@@ -66,12 +66,12 @@ public final class ObjectChunker {
                 filled = 0;
             }
         }
-        return taken;
+        return total;
     }
 
     /** Waits until all chunks are durable, and returns the state. */
     public State state() {
-        pipe.drain();
+        uploader.drain();
         return new State(tree.state(), Arrays.copyOf(leaf, filled));
     }
 
@@ -92,7 +92,7 @@ public final class ObjectChunker {
             filled = 0;
         }
         if (tree.bytes() > Chunk.MAX_BYTES) {
-            pipe.drain();
+            uploader.drain();
         }
         return finish(null, tree.bytes(), label, check);
     }
@@ -106,14 +106,14 @@ public final class ObjectChunker {
         check.accept(digests);
         Chunk root = Chunk.of(only == null ? tree.root(digests) : only);
         StoredObject object = new StoredObject(root.digest(), size, digests, label);
-        pipe.put(root, Optional.of(object));
-        pipe.drain();
+        uploader.put(root, Optional.of(object));
+        uploader.drain();
         return object;
     }
 
     private void add(byte[] bytes) {
         Chunk chunk = Chunk.of(bytes);
-        pipe.put(chunk);
+        uploader.put(chunk);
         tree.leaf(chunk.digest(), bytes.length);
         hash.update(bytes);
     }

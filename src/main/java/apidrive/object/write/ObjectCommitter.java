@@ -11,8 +11,8 @@ public interface ObjectCommitter<T> {
     UUID newPin();
 
     /**
-     * Records the object, durably. If it throws a refusal ({@link apidrive.problem.Problem#isRefusal}), it has recorded
-     * nothing; after other failures that is not known.
+     * Records the object, durably. If it throws a refusal ({@link apidrive.problem.Problem#isRefusal}), it has
+     * recorded nothing; after other failures that is not known.
      */
     T keep(StoredObject object, UUID pin);
 
@@ -24,7 +24,8 @@ public interface ObjectCommitter<T> {
      * later ({@link apidrive.replication.release.PinCollectorJob}).
      */
     default void releaseAfter(Throwable failure, UUID pin, boolean isRecording) {
-        if (!isRecording || failure instanceof ProblemException refused && refused.problem().isRefusal()) {
+        boolean isRefusal = failure instanceof ProblemException refused && refused.problem().isRefusal();
+        if (!isRecording || isRefusal) {
             try {
                 release(pin);
             } catch (RuntimeException e) {

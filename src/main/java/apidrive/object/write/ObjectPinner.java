@@ -26,23 +26,23 @@ public final class ObjectPinner {
     private static final Duration RETRY = Duration.ofSeconds(2);
 
     private final ReplicatedChunks chunks;
-    private final long most;
+    private final long maxBytes;
 
-    /** For objects of at most {@code most} bytes. */
-    public ObjectPinner(ReplicatedChunks chunks, long most) {
+    /** For objects of at most {@code maxBytes} bytes. */
+    public ObjectPinner(ReplicatedChunks chunks, long maxBytes) {
         this.chunks = chunks;
-        this.most = most;
+        this.maxBytes = maxBytes;
     }
 
     /**
-     * Pins all chunks of the object, and has {@code keeper} record it. Throws OBJECT_NOT_FOUND if a chunk is missing,
-     * CHUNK_AWAY if that is not certain, TOO_LARGE, and what {@code keeper} throws.
+     * Pins all chunks of the object, and has {@code committer} record it. Throws OBJECT_NOT_FOUND if a chunk is
+     * missing, CHUNK_AWAY if that is not certain, TOO_LARGE, and what {@code committer} throws.
      */
-    public <T> T claim(OpenObject object, Label label, ObjectCommitter<T> keeper) {
-        if (object.object().size() > most) {
-            throw TOO_LARGE.because("an object has at most " + most + " bytes here");
+    public <T> T claim(OpenObject object, Label label, ObjectCommitter<T> committer) {
+        if (object.object().size() > maxBytes) {
+            throw TOO_LARGE.because("an object has at most " + maxBytes + " bytes here");
         }
-        UUID pin = keeper.newPin();
+        UUID pin = committer.newPin();
         boolean isRecording = false;
         try {
             Set<ChunkId> page = new HashSet<>(Set.of(object.object().id()));
@@ -57,9 +57,9 @@ public final class ObjectPinner {
             pin(page, pin);
             isRecording = true;
             StoredObject found = object.object();
-            return keeper.keep(new StoredObject(found.root(), found.size(), found.digests(), label), pin);
+            return committer.keep(new StoredObject(found.root(), found.size(), found.digests(), label), pin);
         } catch (RuntimeException | Error e) {
-            keeper.releaseAfter(e, pin, isRecording);
+            committer.releaseAfter(e, pin, isRecording);
             throw e;
         }
     }

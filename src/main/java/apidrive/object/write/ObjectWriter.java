@@ -36,41 +36,43 @@ public final class ObjectWriter {
      * Less than {@link apidrive.chunk.Releases#UNKNOWN_KEPT}, after which nodes release the pin of an unfinished
      * upload.
      */
-    private static final Duration LIMIT = Duration.ofDays(20);
+    private static final Duration MAX_DURATION = Duration.ofDays(20);
 
     private final ReplicatedChunks chunks;
-    private final ObjectLookup known;
-    private final TransferLimit places;
-    private final long most;
+    private final ObjectLookup lookup;
+    private final TransferLimit bulkhead;
+    private final long maxBytes;
 
-    /** {@code places} limits how many uploads run at the same time; an object has at most {@code most} bytes. */
-    public ObjectWriter(ReplicatedChunks chunks, ObjectLookup known, TransferLimit places, long most) {
+    /** {@code bulkhead} limits how many uploads run at the same time; an object has at most {@code maxBytes} bytes. */
+    public ObjectWriter(ReplicatedChunks chunks, ObjectLookup lookup, TransferLimit bulkhead, long maxBytes) {
         this.chunks = chunks;
-        this.known = known;
-        this.places = places;
-        this.most = most;
+        this.lookup = lookup;
+        this.bulkhead = bulkhead;
+        this.maxBytes = maxBytes;
     }
 
     /**
-     * Stores all bytes of {@code in}, and returns when {@code keeper} has recorded the object durably. After a refusal
-     * the chunks are deleted. Throws TOO_LARGE, DIGEST_MISMATCH, PRECONDITION_FAILED, what storing a chunk throws, and
-     * what {@code keeper} and {@code admission} throw.
+     * Stores all bytes of {@code in}, and returns when {@code committer} has recorded the object durably. After a
+     * refusal the chunks are deleted. Throws TOO_LARGE, DIGEST_MISMATCH, PRECONDITION_FAILED, what storing a chunk
+     * throws, and what {@code committer} and {@code admission} throw.
      *
      * @param admission runs before each chunk
      */
-    public <T> T write(InputStream in, StorePreconditions condition, Label label, WriteConcern writeConcern, Runnable admission,
-            ObjectCommitter<T> keeper)
+    public <T> T write(InputStream in, StorePreconditions condition, Label label, WriteConcern writeConcern,
+            Runnable admission,
+            ObjectCommitter<T> committer)
             throws IOException {
-        return write(in, writeConcern, admission, keeper,
-                intake -> intake.finish(label, digests -> require(digests, condition)));
+        return write(in, writeConcern, admission, committer,
+                chunker -> chunker.finish(label, digests -> require(digests, condition)));
     }
 
     /**
-     * Encrypts all bytes of {@code in}, and stores them like {@link #write}. Only {@code keeper} gets the label and the
-     * hashes of the plain bytes.
+     * Encrypts all bytes of {@code in}, and stores them like {@link #write}. Only {@code committer} gets the label and
+     * the hashes of the plain bytes.
      */
-    public <T> T writeEncrypted(InputStream in, ContentEncoding encoding, StorePreconditions condition, Label label, WriteConcern writeConcern,
-            Runnable admission, ObjectCommitter<T> keeper) throws IOException {
+    public <T> T writeEncrypted(InputStream in, ContentEncoding encoding, StorePreconditions condition, Label label,
+            WriteConcern writeConcern,
+            Runnable admission, ObjectCommitter<T> committer) throws IOException {
         ObjectHasher plain = new ObjectHasher();
         InputStream hashed = BlockStream.map(in, data -> {
             plain.update(data);
@@ -78,9 +80,9 @@ public final class ObjectWriter {
             return data;
         });
         InputStream bytes = encoding.isCompressed() ? BlockCompression.compress(hashed) : hashed;
-        return write(encoding.key().encrypt(bytes, 0), writeConcern, admission, keeper, intake -> {
+        return write(encoding.key().encrypt(bytes, 0), writeConcern, admission, committer, chunker -> {
             ObjectDigests digests = plain.digests();
-            StoredObject stored = intake.finish(Label.NONE, encrypted -> require(digests, condition));
+            StoredObject stored = chunker.finish(Label.NONE, encrypted -> require(digests, condition));
             return new StoredObject(stored.root(), plain.bytes(), digests, label);
         });
     }
@@ -92,46 +94,46 @@ public final class ObjectWriter {
      */
     public OpenObject plain(OpenObject stored, Optional<ContentKey> key, StorePreconditions condition,
             Consumer<byte[]> observer) {
-        if (known.find(stored.object().id()).isEmpty()) {  // a root that a client made can claim any hashes
+        if (lookup.find(stored.object().id()).isEmpty()) {  // a root that a client made can claim any hashes
             throw OBJECT_NOT_FOUND.because("these chunks were not stored as an object or a file");
         }
         ContentKey.requireMatch(key, stored.object());
-        TransferLimit.Place place = places.take();
-        try (place) {
+        TransferLimit.Place permit = bulkhead.take();
+        try (permit) {
             OpenObject plain = key.map(one -> stored.decryptAndHash(one, observer)).orElse(stored);
             require(plain.object().digests(), condition);
             return plain;
         }
     }
 
-    private <T> T write(InputStream in, WriteConcern writeConcern, Runnable admission, ObjectCommitter<T> keeper,
+    private <T> T write(InputStream in, WriteConcern writeConcern, Runnable admission, ObjectCommitter<T> committer,
             Function<ObjectChunker, StoredObject> finish) throws IOException {
-        TransferLimit.Place place = places.take();
-        try (place) {
-            UUID pin = keeper.newPin();
-            return write(in, new ChunkUploader(chunks, writeConcern, admission, pin), pin, keeper, finish);
+        TransferLimit.Place permit = bulkhead.take();
+        try (permit) {
+            UUID pin = committer.newPin();
+            return write(in, new ChunkUploader(chunks, writeConcern, admission, pin), pin, committer, finish);
         }
     }
 
-    private <T> T write(InputStream in, ChunkUploader pipe, UUID pin, ObjectCommitter<T> keeper,
+    private <T> T write(InputStream in, ChunkUploader uploader, UUID pin, ObjectCommitter<T> committer,
             Function<ObjectChunker, StoredObject> finish) throws IOException {
-        long begun = System.nanoTime();
+        long start = System.nanoTime();
         boolean isRecording = false;
         try {
-            ObjectChunker intake = new ObjectChunker(pipe, new ObjectHasher(), ObjectChunker.State.EMPTY);
-            intake.take(in, most);
-            if (intake.bytes() == most && in.read() >= 0) {
+            ObjectChunker chunker = new ObjectChunker(uploader, new ObjectHasher(), ObjectChunker.State.EMPTY);
+            chunker.take(in, maxBytes);
+            if (chunker.bytes() == maxBytes && in.read() >= 0) {
                 throw tooLarge();
             }
-            StoredObject object = finish.apply(intake);
-            if (System.nanoTime() - begun > LIMIT.toNanos()) {
-                throw TOO_LARGE.because("an upload takes at most " + LIMIT.toDays() + " days in one request");
+            StoredObject object = finish.apply(chunker);
+            if (System.nanoTime() - start > MAX_DURATION.toNanos()) {
+                throw TOO_LARGE.because("an upload takes at most " + MAX_DURATION.toDays() + " days in one request");
             }
             isRecording = true;
-            return keeper.keep(object, pin);
+            return committer.keep(object, pin);
         } catch (IOException | RuntimeException | Error e) {
-            pipe.abandon();  // otherwise the pin would be released before all chunks have it
-            keeper.releaseAfter(e, pin, isRecording);
+            uploader.abandon();  // otherwise the pin would be released before all chunks have it
+            committer.releaseAfter(e, pin, isRecording);
             throw e;
         }
     }
@@ -143,7 +145,7 @@ public final class ObjectWriter {
      * @param declared size in bytes; -1 if unknown
      */
     public void requireAllowed(long declared, StorePreconditions condition) {
-        if (declared > most) {
+        if (declared > maxBytes) {
             throw tooLarge();
         }
         condition.not().forEach(this::requireNew);
@@ -160,7 +162,8 @@ public final class ObjectWriter {
     private void require(ObjectDigests digests, StorePreconditions condition) {
         Digest sha256 = Digest.parse(digests.sha256()).orElseThrow();
         if (condition.expected().isPresent() && !condition.expected().get().equals(sha256)) {
-            throw DIGEST_MISMATCH.because("these bytes have the SHA-256 " + sha256 + ", not " + condition.expected().get());
+            throw DIGEST_MISMATCH.because("these bytes have the SHA-256 " + sha256 + ", not "
+                    + condition.expected().get());
         }
         condition.sha1().filter(expected -> !expected.equals(digests.sha1())).ifPresent(expected -> {
             throw DIGEST_MISMATCH.because("these bytes have the SHA-1 " + digests.sha1() + ", not " + expected);
@@ -174,14 +177,14 @@ public final class ObjectWriter {
     }
 
     private void requireNew(Digest sha256) {
-        known.findForSure(sha256.toString()).map(StoredObject::id).filter(object -> chunks.info(object).isPresent())
-                .ifPresent(kept -> {
-            throw PRECONDITION_FAILED.because("the network has these bytes already, as object " + kept)
+        lookup.findForSure(sha256.toString()).map(StoredObject::id).filter(object -> chunks.info(object).isPresent())
+                .ifPresent(existing -> {
+            throw PRECONDITION_FAILED.because("the network has these bytes already, as object " + existing)
                     .with("ETag", '"' + sha256.toString() + '"');
         });
     }
 
     private RuntimeException tooLarge() {
-        return TOO_LARGE.because("an object has at most " + most + " bytes here");
+        return TOO_LARGE.because("an object has at most " + maxBytes + " bytes here");
     }
 }

@@ -14,8 +14,10 @@ import apidrive.wire.Digest;
  * @param onlyNew  whether the object is refused if the network has these bytes already
  * @param not      SHA-256s: if the network has an object with one of them already, the new object is refused
  */
-public record StorePreconditions(Optional<Digest> expected, Optional<String> sha1, Optional<String> sha512, boolean onlyNew, List<Digest> not) {
-    public static final StorePreconditions NONE = new StorePreconditions(Optional.empty(), Optional.empty(), Optional.empty(), false, List.of());
+public record StorePreconditions(Optional<Digest> expected, Optional<String> sha1, Optional<String> sha512,
+        boolean onlyNew, List<Digest> not) {
+    public static final StorePreconditions NONE = new StorePreconditions(Optional.empty(), Optional.empty(),
+            Optional.empty(), false, List.of());
 
     /** Requires this SHA-256; empty for any bytes. */
     public static StorePreconditions ofSha256(Optional<Digest> sha256) {
