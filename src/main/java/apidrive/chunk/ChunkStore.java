@@ -35,7 +35,7 @@ public interface ChunkStore {
     Map<ChunkId, GetResult> get(Collection<ChunkId> ids, Instant now);
 
     /**
-     * Describes a chunk; empty in the same cases as {@link #get}. Throws CHUNK_DAMAGED if it is known to be damaged.
+     * Describes a chunk; empty if it is unknown or has expired. Throws CHUNK_DAMAGED if it is known to be damaged.
      */
     Optional<ChunkInfo> info(ChunkId id, Instant now);
 
