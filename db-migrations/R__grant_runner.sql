@@ -4,7 +4,8 @@ GRANT USAGE ON SCHEMA apidrive TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.chunk, apidrive.client_usage TO "${runner}";
 GRANT SELECT, INSERT, DELETE ON apidrive.chunk_data, apidrive.chunk_data_0 TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.heal, apidrive.block_list TO "${runner}";
-GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.deferred_delete, apidrive.silent_owner, apidrive.unknown_pin TO "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.deferred_delete, apidrive.silent_owner, apidrive.unknown_pin
+    TO "${runner}";
 GRANT SELECT, UPDATE ON apidrive.slot_shard TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.pin, apidrive.released_pin, apidrive.pending_release TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.account, apidrive.membership, apidrive.credential, apidrive.session,
@@ -16,13 +17,13 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.dtfc_tombstone, apidrive.dtfc_n
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.hifadhi_instance TO "${runner}";
 GRANT SELECT, INSERT, UPDATE ON apidrive.running_period, apidrive.scrub_cursor TO "${runner}";
 GRANT SELECT, INSERT, UPDATE ON apidrive.replication_status TO "${runner}";
-GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.replication_status_copies, apidrive.replication_status_risk, apidrive.replication_status_partitions,
-      apidrive.replication_status_comparison TO "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.replication_status_copies, apidrive.replication_status_risk,
+      apidrive.replication_status_partitions, apidrive.replication_status_comparison TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.object, apidrive.object_pin, apidrive.upload TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.space, apidrive.share TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.tag, apidrive.entry_tag TO "${runner}";
-GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.entry, apidrive.version, apidrive.content, apidrive.right, apidrive.trash
-      TO "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.entry, apidrive.version, apidrive.content, apidrive.right,
+      apidrive.trash TO "${runner}";
 GRANT SELECT, INSERT, DELETE ON apidrive.change, apidrive.directory_dump TO "${runner}";
 GRANT USAGE ON SEQUENCE apidrive.entry_entry_seq TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.peer TO "${runner}";
@@ -31,7 +32,8 @@ GRANT EXECUTE ON FUNCTION apidrive.init_node_key(bytea, uuid) TO "${runner}";
 GRANT USAGE ON SCHEMA apidrive_view TO "${runner}";
 GRANT SELECT ON ALL TABLES IN SCHEMA apidrive_view TO "${runner}";
 GRANT SELECT ON apidrive.expiry_partition, apidrive.node, apidrive.flyway_schema_history TO "${runner}";
-GRANT EXECUTE ON FUNCTION apidrive.create_expiry_partition(timestamptz, timestamptz), apidrive.drop_expiry_partition(integer) TO "${runner}";
+GRANT EXECUTE ON FUNCTION apidrive.create_expiry_partition(timestamptz, timestamptz),
+apidrive.drop_expiry_partition(integer) TO "${runner}";
 
 -- Expiry partitions that were created for an earlier role. New ones get the privileges of chunk_data.
 DO $$

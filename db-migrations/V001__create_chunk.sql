@@ -1,19 +1,19 @@
 -- Chunks: one small row with the lease, and the bytes in another table. A lease or a pin keeps a chunk.
 
--- No index contains leased_until, and fillfactor leaves room in each page: renewing a lease is a HOT update. By default,
--- autovacuum waits until a fifth of a table is dead rows, which is too late for millions of rows.
+-- No index contains leased_until, and fillfactor leaves room in each page: renewing a lease is a HOT update. By
+-- default, autovacuum waits until a fifth of a table is dead rows, which is too late for millions of rows.
 CREATE TABLE apidrive.chunk (
-    id           uuid        NOT NULL PRIMARY KEY,
-    stored_at    timestamptz NOT NULL,
-    leased_until timestamptz NOT NULL,
-    checked_at   timestamptz,
-    damaged_at   timestamptz,
-    expiry_partition        integer     NOT NULL,
-    size         integer     NOT NULL CHECK (size BETWEEN 0 AND 65536),
-    copies       smallint    NOT NULL DEFAULT 3 CHECK (copies BETWEEN 1 AND 8),
-    is_pinned    boolean     NOT NULL DEFAULT false,
-    pins         bigint      NOT NULL DEFAULT 0,
-    digest       bytea       NOT NULL CHECK (octet_length(digest) = 32)
+    id               uuid        NOT NULL PRIMARY KEY,
+    stored_at        timestamptz NOT NULL,
+    leased_until     timestamptz NOT NULL,
+    checked_at       timestamptz,
+    damaged_at       timestamptz,
+    expiry_partition integer     NOT NULL,
+    size             integer     NOT NULL CHECK (size BETWEEN 0 AND 65536),
+    copies           smallint    NOT NULL DEFAULT 3 CHECK (copies BETWEEN 1 AND 8),
+    is_pinned        boolean     NOT NULL DEFAULT false,
+    pins             bigint      NOT NULL DEFAULT 0,
+    digest           bytea       NOT NULL CHECK (octet_length(digest) = 32)
 ) WITH (fillfactor = 90, autovacuum_vacuum_scale_factor = 0.02, autovacuum_vacuum_insert_scale_factor = 0.05,
         autovacuum_analyze_scale_factor = 0.02, autovacuum_vacuum_cost_limit = 1000);
 
@@ -37,15 +37,17 @@ COMMENT ON COLUMN apidrive.chunk.size IS 'Size in bytes';
 COMMENT ON COLUMN apidrive.chunk.copies IS 'Copies that the network should have';
 COMMENT ON COLUMN apidrive.chunk.digest IS 'SHA-256 of the bytes';
 
--- Leases count the time that the node runs, so absences and wrong clocks end no lease. All times in chunk, expiry_partition, heal
--- and block_list are running times: the real time less all absences. The views show real times.
+-- Leases count the time that the node runs, so absences and wrong clocks expire no lease. All times in chunk,
+-- expiry_partition, heal and block_list are running times: the real time minus all absences. The views show real
+-- times.
 CREATE TABLE apidrive.running_period (
     starts_at  timestamptz NOT NULL PRIMARY KEY,
     real_start timestamptz NOT NULL,
     seen_at    timestamptz NOT NULL
 );
 
-COMMENT ON TABLE apidrive.running_period IS 'One row per period in which the node ran without an absence of more than two minutes';
+COMMENT ON TABLE apidrive.running_period IS
+    'One row per period in which the node ran without an absence of more than two minutes';
 COMMENT ON COLUMN apidrive.running_period.starts_at IS 'Running time at which the period began';
 COMMENT ON COLUMN apidrive.running_period.real_start IS 'Real time at which the period began';
 COMMENT ON COLUMN apidrive.running_period.seen_at IS 'Real time at which the node last ran in the period';
@@ -53,19 +55,22 @@ COMMENT ON COLUMN apidrive.running_period.seen_at IS 'Real time at which the nod
 -- Returns the real time for a running time. Readers of the views need no right to read the table.
 CREATE FUNCTION apidrive.real_time(running timestamptz) RETURNS timestamptz
 LANGUAGE sql STABLE SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
-    SELECT running + COALESCE((SELECT make_interval(secs => extract(epoch FROM real_start - starts_at)::double precision)
-                                 FROM apidrive.running_period WHERE starts_at <= running ORDER BY starts_at DESC LIMIT 1), '0')
+    SELECT running
+        + COALESCE((SELECT make_interval(secs => extract(epoch FROM real_start - starts_at)::double precision)
+                    FROM apidrive.running_period
+                    WHERE starts_at <= running ORDER BY starts_at DESC LIMIT 1), '0')
 $$;
 
 CREATE TABLE apidrive.expiry_partition (
-    expiry_partition     integer     NOT NULL GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
-    starts_at timestamptz NOT NULL UNIQUE,
-    ends_at   timestamptz NOT NULL UNIQUE,
+    expiry_partition integer     NOT NULL GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
+    starts_at        timestamptz NOT NULL UNIQUE,
+    ends_at          timestamptz NOT NULL UNIQUE,
     CHECK (starts_at < ends_at)
 );
 
 COMMENT ON TABLE apidrive.expiry_partition IS 'One row per expiry partition of chunk_data';
-COMMENT ON COLUMN apidrive.expiry_partition.expiry_partition IS 'Number of the expiry partition; its table is chunk_data_<expiry_partition>';
+COMMENT ON COLUMN apidrive.expiry_partition.expiry_partition IS
+    'Number of the expiry partition; its table is chunk_data_<expiry_partition>';
 COMMENT ON COLUMN apidrive.expiry_partition.starts_at IS
     'The partition holds chunks whose lease ends at this time or later';
 COMMENT ON COLUMN apidrive.expiry_partition.ends_at IS
@@ -74,9 +79,9 @@ COMMENT ON COLUMN apidrive.expiry_partition.ends_at IS
 -- Dropping a partition deletes its chunks with almost no WAL. The primary key starts with id because queries name the
 -- partition and search it by id.
 CREATE TABLE apidrive.chunk_data (
-    id    uuid    NOT NULL,
+    id               uuid    NOT NULL,
     expiry_partition integer NOT NULL,
-    data  bytea   NOT NULL,
+    data             bytea   NOT NULL,
     PRIMARY KEY (id, expiry_partition)
 ) PARTITION BY LIST (expiry_partition);
 
@@ -95,7 +100,7 @@ COMMENT ON COLUMN apidrive.chunk_data.data IS 'The bytes of the chunk';
 
 -- Deleting a chunk frees its slot at once. A job deletes the bytes later, because that writes much WAL.
 CREATE TABLE apidrive.deferred_delete (
-    id    uuid    NOT NULL,
+    id               uuid    NOT NULL,
     expiry_partition integer NOT NULL,
     PRIMARY KEY (id, expiry_partition)
 );
@@ -133,11 +138,13 @@ DECLARE
     privilege record;
 BEGIN
     PERFORM pg_advisory_xact_lock(hashtext('apidrive.create_expiry_partition'));
-    SELECT expiry_partition INTO number FROM apidrive.expiry_partition WHERE starts_at < until_time AND ends_at > from_time LIMIT 1;
+    SELECT expiry_partition INTO number FROM apidrive.expiry_partition
+    WHERE starts_at < until_time AND ends_at > from_time LIMIT 1;
     IF FOUND THEN
         RETURN number;
     END IF;
-    INSERT INTO apidrive.expiry_partition (starts_at, ends_at) VALUES (from_time, until_time) RETURNING expiry_partition INTO number;
+    INSERT INTO apidrive.expiry_partition (starts_at, ends_at) VALUES (from_time, until_time)
+    RETURNING expiry_partition INTO number;
     EXECUTE format('CREATE TABLE apidrive.chunk_data_%s PARTITION OF apidrive.chunk_data FOR VALUES IN (%s)
                     WITH (autovacuum_vacuum_insert_threshold = -1, toast.autovacuum_vacuum_insert_threshold = -1)',
                    number, number);
@@ -153,8 +160,8 @@ BEGIN
 END
 $$;
 
--- Drops an expiry partition with its bytes. Returns false, and drops nothing, while a chunk still has its bytes there, and
--- for the partition of pinned chunks.
+-- Drops an expiry partition with its bytes. Returns false, and drops nothing, while a chunk still has its bytes there,
+-- and for the partition of pinned chunks.
 CREATE FUNCTION apidrive.drop_expiry_partition(number integer) RETURNS boolean
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
 BEGIN

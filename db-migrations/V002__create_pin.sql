@@ -1,8 +1,8 @@
--- A pin is a random id that stands for one stored object. Its rows keep the chunks of the object on this node until the
--- pin is released. They have no expiry, and nothing renews them.
+-- A pin is a random id that stands for one stored object. Its rows keep the chunks of the object on this node until
+-- the pin is released. They have no expiry, and nothing renews them.
 
--- The foreign key makes it impossible to delete a chunk that has a pin. By default, autovacuum waits until a fifth of a
--- table is dead rows, which is too late for millions of rows.
+-- The foreign key makes it impossible to delete a chunk that has a pin. By default, autovacuum waits until a fifth of
+-- a table is dead rows, which is too late for millions of rows.
 CREATE TABLE apidrive.pin (
     pin   uuid NOT NULL,
     chunk uuid NOT NULL REFERENCES apidrive.chunk,
@@ -13,9 +13,10 @@ CREATE TABLE apidrive.pin (
 -- Finds the other pins of a chunk when one of them is released.
 CREATE INDEX pin_by_chunk ON apidrive.pin (chunk);
 
-COMMENT ON TABLE apidrive.pin IS 'One row per pin and chunk: the chunk is kept for the file or object that has the pin';
+COMMENT ON TABLE apidrive.pin IS
+    'One row per pin and chunk: the chunk is kept for the file or object that has the pin';
 COMMENT ON COLUMN apidrive.pin.pin IS
-    'Id of a stored file or object; begins with the first 8 bytes of the id of its owner, the node that may release it';
+    'Id of a stored file or object; begins with the first 8 bytes of the id of the owner node, which may release it';
 COMMENT ON COLUMN apidrive.pin.chunk IS 'Id of the chunk';
 
 -- A release is final. Rows are deleted after 60 days: until then the node refuses chunks that arrive late.
@@ -73,7 +74,7 @@ COMMENT ON TABLE apidrive.unknown_pin IS
 COMMENT ON COLUMN apidrive.unknown_pin.pin IS 'Id of the pin';
 COMMENT ON COLUMN apidrive.unknown_pin.since IS 'Running time at which a node first asked about the pin';
 
--- In an open network, any node can store chunks and leave for ever. So a node there deletes the chunks of an owner that
+-- In an open network, any node can store chunks and leave forever. So a node there deletes the chunks of an owner that
 -- has not answered for 60 days; in a closed network it keeps them.
 CREATE TABLE apidrive.silent_owner (
     owner uuid        NOT NULL PRIMARY KEY,

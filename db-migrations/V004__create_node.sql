@@ -3,7 +3,7 @@
 CREATE TABLE apidrive.node (
     only_one   boolean     NOT NULL PRIMARY KEY DEFAULT true CHECK (only_one),
     id         uuid        NOT NULL DEFAULT gen_random_uuid(),
-    created_at    timestamptz NOT NULL DEFAULT now(),
+    created_at timestamptz NOT NULL DEFAULT now(),
     started_at timestamptz NOT NULL DEFAULT now(),
     key        bytea       CHECK (octet_length(key) = 64),
     epoch      integer     NOT NULL DEFAULT 0,
@@ -19,10 +19,10 @@ COMMENT ON COLUMN apidrive.node.only_one IS 'Always true, so that the table has 
 COMMENT ON COLUMN apidrive.node.id IS 'Id of this node: a hash of its public key, random until the node first starts';
 COMMENT ON COLUMN apidrive.node.created_at IS 'When the row was created';
 COMMENT ON COLUMN apidrive.node.started_at IS
-    'When a server last started on this database; tells it from a copy that is in use at the same time';
+    'When a server last started on this database; distinguishes it from a copy that is in use at the same time';
 COMMENT ON COLUMN apidrive.node.key IS 'Secret: Ed25519 seed and public key; null until the node first starts';
 COMMENT ON COLUMN apidrive.node.epoch IS
-    'How often the node was restored from a dump of its directory; of two databases with one key, the higher one counts';
+    'Number of restores from a directory dump; if two databases have the same key, the higher epoch wins';
 COMMENT ON COLUMN apidrive.node.sequence IS 'Number of the last announcement of this node';
 COMMENT ON COLUMN apidrive.node.declared IS 'What an administrator set: active, read-only, draining or left';
 COMMENT ON COLUMN apidrive.node.directory IS

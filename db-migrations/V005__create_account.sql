@@ -1,5 +1,5 @@
--- Accounts and groups, their credentials and sessions, failed sign-ins, and the audit log. Accounts are in the database
--- of the directory. Each node also has tokens without an account, which work while the directory is down.
+-- Accounts and groups, their credentials and sessions, failed sign-ins, and the audit log. Accounts are in the
+-- database of the directory. Each node also has tokens without an account, which work while the directory is down.
 
 CREATE TABLE apidrive.account (
     account          uuid             NOT NULL PRIMARY KEY DEFAULT gen_random_uuid(),
@@ -57,7 +57,8 @@ COMMENT ON COLUMN apidrive.application.redirect_uris IS 'The only URIs that get 
 CREATE TABLE apidrive.credential (
     id          uuid        NOT NULL PRIMARY KEY,
     account     uuid        REFERENCES apidrive.account ON DELETE CASCADE,
-    kind        text        NOT NULL CHECK (kind IN ('password', 'token', 'app-password', 'access-key', 'link', 'grant')),
+    kind        text        NOT NULL
+        CHECK (kind IN ('password', 'token', 'app-password', 'access-key', 'link', 'grant')),
     name        text        NOT NULL CHECK (length(name) BETWEEN 1 AND 64),
     hash        text        NOT NULL,
     administers boolean     NOT NULL,

@@ -1,4 +1,4 @@
--- Heal, block list, cached copies and scrub.
+-- The heal queue, the block list and the position of the scrub.
 
 -- The transaction that stores a chunk also writes here which replicas still lack it, so that a crash loses none of
 -- them. By default, autovacuum waits until a fifth of a table is dead rows, which is too late for millions of rows.
@@ -7,7 +7,7 @@ CREATE TABLE apidrive.heal (
     node       uuid        NOT NULL,
     sources    uuid[]      NOT NULL DEFAULT '{}',
     attempts   integer     NOT NULL DEFAULT 0,
-    created_at    timestamptz NOT NULL,
+    created_at timestamptz NOT NULL,
     due_at     timestamptz NOT NULL,
     last_error text,
     PRIMARY KEY (chunk, node)
@@ -22,8 +22,8 @@ COMMENT ON COLUMN apidrive.heal.chunk IS 'Id of the chunk';
 COMMENT ON COLUMN apidrive.heal.node IS 'Id of the node that lacks the chunk; may be this node';
 COMMENT ON COLUMN apidrive.heal.sources IS 'Other nodes known to have the chunk';
 COMMENT ON COLUMN apidrive.heal.attempts IS 'Number of attempts to make the copy';
-COMMENT ON COLUMN apidrive.heal.created_at IS 'When the missing copy was noted';
-COMMENT ON COLUMN apidrive.heal.due_at IS 'When the next attempt may start; an attempt that runs moves it ahead';
+COMMENT ON COLUMN apidrive.heal.created_at IS 'When the missing copy was recorded';
+COMMENT ON COLUMN apidrive.heal.due_at IS 'When the next attempt may start; a running attempt postpones it';
 COMMENT ON COLUMN apidrive.heal.last_error IS 'Why the last attempt failed; null: none has failed';
 
 CREATE TABLE apidrive.block_list (
@@ -37,10 +37,11 @@ CREATE TABLE apidrive.block_list (
 COMMENT ON TABLE apidrive.block_list IS 'One row per chunk that an administrator blocked, or blocked and unblocked';
 COMMENT ON COLUMN apidrive.block_list.chunk IS 'Id of the chunk; this node need not have it';
 COMMENT ON COLUMN apidrive.block_list.version IS
-    'Microseconds since 1970; of the rows that nodes have for one chunk, the one with the highest version counts';
+    'Microseconds since 1970; if nodes disagree about a chunk, the highest version wins';
 COMMENT ON COLUMN apidrive.block_list.is_blocked IS 'False after the chunk was unblocked';
 COMMENT ON COLUMN apidrive.block_list.changed_at IS 'When this node learned of the change';
-COMMENT ON COLUMN apidrive.block_list.has_bytes IS 'Whether this node still has to delete the bytes if the chunk is blocked';
+COMMENT ON COLUMN apidrive.block_list.has_bytes IS
+    'Whether this node still has to delete the bytes if the chunk is blocked';
 
 CREATE TABLE apidrive.scrub_cursor (
     only_one boolean     NOT NULL PRIMARY KEY DEFAULT true CHECK (only_one),

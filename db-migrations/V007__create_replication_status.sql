@@ -1,12 +1,12 @@
--- The replication_status: how many copies the network has, as this node knows it. The placement of chunks is computed by the node
--- and not in SQL, so the node writes the results here, all tables in one transaction.
+-- The replication status: how many copies the network has, as far as this node knows. The node computes the placement
+-- of chunks outside SQL, so it writes the results here, to all tables in one transaction.
 
 CREATE TABLE apidrive.replication_status (
     only_one boolean     NOT NULL PRIMARY KEY DEFAULT true CHECK (only_one),
     at       timestamptz NOT NULL
 );
 
-COMMENT ON TABLE apidrive.replication_status IS 'At most one row: the time of the last replication_status';
+COMMENT ON TABLE apidrive.replication_status IS 'At most one row: when the replication status was last computed';
 COMMENT ON COLUMN apidrive.replication_status.only_one IS 'Always true, so that the table has at most one row';
 COMMENT ON COLUMN apidrive.replication_status.at IS 'When the copies were counted';
 
@@ -50,8 +50,10 @@ CREATE TABLE apidrive.replication_status_comparison (
     error     text
 );
 
-COMMENT ON TABLE apidrive.replication_status_comparison IS 'One row per peer that answers: the result of the last sync with it';
+COMMENT ON TABLE apidrive.replication_status_comparison IS
+    'One row per peer that answers: the result of the last sync with it';
 COMMENT ON COLUMN apidrive.replication_status_comparison.server IS 'Id of the peer';
 COMMENT ON COLUMN apidrive.replication_status_comparison.at IS 'When the two nodes were compared';
-COMMENT ON COLUMN apidrive.replication_status_comparison.different IS 'Partitions of the id space in which the two nodes differed';
+COMMENT ON COLUMN apidrive.replication_status_comparison.different IS
+    'Partitions of the id space in which the two nodes differed';
 COMMENT ON COLUMN apidrive.replication_status_comparison.error IS 'Why the comparison failed; null: it succeeded';

@@ -1,8 +1,8 @@
--- Objects: bytes that clients store without a path, and the bytes of files. An object is chunks; one of them is its
--- root.
+-- Objects: bytes that clients store without a path, and the bytes of files. An object consists of chunks; one of them
+-- is its root.
 
 -- The row is written with the copy of the root chunk, so each node that has the root can find the object by its
--- hashes, and knows what the client said about it.
+-- hashes, and knows its media type and file name.
 CREATE TABLE apidrive.object (
     root       uuid   NOT NULL PRIMARY KEY REFERENCES apidrive.chunk ON DELETE CASCADE,
     size       bigint NOT NULL CHECK (size >= 0),

@@ -8,7 +8,7 @@ COMMENT ON TABLE apidrive.dtfc_switch IS
 COMMENT ON COLUMN apidrive.dtfc_switch.verb IS 'The HTTP method, in lower case';
 COMMENT ON COLUMN apidrive.dtfc_switch.off_at IS 'When an administrator disabled the method';
 
--- A mark belongs to the hash and not to a file: an administrator can mark bytes that nobody has stored yet.
+-- A tombstone belongs to the hash and not to a file: an administrator can mark bytes before they are stored.
 CREATE TABLE apidrive.dtfc_tombstone (
     sha512    bytea       NOT NULL PRIMARY KEY CHECK (octet_length(sha512) = 64),
     status    smallint    NOT NULL CHECK (status IN (403, 404, 410)),
@@ -30,5 +30,6 @@ CREATE TABLE apidrive.dtfc_name (
 CREATE INDEX dtfc_name_by_sha512 ON apidrive.dtfc_name (sha512);
 
 COMMENT ON TABLE apidrive.dtfc_name IS 'One row per file name that clients of the dtfc protocol used';
-COMMENT ON COLUMN apidrive.dtfc_name.name IS 'File name as the dtfc protocol writes it: in lower case, without accents';
+COMMENT ON COLUMN apidrive.dtfc_name.name IS
+    'File name as the dtfc protocol writes it: in lower case, without accents';
 COMMENT ON COLUMN apidrive.dtfc_name.sha512 IS 'SHA-512 of the bytes that were last stored under this name';

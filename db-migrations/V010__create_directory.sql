@@ -3,7 +3,8 @@
 
 CREATE TABLE apidrive.space (
     space        integer          NOT NULL GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
-    name         text COLLATE "C" NOT NULL UNIQUE CHECK (octet_length(name) BETWEEN 1 AND 255 AND name !~ '[/[:cntrl:]]'),
+    name         text COLLATE "C" NOT NULL UNIQUE
+        CHECK (octet_length(name) BETWEEN 1 AND 255 AND name !~ '[/[:cntrl:]]'),
     max_versions integer          NOT NULL DEFAULT 10 CHECK (max_versions BETWEEN 1 AND 1000),
     created_at   timestamptz      NOT NULL DEFAULT now(),
     account      uuid             UNIQUE REFERENCES apidrive.account,
@@ -147,17 +148,17 @@ COMMENT ON COLUMN apidrive.version.metadata IS 'Metadata that the client gave';
 COMMENT ON COLUMN apidrive.version.modified_at IS 'When the version was written';
 
 CREATE TABLE apidrive.right (
-    space       integer          NOT NULL,
-    entry       bigint           NOT NULL,
-    subject     text COLLATE "C" NOT NULL
+    space      integer          NOT NULL,
+    entry      bigint           NOT NULL,
+    subject    text COLLATE "C" NOT NULL
         CHECK (subject ~ '^(everybody|protocol|(secret|link) [0-9a-f]{64}|account [0-9a-f-]{36}|address \S+)$'),
-    is_for_all  boolean          NOT NULL,
-    may_see     boolean          NOT NULL,
-    may_read    boolean          NOT NULL,
-    may_add     boolean          NOT NULL,
-    may_change  boolean          NOT NULL,
-    may_delete  boolean          NOT NULL,
-    ends_at     timestamptz,
+    is_for_all boolean          NOT NULL,
+    may_see    boolean          NOT NULL,
+    may_read   boolean          NOT NULL,
+    may_add    boolean          NOT NULL,
+    may_change boolean          NOT NULL,
+    may_delete boolean          NOT NULL,
+    ends_at    timestamptz,
     CHECK (may_see OR NOT (may_read OR may_change OR may_delete)),
     PRIMARY KEY (space, entry, subject),
     FOREIGN KEY (space, entry) REFERENCES apidrive.entry ON DELETE CASCADE
@@ -263,18 +264,20 @@ CREATE TABLE apidrive.directory_dump (
     stored_at timestamptz NOT NULL
 );
 
-COMMENT ON TABLE apidrive.directory_dump IS 'One row per dump of a directory in the network: the last three of each server';
+COMMENT ON TABLE apidrive.directory_dump IS
+    'One row per dump of a directory in the network: the last three of each server';
 COMMENT ON COLUMN apidrive.directory_dump.root IS 'Root of the object that is the encrypted dump';
 COMMENT ON COLUMN apidrive.directory_dump.node IS 'Id of the node that had the directory; a restore keeps the id';
-COMMENT ON COLUMN apidrive.directory_dump.epoch IS 'How often the directory had been restored; the highest one counts';
+COMMENT ON COLUMN apidrive.directory_dump.epoch IS 'How often the directory had been restored; the highest epoch wins';
 COMMENT ON COLUMN apidrive.directory_dump.url IS 'URL of the server that had the directory';
 COMMENT ON COLUMN apidrive.directory_dump.stored_at IS 'When that server made the dump';
 
 -- In the public space everybody may read and add files, and uploaders get the rights to change and delete theirs.
--- Clients of the SOS and dtfc protocols use the spaces of these names, by the rules of the protocol. Other clients have
--- no rights there: the names are hashes, and a hash is enough to read a file.
+-- Clients of the SOS and dtfc protocols use the spaces of these names, by the rules of the protocol. Other clients
+-- have no rights there: the names are hashes, and a hash is enough to read a file.
 WITH space AS (
-    INSERT INTO apidrive.space (name, max_versions) VALUES ('public', 10), ('sos', 10), ('dtfc', 1) RETURNING space, name),
+    INSERT INTO apidrive.space (name, max_versions) VALUES ('public', 10), ('sos', 10), ('dtfc', 1)
+    RETURNING space, name),
 top AS (
     INSERT INTO apidrive.entry (space, key, modified_at)
     SELECT space, key, now() FROM space, (VALUES ('/'), ('trash/')) AS folder (key)

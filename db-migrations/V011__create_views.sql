@@ -24,7 +24,7 @@ COMMENT ON COLUMN apidrive_view.chunks.damaged_at IS
     'When the bytes were found not to match the SHA-256; null: they match';
 COMMENT ON COLUMN apidrive_view.chunks.checked_at IS 'When the bytes last matched the SHA-256; null: not read yet';
 COMMENT ON COLUMN apidrive_view.chunks.expiry_partition IS
-    'Number of the partition that holds the bytes; 0: that of pinned chunks';
+    'Number of the partition that holds the bytes; 0: the one for pinned chunks';
 COMMENT ON COLUMN apidrive_view.chunks.copies IS 'Copies that the network should have';
 
 CREATE VIEW apidrive_view.expiry_calendar AS
@@ -43,20 +43,24 @@ COMMENT ON COLUMN apidrive_view.expiry_calendar.bytes IS 'Bytes of these chunks'
 CREATE VIEW apidrive_view.expiry_partitions AS
 SELECT expiry_partition, apidrive.real_time(starts_at) AS starts_at, apidrive.real_time(ends_at) AS ends_at,
        'apidrive.' || relname AS partition, pg_total_relation_size(pg_class.oid) AS bytes
-  FROM (SELECT expiry_partition, starts_at, ends_at FROM apidrive.expiry_partition UNION ALL SELECT 0, NULL, NULL) AS expiry_partitions
+  FROM (SELECT expiry_partition, starts_at, ends_at FROM apidrive.expiry_partition
+        UNION ALL SELECT 0, NULL, NULL) AS expiry_partitions
   JOIN pg_class ON relname = 'chunk_data_' || expiry_partition
   JOIN pg_namespace ON pg_namespace.oid = relnamespace AND nspname = 'apidrive';
 
 COMMENT ON VIEW apidrive_view.expiry_partitions IS 'One row per partition of chunk_data';
-COMMENT ON COLUMN apidrive_view.expiry_partitions.expiry_partition IS 'Number of the partition; 0: that of pinned chunks';
+COMMENT ON COLUMN apidrive_view.expiry_partitions.expiry_partition IS
+    'Number of the partition; 0: the one for pinned chunks';
 COMMENT ON COLUMN apidrive_view.expiry_partitions.starts_at IS
-    'The partition holds chunks whose lease ends at this time or later; null: that of pinned chunks';
-COMMENT ON COLUMN apidrive_view.expiry_partitions.ends_at IS 'The partition is dropped soon after this time; null: never';
+    'The partition holds chunks whose lease ends at this time or later; null: the one for pinned chunks';
+COMMENT ON COLUMN apidrive_view.expiry_partitions.ends_at IS
+    'The partition is dropped soon after this time; null: never';
 COMMENT ON COLUMN apidrive_view.expiry_partitions.partition IS 'Name of the table';
 COMMENT ON COLUMN apidrive_view.expiry_partitions.bytes IS 'Size on disk in bytes, indexes included';
 
 CREATE VIEW apidrive_view.slots AS
-SELECT sum(used)::bigint AS used, sum(bytes)::bigint AS bytes, (SELECT count(*) FROM apidrive.deferred_delete) AS deferred_deletes
+SELECT sum(used)::bigint AS used, sum(bytes)::bigint AS bytes,
+       (SELECT count(*) FROM apidrive.deferred_delete) AS deferred_deletes
   FROM apidrive.slot_shard;
 
 COMMENT ON VIEW apidrive_view.slots IS 'One row: the slots in use; APIDRIVE_SLOTS sets how many there are';
@@ -155,7 +159,7 @@ COMMENT ON COLUMN apidrive_view.heal_queue.chunk IS 'Id of the chunk';
 COMMENT ON COLUMN apidrive_view.heal_queue.node IS 'Id of the node that lacks the chunk';
 COMMENT ON COLUMN apidrive_view.heal_queue.copies_known IS 'Copies known on this and other nodes';
 COMMENT ON COLUMN apidrive_view.heal_queue.attempts IS 'Number of attempts to make the copy';
-COMMENT ON COLUMN apidrive_view.heal_queue.created_at IS 'When the missing copy was noted';
+COMMENT ON COLUMN apidrive_view.heal_queue.created_at IS 'When the missing copy was recorded';
 COMMENT ON COLUMN apidrive_view.heal_queue.due_at IS 'When the next attempt may start';
 COMMENT ON COLUMN apidrive_view.heal_queue.last_error IS 'Why the last attempt failed; null: none has failed';
 
