@@ -138,7 +138,8 @@ public final class Annotations {
     private static void create(Connection connection, int space, Set<String> tags) throws SQLException {
         tags.forEach(Annotations::requireName);
         int added = Sql.run(connection, CREATE, space, connection.createArrayOf("text", tags.toArray()));
-        if (added > 0 && Sql.first(connection, COUNT, row -> row.getLong(1), space).orElseThrow() > MAX_TAGS_OF_SPACE) {
+        if (added > 0 && Sql.first(connection, COUNT, row -> row.getLong(1), space)
+                .orElseThrow() > MAX_TAGS_OF_SPACE) {
             throw MALFORMED.because("a space has at most " + MAX_TAGS_OF_SPACE + " tags");
         }
     }

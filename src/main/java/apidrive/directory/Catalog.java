@@ -26,7 +26,7 @@ import apidrive.wire.Format;
  * entries that are in the trash or that the caller may not see. Thread-safe.
  */
 public final class Catalog {
-    /** Bounds the memory that one result needs. */
+    /** Limits the memory that one result needs. */
     public static final int MAX_ROWS = 20_000;
 
     /** Adds the path of each {@code entry}, and leaves out the entries in the trash. */

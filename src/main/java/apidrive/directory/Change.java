@@ -59,7 +59,7 @@ final class Change {
         return now;
     }
 
-    /** The bytes of the contents that this transaction has added, less those that it has deleted. */
+    /** The bytes of the contents that this transaction has added, minus those that it has deleted. */
     long addedBytes() {
         return addedBytes;
     }
@@ -152,8 +152,8 @@ final class Change {
     }
 
     /**
-     * Returns the folder of the new path of a move or copy, and creates it if it is missing. The caller needs the right
-     * to see there, because the result shows whether the name is in use.
+     * Returns the folder of the new path of a move or copy, and creates it if it is missing. The caller needs the
+     * right to see there, because the result shows whether the name is in use.
      */
     Found destinationFolder(FilePath path) throws SQLException {
         PathLookup.find(connection, path, caller).require(Right.SEE);
@@ -169,7 +169,8 @@ final class Change {
 
     private FileVersion replace(Found folder, EntryRows.Locked file, VersionDraft draft) throws SQLException {
         FileVersion version = draft.version(file.version().orElseThrow() + 1, now);
-        FileRows.insertVersion(connection, folder.space(), file.entry(), new FileRows.Stored(version, draft.content()));
+        FileRows.insertVersion(connection, folder.space(), file.entry(),
+                new FileRows.Stored(version, draft.content()));
         EntryRows.setVersion(connection, folder.space(), file.entry(), version);
         addedBytes -= FileRows.deleteOld(connection, folder.space(), file.entry(), version.number(), releaseAt);
         return version;

@@ -10,7 +10,7 @@ import apidrive.sql.Sql;
 
 /** The log of changes: one row of {@code change} for each change of a file or folder. */
 final class ChangeTable {
-    static final Duration KEPT = Duration.ofDays(365);
+    static final Duration RETENTION = Duration.ofDays(365);
 
     private static final String INSERT = """
             INSERT INTO apidrive.change (space, at, actor, client, action, path) VALUES (?, ?, ?, ?::cidr, ?, ?)""";
@@ -27,6 +27,6 @@ final class ChangeTable {
 
     /** Deletes rows that are older than a year. */
     static void deleteOld(Connection connection, Instant now) throws SQLException {
-        Sql.run(connection, DELETE, now.minus(KEPT));
+        Sql.run(connection, DELETE, now.minus(RETENTION));
     }
 }

@@ -17,7 +17,8 @@ public final class Contents implements PinnedObjects {
     private static final String PATH = """
             WITH RECURSIVE found AS (
                 (SELECT space, parent, COALESCE(trash.path, key) AS path
-                   FROM apidrive.content JOIN apidrive.version USING (space, content) JOIN apidrive.entry USING (space, entry)
+                   FROM apidrive.content JOIN apidrive.version USING (space, content)
+                   JOIN apidrive.entry USING (space, entry)
                    LEFT JOIN apidrive.trash USING (space, entry)
                   WHERE content = ? LIMIT 1)
                  UNION ALL

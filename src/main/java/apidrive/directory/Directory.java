@@ -135,7 +135,7 @@ public final class Directory {
                 EntryRows.delete(change.connection(), target.space(), List.of(target.entry()));
             } else if (isRecursive) {
                 FolderRows.requireRights(change.connection(), target, caller);
-                Trash.add(change, target, change.now());  // ends now: Cleaning deletes the rows, in small transactions
+                Trash.add(change, target, change.now());  // expires now: TrashCleanupJob deletes the rows in batches
             } else {
                 throw FOLDER_NOT_EMPTY.because("to delete everything in it, add the parameter recursive");
             }

@@ -11,7 +11,7 @@ import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.sql.Sql;
 
-/** Reads a file, and checks that the caller may. The calling method owns the transaction. */
+/** Reads a file, and checks the caller's rights. The calling method owns the transaction. */
 final class FileLookup {
     private static final String CURRENT = """
             SELECT %s

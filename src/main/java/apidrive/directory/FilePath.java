@@ -41,7 +41,9 @@ public record FilePath(String space, List<String> keys) {
         return new FilePath(space, keys);
     }
 
-    /** Throws MALFORMED if a file or folder cannot have this name. {@link FolderWalk} uses U+10FFFF as an upper bound. */
+    /**
+     * Throws MALFORMED if a file or folder cannot have this name. {@link FolderWalk} uses U+10FFFF as an upper bound.
+     */
     private static void requireName(String name) {
         if (name.equals(".") || name.equals("..")) {
             throw MALFORMED.because("'" + name + "' cannot be the name of a file or folder");
@@ -52,7 +54,7 @@ public record FilePath(String space, List<String> keys) {
         requireCharacters(name);
     }
 
-    /** Refuses what no name contains, also where {@code text} is only a part of one. */
+    /** Throws MALFORMED if {@code text}, a name or a part of one, contains a forbidden character. */
     static void requireCharacters(String text) {
         if (text.indexOf('\0') >= 0 || text.codePoints().anyMatch(point -> point == Character.MAX_CODE_POINT)) {
             throw MALFORMED.because("a name contains neither U+0000 nor U+10FFFF");
@@ -79,7 +81,10 @@ public record FilePath(String space, List<String> keys) {
         if (isTop() || to.isTop() && isFolder()) {
             throw MALFORMED.because("the top folder of a space cannot be moved, copied or replaced");
         }
-        return isFolder() ? to.asFolder() : to.isFolder() ? to.child(key()) : to;
+        if (isFolder()) {
+            return to.asFolder();
+        }
+        return to.isFolder() ? to.child(key()) : to;
     }
 
     /** Returns {@code a (2).txt} for {@code a.txt} and 2; only {@code (2)} if the name would be too long. */
@@ -105,7 +110,10 @@ public record FilePath(String space, List<String> keys) {
 
     /** The last name; empty for the top folder. */
     public String name() {
-        return isTop() ? "" : isFolder() ? key().substring(0, key().length() - 1) : key();
+        if (isTop()) {
+            return "";
+        }
+        return isFolder() ? key().substring(0, key().length() - 1) : key();
     }
 
     /** The folder that contains this file or folder. The top folder has none. */

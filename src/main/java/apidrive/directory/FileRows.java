@@ -46,7 +46,8 @@ final class FileRows {
     private static final String INSERT_CONTENT = """
             INSERT INTO apidrive.content (space, content, root, size, sha1, sha256, sha512, stored_at, aes_key, md5,
                                           deflated)
-            SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ? WHERE NOT EXISTS (SELECT FROM apidrive.content WHERE content = ?)""";
+            SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?
+            WHERE NOT EXISTS (SELECT FROM apidrive.content WHERE content = ?)""";
     private static final String INSERT_VERSION = """
             INSERT INTO apidrive.version (space, entry, version, content, media_type, metadata, modified_at)
             VALUES (?, ?, ?, ?, ?, ?::jsonb, ?)""";
@@ -124,7 +125,7 @@ final class FileRows {
     }
 
     static Map<String, String> metadata(String json) {
-        if (json.equals("{}")) {  // as for most files, of which a listing has many
+        if (json.equals("{}")) {  // fast path for listings: most files have no metadata
             return Map.of();
         }
         Map<String, String> metadata = new HashMap<>();
@@ -151,12 +152,15 @@ final class FileRows {
     }
 
     /** Deletes all versions of these files; returns the bytes that this frees. */
-    static long deleteAll(Connection connection, int space, List<Long> entries, Instant releaseAt) throws SQLException {
+    static long deleteAll(Connection connection, int space, List<Long> entries, Instant releaseAt)
+            throws SQLException {
         return release(connection, space, Sql.rows(connection, DELETE_ALL, FileRows::content, space,
                 connection.createArrayOf("bigint", entries.toArray())), releaseAt);
     }
 
-    /** Deletes the contents that no version has any more, and releases their pins at that time; returns their bytes. */
+    /**
+     * Deletes the contents that no version has any more, and releases their pins at that time; returns their bytes.
+     */
     private static long release(Connection connection, int space, List<UUID> contents,
             Instant releaseAt) throws SQLException {
         if (contents.isEmpty()) {
@@ -167,7 +171,8 @@ final class FileRows {
         Sql.each(connection, DELETE_CONTENT, row -> released.put(content(row), row.getLong(2)), space, all);
         if (released.size() < Set.copyOf(contents).size()
                 && !Sql.rows(connection, LOCK_CONTENT, FileRows::content, space, all).isEmpty()) {
-            // Two transactions that delete the last two versions each see the other's: the second one looks again.
+            // If two transactions delete the last two versions, each still sees the other's version. So the second one
+            // checks again.
             Sql.each(connection, DELETE_CONTENT, row -> released.put(content(row), row.getLong(2)), space, all);
         }
         PostgresReleases.schedule(connection, released.keySet(), releaseAt);

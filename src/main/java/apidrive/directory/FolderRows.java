@@ -34,7 +34,7 @@ final class FolderRows {
     private static final String COUNT = BELOW + """
 
             SELECT count(*) FROM (SELECT FROM below LIMIT ?) AS counted""";
-    /** Whether something is more than so many levels below an entry. */
+    /** Finds out whether the tree below an entry is deeper than a limit. */
     private static final String DEEP = """
             WITH RECURSIVE below AS (
                 SELECT ?::bigint AS entry, 0 AS depth

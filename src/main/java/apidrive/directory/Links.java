@@ -37,11 +37,11 @@ public final class Links {
     }
 
     private final Database database;
-    private final LoginThrottle lock;
+    private final LoginThrottle throttle;
 
     public Links(Database database, InstantSource clock) {
         this.database = database;
-        this.lock = new LoginThrottle(database, clock);
+        this.throttle = new LoginThrottle(database, clock);
     }
 
     /**
@@ -56,7 +56,7 @@ public final class Links {
 
     /** Whether this is the password of the link. Throws LOCKED_OUT. */
     public boolean isPassword(Open open, String password, String client) {
-        return lock.attempt("link " + open.share().id(), client,
+        return throttle.attempt("link " + open.share().id(), client,
                 () -> open.link().passwordHash().filter(hash -> Argon2Hash.matches(hash, password))).isPresent();
     }
 
@@ -67,7 +67,7 @@ public final class Links {
         }
     }
 
-    /** Takes back {@link #countDownload} if the answer has no bytes after all. */
+    /** Undoes {@link #countDownload} if the response contains no bytes. */
     public void uncountDownload(Open open) {
         database.autocommit(connection -> Sql.run(connection, UNCOUNT, open.share().id()));
     }

@@ -36,7 +36,7 @@ public final class Listing {
      *
      * @param prefix      only entries whose path, relative to the folder, begins with this
      * @param after       only entries after this path, relative to the folder; empty for the first page
-     * @param isRecursive whether to list also what is in subfolders
+     * @param isRecursive whether to include the contents of subfolders
      */
     public record Question(String prefix, String after, int limit, boolean isRecursive) {
     }
@@ -47,9 +47,10 @@ public final class Listing {
         this.database = database;
     }
 
-    /** Whether no space contains a file or folder. What is in the trash does not count. */
+    /** Whether no space contains a file or folder. The trash does not count. */
     public boolean isEmpty() {
-        return database.inTransactionByIndex(connection -> Sql.first(connection, ANY, row -> row.getLong(1)).isEmpty());
+        return database.inTransactionByIndex(connection ->
+                Sql.first(connection, ANY, row -> row.getLong(1)).isEmpty());
     }
 
     /** Returns a version of a file that the caller may read; the current one if {@code version} is empty. */
@@ -83,23 +84,23 @@ public final class Listing {
      * Returns a page of what a folder contains, sorted by the UTF-8 bytes of the paths. The path of a folder ends in a
      * slash, so a folder comes before what it contains.
      */
-    public Page page(FilePath folder, Caller caller, Question question) {
-        return database.inTransactionByIndex(connection -> page(connection, folder, caller, question));
+    public Page page(FilePath folder, Caller caller, Question query) {
+        return database.inTransactionByIndex(connection -> page(connection, folder, caller, query));
     }
 
     private static Page page(Connection connection, FilePath folder, Caller caller,
-            Question question) throws SQLException {
-        FilePath.requireCharacters(question.prefix());
+            Question query) throws SQLException {
+        FilePath.requireCharacters(query.prefix());
         PathLookup.require(connection, folder, caller);
-        int slash = question.prefix().lastIndexOf('/') + 1;
-        String above = question.prefix().substring(0, slash);
+        int slash = query.prefix().lastIndexOf('/') + 1;
+        String above = query.prefix().substring(0, slash);
         FilePath from = FilePath.parse(folder.space(), folder + above);
         Found found = PathLookup.find(connection, from, caller);
         if (!found.exists() || !found.inherited().has(Right.SEE)) {
             return new Page(List.of(), Optional.empty());
         }
-        FolderWalk walk = new FolderWalk(connection, found.space(), question.limit(), question.isRecursive());
-        walk.read(found.last(), above, question.prefix().substring(slash), rest(question.after(), above));
+        FolderWalk walk = new FolderWalk(connection, found.space(), query.limit(), query.isRecursive());
+        walk.read(found.last(), above, query.prefix().substring(slash), rest(query.after(), above));
         return walk.page();
     }
 

@@ -30,7 +30,8 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
                    secret, password, max_downloads, downloads, share.space, share.entry
               FROM apidrive.share JOIN apidrive.right USING (space, entry, subject) JOIN apidrive.space USING (space)
               LEFT JOIN apidrive.account AS author ON author.account = creator
-              LEFT JOIN apidrive.account AS receiver ON receiver.account = substring(subject FROM '^account (.*)')::uuid
+              LEFT JOIN apidrive.account AS receiver
+                ONreceiver.account = substring(subject FROM '^account (.*)')::uuid
              CROSS JOIN LATERAL (
                   WITH RECURSIVE up (parent, key, path) AS (
                       SELECT share.entry, '' COLLATE "C", '' COLLATE "C"
@@ -41,7 +42,7 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
                   SELECT key AS top, path FROM up WHERE parent IS NULL) AS place
             """;
 
-    /** What only a link has. Its secret is encrypted with the master key. */
+    /** The additional fields of a link. Its secret is encrypted with the master key. */
     public record Link(String encryptedSecret, Optional<String> passwordHash, Optional<Integer> maxDownloads,
             long downloads) {
     }

@@ -41,7 +41,8 @@ public final class Shares {
                 INSERT INTO apidrive.right
                        (space, entry, subject, is_for_all, may_see, may_read, may_add, may_change, may_delete, ends_at)
                 VALUES (?, ?, ?, true, ?, ?, ?, ?, ?, ?) RETURNING space, entry, subject)
-            INSERT INTO apidrive.share (space, entry, subject, id, creator, created_at, secret, password, max_downloads)
+            INSERT INTO apidrive.share
+                   (space, entry, subject, id, creator, created_at, secret, password, max_downloads)
             SELECT space, entry, subject, ?, ?::uuid, now(), ?, ?, ?::integer FROM granted""";
     private static final String BY_ID = Share.SELECT + "WHERE id = ?";
     private static final String GIVEN = Share.SELECT + """
@@ -94,15 +95,15 @@ public final class Shares {
         return create(grant, Subjects.link(secret), Optional.of(link), caller);
     }
 
-    /** Creates a link for a protocol that has its own form of secrets. Throws like {@link #createLink}. */
+    /** Creates a link for a protocol that has its own form of secrets. For errors see {@link #createLink}. */
     void createLinkWithSecret(Grant grant, String secret, Caller caller) {
         Share.Link link = new Share.Link(key.encrypt(secret), Optional.empty(), Optional.empty(), 0);
         create(grant, Subjects.link(secret), Optional.of(link), caller);
     }
 
     /**
-     * Returns the secret of a link to its creator; empty if the master key has changed. Other members of a group do not
-     * get it, because they would still know it after leaving the group.
+     * Returns the secret of a link to its creator; empty if the master key has changed. Other members of a group do
+     * not get it, because they would still know it after leaving the group.
      */
     public Optional<String> secret(Share share, Caller caller) {
         return share.link().filter(link -> share.creator().equals(caller.account()))
@@ -141,7 +142,10 @@ public final class Shares {
         Sql.run(connection, DELETE_UNAUTHORIZED, creator);
     }
 
-    /** Deletes an account's shares with addresses and with everybody, which its owner can use without signing in. */
+    /**
+     * Deletes an account's shares with addresses and with everybody, which the same person could use without signing
+     * in.
+     */
     public static void deleteAnonymous(Connection connection, UUID creator) throws SQLException {
         Sql.run(connection, DELETE_ANONYMOUS, creator);
     }
@@ -201,7 +205,8 @@ public final class Shares {
         }
         boolean isAdministrator = Sql.first(connection, LOCK_CREATOR, row -> row.getBoolean(1), caller.account().get())
                 .orElse(false);
-        return isAdministrator && caller.isAdministrator() || caller.accountAndGroups(connection).contains(owner);
+        boolean actsAsAdministrator = isAdministrator && caller.isAdministrator();
+        return actsAsAdministrator || caller.accountAndGroups(connection).contains(owner);
     }
 
     private static String describe(Share share) {

@@ -19,8 +19,8 @@ import apidrive.sql.Sql;
 import apidrive.wire.Chunk;
 
 /**
- * The rows of {@code space}: creation, locks and quotas. A quota counts the bytes of all contents, so it includes older
- * versions and the trash, and copies count once. Static methods run in the caller's transaction. Thread-safe.
+ * The rows of {@code space}: creation, locks and quotas. A quota counts the bytes of all contents, so it includes
+ * older versions and the trash, and copies count once. Static methods run in the caller's transaction. Thread-safe.
  */
 public final class Spaces {
     private static final int LOCK_CLASS = 0x64697265;  // any number that no other advisory lock uses
@@ -54,7 +54,8 @@ public final class Spaces {
                SET quota = ?, used = CASE WHEN ? THEN
                    (SELECT COALESCE(sum(size), 0) FROM apidrive.content WHERE content.space = space.space) END
              WHERE name = ?""";
-    private static final String SETTINGS = "SELECT max_versions, copies, compresses FROM apidrive.space WHERE name = ?";
+    private static final String SETTINGS =
+            "SELECT max_versions, copies, compresses FROM apidrive.space WHERE name = ?";
     private static final String CONFIGURE = """
             UPDATE apidrive.space SET max_versions = ?, copies = ?, compresses = ?
              WHERE name = ? AND account IS NOT NULL AND (? OR 'account ' || account = ANY (?))""";
@@ -121,7 +122,8 @@ public final class Spaces {
 
     /** Returns how a space stores new files. Throws NOT_FOUND. */
     public SpaceSettings settings(String name) {
-        return database.autocommit(connection -> Sql.first(connection, SETTINGS, row -> new SpaceSettings(row.getInt(1),
+        return database.autocommit(connection ->
+                Sql.first(connection, SETTINGS, row -> new SpaceSettings(row.getInt(1),
                 Optional.ofNullable(row.getObject(2, Integer.class)), row.getBoolean(3)), name))
                 .orElseThrow(() -> unknown(name));
     }
@@ -165,7 +167,7 @@ public final class Spaces {
         Sql.rows(connection, isExclusive ? LOCK : LOCK_SHARED, row -> row, LOCK_CLASS, name);
     }
 
-    /** Takes the shared lock, unless the transaction would have to wait for it. */
+    /** Acquires the shared lock, unless the transaction would have to wait for it. */
     static boolean tryLock(Connection connection, String name) throws SQLException {
         return Sql.first(connection, TRY_LOCK, row -> row.getBoolean(1), LOCK_CLASS, name).orElseThrow();
     }

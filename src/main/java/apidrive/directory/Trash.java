@@ -20,7 +20,7 @@ import apidrive.sql.Sql;
  * folder {@code trash/}, which has no path. So moving a folder to the trash changes only one row. Thread-safe.
  */
 public final class Trash {
-    static final Duration KEPT = Duration.ofDays(30);
+    static final Duration RETENTION = Duration.ofDays(30);
 
     private static final String FOLDER =
             "SELECT entry FROM apidrive.entry WHERE space = ? AND parent IS NULL AND key = 'trash/'";
@@ -43,7 +43,7 @@ public final class Trash {
     /**
      * A file or folder in the trash.
      *
-     * @param number of the entry, by which it is restored
+     * @param number the entry's number, which {@link #restore} needs
      * @param path   its path before it was deleted
      */
     public record Item(long number, FilePath path, Instant deletedAt, Instant endsAt) {
@@ -69,7 +69,7 @@ public final class Trash {
             if (path.isFolder()) {
                 FolderRows.requireRights(change.connection(), target, caller);
             }
-            add(change, target, change.now().plus(KEPT));
+            add(change, target, change.now().plus(RETENTION));
             change.log(target.space(), "trash", path.toString());
             return null;
         });
@@ -120,7 +120,8 @@ public final class Trash {
     }
 
     /**
-     * Moves a locked entry to the trash until {@code endsAt}, when {@link TrashCleanupJob} deletes it with everything in it.
+     * Moves a locked entry to the trash until {@code endsAt}, when {@link TrashCleanupJob} deletes it with everything
+     * in it.
      */
     static void add(Change change, Change.Target target, Instant endsAt) throws SQLException {
         Connection connection = change.connection();

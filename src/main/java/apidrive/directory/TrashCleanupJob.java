@@ -38,7 +38,7 @@ public final class TrashCleanupJob implements Job {
     private final Duration restoreWindow;
     private Instant logCleanedAt = Instant.MIN;
 
-    /** {@code restoreWindow} is that of {@link Directory}. */
+    /** {@code restoreWindow} must be the same as for {@link Directory}. */
     public TrashCleanupJob(Database database, Duration restoreWindow) {
         this.database = database;
         this.restoreWindow = restoreWindow;
@@ -70,15 +70,19 @@ public final class TrashCleanupJob implements Job {
     private boolean deleteBatch(Connection connection, Instant now) throws SQLException {
         Optional<Due> due = Sql.first(connection, DUE,
                 row -> new Due(row.getInt(1), row.getString(2), row.getLong(3)), now);
-        if (due.isPresent() && Spaces.tryLock(connection, due.get().name())) {  // waiting could deadlock with a restore
+        // waiting could deadlock with a restore
+        if (due.isPresent() && Spaces.tryLock(connection, due.get().name())) {
             long freed = deleteBatch(connection, due.get().space(), due.get().entry(), now.plus(restoreWindow));
             Spaces.addUsed(connection, due.get().name(), -freed);
         }
         return due.isPresent();
     }
 
-    /** Deletes files in the first folder that has no subfolders, and the folder once it is empty; returns the bytes. */
-    private static long deleteBatch(Connection connection, int space, long top, Instant releaseAt) throws SQLException {
+    /**
+     * Deletes files in the first folder that has no subfolders, and the folder once it is empty; returns the bytes.
+     */
+    private static long deleteBatch(Connection connection, int space, long top, Instant releaseAt)
+            throws SQLException {
         long entry = top;
         while (true) {
             List<Child> children = Sql.rows(connection, CHILDREN, row -> new Child(row.getLong(1), row.getBoolean(2)),

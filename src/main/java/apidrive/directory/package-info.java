@@ -1,7 +1,7 @@
 /**
  * The directory: folders, files, their versions and rights, as rows in PostgreSQL. The bytes of files are chunks in
- * the network. For each content the directory has the root, the hashes, and the pin ({@link apidrive.replication.release.PinId})
- * that keeps its chunks.
+ * the network. For each content the directory has the root, the hashes, and the pin
+ * ({@link apidrive.replication.release.PinId}) that keeps its chunks.
  *
  * <p>A space contains entries, which are folders and files. An entry refers to its folder, so a folder is renamed,
  * moved or deleted by one UPDATE, however much it contains. A file has versions, and each version has a content.

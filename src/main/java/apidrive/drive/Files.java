@@ -49,12 +49,12 @@ public final class Files {
      * @param condition condition on the bytes
      * @param admission runs before each chunk is stored, and throws if the client exceeds its limits
      */
-    public record Upload(InputStream bytes, long length, Label label, Map<String, String> metadata, StorePreconditions condition,
-            WriteConcern writeConcern, Runnable admission) {
+    public record Upload(InputStream bytes, long length, Label label, Map<String, String> metadata,
+            StorePreconditions condition, WriteConcern writeConcern, Runnable admission) {
     }
 
     /**
-     * Bytes in the network that a client makes a file of.
+     * An existing object from which a client creates a file.
      *
      * @param key the key of a private resumable upload; empty if the bytes are not encrypted
      */
@@ -68,20 +68,20 @@ public final class Files {
     private final Directory directory;
     private final Listing listing;
     private final ObjectWriter writer;
-    private final ObjectPinner claim;
+    private final ObjectPinner pinner;
     private final ObjectReader reader;
 
-    public Files(Directory directory, Listing listing, ObjectWriter writer, ObjectPinner claim, ObjectReader reader) {
+    public Files(Directory directory, Listing listing, ObjectWriter writer, ObjectPinner pinner, ObjectReader reader) {
         this.directory = directory;
         this.listing = listing;
         this.writer = writer;
-        this.claim = claim;
+        this.pinner = pinner;
         this.reader = reader;
     }
 
     /**
-     * Writes a file, and returns when its bytes and its name are durable. After a failure the file is unchanged. Throws
-     * what {@link Directory#put} throws, DIGEST_MISMATCH, TOO_LARGE, and what storing a chunk throws.
+     * Writes a file, and returns when its bytes and its name are durable. After a failure the file is unchanged.
+     * Throws what {@link Directory#put} throws, DIGEST_MISMATCH, TOO_LARGE, and what storing a chunk throws.
      */
     public WrittenVersion put(FilePath path, Caller caller, Precondition condition, Upload upload) throws IOException {
         boolean isSmall = upload.length() >= 0 && upload.length() <= Chunk.MAX_BYTES;
@@ -97,13 +97,14 @@ public final class Files {
      * {@code folder}, and the path must be in the same space. Throws like
      * {@link #put(FilePath, Caller, Precondition, Upload)}.
      */
-    public WrittenVersion putNamedLater(FilePath folder, Supplier<FilePath> path, Caller caller, Precondition condition,
-            Upload upload) throws IOException {
+    public WrittenVersion putNamedLater(FilePath folder, Supplier<FilePath> path, Caller caller,
+            Precondition condition, Upload upload) throws IOException {
         return storeAndCommit(folder, caller, upload, draft -> directory.put(path.get(), caller, condition, draft));
     }
 
-    /** Like {@link #putNamedLater}, but {@code commit} runs the transaction that makes a file of the bytes. */
-    public WrittenVersion storeAndCommit(FilePath folder, Caller caller, Upload upload, Function<VersionDraft, WrittenVersion> commit)
+    /** Stores the bytes of a new file in {@code folder}; {@code commit} then runs the transaction that adds it. */
+    public WrittenVersion storeAndCommit(FilePath folder, Caller caller, Upload upload,
+            Function<VersionDraft, WrittenVersion> commit)
             throws IOException {
         FilePath anyNewFile = folder.resolve(UUID.randomUUID().toString());
         long room = requireRoom(anyNewFile, caller, Precondition.NONE, upload.length());
@@ -114,10 +115,12 @@ public final class Files {
      * Writes a public file whose path depends on its bytes, such as on their hash. Throws like
      * {@link #put(FilePath, Caller, Precondition, Upload)}.
      */
-    public WrittenVersion put(Function<StoredObject, FilePath> path, Caller caller, Precondition condition, Upload upload)
+    public WrittenVersion put(Function<StoredObject, FilePath> path, Caller caller, Precondition condition,
+            Upload upload)
             throws IOException {
-        return writer.write(upload.bytes(), upload.condition(), upload.label(), upload.writeConcern(), upload.admission(),
-                keeper(Optional::empty, upload,
+        return writer.write(upload.bytes(), upload.condition(), upload.label(), upload.writeConcern(),
+                upload.admission(),
+                committer(Optional::empty, upload,
                         draft -> directory.put(path.apply(draft.object()), caller, condition, draft)));
     }
 
@@ -126,7 +129,8 @@ public final class Files {
      * if the space needs them in another form. Throws what {@link Directory#put} and
      * {@link ObjectWriter#plain} throw, and OBJECT_NOT_FOUND if some of the bytes are missing.
      */
-    public WrittenVersion putFromObject(FilePath path, Caller caller, Precondition condition, Source source, Upload upload)
+    public WrittenVersion putFromObject(FilePath path, Caller caller, Precondition condition, Source source,
+            Upload upload)
             throws IOException {
         OpenObject stored = reader.open(source.root());
         long size = stored.object().size();
@@ -139,7 +143,7 @@ public final class Files {
         SpaceSettings settings = directory.settings(path.space());
         boolean isDefault = settings.copies().isEmpty() && !settings.isCompressed();
         if (isDefault && path.isPublic() == source.key().isEmpty()) {
-            return claim.claim(plain, upload.label(), keeper(
+            return pinner.claim(plain, upload.label(), committer(
                     () -> source.key().map(key -> privateContent(new ContentEncoding(key, false), md5)), upload,
                     draft -> directory.put(path, caller, condition, draft)));
         }
@@ -171,7 +175,7 @@ public final class Files {
         }
     }
 
-    /** Refuses a file before its bytes are read; returns the bytes that the quota has room for. */
+    /** Checks rights and quota before the bytes are read; returns the bytes that the quota has room for. */
     private long requireRoom(FilePath path, Caller caller, Precondition condition, long length) {
         long room = directory.requirePut(path, caller, condition);
         writer.requireAllowed(length, StorePreconditions.NONE);
@@ -181,19 +185,21 @@ public final class Files {
         return room;
     }
 
-    /** Stores at most {@code room} bytes as the space wants them, and then commits the version. */
-    private WrittenVersion store(String space, long room, Upload upload, Function<VersionDraft, WrittenVersion> commit) throws IOException {
+    /** Stores at most {@code room} bytes with the settings of the space, and then commits the version. */
+    private WrittenVersion store(String space, long room, Upload upload, Function<VersionDraft, WrittenVersion> commit)
+            throws IOException {
         InputStream bytes = new QuotaStream(upload.bytes(), room);
         if (FilePath.isPublic(space)) {
             return writer.write(bytes, upload.condition(), upload.label(), upload.writeConcern(), upload.admission(),
-                    keeper(Optional::empty, upload, commit));
+                    committer(Optional::empty, upload, commit));
         }
         SpaceSettings settings = directory.settings(space);
         ContentEncoding encoding = new ContentEncoding(ContentKey.random(), settings.isCompressed());
         MessageDigest md5 = md5();
         return writer.writeEncrypted(new DigestInputStream(bytes, md5), encoding, upload.condition(), upload.label(),
-                settings.copies().map(upload.writeConcern()::withDefault).orElse(upload.writeConcern()), upload.admission(),
-                keeper(() -> Optional.of(privateContent(encoding, md5)), upload, commit));
+                settings.copies().map(upload.writeConcern()::withDefault).orElse(upload.writeConcern()),
+                upload.admission(),
+                committer(() -> Optional.of(privateContent(encoding, md5)), upload, commit));
     }
 
     private static PrivateContent privateContent(ContentEncoding encoding, MessageDigest md5) {
@@ -208,7 +214,7 @@ public final class Files {
         }
     }
 
-    private ObjectCommitter<WrittenVersion> keeper(Supplier<Optional<PrivateContent>> encrypted, Upload upload,
+    private ObjectCommitter<WrittenVersion> committer(Supplier<Optional<PrivateContent>> encrypted, Upload upload,
             Function<VersionDraft, WrittenVersion> commit) {
         return new ObjectCommitter<>() {
             @Override

@@ -36,14 +36,14 @@ class DirectoryTest {
     private static final Caller CALLER = new Caller("test", "127.0.0.1/32", false, Optional.empty(),
             Optional.of(Subjects.secret("a secret")), List.of(Subjects.EVERYBODY));
     private static final String FOLDER = "a folder";
-    private static final String ROOM = "0123456789";
+    private static final String AFTER_SLASH = "0123456789";
 
     private final TestDatabase database = TestDatabase.migrated();
     private final Database runner = new Database(database.runner());
     private final Directory directory = new Directory(runner, () -> NOON, Duration.ZERO, () -> { });
     private final Listing listing = new Listing(runner);
     private final Trash trash = new Trash(directory, runner);
-    private final TrashCleanupJob cleaning = new TrashCleanupJob(runner, Duration.ZERO);
+    private final TrashCleanupJob cleanup = new TrashCleanupJob(runner, Duration.ZERO);
 
     @AfterEach
     void close() {
@@ -59,35 +59,35 @@ class DirectoryTest {
         for (int i = 0; i < 700; i++) {
             String from = path(random);
             String to = path(random);
-            boolean is = random.nextBoolean();
+            boolean force = random.nextBoolean();
             String content = "content " + i;
-            String what;
+            String operation;
             String expected;
             String actual;
             switch (random.nextInt(8)) {
                 case 0, 1, 2 -> {
-                    what = "write " + from;
+                    operation = "write " + from;
                     expected = outcome(() -> put(model, from, from.endsWith("/") ? FOLDER : content));
                     actual = outcome(() -> put(from, content));
                 }
                 case 3 -> {
-                    what = "move " + from + " to " + to;
-                    expected = outcome(() -> move(model, from, to, is));
-                    actual = outcome(() -> directory.move(file(from), file(to), CALLER, Precondition.NONE, is));
+                    operation = "move " + from + " to " + to;
+                    expected = outcome(() -> move(model, from, to, force));
+                    actual = outcome(() -> directory.move(file(from), file(to), CALLER, Precondition.NONE, force));
                 }
                 case 4 -> {
-                    what = "copy " + from + " to " + to;
-                    expected = outcome(() -> copy(model, from, to, is));
+                    operation = "copy " + from + " to " + to;
+                    expected = outcome(() -> copy(model, from, to, force));
                     actual = outcome(() -> directory.copy(file(from), Optional.empty(), file(to), CALLER,
-                            Precondition.NONE, is));
+                            Precondition.NONE, force));
                 }
                 case 5 -> {
-                    what = "delete " + from;
-                    expected = outcome(() -> delete(model, from, is));
-                    actual = outcome(() -> directory.delete(file(from), CALLER, Precondition.NONE, is));
+                    operation = "delete " + from;
+                    expected = outcome(() -> delete(model, from, force));
+                    actual = outcome(() -> directory.delete(file(from), CALLER, Precondition.NONE, force));
                 }
                 case 6 -> {
-                    what = "trash " + from;
+                    operation = "trash " + from;
                     TreeMap<String, String> taken = below(model, from);
                     expected = outcome(() -> delete(model, from, true));
                     actual = outcome(() -> trash.add(file(from), CALLER, Precondition.NONE));
@@ -103,7 +103,7 @@ class DirectoryTest {
                     }
                     long number = trashed.keySet().stream().skip(random.nextInt(trashed.size())).findFirst()
                             .orElseThrow();
-                    what = "restore " + trashed.get(number).firstKey();
+                    operation = "restore " + trashed.get(number).firstKey();
                     expected = outcome(() -> restore(model, trashed.get(number)));
                     actual = outcome(() -> trash.restore("public", number, CALLER));
                     if (actual.equals("done")) {
@@ -111,27 +111,29 @@ class DirectoryTest {
                     }
                 }
             }
-            assertThat(actual).as("%d: %s, %b, seed %d", i, what, is, seed).isEqualTo(expected);
+            assertThat(actual).as("%d: %s, %b, seed %d", i, operation, force, seed).isEqualTo(expected);
             if (i % 10 == 0) {
-                assertThat(files()).as("after %d: %s, seed %d", i, what, seed).isEqualTo(model);
+                assertThat(files()).as("after %d: %s, seed %d", i, operation, seed).isEqualTo(model);
                 clean();
             }
         }
         assertThat(files()).isEqualTo(model);
         clean();
         assertThat(database.number("""
-                SELECT count(*) FROM apidrive.content FULL JOIN (SELECT DISTINCT space, content FROM apidrive.version) AS used
+                SELECT count(*) FROM apidrive.content
+                FULL JOIN (SELECT DISTINCT space, content FROM apidrive.version) AS used
                        USING (space, content) WHERE root IS NULL""")).as("versions without content").isZero();
         assertThat(database.number("SELECT count(*) FROM apidrive.pending_release JOIN apidrive.content ON content = "
                 + "pin"))
                 .as("released contents that are still there").isZero();
         assertThat(database.number("""
                 SELECT (SELECT count(*) FROM apidrive.pending_release) + (SELECT count(*) FROM apidrive.content)
-                     - (SELECT count(*) FROM apidrive.change WHERE action = 'write')""")).as("contents that were forgotten").isZero();
+                     - (SELECT count(*) FROM apidrive.change WHERE action = 'write')"""))
+                     .as("contents that were forgotten").isZero();
     }
 
     @Test
-    void no_file_is_lost_when_its_folder_is_deleted_or_moved_meanwhile() throws Exception {
+    void concurrent_folder_moves_and_deletes_lose_no_file() throws Exception {
         Map<String, Long> begun = new ConcurrentHashMap<>();
         ConcurrentLinkedQueue<Long> deleted = new ConcurrentLinkedQueue<>();
         List<CompletableFuture<Void>> writers = new ArrayList<>();
@@ -163,7 +165,7 @@ class DirectoryTest {
     }
 
     @Test
-    void nothing_is_moved_or_copied_to_where_no_path_leads() {
+    void refuses_moves_and_copies_beyond_the_maximum_depth() {
         String deep = "a/".repeat(98);
         put(deep + "file", "x");
         put("b/c/d", "x");
@@ -182,7 +184,7 @@ class DirectoryTest {
     }
 
     @Test
-    void the_content_of_copies_that_are_deleted_at_the_same_time_is_deleted() throws Exception {
+    void deleting_all_copies_concurrently_deletes_their_content() throws Exception {
         put("one", "x");
         directory.copy(file("one"), Optional.empty(), file("two"), CALLER, Precondition.NONE, false);
         CompletableFuture<Void> other = directory.change(file("one"), false, CALLER, change -> {
@@ -244,7 +246,7 @@ class DirectoryTest {
     private void clean() {
         Duration wait = Duration.ZERO;
         while (wait.compareTo(Duration.ofSeconds(1)) < 0) {
-            wait = cleaning.step(NOON);
+            wait = cleanup.step(NOON);
         }
     }
 
@@ -267,7 +269,8 @@ class DirectoryTest {
     }
 
     private static TreeMap<String, String> below(TreeMap<String, String> model, String path) {
-        return new TreeMap<>(path.endsWith("/") ? model.subMap(path, path.substring(0, path.length() - 1) + ROOM)
+        return new TreeMap<>(path.endsWith("/")
+                ? model.subMap(path, path.substring(0, path.length() - 1) + AFTER_SLASH)
                 : model.subMap(path, true, path, true));
     }
 

@@ -44,7 +44,8 @@ public record Credential(UUID id, Kind kind, String name, Identity identity, Ins
     }
 
     /** A new credential. Without an account it belongs to the node. Throws MALFORMED for a bad name. */
-    public record Draft(Optional<UUID> account, Kind kind, String name, boolean administers, Optional<Instant> endsAt) {
+    public record Draft(Optional<UUID> account, Kind kind, String name, boolean administers,
+            Optional<Instant> endsAt) {
         public Draft {
             name = Account.label(name);
         }

@@ -36,7 +36,8 @@ public final class Credentials {
             UPDATE apidrive.credential SET used_at = now()
              WHERE id = ? AND (used_at IS NULL OR used_at < now() - interval '1 minute')""";
     private static final String DELETE = """
-            DELETE FROM apidrive.credential WHERE id = ? AND account IS NOT DISTINCT FROM ?::uuid AND kind <> 'password'
+            DELETE FROM apidrive.credential
+            WHERE id = ? AND account IS NOT DISTINCT FROM ?::uuid AND kind <> 'password'
             RETURNING name""";
     private static final String DELETE_ENDED = "DELETE FROM apidrive.credential WHERE ends_at <= now()";
 
@@ -110,7 +111,8 @@ public final class Credentials {
         database.autocommit(connection -> Sql.run(connection, DELETE_ENDED));
     }
 
-    private static Optional<String> delete(Connection connection, Optional<UUID> account, UUID id) throws SQLException {
+    private static Optional<String> delete(Connection connection, Optional<UUID> account, UUID id)
+            throws SQLException {
         return Sql.first(connection, DELETE, row -> row.getString(1), id, account.orElse(null));
     }
 

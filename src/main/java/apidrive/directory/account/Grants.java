@@ -45,7 +45,7 @@ public final class Grants {
             WHERE id = ? AND hash = ?""";
     private static final String DELETE = "DELETE FROM apidrive.credential WHERE id = ?";
 
-    /** {@code identity} has no session and never administers. {@code scope} is separated by spaces. */
+    /** A valid grant. Its identity has no session and is never an administrator. Scopes are separated by spaces. */
     public record Grant(UUID id, Identity identity, UUID application, String scope, String hash, Instant endsAt) {
     }
 

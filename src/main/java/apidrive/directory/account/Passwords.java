@@ -52,18 +52,18 @@ public final class Passwords {
     }
 
     private final Database database;
-    private final LoginThrottle lock;
+    private final LoginThrottle throttle;
     private final InstantSource clock;
 
     public Passwords(Database database, InstantSource clock) {
         this.database = database;
-        this.lock = new LoginThrottle(database, clock);
+        this.throttle = new LoginThrottle(database, clock);
         this.clock = clock;
     }
 
     /**
-     * Opens a session, by the name or e-mail address of an account. Throws UNAUTHENTICATED, in the same way whether the
-     * name or the password is wrong.
+     * Opens a session with the name or e-mail address of an account. Throws UNAUTHENTICATED, in the same way whether
+     * the name or the password is wrong.
      */
     public Sessions.Opened signIn(String typedName, String password, Sessions.Device device) {
         String name = new Accounts(database).findByEmail(typedName).map(Account::name)
@@ -77,7 +77,7 @@ public final class Passwords {
     /** Creates an account, and opens a session. An address can do this five times in 15 minutes. Throws NAME_TAKEN. */
     public Sessions.Opened register(Accounts.Draft draft, String password, Sessions.Device device) {
         requireLength(password);
-        lock.count("registration", device.client());
+        throttle.count("registration", device.client());
         String hash = hash(password);
         return database.inTransaction(connection -> open(connection, Accounts.create(connection, draft,
                 new Audit.Actor(Subjects.EVERYBODY, device.client())), hash, device));
@@ -105,7 +105,7 @@ public final class Passwords {
     }
 
     /**
-     * Like {@link #change}, for clients of Cloudstrype, which do not send the old password. Throws FORBIDDEN unless the
+     * Changes the password for clients of Cloudstrype, which do not send the old password. Throws FORBIDDEN unless the
      * client got its key with the old password in the last five minutes.
      */
     public void changeAfterSignIn(Identity identity, String password, String client) {
@@ -152,8 +152,8 @@ public final class Passwords {
     }
 
     /**
-     * Sets the password by a link, and opens a session. All other sessions and credentials of the account end, because
-     * an intruder may have created them. Throws UNAUTHENTICATED if the link has ended.
+     * Sets the password through a link, and opens a session. All other sessions and credentials of the account end,
+     * because an intruder may have created them. Throws UNAUTHENTICATED if the link has ended.
      */
     public Sessions.Opened useLink(String token, String password, Sessions.Device device) {
         Credential link = findLink(token);
@@ -178,7 +178,7 @@ public final class Passwords {
     }
 
     private Optional<Stored> check(String name, String password, String client) {
-        return lock.attempt("account " + name, client, () -> {
+        return throttle.attempt("account " + name, client, () -> {
             Optional<Stored> stored = database.autocommit(connection -> Sql.first(connection, SELECT, row ->
                     new Stored(row.getObject(1, UUID.class), row.getObject(2, UUID.class), row.getString(3)), name));
             if (stored.isEmpty()) {

@@ -12,11 +12,11 @@ public final class SessionExpiry implements Job {
     private static final Duration INTERVAL = Duration.ofMinutes(10);
 
     private final Database database;
-    private final LoginThrottle lock;
+    private final LoginThrottle throttle;
 
-    public SessionExpiry(Database database, LoginThrottle lock) {
+    public SessionExpiry(Database database, LoginThrottle throttle) {
         this.database = database;
-        this.lock = lock;
+        this.throttle = throttle;
     }
 
     @Override
@@ -33,7 +33,7 @@ public final class SessionExpiry implements Job {
     public Duration step(Instant now) {
         new Credentials(database).deleteEnded();
         new Sessions(database).deleteEnded();
-        lock.deleteOld(now);
+        throttle.deleteOld(now);
         return INTERVAL;
     }
 }

@@ -68,7 +68,7 @@ public final class Sessions {
     public record Device(Kind kind, String client, String userAgent) {
     }
 
-    /** A session. {@code hash} is that of its secret. */
+    /** A session, with the hash of its secret. */
     public record Session(UUID id, Identity identity, String hash, Device device, Instant createdAt, Instant usedAt) {
     }
 
@@ -97,7 +97,9 @@ public final class Sessions {
                 }));
     }
 
-    /** Opens a session; empty if the credential no longer works. {@code account} and {@code credential} may be null. */
+    /**
+     * Opens a session; empty if the credential no longer works. {@code account} and {@code credential} may be null.
+     */
     static Optional<Opened> open(Connection connection, String name, UUID account, UUID credential, Device device)
             throws SQLException {
         TokenText secret = TokenText.random();

@@ -35,15 +35,17 @@ public final class Dump {
     /** A large table takes longer than other statements may. */
     private static final String NO_LIMIT = "SET LOCAL statement_timeout = 0";
     /**
-     * The numbers are higher than any that the lost node sends, so that other nodes prefer the announcements of the new
-     * one.
+     * The numbers are higher than any that the lost node sends, so that other nodes prefer the announcements of the
+     * new one.
      */
     private static final String SET_NODE = """
-            UPDATE apidrive.node SET id = ?::uuid, key = ?::bytea, epoch = ?::integer + 1, sequence = ?::bigint + 1000000""";
+            UPDATE apidrive.node SET id = ?::uuid, key = ?::bytea,
+                epoch = ?::integer + 1, sequence = ?::bigint + 1000000""";
     /** Clients may still know the ids of entries that were created after the dump. New entries must not get them. */
     private static final long SKIPPED_ENTRIES = 1_000_000_000;
     private static final String SET_SEQUENCE = """
-            SELECT setval(pg_get_serial_sequence('apidrive.%1$s', '%2$s'), (SELECT COALESCE(max(%2$s), 0) + ? FROM apidrive.%1$s))""";
+            SELECT setval(pg_get_serial_sequence('apidrive.%1$s', '%2$s'),
+                          (SELECT COALESCE(max(%2$s), 0) + ? FROM apidrive.%1$s))""";
 
     private Dump() {
     }
@@ -52,20 +54,20 @@ public final class Dump {
     static void write(Connection connection, OutputStream out) throws SQLException, IOException {
         Sql.run(connection, SNAPSHOT);
         Sql.run(connection, NO_LIMIT);
-        CopyManager copies = connection.unwrap(PGConnection.class).getCopyAPI();
+        CopyManager copyManager = connection.unwrap(PGConnection.class).getCopyAPI();
         ZipOutputStream zip = new ZipOutputStream(out);
-        write(copies, COPY_VERSION, VERSION, zip);
-        write(copies, COPY_NODE, NODE, zip);
+        write(copyManager, COPY_VERSION, VERSION, zip);
+        write(copyManager, COPY_NODE, NODE, zip);
         for (String table : TABLES) {
-            write(copies, "COPY apidrive." + table + " TO STDOUT", table, zip);
+            write(copyManager, "COPY apidrive." + table + " TO STDOUT", table, zip);
         }
         zip.finish();
     }
 
-    private static void write(CopyManager copies, String copy, String name, ZipOutputStream zip) throws SQLException,
-            IOException {
+    private static void write(CopyManager copyManager, String copy, String name, ZipOutputStream zip)
+            throws SQLException, IOException {
         zip.putNextEntry(new ZipEntry(name));
-        copies.copyOut(copy, zip);
+        copyManager.copyOut(copy, zip);
         zip.closeEntry();
     }
 
@@ -78,13 +80,13 @@ public final class Dump {
         Sql.run(connection, NO_LIMIT);
         Sql.run(connection, "TRUNCATE apidrive.session, "
                 + TABLES.stream().map("apidrive."::concat).collect(Collectors.joining(", ")));
-        CopyManager copies = connection.unwrap(PGConnection.class).getCopyAPI();
+        CopyManager copyManager = connection.unwrap(PGConnection.class).getCopyAPI();
         ZipInputStream zip = new ZipInputStream(in);
         for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
             switch (entry.getName()) {
                 case VERSION -> requireVersion(connection, text(zip));
                 case NODE -> Sql.run(connection, SET_NODE, (Object[]) text(zip).replace("\\\\", "\\").split("\t"));
-                default -> copies.copyIn("COPY apidrive." + table(entry.getName()) + " FROM STDIN", zip);
+                default -> copyManager.copyIn("COPY apidrive." + table(entry.getName()) + " FROM STDIN", zip);
             }
         }
         Sql.rows(connection, SET_SEQUENCE.formatted("space", "space"), row -> row.getLong(1), 1);

@@ -32,11 +32,12 @@ import apidrive.sql.Database;
  */
 public final class DumpJob implements Job {
     private static final Duration INTERVAL = Duration.ofHours(1);
-    // until a dump is deleted that this node forgot when it ended
-    private static final Duration LONGEST = Duration.ofDays(7);
-    private static final Duration ALONE = Duration.ofSeconds(5);  // a node that has just started joins soon
-    private static final int KEPT = 3;
-    private static final int REST = 20;  // times as long as the last dump took: a huge directory is dumped less often
+    // Dumps expire, because a node that restarts no longer knows which ones it has to delete.
+    private static final Duration LIFETIME = Duration.ofDays(7);
+    private static final Duration RETRY_WHEN_ALONE = Duration.ofSeconds(5);  // a node that has just started joins soon
+    private static final int MAX_DUMPS = 3;
+    // pause per duration of a dump: huge directories are dumped less often
+    private static final int PAUSE_FACTOR = 20;
 
     private final Database database;
     private final Listing listing;
@@ -48,9 +49,9 @@ public final class DumpJob implements Job {
     private final URI url;
     private final Deque<UUID> stored = new ArrayDeque<>();
 
-    /** {@code url} is that of this node. */
-    public DumpJob(Database database, ObjectWriter writer, ObjectPins pins, WriteConcern writeConcern, byte[] networkKey, DumpList list,
-            URI url) {
+    /** {@code url} is the URL of this node. */
+    public DumpJob(Database database, ObjectWriter writer, ObjectPins pins, WriteConcern writeConcern,
+            byte[] networkKey, DumpList list, URI url) {
         this.database = database;
         this.listing = new Listing(database);
         this.writer = writer;
@@ -77,9 +78,9 @@ public final class DumpJob implements Job {
             return INTERVAL;
         }
         if (list.isAlone()) {
-            return ALONE;
+            return RETRY_WHEN_ALONE;
         }
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         try {
             Path file = Files.createTempFile("apidrive-directory-", ".dump");
             try {
@@ -87,11 +88,11 @@ public final class DumpJob implements Job {
                 Label label = new Label("application/octet-stream", Optional.empty());
                 try (InputStream in = Files.newInputStream(file)) {
                     ObjectPins.Stored dump = writer.write(in, StorePreconditions.NONE, label, writeConcern, () -> { },
-                            pins.keeper(Optional.of(LONGEST), Uploader.unknown()));
+                            pins.keeper(Optional.of(LIFETIME), Uploader.unknown()));
                     list.add(dump.object().id(), url, now);
                     stored.add(dump.pin());
                 }
-                if (stored.size() > KEPT) {
+                if (stored.size() > MAX_DUMPS) {
                     pins.delete(stored.remove());
                 }
             } finally {
@@ -100,8 +101,8 @@ public final class DumpJob implements Job {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        Duration rest = Duration.ofNanos(System.nanoTime() - begun).multipliedBy(REST);
-        return rest.compareTo(INTERVAL) > 0 ? rest : INTERVAL;
+        Duration pause = Duration.ofNanos(System.nanoTime() - startNanos).multipliedBy(PAUSE_FACTOR);
+        return pause.compareTo(INTERVAL) > 0 ? pause : INTERVAL;
     }
 
     /** Writes the file from its beginning, also when the transaction is tried again. */

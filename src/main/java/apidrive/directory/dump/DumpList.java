@@ -21,14 +21,14 @@ import apidrive.wire.Format;
 import apidrive.wire.NodeId;
 
 /**
- * The newest dumps of the directories in a closed network. A node that stores a dump tells all others, and each
+ * The newest dumps of the directories in a closed network. A node that stores a dump notifies all others, and each
  * remembers the last three of each directory, so that a new server can find them when that node is lost. A dump with a
  * higher epoch is newer, whatever its time. All callers have the network's key. Thread-safe.
  */
 public final class DumpList implements PeerRoute {
     private static final String PATH = "/api/peer/directory-dumps";
-    private static final Duration LIMIT = Duration.ofSeconds(5);
-    private static final int MOST_BYTES = 65_536;
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final int MAX_BYTES = 65_536;
     private static final String ADD = """
             INSERT INTO apidrive.directory_dump (root, node, epoch, url, stored_at) VALUES (?, ?, ?, ?, ?)
                 ON CONFLICT DO NOTHING""";
@@ -71,7 +71,7 @@ public final class DumpList implements PeerRoute {
 
     /** Asks a node, which need not know the caller, for the dumps that it remembers, the newest first. */
     public static List<Stored> ask(PeerClient client, URI node) {
-        byte[] answer = client.call(node, PATH, Format.BSON.write(new Document()), LIMIT, MOST_BYTES);
+        byte[] answer = client.call(node, PATH, Format.BSON.write(new Document()), TIMEOUT, MAX_BYTES);
         return Format.BSON.readDocument(answer).get("Dumps", List.class).orElse(List.of()).stream()
                 .map(dump -> Stored.of((Document) dump)).toList();
     }
@@ -83,17 +83,17 @@ public final class DumpList implements PeerRoute {
                 .anyMatch(dump -> dump.node().equals(network.self().uuid()) && dump.epoch() > own);
     }
 
-    /** Whether no other node would hear of a dump now. */
+    /** Whether no peer is reachable. */
     boolean isAlone() {
         return network.reachable().isEmpty();
     }
 
-    /** Remembers a dump, and tells all nodes that answer. The others hear of the next one. */
+    /** Records a dump and announces it to all reachable peers. Other peers learn only of later dumps. */
     void add(ChunkId root, URI ownUrl, Instant at) {
         Stored dump = new Stored(root, network.self().uuid(), epoch(), ownUrl.toString(), at);
         save(dump);
         network.reachable().forEach(node -> network.url(node).ifPresent(url -> client.send(node, url, PATH,
-                List.of(ByteBuffer.wrap(Format.BSON.write(dump.document()))), LIMIT, MOST_BYTES)));
+                List.of(ByteBuffer.wrap(Format.BSON.write(dump.document()))), TIMEOUT, MAX_BYTES)));
     }
 
     private long epoch() {
@@ -119,15 +119,15 @@ public final class DumpList implements PeerRoute {
 
     @Override
     public int mostBytes() {
-        return MOST_BYTES;
+        return MAX_BYTES;
     }
 
     /** Remembers the dump in the body, if there is one, and returns all. */
     @Override
     public List<ByteBuffer> handle(NodeId sender, byte[] body) {
-        Document told = Format.BSON.readDocument(body);
-        if (!told.members().isEmpty()) {
-            save(Stored.of(told));
+        Document request = Format.BSON.readDocument(body);
+        if (!request.members().isEmpty()) {
+            save(Stored.of(request));
         }
         List<Document> dumps = database.autocommit(connection -> Sql.rows(connection, ALL, row ->
                 new Stored(new ChunkId(row.getObject(1, UUID.class)), row.getObject(2, UUID.class), row.getLong(3),

@@ -19,14 +19,14 @@ import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * A file that only nodes of a closed network can read: 16 random bytes, the content encrypted with AES-256-CTR (NIST SP
- * 800-38A), and the HMAC-SHA256 of both (RFC 2104). Both keys are derived from the network's key.
+ * A file that only nodes of a closed network can read: 16 random bytes, the content encrypted with AES-256-CTR (NIST
+ * SP 800-38A), and the HMAC-SHA256 of both (RFC 2104). Both keys are derived from the network's key.
  */
 public final class EncryptedFile {
     private static final String HMAC = "HmacSHA256";
     private static final String CIPHER = "AES/CTR/NoPadding";
-    private static final int START_BYTES = 16;
-    private static final int PROOF_BYTES = 32;
+    private static final int IV_BYTES = 16;
+    private static final int MAC_BYTES = 32;
     private static final int BUFFER = 65_536;
 
     /** Writes the content. */
@@ -39,11 +39,11 @@ public final class EncryptedFile {
     }
 
     static void write(Path file, byte[] networkKey, Writer content) throws IOException, SQLException {
-        byte[] start = new byte[START_BYTES];
-        new SecureRandom().nextBytes(start);
+        byte[] iv = new byte[IV_BYTES];
+        new SecureRandom().nextBytes(iv);
         Mac mac = mac(key(networkKey, "authentication"));
         try (OutputStream out = Files.newOutputStream(file)) {
-            OutputStream proven = new FilterOutputStream(out) {
+            OutputStream authenticated = new FilterOutputStream(out) {
                 @Override
                 public void write(int one) throws IOException {
                     write(new byte[] {(byte) one}, 0, 1);
@@ -60,9 +60,9 @@ public final class EncryptedFile {
                     flush();  // the HMAC follows
                 }
             };
-            proven.write(start);
-            try (OutputStream encrypted = new CipherOutputStream(proven,
-                    cipher(Cipher.ENCRYPT_MODE, networkKey, start))) {
+            authenticated.write(iv);
+            try (OutputStream encrypted = new CipherOutputStream(authenticated,
+                    cipher(Cipher.ENCRYPT_MODE, networkKey, iv))) {
                 content.write(encrypted);
             }
             out.write(mac.doFinal());
@@ -71,10 +71,10 @@ public final class EncryptedFile {
 
     /** Opens the content. Throws IOException unless a node with this key wrote the file. */
     public static InputStream read(Path file, byte[] networkKey) throws IOException {
-        long content = Files.size(file) - START_BYTES - PROOF_BYTES;
+        long content = Files.size(file) - IV_BYTES - MAC_BYTES;
         Mac mac = mac(key(networkKey, "authentication"));
         try (InputStream in = Files.newInputStream(file)) {
-            for (long left = content + START_BYTES; left > 0;) {
+            for (long left = content + IV_BYTES; left > 0;) {
                 byte[] bytes = in.readNBytes((int) Math.min(BUFFER, left));
                 mac.update(bytes);
                 left -= bytes.length;
@@ -84,8 +84,8 @@ public final class EncryptedFile {
             }
         }
         InputStream in = Files.newInputStream(file);
-        byte[] start = in.readNBytes(START_BYTES);
-        return new CipherInputStream(new Limited(in, content), cipher(Cipher.DECRYPT_MODE, networkKey, start));
+        byte[] iv = in.readNBytes(IV_BYTES);
+        return new CipherInputStream(new Limited(in, content), cipher(Cipher.DECRYPT_MODE, networkKey, iv));
     }
 
     private static byte[] key(byte[] networkKey, String purpose) {
@@ -102,10 +102,10 @@ public final class EncryptedFile {
         }
     }
 
-    private static Cipher cipher(int mode, byte[] networkKey, byte[] start) {
+    private static Cipher cipher(int mode, byte[] networkKey, byte[] iv) {
         try {
             Cipher cipher = Cipher.getInstance(CIPHER);
-            cipher.init(mode, new SecretKeySpec(key(networkKey, "encryption"), "AES"), new IvParameterSpec(start));
+            cipher.init(mode, new SecretKeySpec(key(networkKey, "encryption"), "AES"), new IvParameterSpec(iv));
             return cipher;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("Java lacks " + CIPHER, e);

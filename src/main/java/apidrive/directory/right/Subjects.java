@@ -19,7 +19,7 @@ public final class Subjects {
         return "account " + id;
     }
 
-    /** An IPv4 address or an IPv6 /64 network, written as {@link apidrive.access.ClientAddresses#client} does. */
+    /** An IPv4 address or an IPv6 /64 network, in the format of {@link apidrive.access.ClientAddresses#client}. */
     public static String address(String client) {
         return "address " + client;
     }
