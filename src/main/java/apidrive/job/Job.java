@@ -4,18 +4,18 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Background work. One step runs at a time; a step is bounded, never sleeps, and may throw: it is then tried again. */
+/** Background work, done one step at a time. A step is short and never sleeps. If it throws, it is retried. */
 public interface Job {
     /** A short name in lower case, for logs and metrics. */
     String name();
 
-    /** What it is for, in a sentence for administrators. */
+    /** The purpose of the job, in one sentence for administrators. */
     String description();
 
-    /** Does at most one bounded piece of work and says how long to wait before the next; zero while more is at hand. */
+    /** Does a limited amount of work; returns how long to wait before the next step, zero if there is more to do. */
     Duration step(Instant now);
 
-    /** How far the work at hand has come, as of a recent step; empty at rest, and for work whose end is not known. */
+    /** Returns the progress as of a recent step; empty if the job is idle or the total is unknown. */
     default Optional<Progress> progress() {
         return Optional.empty();
     }

@@ -16,60 +16,62 @@ import org.slf4j.LoggerFactory;
 
 import apidrive.sql.Outage;
 
-/** Runs jobs until it is closed. A step that throws is logged and tried again after a pause that doubles. */
+/** Runs jobs until it is closed. A step that throws is logged and retried with exponential back-off. */
 public final class JobRunner implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JobRunner.class);
-    private static final int THREADS = 6;  // some steps wait for other servers: they do not hold up the short ones
+    private static final int THREADS = 6;  // some steps wait for other servers, and must not delay short steps
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
-    private static final Duration STOP_PATIENCE = Duration.ofSeconds(20);
+    private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
     /**
-     * What is known of one job.
+     * The state and statistics of a job.
      *
-     * @param description      what the job is for
-     * @param steps     steps that ended well since the start
-     * @param failures  steps that threw since the start
-     * @param inARow    steps since it last had nothing at hand: 0 at rest
-     * @param isRunning whether a step is under way
+     * @param steps     successful steps since the start
+     * @param failures  failed steps since the start
+     * @param inARow    steps since the job was last idle; 0 while it is idle
      * @param lastRun   when the last step began; empty before the first
-     * @param lastTook  how long it took; empty before the first has ended
-     * @param nextRun   when the next is due; empty while one is under way
-     * @param lastError why the last step failed; empty when it did not
-     * @param progress  how far it has come, as of the last step; empty at rest
+     * @param lastTook  duration of the last step; empty before the first has ended
+     * @param nextRun   when the next step is due; empty while a step runs
+     * @param lastError why the last step failed; empty if it succeeded
+     * @param progress  progress as of the last step; empty while the job is idle
      */
     public record Status(String name, String description, long steps, long failures, long inARow, boolean isRunning,
             Optional<Instant> lastRun, Optional<Duration> lastTook, Optional<Instant> nextRun,
             Optional<String> lastError, Optional<Progress> progress) {
         private static Status ofNew(Job job) {
-            return new Status(job.name(), job.description(), 0, 0, 0, false, Optional.empty(), Optional.empty(), Optional.empty(),
+            return new Status(job.name(), job.description(), 0, 0, 0, false, Optional.empty(), Optional.empty(),
+                    Optional.empty(),
                     Optional.empty(), Optional.empty());
         }
 
-        private Status began(Instant now) {
-            return new Status(name, description, steps, failures, inARow, true, Optional.of(now), lastTook, Optional.empty(), lastError,
+        private Status withStart(Instant now) {
+            return new Status(name, description, steps, failures, inARow, true, Optional.of(now), lastTook,
+                    Optional.empty(), lastError,
                     progress);
         }
 
-        private Status ended(Duration took, Duration wait, Optional<Progress> reached) {
+        private Status withSuccess(Duration took, Duration wait, Optional<Progress> reached) {
             return new Status(name, description, steps + 1, failures, wait.isZero() ? inARow + 1 : 0, false, lastRun,
                     Optional.of(took), Optional.empty(), Optional.empty(), reached);
         }
 
-        private Status failed(Duration took, Throwable why) {
-            return new Status(name, description, steps, failures + 1, 0, false, lastRun, Optional.of(took), Optional.empty(),
-                    Optional.of(why.toString()), progress);
+        private Status withFailure(Duration took, Throwable failure) {
+            return new Status(name, description, steps, failures + 1, 0, false, lastRun, Optional.of(took),
+                    Optional.empty(),
+                    Optional.of(failure.toString()), progress);
         }
 
-        private Status due(Instant next) {
-            return new Status(name, description, steps, failures, inARow, isRunning, lastRun, lastTook, Optional.of(next), lastError,
+        private Status withNextRun(Instant next) {
+            return new Status(name, description, steps, failures, inARow, isRunning, lastRun, lastTook,
+                    Optional.of(next), lastError,
                     progress);
         }
     }
 
     private final InstantSource clock;
     private final ScheduledThreadPoolExecutor executor;
-    private final List<Running> jobs = new ArrayList<>();
+    private final List<ScheduledJob> jobs = new ArrayList<>();
 
     public JobRunner(InstantSource clock) {
         this.clock = clock;
@@ -81,58 +83,59 @@ public final class JobRunner implements AutoCloseable {
         executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     }
 
-    /** Begins to run {@code job}, its first step at once. */
+    /** Starts a job. Its first step runs at once. */
     public void start(Job job) {
         start(job, clock);
     }
 
-    /** Begins to run {@code job}, and passes the time of {@code time} to its steps. */
+    /** Starts a job whose steps get their time from {@code time}. */
     public void start(Job job, InstantSource time) {
-        Running running = new Running(job, time);
+        ScheduledJob scheduled = new ScheduledJob(job, time);
         synchronized (jobs) {
-            jobs.add(running);
+            jobs.add(scheduled);
         }
-        running.schedule(Duration.ZERO);
+        scheduled.schedule(Duration.ZERO);
     }
 
-    /** Every job, in the order started. */
+    /** Returns the status of each job, in the order in which they were started. */
     public List<Status> statuses() {
         synchronized (jobs) {
-            return jobs.stream().map(running -> running.status).toList();
+            return jobs.stream().map(scheduled -> scheduled.status).toList();
         }
     }
 
-    /** Makes the job's next step due now; does nothing while one is under way. False when there is no such job. */
+    /** Runs the job's next step now, unless a step is running. Returns false if there is no such job. */
     public boolean runNow(String name) {
         synchronized (jobs) {
-            Optional<Running> found = jobs.stream().filter(running -> running.job.name().equals(name)).findFirst();
-            found.ifPresent(Running::hurry);
+            Optional<ScheduledJob> found = jobs.stream()
+                    .filter(scheduled -> scheduled.job.name().equals(name)).findFirst();
+            found.ifPresent(ScheduledJob::scheduleNow);
             return found.isPresent();
         }
     }
 
-    /** Lets running steps end, for at most 20 seconds, and starts no more. */
+    /** Waits up to 20 seconds for running steps, and starts no new ones. */
     @Override
     public void close() {
         executor.shutdown();
         try {
-            if (!executor.awaitTermination(STOP_PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
-                LOG.warn("a job did not stop within {}", STOP_PATIENCE);
+            if (!executor.awaitTermination(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+                LOG.warn("a job did not stop within {}", STOP_TIMEOUT);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private final class Running implements Runnable {
+    private final class ScheduledJob implements Runnable {
         private final Job job;
         private final InstantSource time;
         private volatile Status status;
         private Duration pause = FIRST_PAUSE;
         private Future<?> next;
-        private boolean isDue;  // until a step takes it: two that were scheduled are one
+        private boolean isDue;  // cleared when a step starts, so a step that was scheduled twice runs once
 
-        Running(Job job, InstantSource time) {
+        ScheduledJob(Job job, InstantSource time) {
             this.job = job;
             this.time = time;
             this.status = Status.ofNew(job);
@@ -140,15 +143,15 @@ public final class JobRunner implements AutoCloseable {
 
         synchronized void schedule(Duration wait) {
             try {
-                status = status.due(clock.instant().plus(wait));
+                status = status.withNextRun(clock.instant().plus(wait));
                 isDue = true;
                 next = executor.schedule(this, wait.toNanos(), TimeUnit.NANOSECONDS);
             } catch (RejectedExecutionException e) {
-                LOG.debug("job ends name={}", job.name());
+                LOG.debug("job stopped name={}", job.name());
             }
         }
 
-        synchronized void hurry() {
+        synchronized void scheduleNow() {
             if (isDue) {
                 next.cancel(false);
                 schedule(Duration.ZERO);
@@ -157,33 +160,33 @@ public final class JobRunner implements AutoCloseable {
 
         @Override
         public void run() {
-            if (!begin(clock.instant())) {
+            if (!tryStart(clock.instant())) {
                 return;
             }
             long beganNanos = System.nanoTime();
             Duration wait;
             try {
                 wait = job.step(time.instant());
-                status = status.ended(Duration.ofNanos(System.nanoTime() - beganNanos), wait, job.progress());
+                status = status.withSuccess(Duration.ofNanos(System.nanoTime() - beganNanos), wait, job.progress());
                 pause = FIRST_PAUSE;
             } catch (RuntimeException | Error e) {
-                status = status.failed(Duration.ofNanos(System.nanoTime() - beganNanos), e);
+                status = status.withFailure(Duration.ofNanos(System.nanoTime() - beganNanos), e);
                 if (!Outage.logged(e)) {
                     LOG.warn("job failed name={} retry_after={}", job.name(), pause, e);
                 }
                 wait = pause;
-                pause = pause.multipliedBy(2).compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : pause.multipliedBy(2);
+                pause = pause.multipliedBy(2).compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : pause.multipliedBy(2);
             }
             schedule(wait);
         }
 
-        private synchronized boolean begin(Instant now) {
-            boolean begins = isDue;
-            if (begins) {
+        private synchronized boolean tryStart(Instant now) {
+            boolean wasDue = isDue;
+            if (wasDue) {
                 isDue = false;
-                status = status.began(now);
+                status = status.withStart(now);
             }
-            return begins;
+            return wasDue;
         }
     }
 }

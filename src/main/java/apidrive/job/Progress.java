@@ -1,10 +1,10 @@
 package apidrive.job;
 
 /**
- * How far work has come.
+ * The progress of a job.
  *
  * @param done  units done, 0 to {@code all}
- * @param all   units at hand when it was looked at last, with those done
+ * @param all   total units at the last count, including those done
  * @param units what is counted, in the plural
  */
 public record Progress(long done, long all, String units) {

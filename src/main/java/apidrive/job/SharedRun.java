@@ -10,28 +10,26 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
- * Runs work that may hang on a thread of its own. Callers share the run that is under way, so that there is one such
- * thread at most, and wait for a limited time.
+ * Runs work that may hang in a separate thread, and waits for it with a timeout. Concurrent callers share one run, so
+ * there is at most one such thread.
  */
 public final class SharedRun<T> {
     private final String name;
     private final Supplier<T> work;
-    private final Duration patience;
+    private final Duration timeout;
     private CompletableFuture<T> running = CompletableFuture.completedFuture(null);
 
-    /** The thread has this name; a caller waits for {@code patience} at most. */
-    public SharedRun(String name, Supplier<T> work, Duration patience) {
+    /** {@code name} is the name of the thread. */
+    public SharedRun(String name, Supplier<T> work, Duration timeout) {
         this.name = name;
         this.work = work;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
-    /**
-     * Returns the result of the run under way, or of a new one; empty if it takes too long. Throws as the work does.
-     */
+    /** Returns the result of the current run, or of a new one; empty on timeout. Rethrows failures of the work. */
     public Optional<T> await() {
         try {
-            return Optional.of(running().get(patience.toMillis(), TimeUnit.MILLISECONDS));
+            return Optional.of(running().get(timeout.toMillis(), TimeUnit.MILLISECONDS));
         } catch (TimeoutException e) {
             return Optional.empty();
         } catch (ExecutionException e) {

@@ -1,9 +1,9 @@
 /**
- * Work that a node does by itself, in bounded steps.
+ * Background jobs, which run in short steps.
  *
- * <p>A {@link apidrive.job.Job} says what one step is and how long to wait before the next;
- * {@link apidrive.job.JobRunner} owns the threads, the pace, the back-off after a failure, shutdown, the log line and what
- * is shown of each job. A scheduling library was rejected: state that must outlive the process is in the tables the jobs
- * work on, and several WARs take turns by advisory locks, so all that is left is a timer.
+ * <p>A {@link apidrive.job.Job} defines one step and the wait before the next. {@link apidrive.job.JobRunner} owns the
+ * threads, scheduling, back-off after a failure, shutdown, logging and the status of each job. A scheduling library
+ * was rejected because a timer is enough: durable state is in the tables that the jobs work on, and advisory locks
+ * coordinate several WARs on one database.
  */
 package apidrive.job;

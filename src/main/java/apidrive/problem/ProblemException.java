@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** A {@link Problem} that happened, with what there is to say about this time. */
+/** One occurrence of a {@link Problem}, with its details. */
 public final class ProblemException extends RuntimeException {
     private final Problem problem;
     private final Duration retryAfter;
@@ -22,23 +22,23 @@ public final class ProblemException extends RuntimeException {
         return problem;
     }
 
-    /** What happened, in words meant for the caller. */
+    /** The explanation for the client. */
     public String detail() {
         return getMessage();
     }
 
-    /** Adds a header field that the answer carries besides its document. Returns this. */
+    /** Adds a header to the response. Returns this. */
     public ProblemException with(String header, String value) {
         headers.put(header, value);
         return this;
     }
 
-    /** Header fields of the answer, in the order added. */
+    /** Headers of the response, in the order added. */
     public Map<String, String> headers() {
         return Collections.unmodifiableMap(headers);
     }
 
-    /** How long to wait before trying again; empty when trying again is no cure. */
+    /** How long to wait before trying again; empty if a retry will not help. */
     public Optional<Duration> retryAfter() {
         return Optional.ofNullable(retryAfter);
     }

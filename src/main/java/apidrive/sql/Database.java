@@ -6,18 +6,19 @@ import java.sql.Statement;
 
 import javax.sql.DataSource;
 
-/** Runs work on a connection. Threads may share it. A connection is held for the work alone, never while a client waits. */
+/** Runs work on a connection. Holds the connection only during that work, not for a whole request. Thread-safe. */
 public final class Database {
-    private static final int ATTEMPTS = 3;  // the loser of a deadlock mostly wins its second try
+    private static final int ATTEMPTS = 3;  // the loser of a deadlock usually succeeds on its second attempt
 
-    /** What to do with a connection. Run again from the start when its transaction lost a deadlock. */
+    /** Work that uses a connection. It runs again from the start if its transaction is retried. */
     @FunctionalInterface
     public interface Work<T> {
         T on(Connection connection) throws SQLException;
     }
 
-    /** A plan that reads a whole table all the same seems so dear that a server with JIT would compile it, at each execution. */
-    private static final String BY_INDEX = "SELECT set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true)";
+    /** JIT is off too: an unavoidable sequential scan gets such a high cost that each execution would compile it. */
+    private static final String BY_INDEX =
+            "SELECT set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true)";
 
     private final DataSource source;
 
@@ -25,7 +26,7 @@ public final class Database {
         this.source = source;
     }
 
-    /** One transaction at READ COMMITTED: committed when {@code work} returns, rolled back when it throws. */
+    /** Runs a transaction at READ COMMITTED. Commits if {@code work} returns, and rolls back if it throws. */
     public <T> T inTransaction(Work<T> work) {
         for (int attempt = 1; ; attempt++) {
             try {
@@ -39,9 +40,9 @@ public final class Database {
     }
 
     /**
-     * As the other, for work on tables that are empty for long and then fill within seconds. Plans are kept, and those made while such
-     * a table was empty would read all of it, for each row wanted once; statistics come a minute later at best. So all of a table is read
-     * here only where no index serves.
+     * Runs a transaction in which the planner avoids sequential scans. Use it for tables that stay empty for a long
+     * time and then fill within seconds. A plan that was cached while such a table was empty would scan it for each
+     * lookup, until the statistics are updated a minute or more later.
      */
     public <T> T inTransactionByIndex(Work<T> work) {
         return inTransaction(connection -> {
@@ -52,7 +53,7 @@ public final class Database {
         });
     }
 
-    /** Each statement of {@code work} is its own transaction. */
+    /** Runs each statement of {@code work} in its own transaction. */
     public <T> T autocommit(Work<T> work) {
         try (Connection connection = connect()) {
             return work.on(connection);
@@ -89,7 +90,7 @@ public final class Database {
         }
     }
 
-    /** A connection that cannot roll back is broken; the failure that led here is the one to tell. */
+    /** Rolls back, or discards the connection if that fails, so that the caller sees the original failure. */
     private static void rollBack(Connection connection) {
         try {
             connection.rollback();

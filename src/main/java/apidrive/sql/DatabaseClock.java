@@ -11,12 +11,12 @@ import java.time.temporal.ChronoUnit;
 
 /**
  * The time of the PostgreSQL server, so that all processes on one database agree, whatever the clocks of
- * their hosts show. Between measurements the host's monotonic clock carries it on.
+ * their hosts show. Between measurements it advances with the host's monotonic clock.
  */
 public final class DatabaseClock implements InstantSource {
     private static final String NOW = "SELECT clock_timestamp()";
 
-    /** That it was {@code time} when the monotonic clock stood at {@code nanos}. */
+    /** The time of the database, and the value of the monotonic clock at the same moment. */
     private record Reading(Instant time, long nanos) {
     }
 
@@ -29,7 +29,7 @@ public final class DatabaseClock implements InstantSource {
         measure();
     }
 
-    /** The time in whole microseconds, which is what a timestamptz keeps. */
+    /** The time in whole microseconds, the precision of timestamptz. */
     @Override
     public Instant instant() {
         Reading reading = last;
@@ -40,9 +40,9 @@ public final class DatabaseClock implements InstantSource {
     public Duration measure() {
         Reading reading = database.autocommit(connection -> {
             try (Statement statement = connection.createStatement()) {
-                long asked = System.nanoTime();
+                long startNanos = System.nanoTime();
                 Instant time = time(statement);
-                return new Reading(time, asked + (System.nanoTime() - asked) / 2);
+                return new Reading(time, startNanos + (System.nanoTime() - startNanos) / 2);
             }
         });
         Duration drift = last == null ? Duration.ZERO

@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.Properties;
 
 /**
- * A PostgreSQL of the node's own: started and stopped with it, its data in the node's folder, reachable from this
- * machine only and by password. Writes are flushed as on any PostgreSQL. Where it ends by itself it is started again.
+ * A PostgreSQL server that starts and stops with the node, and stores its data in the node's folder. It accepts only
+ * local connections with a password. Writes are as durable as on any PostgreSQL. It is restarted after a crash.
  */
 public final class EmbeddedDatabase implements AutoCloseable {
     /** The database, and the roles that own its tables and run the node. */
@@ -51,32 +51,33 @@ public final class EmbeddedDatabase implements AutoCloseable {
     }
 
     /**
-     * Starts the server whose data is in {@code folder}, making it at the first start. Throws
-     * {@link IllegalStateException} with words for the operator when another node uses the folder or the server does
+     * Starts the server whose data is in {@code folder}, and initializes it at the first start. Throws
+     * {@link IllegalStateException} with a message for the operator if another node uses the folder or the server does
      * not start.
      */
     public static EmbeddedDatabase start(Path folder) {
         return start(folder, CONNECTIONS);
     }
 
-    /** As {@link #start(Path)}, for so many connections at once. */
+    /** Starts the server whose data is in {@code folder}, with this connection limit. */
     public static EmbeddedDatabase start(Path folder, int connections) {
         FileChannel lockFile = lock(folder);
         try {
             Properties passwords = passwords(folder);
             EmbeddedDatabase database = new EmbeddedDatabase(EmbeddedServer.start(folder,
                     passwords.getProperty(EmbeddedServer.SUPERUSER), connections), lockFile, passwords);
-            database.createWhatLacks();
+            database.createRolesAndDatabase();
             return database;
         } catch (IOException | IllegalStateException e) {
             release(lockFile);
-            throw new IllegalStateException("The embedded PostgreSQL in " + folder + " did not start: " + e.getMessage()
-                    + (isRoot() ? ". As root it needs the command unshare and user namespaces: run as another user, or "
-                    + "name a database with APIDRIVE_JDBC_URL." : "."), e);
+            throw new IllegalStateException("The embedded PostgreSQL in " + folder + " did not start: "
+                    + e.getMessage()
+                    + (isRoot() ? ". As root it needs the command unshare and user namespaces: run as another user, "
+                    + "or name a database with APIDRIVE_JDBC_URL." : "."), e);
         }
     }
 
-    /** A server that runs already: where, and the password of {@link #RUNNER}. */
+    /** The URL of a running server, and the password of {@link #RUNNER}. */
     public record Running(String jdbcUrl, String password) {
     }
 
@@ -85,7 +86,7 @@ public final class EmbeddedDatabase implements AutoCloseable {
         return Files.exists(EmbeddedServer.pidFile(folder).resolveSibling("PG_VERSION"));
     }
 
-    /** The server of the node that uses {@code folder} now; empty where none does. Throws {@link IllegalStateException}. */
+    /** Returns the server of the node that is using {@code folder}, if any. Throws {@link IllegalStateException}. */
     public static Optional<Running> ofRunningNode(Path folder) {
         Path pidFile = EmbeddedServer.pidFile(folder);
         if (!Files.exists(pidFile) || !isInUse(folder)) {
@@ -95,22 +96,23 @@ public final class EmbeddedDatabase implements AutoCloseable {
             int port = Integer.parseInt(Files.readAllLines(pidFile).get(PORT_LINE).strip());
             return Optional.of(new Running(jdbcUrl(port, NAME), passwords(folder).getProperty(RUNNER)));
         } catch (IOException | IndexOutOfBoundsException | NumberFormatException e) {
-            throw new IllegalStateException("The embedded PostgreSQL in " + folder + " is just starting: " + e, e);
+            throw new IllegalStateException("The embedded PostgreSQL in " + folder + " is still starting: " + e, e);
         }
     }
 
-    /** To be used with {@link #OWNER} or {@link #RUNNER}. */
+    /** The URL of the database, for the roles {@link #OWNER} and {@link #RUNNER}. */
     public String jdbcUrl() {
         return jdbcUrl(server.port(), NAME);
     }
 
-    /** Makes what the tenant lacks, gives its roles these passwords, and returns the address of its database. */
+    /** Creates the tenant's roles and database if they are missing, sets the passwords, and returns the JDBC URL. */
     public String provide(Tenant tenant) {
         try (Connection connection = server.connect();
              Statement statement = connection.createStatement()) {
             for (String role : List.of(tenant.owner(), tenant.runner())) {
-                statement.execute((exists(connection, ROLE, role) ? "ALTER" : "CREATE") + " ROLE " + role + " LOGIN PASSWORD '"
-                        + (role.equals(tenant.owner()) ? tenant.ownerPassword() : tenant.runnerPassword()) + "'");
+                String command = exists(connection, ROLE, role) ? "ALTER" : "CREATE";
+                String password = role.equals(tenant.owner()) ? tenant.ownerPassword() : tenant.runnerPassword();
+                statement.execute(command + " ROLE " + role + " LOGIN PASSWORD '" + password + "'");
             }
             if (!exists(connection, DATABASE, tenant.name())) {
                 statement.execute("CREATE DATABASE " + tenant.name() + " OWNER " + tenant.owner());
@@ -118,12 +120,13 @@ public final class EmbeddedDatabase implements AutoCloseable {
             statement.execute("REVOKE ALL ON DATABASE " + tenant.name() + " FROM PUBLIC");
             statement.execute("GRANT CONNECT ON DATABASE " + tenant.name() + " TO " + tenant.runner());
         } catch (SQLException e) {
-            throw new IllegalStateException("the database " + tenant.name() + " could not be made: " + e.getMessage(), e);
+            throw new IllegalStateException("the database " + tenant.name() + " could not be created: "
+                    + e.getMessage(), e);
         }
         return jdbcUrl(server.port(), tenant.name());
     }
 
-    /** The number of the server's process. */
+    /** The process id of the server. */
     public long pid() {
         return server.pid();
     }
@@ -132,7 +135,7 @@ public final class EmbeddedDatabase implements AutoCloseable {
         return passwords.getProperty(role);
     }
 
-    /** Stops the server after it wrote all it has. */
+    /** Shuts the server down cleanly. */
     @Override
     public void close() {
         try {
@@ -149,20 +152,20 @@ public final class EmbeddedDatabase implements AutoCloseable {
 
     private static boolean isInUse(Path folder) {
         try (FileChannel channel = FileChannel.open(folder.resolve(LOCK), StandardOpenOption.WRITE)) {
-            return !isClaimed(channel);
+            return !tryLock(channel);
         } catch (IOException e) {
             return false;
         }
     }
 
-    /** Makes the folder, and claims it for this node. */
+    /** Creates the folder, and locks it for this node. */
     private static FileChannel lock(Path folder) {
         try {
             Files.createDirectories(folder, PosixFilePermissions.asFileAttribute(
                     PosixFilePermissions.fromString(OWNER_ONLY_FOLDER)));
             FileChannel channel = FileChannel.open(folder.resolve(LOCK), StandardOpenOption.CREATE,
                     StandardOpenOption.WRITE);
-            if (isClaimed(channel)) {
+            if (tryLock(channel)) {
                 return channel;
             }
             channel.close();
@@ -173,7 +176,7 @@ public final class EmbeddedDatabase implements AutoCloseable {
                 + ": stop it, or name another folder with APIDRIVE_DATA.");
     }
 
-    private static boolean isClaimed(FileChannel channel) throws IOException {
+    private static boolean tryLock(FileChannel channel) throws IOException {
         try {
             return channel.tryLock() != null;
         } catch (OverlappingFileLockException e) {
@@ -217,7 +220,7 @@ public final class EmbeddedDatabase implements AutoCloseable {
         return passwords;
     }
 
-    private void createWhatLacks() {
+    private void createRolesAndDatabase() {
         try (Connection connection = server.connect();
              Statement statement = connection.createStatement()) {
             for (String role : List.of(OWNER, RUNNER)) {
@@ -230,7 +233,7 @@ public final class EmbeddedDatabase implements AutoCloseable {
             }
         } catch (SQLException e) {
             close();
-            throw new IllegalStateException("its roles could not be made: " + e.getMessage(), e);
+            throw new IllegalStateException("its roles could not be created: " + e.getMessage(), e);
         }
     }
 

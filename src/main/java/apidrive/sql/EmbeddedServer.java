@@ -19,22 +19,22 @@ import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The process of an embedded PostgreSQL. Where it ends, killed or crashed, another is started in its place, at the same port. */
+/** The process of an embedded PostgreSQL. If it crashes or is killed, it is restarted on the same port. */
 final class EmbeddedServer implements AutoCloseable {
     static final String SUPERUSER = "postgres";
 
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedServer.class);
-    /** Its start says line by line what PostgreSQL prints, under odd names; held here so that the level stays. */
-    private static final List<java.util.logging.Logger> TALKERS = List.of(
+    /** These loggers repeat all output of PostgreSQL. Without a strong reference they would lose their level. */
+    private static final List<java.util.logging.Logger> NOISY_LOGGERS = List.of(
             java.util.logging.Logger.getLogger("io.zonky"), java.util.logging.Logger.getLogger("java.util.Iterator"));
-    /** The major version of the binaries this build carries; data of another one stands in another folder. */
+    /** The major version of the bundled binaries. Each major version has its own data folder. */
     private static final int MAJOR = 15;
     private static final String HBA = "host all all 127.0.0.1/32 scram-sha-256\n";
-    private static final Duration START_PATIENCE = Duration.ofSeconds(60);  // crash recovery reads back up to max_wal_size
-    private static final Duration ORPHAN_PATIENCE = Duration.ofSeconds(30);
-    private static final Duration LOOK = Duration.ofMillis(500);  // then it is seen that it ended
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);  // what it began, and still uses its memory, ends meanwhile
-    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);  // crash recovery replays up to max_wal_size
+    private static final Duration ORPHAN_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);  // lets old backends release shared memory
+    private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
 
     private final Path folder;
     private final String password;
@@ -48,28 +48,28 @@ final class EmbeddedServer implements AutoCloseable {
         this.connections = connections;
     }
 
-    /** Starts the server whose data is in {@code folder}, made at the first start with this superuser's password. */
+    /** Starts the server whose data is in {@code folder}. The first start sets the superuser's password. */
     static EmbeddedServer start(Path folder, String password, int connections) throws IOException {
-        TALKERS.forEach(talker -> talker.setLevel(Level.WARNING));
+        NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.WARNING));
         EmbeddedServer server = new EmbeddedServer(folder, password, connections);
-        server.begin(settings -> { });
+        server.launch(settings -> { });
         Thread watch = new Thread(server::watch, "apidrive-database");
         watch.setDaemon(true);
         watch.start();
         return server;
     }
 
-    /** Its first line is the number of the process. */
+    /** Returns the file whose first line is the process id. */
     static Path pidFile(Path folder) {
         return data(folder).resolve("postmaster.pid");
     }
 
-    /** The same as long as this lives. */
+    /** Returns the port, which stays the same after a crash. */
     synchronized int port() {
         return postgres.getPort();
     }
 
-    /** A connection of the superuser, while the server runs. */
+    /** Opens a connection as the superuser. */
     Connection connect() throws SQLException {
         EmbeddedPostgres running;
         synchronized (this) {
@@ -78,7 +78,6 @@ final class EmbeddedServer implements AutoCloseable {
         return running.getPostgresDatabase().getConnection();
     }
 
-    /** The number of its process. */
     long pid() {
         try {
             return pidOf(pidFile(folder));
@@ -87,7 +86,7 @@ final class EmbeddedServer implements AutoCloseable {
         }
     }
 
-    /** Stops it after it wrote all it has. */
+    /** Shuts the server down cleanly. */
     @Override
     public void close() throws IOException {
         isClosing = true;
@@ -96,7 +95,7 @@ final class EmbeddedServer implements AutoCloseable {
         }
     }
 
-    private synchronized void begin(Consumer<EmbeddedPostgres.Builder> settings) throws IOException {
+    private synchronized void launch(Consumer<EmbeddedPostgres.Builder> settings) throws IOException {
         stopOrphan();
         Path passwordFile = Files.createTempFile(folder, "initdb", null);
         try {
@@ -106,11 +105,11 @@ final class EmbeddedServer implements AutoCloseable {
                     .setDataDirectory(data(folder))
                     .setCleanDataDirectory(false)
                     .setRegisterShutdownHook(false)
-                    .setPGStartupWait(START_PATIENCE)
-                    // initdb's last word on authentication counts, so that no start is ever open to other local users
+                    .setPGStartupWait(START_TIMEOUT)
+                    // initdb uses the last --auth option, so even the first start is closed to other local users
                     .setLocaleConfig("auth", "scram-sha-256")
                     .setLocaleConfig("pwfile", passwordFile.toString())
-                    .setDataDirectoryCustomizer(EmbeddedServer::closeToOthers)
+                    .setDataDirectoryCustomizer(EmbeddedServer::restrictAccess)
                     .setConnectConfig("password", password)
                     .setServerConfig("fsync", "on")
                     .setServerConfig("synchronous_commit", "on")
@@ -127,13 +126,13 @@ final class EmbeddedServer implements AutoCloseable {
         }
     }
 
-    /** Looks after the process, which is no child of this one's, as long as it is wanted. */
+    /** Restarts the process whenever it ends. Polls, because it is not a child of this process. */
     private void watch() {
         try {
             while (!isClosing) {
-                Thread.sleep(LOOK.toMillis());
+                Thread.sleep(POLL_INTERVAL.toMillis());
                 if (!isClosing && process().isEmpty()) {
-                    beginAgain();
+                    restart();
                 }
             }
         } catch (InterruptedException e) {
@@ -141,10 +140,10 @@ final class EmbeddedServer implements AutoCloseable {
         }
     }
 
-    /** Tries until it runs; requests are answered 503 meanwhile, as with any database that is away. */
-    private void beginAgain() throws InterruptedException {
-        LOG.error("the embedded PostgreSQL has ended, and is started again");
-        for (Duration pause = FIRST_PAUSE; !isClosing; pause = longer(pause)) {
+    /** Retries until the server runs. Meanwhile requests get 503, as in any database outage. */
+    private void restart() throws InterruptedException {
+        LOG.error("the embedded PostgreSQL has ended; restarting it");
+        for (Duration pause = FIRST_PAUSE; !isClosing; pause = backOff(pause)) {
             Thread.sleep(pause.toMillis());
             try {
                 if (replace()) {
@@ -152,7 +151,7 @@ final class EmbeddedServer implements AutoCloseable {
                     return;
                 }
             } catch (IOException | IllegalStateException e) {
-                LOG.error("the embedded PostgreSQL did not start, and is tried again", e);
+                LOG.error("the embedded PostgreSQL did not start; retrying", e);
             }
         }
     }
@@ -161,23 +160,23 @@ final class EmbeddedServer implements AutoCloseable {
         if (isClosing) {
             return false;
         }
-        TALKERS.forEach(talker -> talker.setLevel(Level.OFF));  // that what has ended cannot be stopped
+        NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.OFF));  // stopping a dead server logs an error
         try {
             postgres.close();
         } finally {
-            TALKERS.forEach(talker -> talker.setLevel(Level.WARNING));
+            NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.WARNING));
         }
         int port = postgres.getPort();
-        begin(settings -> settings.setPort(port));
+        launch(settings -> settings.setPort(port));
         return true;
     }
 
-    private static Duration longer(Duration pause) {
+    private static Duration backOff(Duration pause) {
         Duration twice = pause.multipliedBy(2);
-        return twice.compareTo(LONGEST_PAUSE) < 0 ? twice : LONGEST_PAUSE;
+        return twice.compareTo(MAX_PAUSE) < 0 ? twice : MAX_PAUSE;
     }
 
-    private static void closeToOthers(java.io.File data) {
+    private static void restrictAccess(java.io.File data) {
         try {
             Files.writeString(data.toPath().resolve("pg_hba.conf"), HBA);
         } catch (IOException e) {
@@ -185,7 +184,7 @@ final class EmbeddedServer implements AutoCloseable {
         }
     }
 
-    /** A node that was killed leaves its server running; it is ours, since its data is, and it is stopped in good order. */
+    /** Stops a server that still runs on this data folder because its node was killed. */
     private void stopOrphan() throws IOException {
         Path pidFile = pidFile(folder);
         if (!Files.exists(pidFile)) {
@@ -193,15 +192,16 @@ final class EmbeddedServer implements AutoCloseable {
         }
         Optional<ProcessHandle> orphan = process();
         if (orphan.isEmpty()) {
-            if (ProcessHandle.of(pidOf(pidFile)).isPresent()) {  // another program's number by now: PostgreSQL would take it for its own
+            if (ProcessHandle.of(pidOf(pidFile)).isPresent()) {
+                // Another program has this pid now. PostgreSQL would mistake it for a running server.
                 Files.delete(pidFile);
             }
-            return;  // else PostgreSQL knows by the file whether anything of the last server still runs
+            return;  // otherwise PostgreSQL needs the file to detect remaining backends of the last server
         }
         LOG.info("stopping the PostgreSQL that an earlier node left pid={}", orphan.get().pid());
         orphan.get().destroy();
         try {
-            orphan.get().onExit().get(ORPHAN_PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            orphan.get().onExit().get(ORPHAN_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (TimeoutException e) {
             orphan.get().destroyForcibly();
             orphan.get().onExit().join();
@@ -218,12 +218,12 @@ final class EmbeddedServer implements AutoCloseable {
         return Long.parseLong(Files.readAllLines(pidFile).get(0).strip());
     }
 
-    /** The server on this data, and no process that has got its number since; empty where it has ended. */
+    /** Returns the server's process; empty if it has ended, even if another process has its pid now. */
     private Optional<ProcessHandle> process() {
         try {
             return ProcessHandle.of(pidOf(pidFile(folder))).filter(this::isOurs);
         } catch (IOException | NumberFormatException | IndexOutOfBoundsException e) {
-            return Optional.empty();  // no such file, or only half of one
+            return Optional.empty();  // the file is missing or incomplete
         }
     }
 

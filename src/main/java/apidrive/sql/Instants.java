@@ -7,12 +7,12 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.Optional;
 
-/** Instants as columns of type {@code timestamptz} hold them: to the microsecond. */
+/** Converts between instants and {@code timestamptz} columns, which have microsecond precision. */
 public final class Instants {
     private Instants() {
     }
 
-    /** To be bound with {@code setObject}. */
+    /** Returns a value for {@code setObject}. */
     public static OffsetDateTime utc(Instant instant) {
         return instant.atOffset(ZoneOffset.UTC);
     }
@@ -22,7 +22,7 @@ public final class Instants {
         return row.getObject(column, OffsetDateTime.class).toInstant();
     }
 
-    /** Empty where the column is null. */
+    /** The value of a column; empty if it is null. */
     public static Optional<Instant> nullable(ResultSet row, int column) throws SQLException {
         return Optional.ofNullable(row.getObject(column, OffsetDateTime.class)).map(OffsetDateTime::toInstant);
     }

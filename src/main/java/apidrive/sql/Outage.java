@@ -15,7 +15,7 @@ public final class Outage {
     private Outage() {
     }
 
-    /** Returns whether the database is away ({@link SqlFailure#isAway}); the caller logs every other failure. */
+    /** Logs an outage ({@link SqlFailure#isAway}). Returns false for any other failure, which the caller must log. */
     public static boolean logged(Throwable thrown) {
         boolean isAway = SqlFailure.isAway(thrown);
         long last = LAST.get();

@@ -15,21 +15,21 @@ import org.flywaydb.core.api.MigrationState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Brings the tables of the schema {@code apidrive} up to this build, and refuses those of a newer one. */
+/** Migrates the schema {@code apidrive} to the version of this build, and refuses a newer schema. */
 public final class Schema {
     private static final Logger LOG = LoggerFactory.getLogger(Schema.class);
-    /** Tells every step at length; what came of them is logged here. Held, so that the level stays. */
+    /** Flyway logs too much. Without a strong reference its logger would lose its level. */
     private static final java.util.logging.Logger FLYWAY = java.util.logging.Logger.getLogger("org.flywaydb");
     private static final String NAME = "apidrive";
     private static final String LOCATION = "classpath:db-migrations";
     private static final String CURRENT_USER = "SELECT current_user";
-    /** Asked beforehand, for Flyway would try to make the schema ten times, a second apart, before it said that it may not. */
-    private static final String MAY_BEGIN = """
+    /** Checked first, because Flyway would try ten times, a second apart, before it reports a missing privilege. */
+    private static final String MAY_MIGRATE = """
             SELECT to_regnamespace('apidrive') IS NOT NULL OR has_database_privilege(current_database(), 'CREATE')""";
-    private static final String REFUSED = "The database schema could not be brought up to this build. Either let "
+    private static final String REFUSED = "The database schema could not be migrated. Either let "
             + "APIDRIVE_JDBC_OWNER name a role that may create tables, or migrate with one first. ";
 
-    private interface Answer<T> {
+    private interface RowReader<T> {
         T of(ResultSet row) throws SQLException;
     }
 
@@ -37,13 +37,13 @@ public final class Schema {
     }
 
     /**
-     * Migrates as {@code owner}, granting to the role of {@code runner} what it needs; several nodes that start at once
-     * take turns. Throws {@link IllegalStateException} with words for the operator when the database is newer than this
-     * build or cannot be migrated.
+     * Migrates as {@code owner}, and grants the role of {@code runner} the privileges that it needs. Nodes that start
+     * at the same time take turns. Throws {@link IllegalStateException} with a message for the operator if the
+     * database is newer than this build or cannot be migrated.
      */
     public static void migrate(DataSource owner, DataSource runner) {
         FLYWAY.setLevel(Level.WARNING);
-        if (!mayBegin(owner)) {
+        if (!mayMigrate(owner)) {
             throw new IllegalStateException(REFUSED + "The role may not create a schema in this database.");
         }
         Flyway flyway = Flyway.configure(Schema.class.getClassLoader())
@@ -52,16 +52,16 @@ public final class Schema {
                 .schemas(NAME)
                 .defaultSchema(NAME)
                 .placeholders(Map.of("runner", roleOf(runner)))
-                .lockRetryCount(-1)  // without end: another's migration may take hours
+                .lockRetryCount(-1)  // no limit: another node's migration may take hours
                 .load();
         try {
             refuseNewer(flyway);
             int pending = flyway.info().pending().length;
             if (pending > 0) {
-                LOG.info("schema is migrated, or another's migration is waited for, pending={}", pending);
+                LOG.info("migrating the schema, or waiting for another node to do so pending={}", pending);
                 int steps = flyway.migrate().migrationsExecuted;
                 LOG.info("schema migrated steps={} version={}", steps, flyway.info().current().getVersion());
-                refuseNewer(flyway);  // for whom it waited may have been a newer build
+                refuseNewer(flyway);  // a newer build may have migrated while this one waited
             }
             flyway.validate();
         } catch (FlywayException e) {
@@ -73,31 +73,31 @@ public final class Schema {
         for (MigrationInfo applied : flyway.info().applied()) {
             if (applied.getState() == MigrationState.FUTURE_SUCCESS) {
                 throw new IllegalStateException("The database is newer than this build: it has migration "
-                        + applied.getVersion() + " (" + applied.getDescription() + "). Deploy the WAR that made it, or "
-                        + "a later one; nothing was changed.");
+                        + applied.getVersion() + " (" + applied.getDescription()
+                        + "). Deploy the WAR that made it, or a later one; nothing was changed.");
             }
         }
     }
 
-    private static boolean mayBegin(DataSource owner) {
-        return ask(owner, MAY_BEGIN, row -> row.getBoolean(1));
+    private static boolean mayMigrate(DataSource owner) {
+        return queryOne(owner, MAY_MIGRATE, row -> row.getBoolean(1));
     }
 
     private static String roleOf(DataSource runner) {
-        return ask(runner, CURRENT_USER, row -> quotable(row.getString(1)));
+        return queryOne(runner, CURRENT_USER, row -> requireQuotable(row.getString(1)));
     }
 
-    private static <T> T ask(DataSource source, String query, Answer<T> answer) {
+    private static <T> T queryOne(DataSource source, String query, RowReader<T> reader) {
         return new Database(source).autocommit(connection -> {
             try (Statement statement = connection.createStatement(); ResultSet row = statement.executeQuery(query)) {
                 row.next();
-                return answer.of(row);
+                return reader.of(row);
             }
         });
     }
 
-    /** The name stands between double quotes in the migration, where it cannot be bound. */
-    private static String quotable(String role) throws SQLException {
+    /** Refuses quotes in a role name, because the migration cannot bind the name and puts it in double quotes. */
+    private static String requireQuotable(String role) throws SQLException {
         if (role.contains("\"") || role.contains("'") || role.contains("\\")) {
             throw new SQLException("the role " + role + " has a quote in its name", "42602");
         }

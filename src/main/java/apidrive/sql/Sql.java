@@ -14,13 +14,13 @@ import java.util.Optional;
  * {@code timestamptz}.
  */
 public final class Sql {
-    /** Reads the row that a result is at. */
+    /** Converts the current row of a result. */
     @FunctionalInterface
     public interface Reader<T> {
         T read(ResultSet row) throws SQLException;
     }
 
-    /** Takes the row that a result is at. */
+    /** Processes the current row of a result. */
     @FunctionalInterface
     public interface Visitor {
         void visit(ResultSet row) throws SQLException;
@@ -50,7 +50,7 @@ public final class Sql {
         }
     }
 
-    /** Returns what {@code reader} makes of each row. */
+    /** Returns all rows, converted by {@code reader}. */
     public static <T> List<T> rows(Connection connection, String sql, Reader<T> reader, Object... values)
             throws SQLException {
         List<T> read = new ArrayList<>();
@@ -58,7 +58,7 @@ public final class Sql {
         return read;
     }
 
-    /** Returns what {@code reader} makes of the first row; empty if there is none. */
+    /** Returns the first row, converted by {@code reader}; empty if there is none. */
     public static <T> Optional<T> first(Connection connection, String sql, Reader<T> reader, Object... values)
             throws SQLException {
         return rows(connection, sql, reader, values).stream().findFirst();

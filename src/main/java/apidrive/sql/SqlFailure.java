@@ -22,7 +22,7 @@ public final class SqlFailure extends RuntimeException {
     private final String sqlState;
 
     public SqlFailure(SQLException cause) {
-        this(cause, cause.getSQLState() == null ? "" : cause.getSQLState());
+        this(cause, sqlStateOf(cause));
     }
 
     private SqlFailure(SQLException cause, String sqlState) {
@@ -30,7 +30,7 @@ public final class SqlFailure extends RuntimeException {
         this.sqlState = sqlState;
     }
 
-    /** There was no connection to be had, whatever the pool says of it. */
+    /** A failure to get a connection. It has SQLSTATE 08000, regardless of what the pool reports. */
     static SqlFailure noConnection(SQLException cause) {
         return new SqlFailure(cause, CONNECTION_EXCEPTION);
     }
@@ -40,14 +40,14 @@ public final class SqlFailure extends RuntimeException {
         return sqlState.equals(state);
     }
 
-    /** Class XX: the server found its own pages damaged. */
+    /** Whether the server found corrupt data (class XX). */
     public boolean isCorruption() {
         return sqlState.startsWith("XX");
     }
 
     /**
-     * Whether the database cannot be used now but may be later: no connection (08), resources gone such as a full disk
-     * (53), stopped, starting, or a statement that took too long (57), or read-only after a failover (25006).
+     * Whether the database cannot be used now but may be later: no connection (08), lack of resources such as disk
+     * space (53), stopped, starting, or a statement that took too long (57), or read-only after a failover (25006).
      */
     public boolean isOutage() {
         return sqlState.startsWith("08") || sqlState.startsWith("53") || sqlState.startsWith("57")
@@ -55,26 +55,32 @@ public final class SqlFailure extends RuntimeException {
     }
 
     /**
-     * Whether {@code thrown} or a cause says that the database is away: no connection, stopped, starting, or
+     * Whether {@code thrown} or a cause says that the database is unavailable: no connection, stopped, starting, or
      * read-only.
      */
     public static boolean isAway(Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
-            String state = cause instanceof SqlFailure failure ? failure.sqlState
-                    : cause instanceof SQLException sql ? sql.getSQLState() : null;
-            if (state != null && (state.startsWith("08") || state.startsWith("57P") || state.equals(READ_ONLY))) {
+            String state = sqlStateOf(cause);
+            if (state.startsWith("08") || state.startsWith("57P") || state.equals(READ_ONLY)) {
                 return true;
             }
         }
         return false;
     }
 
-    /** Whether the same transaction, begun again, may succeed: it lost a deadlock, or another one added or deleted a row that it needs. */
+    private static String sqlStateOf(Throwable thrown) {
+        if (thrown instanceof SqlFailure failure) {
+            return failure.sqlState;
+        }
+        return thrown instanceof SQLException sql && sql.getSQLState() != null ? sql.getSQLState() : "";
+    }
+
+    /** Whether a retry may succeed: the transaction lost a deadlock, or raced with an insert or delete. */
     boolean isWorthRetrying() {
         return is(SERIALIZATION_FAILURE) || is(DEADLOCK_DETECTED) || is(FOREIGN_KEY_VIOLATION) || is(UNIQUE_VIOLATION);
     }
 
-    /** The failure of a statement in {@code thrown} or its causes; empty where there is none. */
+    /** The failure of a statement in {@code thrown} or its causes; empty if there is none. */
     public static Optional<SqlFailure> within(Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
             if (cause instanceof SqlFailure failure) {

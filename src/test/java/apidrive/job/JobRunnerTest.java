@@ -29,7 +29,7 @@ class JobRunnerTest {
     }
 
     @Test
-    void a_job_steps_at_once_and_again_without_a_pause_while_it_says_there_is_more() {
+    void runs_steps_without_a_pause_while_work_remains() {
         AtomicInteger left = new AtomicInteger(1_000);
         runner.start(job("busy", now -> left.decrementAndGet() > 0 ? Duration.ZERO : NEVER));
 
@@ -40,7 +40,7 @@ class JobRunnerTest {
     }
 
     @Test
-    void a_step_that_throws_is_told_and_tried_again() {
+    void reports_and_retries_a_step_that_throws() {
         AtomicBoolean broken = new AtomicBoolean(true);
         runner.start(job("shaky", now -> {
             if (broken.get()) {
@@ -58,9 +58,9 @@ class JobRunnerTest {
     }
 
     @Test
-    void how_far_a_job_has_come_is_told_as_of_its_last_step() {
+    void reports_the_progress_of_the_last_step() {
         Progress half = new Progress(5, 10, "things");
-        runner.start(new Told("long", now -> NEVER, Optional.of(half)));
+        runner.start(new TestJob("long", now -> NEVER, Optional.of(half)));
 
         Awaitility.await().untilAsserted(() -> assertThat(status("long").steps()).isEqualTo(1));
         assertThat(status("long").progress()).contains(half);
@@ -115,17 +115,17 @@ class JobRunnerTest {
     }
 
     @Test
-    void a_job_that_is_told_to_steps_now_once_and_only_after_the_step_under_way() throws Exception {
+    void run_now_never_overlaps_a_running_step() throws Exception {
         AtomicInteger runs = new AtomicInteger();
-        AtomicInteger atOnce = new AtomicInteger();
-        AtomicInteger most = new AtomicInteger();
+        AtomicInteger concurrent = new AtomicInteger();
+        AtomicInteger maxConcurrent = new AtomicInteger();
         CountDownLatch release = new CountDownLatch(1);
         runner.start(job("told", now -> {
-            most.accumulateAndGet(atOnce.incrementAndGet(), Math::max);
+            maxConcurrent.accumulateAndGet(concurrent.incrementAndGet(), Math::max);
             if (runs.incrementAndGet() == 1) {
                 hold(release);
             }
-            atOnce.decrementAndGet();
+            concurrent.decrementAndGet();
             return NEVER;
         }));
         Awaitility.await().until(() -> status("told").isRunning());
@@ -139,7 +139,7 @@ class JobRunnerTest {
 
         Awaitility.await().untilAsserted(() -> assertThat(status("told").steps()).isGreaterThan(1));
         Awaitility.await().until(() -> status("told").nextRun().filter(NOON.plus(NEVER)::equals).isPresent());
-        assertThat(most).hasValue(1);
+        assertThat(maxConcurrent).hasValue(1);
         assertThat(runner.runNow("unknown")).isFalse();
     }
 
@@ -156,10 +156,10 @@ class JobRunnerTest {
     }
 
     private static Job job(String name, Function<Instant, Duration> step) {
-        return new Told(name, step, Optional.empty());
+        return new TestJob(name, step, Optional.empty());
     }
 
-    private record Told(String name, Function<Instant, Duration> work, Optional<Progress> progress) implements Job {
+    private record TestJob(String name, Function<Instant, Duration> work, Optional<Progress> progress) implements Job {
         @Override
         public String description() {
             return "does " + name;

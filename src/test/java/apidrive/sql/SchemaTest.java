@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import apidrive.TestDatabase;
 
-/** Who makes the tables, and what the role that the node runs as may do with them. */
+/** Migration of the schema, and the privileges of the node's role. */
 class SchemaTest {
     private TestDatabase database = TestDatabase.migrated();
 
@@ -34,8 +34,11 @@ class SchemaTest {
         assertThat(database.texts("""
                 SELECT format('%s %s', pg_class.oid::regclass, attname)
                   FROM pg_class JOIN pg_attribute ON attrelid = pg_class.oid AND attnum > 0 AND NOT attisdropped
-                 WHERE relnamespace::regnamespace::text LIKE 'apidrive%' AND relkind IN ('r', 'p', 'v') AND NOT relispartition
-                   AND (col_description(attrelid, attnum) IS NULL OR obj_description(attrelid, 'pg_class') IS NULL)""")).isEmpty();
+                 WHERE relnamespace::regnamespace::text LIKE 'apidrive%' AND relkind IN ('r', 'p', 'v')
+                   AND NOT relispartition
+                   AND (col_description(attrelid, attnum) IS NULL
+                        OR obj_description(attrelid, 'pg_class') IS NULL)"""))
+                   .isEmpty();
     }
 
     @ParameterizedTest
@@ -68,15 +71,17 @@ class SchemaTest {
     }
 
     @Test
-    void the_runner_makes_and_drops_partitions_and_nothing_else_in_the_owners_name() {
-        long expiryPartition = database.number("SELECT COALESCE(max(expiry_partition), 0) FROM apidrive.expiry_partition");
+    void the_runner_can_create_and_drop_only_expiry_partitions() {
+        long expiryPartition =
+                database.number("SELECT COALESCE(max(expiry_partition), 0) FROM apidrive.expiry_partition");
         run("SELECT apidrive.create_expiry_partition('2030-01-01Z', '2030-01-02Z')");
         long opened = database.number("SELECT max(expiry_partition) FROM apidrive.expiry_partition");
         assertThat(opened).isGreaterThan(expiryPartition);
         run("INSERT INTO apidrive.chunk_data_" + opened + " VALUES (gen_random_uuid(), " + opened + ", 'x')");
         run("SELECT apidrive.drop_expiry_partition(" + opened + ")");
 
-        assertThat(database.number("SELECT count(*) FROM apidrive.expiry_partition WHERE expiry_partition = " + opened)).isZero();
+        assertThat(database.number("SELECT count(*) FROM apidrive.expiry_partition WHERE expiry_partition = "
+                + opened)).isZero();
         assertThatThrownBy(() -> run("DROP TABLE apidrive.chunk_data")).isInstanceOf(SqlFailure.class);
     }
 
@@ -94,7 +99,7 @@ class SchemaTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 9, -1})
-    void a_chunk_has_one_to_eight_copies_and_not(int copies) {
+    void refuses_copy_counts_outside_one_to_eight(int copies) {
         assertThatThrownBy(() -> run("""
                 INSERT INTO apidrive.chunk (id, stored_at, leased_until, expiry_partition, size, digest, copies)
                 VALUES (gen_random_uuid(), now(), now(), 1, 1, sha256('x'), %d)""".formatted(copies)))
@@ -115,18 +120,22 @@ class SchemaTest {
         run("SELECT apidrive.create_expiry_partition('2030-01-01Z', '2030-01-02Z')");
         database.execute("""
                 INSERT INTO apidrive.chunk (id, stored_at, leased_until, expiry_partition, size, digest)
-                SELECT gen_random_uuid(), now(), now(), max(expiry_partition), 1, sha256('x') FROM apidrive.expiry_partition""");
+                SELECT gen_random_uuid(), now(), now(), max(expiry_partition), 1, sha256('x')
+                FROM apidrive.expiry_partition""");
         run("SELECT apidrive.drop_expiry_partition((SELECT max(expiry_partition) FROM apidrive.expiry_partition))");
 
-        assertThat(database.number("SELECT count(*) FROM apidrive.expiry_partition WHERE ends_at = '2030-01-02Z'")).isOne();
+        assertThat(database.number(
+                "SELECT count(*) FROM apidrive.expiry_partition WHERE ends_at = '2030-01-02Z'")).isOne();
     }
 
     @Test
-    void a_database_that_is_newer_than_this_build_is_refused_and_left_as_it_is() {
+    void refuses_a_newer_database_without_changing_it() {
         database.execute("""
                 INSERT INTO apidrive.flyway_schema_history
-                       (installed_rank, version, description, type, script, checksum, installed_by, execution_time, success)
-                SELECT max(installed_rank) + 1, '999', 'from the future', 'SQL', 'V999__from_the_future.sql', 1, 'x', 1, true
+                       (installed_rank, version, description, type, script, checksum, installed_by,
+                        execution_time, success)
+                SELECT max(installed_rank) + 1, '999', 'from the future', 'SQL', 'V999__from_the_future.sql',
+                       1, 'x', 1, true
                   FROM apidrive.flyway_schema_history""");
         long before = database.number("SELECT count(*) FROM apidrive.flyway_schema_history");
 
@@ -137,7 +146,7 @@ class SchemaTest {
     }
 
     @Test
-    void a_migration_that_was_edited_after_it_landed_is_refused() {
+    void refuses_a_migration_edited_after_it_ran() {
         database.execute("UPDATE apidrive.flyway_schema_history SET checksum = 1 WHERE version = '001'");
 
         assertThatThrownBy(() -> Schema.migrate(database.owner(), database.runner()))
@@ -161,7 +170,8 @@ class SchemaTest {
         }
         nodes.shutdown();
 
-        assertThat(database.number("SELECT count(*) FROM apidrive.flyway_schema_history WHERE version = '001'")).isOne();
+        assertThat(database.number(
+                "SELECT count(*) FROM apidrive.flyway_schema_history WHERE version = '001'")).isOne();
         assertThat(database.number("SELECT count(*) FROM apidrive.node")).isOne();
     }
 
@@ -173,7 +183,7 @@ class SchemaTest {
 
     @Test
     @Timeout(6)  // at once: Flyway would have tried for nine seconds
-    void on_an_empty_database_the_runner_alone_is_refused_with_words_for_the_operator() {
+    void explains_that_the_runner_cannot_migrate_an_empty_database() {
         useEmpty();
 
         assertThatThrownBy(() -> Schema.migrate(database.runner(), database.runner()))
