@@ -34,39 +34,39 @@ class BulkheadTest {
     }
 
     @Test
-    void lets_the_next_through_when_one_has_left() throws Exception {
-        Bulkhead turnstile = new Bulkhead(1, 1);
-        Future<String> first = others.submit(() -> turnstile.pass(this::stay));
+    void runs_a_waiting_call_when_another_one_finishes() throws Exception {
+        Bulkhead bulkhead = new Bulkhead(1, 1);
+        Future<String> first = others.submit(() -> bulkhead.pass(this::stay));
         inside.await();
-        Future<String> second = others.submit(() -> turnstile.pass(() -> "second"));
-        await().until(() -> turnstile.waiting() == 1);
+        Future<String> second = others.submit(() -> bulkhead.pass(() -> "second"));
+        await().until(() -> bulkhead.waiting() == 1);
         assertThat(second).isNotDone();
         leave.countDown();
 
         assertThat(first.get(10, TimeUnit.SECONDS)).isEqualTo("first");
         assertThat(second.get(10, TimeUnit.SECONDS)).isEqualTo("second");
-        assertThat(turnstile.waiting()).isZero();
+        assertThat(bulkhead.waiting()).isZero();
     }
 
     @Test
-    void turns_away_at_once_whoever_the_queue_has_no_room_for() throws Exception {
-        Bulkhead turnstile = new Bulkhead(1, 0);
-        others.submit(() -> turnstile.pass(this::stay));
+    void refuses_a_call_when_the_queue_is_full() throws Exception {
+        Bulkhead bulkhead = new Bulkhead(1, 0);
+        others.submit(() -> bulkhead.pass(this::stay));
         inside.await();
 
-        assertThatThrownBy(() -> turnstile.pass(() -> "too many")).isInstanceOfSatisfying(ProblemException.class,
+        assertThatThrownBy(() -> bulkhead.pass(() -> "too many")).isInstanceOfSatisfying(ProblemException.class,
                 failure -> assertThat(failure.problem()).isEqualTo(BUSY));
-        assertThat(turnstile.waiting()).isZero();
+        assertThat(bulkhead.waiting()).isZero();
     }
 
     @Test
-    void work_that_throws_leaves_too() {
-        Bulkhead turnstile = new Bulkhead(1, 0);
-        assertThatThrownBy(() -> turnstile.pass(() -> {
+    void work_that_throws_releases_its_permit() {
+        Bulkhead bulkhead = new Bulkhead(1, 0);
+        assertThatThrownBy(() -> bulkhead.pass(() -> {
             throw new IllegalArgumentException("broken");
         })).hasMessage("broken");
 
-        assertThat(turnstile.pass(() -> "next")).isEqualTo("next");
+        assertThat(bulkhead.pass(() -> "next")).isEqualTo("next");
     }
 
     private String stay() {

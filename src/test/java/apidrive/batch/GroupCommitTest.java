@@ -29,10 +29,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Concurrent stores share transactions, and none is answered before its own was committed. */
+/** Concurrent writes share transactions, and each is acknowledged only after its commit. */
 @Timeout(60)
 class GroupCommitTest {
-    private static final Duration PATIENT = Duration.ofMinutes(1);
+    private static final Duration LONG_WAIT = Duration.ofMinutes(1);
 
     private final MemoryChunkStore memory = new MemoryChunkStore(10_000);
     private final HeldChunkStore store = new HeldChunkStore(memory);
@@ -46,7 +46,7 @@ class GroupCommitTest {
 
     @Test
     void a_chunk_is_acknowledged_after_its_commit_and_not_before() throws Exception {
-        start(1, 64, PATIENT);
+        start(1, 64, LONG_WAIT);
         store.hold();
         CompletableFuture<PutResult> stored = commits.submit(put(chunk("one")));
         store.awaitPut();
@@ -58,8 +58,8 @@ class GroupCommitTest {
     }
 
     @Test
-    void chunks_that_come_while_a_commit_is_flushed_share_the_next_one() throws Exception {
-        start(1, 200, PATIENT);
+    void chunks_that_arrive_during_a_commit_share_the_next() throws Exception {
+        start(1, 200, LONG_WAIT);
         store.hold();
         List<CompletableFuture<PutResult>> stored = new ArrayList<>();
         stored.add(commits.submit(put(chunk("first"))));
@@ -73,14 +73,15 @@ class GroupCommitTest {
     }
 
     @Test
-    void a_transaction_begins_beside_another_once_four_chunks_wait() throws Exception {
-        start(3, 64, PATIENT);
+    void starts_a_second_transaction_once_four_chunks_wait() throws Exception {
+        start(3, 64, LONG_WAIT);
         store.hold();
         List<CompletableFuture<PutResult>> stored = new ArrayList<>(List.of(commits.submit(put(chunk("first")))));
         store.awaitPut();
         IntStream.range(0, 4).forEach(number -> stored.add(commits.submit(put(chunk("beside " + number)))));
         store.awaitPut();
-        IntStream.range(0, 15).forEach(number -> stored.add(commits.submit(put(chunk("too few for a third " + number)))));
+        IntStream.range(0, 15)
+                .forEach(number -> stored.add(commits.submit(put(chunk("too few for a third " + number)))));
         assertThat(commits.waiting()).isEqualTo(15);
 
         store.letAllThrough();
@@ -89,8 +90,8 @@ class GroupCommitTest {
     }
 
     @Test
-    void where_there_was_company_as_many_are_waited_for() throws Exception {
-        start(2, 64, PATIENT, PATIENT);
+    void waits_for_as_many_writers_as_were_recently_active() throws Exception {
+        start(2, 64, LONG_WAIT, LONG_WAIT);
         store.hold();
         List<CompletableFuture<PutResult>> stored = new ArrayList<>(List.of(commits.submit(put(chunk("first")))));
         store.awaitPut();
@@ -106,8 +107,8 @@ class GroupCommitTest {
     }
 
     @Test
-    void company_that_does_not_come_is_not_waited_for_long() throws Exception {
-        start(2, 64, PATIENT, Duration.ofMillis(50));
+    void waits_only_briefly_for_more_writers() throws Exception {
+        start(2, 64, LONG_WAIT, Duration.ofMillis(50));
         store.hold();
         List<CompletableFuture<PutResult>> stored = new ArrayList<>(List.of(commits.submit(put(chunk("first")))));
         store.awaitPut();
@@ -119,8 +120,8 @@ class GroupCommitTest {
     }
 
     @Test
-    void where_transactions_take_longer_company_is_waited_for_longer() throws Exception {
-        start(2, 64, PATIENT, Duration.ofSeconds(1));
+    void waits_longer_for_more_writers_after_slow_transactions() throws Exception {
+        start(2, 64, LONG_WAIT, Duration.ofSeconds(1));
         store.hold();
         List<CompletableFuture<PutResult>> stored = new ArrayList<>(List.of(commits.submit(put(chunk("first")))));
         store.awaitPut();
@@ -136,8 +137,8 @@ class GroupCommitTest {
     }
 
     @Test
-    void one_who_had_no_company_waits_for_none() throws Exception {
-        start(2, 64, PATIENT, PATIENT);
+    void a_single_writer_never_waits_for_others() throws Exception {
+        start(2, 64, LONG_WAIT, LONG_WAIT);
         for (int number = 0; number < 3; number++) {
             awaitAll(List.of(commits.submit(put(chunk("alone " + number)))));
         }
@@ -146,16 +147,16 @@ class GroupCommitTest {
     }
 
     @Test
-    void chunks_that_come_together_share_a_transaction_though_nothing_is_under_way() throws Exception {
-        start(2, 64, PATIENT);
+    void chunks_submitted_together_share_a_transaction_when_idle() throws Exception {
+        start(2, 64, LONG_WAIT);
         awaitAll(commits.submit(IntStream.range(0, 10).mapToObj(number -> put(chunk("together " + number))).toList()));
 
         assertThat(store.puts()).containsExactly(10);
     }
 
     @Test
-    void of_chunks_that_come_together_those_are_turned_away_that_the_queue_has_no_room_for() throws Exception {
-        start(1, 2, PATIENT);
+    void refuses_only_the_chunks_that_overflow_the_queue() throws Exception {
+        start(1, 2, LONG_WAIT);
         store.hold();
         commits.submit(put(chunk("being written")));
         store.awaitPut();
@@ -169,8 +170,8 @@ class GroupCommitTest {
     }
 
     @Test
-    void a_full_queue_turns_the_next_chunk_away_at_once() {
-        start(1, 2, PATIENT);
+    void a_full_queue_refuses_the_next_chunk_at_once() {
+        start(1, 2, LONG_WAIT);
         store.hold();
         commits.submit(put(chunk("being written")));
         store.awaitPut();
@@ -183,7 +184,7 @@ class GroupCommitTest {
     }
 
     @Test
-    void a_chunk_that_waited_longer_than_its_patience_is_refused_unwritten() {
+    void refuses_a_chunk_that_waited_too_long() {
         start(1, 64, Duration.ofNanos(1));
         CompletableFuture<PutResult> late = commits.submit(put(chunk("late")));
 
@@ -196,9 +197,10 @@ class GroupCommitTest {
     }
 
     @Test
-    void a_refusal_goes_to_its_own_chunk_alone() throws Exception {
-        start(1, 64, PATIENT);
-        memory.plant(chunk("taken").id(), new StoredChunk(chunk("other bytes"), 3, NOON.plus(MONTH.lifetime()), false));
+    void a_refusal_affects_only_its_own_chunk() throws Exception {
+        start(1, 64, LONG_WAIT);
+        memory.plant(chunk("taken").id(),
+                new StoredChunk(chunk("other bytes"), 3, NOON.plus(MONTH.lifetime()), false));
         store.hold();
         commits.submit(put(chunk("first")));
         store.awaitPut();
@@ -213,8 +215,8 @@ class GroupCommitTest {
     }
 
     @Test
-    void closing_stores_what_waits_and_takes_no_more() {
-        start(2, 200, PATIENT);
+    void closing_stores_waiting_chunks_and_refuses_new_ones() {
+        start(2, 200, LONG_WAIT);
         List<CompletableFuture<PutResult>> stored = IntStream.range(0, 150)
                 .mapToObj(number -> commits.submit(put(chunk("waits " + number)))).toList();
         commits.close();
@@ -228,13 +230,13 @@ class GroupCommitTest {
         return Put.leased(chunk, 3, List.of());
     }
 
-    private void start(int writers, int capacity, Duration patience) {
-        start(writers, capacity, patience, Duration.ofMillis(1));
+    private void start(int writers, int capacity, Duration maxWait) {
+        start(writers, capacity, maxWait, Duration.ofMillis(1));
     }
 
-    private void start(int writers, int capacity, Duration patience, Duration gathering) {
+    private void start(int writers, int capacity, Duration maxWait, Duration linger) {
         commits = new GroupCommit<>("store", puts -> store.put(puts, MONTH.from(NOON)),
-                new GroupCommit.Sharing(ChunkStore.MAX_PUT, 4, writers), capacity, patience, gathering);
+                new GroupCommit.Sharing(ChunkStore.MAX_PUT, 4, writers), capacity, maxWait, linger);
     }
 
     private static void assertBusy(ThrowingCallable call) {

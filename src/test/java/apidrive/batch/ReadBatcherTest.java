@@ -37,7 +37,8 @@ class ReadBatcherTest {
     private final MemoryChunkStore memory = new MemoryChunkStore(ALL);
     private final HeldChunkStore store = new HeldChunkStore(memory);
     private final ExecutorService clients = Executors.newCachedThreadPool();
-    private final ReadBatcher<ChunkId, GetResult> reads = new ReadBatcher<>(ids -> store.get(ids, NOON), ChunkStore.MAX_GET, 1, 40);
+    private final ReadBatcher<ChunkId, GetResult> reads = new ReadBatcher<>(ids -> store.get(ids, NOON),
+            ChunkStore.MAX_GET, 1, 40);
 
     @BeforeEach
     void fill() {
@@ -51,15 +52,15 @@ class ReadBatcherTest {
     }
 
     @Test
-    void a_lone_retrieval_is_read_alone() {
+    void a_single_read_gets_its_own_query() {
         assertThat(reads.get(Set.of(id(7)))).containsOnlyKeys(id(7));
         assertThat(reads.get(Set.of(chunk("unknown").id()))).isEmpty();
         assertThat(store.gets()).containsExactly(1, 1);
     }
 
     @Test
-    void retrievals_that_come_while_one_is_being_read_share_the_next_statements() throws Exception {
-        List<Future<Map<ChunkId, GetResult>>> waiting = behindOne(20);
+    void reads_that_arrive_during_a_query_are_batched() throws Exception {
+        List<Future<Map<ChunkId, GetResult>>> waiting = queueReads(20);
         store.letReadThrough(ALL);
 
         for (int i = 0; i < waiting.size(); i++) {
@@ -71,7 +72,7 @@ class ReadBatcherTest {
     }
 
     @Test
-    void the_same_chunk_is_read_once_for_all_who_wait_for_it() throws Exception {
+    void reads_a_chunk_once_for_all_waiting_clients() throws Exception {
         List<Future<?>> waiting = new ArrayList<>();
         store.holdReads();
         waiting.add(clients.submit(() -> reads.get(Set.of(id(0)))));
@@ -87,8 +88,8 @@ class ReadBatcherTest {
     }
 
     @Test
-    void a_read_that_fails_fails_those_who_shared_it_and_no_other() throws Exception {
-        List<Future<Map<ChunkId, GetResult>>> waiting = behindOne(ChunkStore.MAX_GET + 1);
+    void a_failed_query_fails_only_its_own_batch() throws Exception {
+        List<Future<Map<ChunkId, GetResult>>> waiting = queueReads(ChunkStore.MAX_GET + 1);
         store.letReadThrough(1);
         store.awaitRead();
         store.breakReads(true);
@@ -107,8 +108,8 @@ class ReadBatcherTest {
     }
 
     @Test
-    void a_full_queue_turns_the_next_retrieval_away_at_once() throws Exception {
-        behindOne(40);
+    void a_full_queue_refuses_the_next_read_at_once() throws Exception {
+        queueReads(40);
 
         assertThatThrownBy(() -> reads.get(Set.of(id(1)))).isInstanceOfSatisfying(ProblemException.class,
                 failure -> assertThat(failure.problem()).isEqualTo(BUSY));
@@ -116,7 +117,7 @@ class ReadBatcherTest {
     }
 
     @Test
-    void one_who_is_interrupted_leaves_and_holds_up_nobody() throws Exception {
+    void an_interrupted_client_does_not_block_others() throws Exception {
         store.holdReads();
         clients.submit(() -> reads.get(Set.of(id(0))));
         store.awaitRead();
@@ -129,8 +130,8 @@ class ReadBatcherTest {
         assertThat(reads.get(Set.of(id(2)))).containsKey(id(2));
     }
 
-    /** So many retrievals of one chunk each, in order, behind one that is being read. */
-    private List<Future<Map<ChunkId, GetResult>>> behindOne(int count) {
+    /** Blocks one read, and queues {@code count} reads of one chunk each behind it, in order. */
+    private List<Future<Map<ChunkId, GetResult>>> queueReads(int count) {
         store.holdReads();
         clients.submit(() -> reads.get(Set.of(id(49))));
         store.awaitRead();
@@ -138,8 +139,8 @@ class ReadBatcherTest {
         for (int i = 0; i < count; i++) {
             ChunkId id = id(i);
             waiting.add(clients.submit(() -> reads.get(Set.of(id))));
-            int sofar = i + 1;
-            await().until(() -> reads.waiting() == sofar);
+            int queued = i + 1;
+            await().until(() -> reads.waiting() == queued);
         }
         return waiting;
     }

@@ -39,7 +39,7 @@ public abstract class BlockListContract {
     }
 
     @Test
-    void each_change_has_a_higher_version_even_when_the_clock_was_set_back() {
+    void versions_increase_even_if_the_clock_goes_back() {
         long first = blocks.change(A, true, NOON).version();
         long second = blocks.change(A, false, NOON.minusSeconds(3_600)).version();
 
@@ -56,10 +56,11 @@ public abstract class BlockListContract {
     }
 
     @Test
-    void any_order_and_repetition_of_entries_ends_in_the_same_list() {
+    void merging_ignores_the_order_and_repetition_of_entries() {
         Random random = new Random(1);
         List<BlockList.Entry> entries = new ArrayList<>(IntStream.range(0, 60)
-                .mapToObj(i -> new BlockList.Entry(chunk("chunk " + i % 7).id(), random.nextInt(9), random.nextBoolean())).toList());
+                .mapToObj(i -> new BlockList.Entry(chunk("chunk " + i % 7).id(), random.nextInt(9),
+                        random.nextBoolean())).toList());
         blocks.merge(entries, NOON);
         List<BlockList.Entry> expected = blocks.after(ChunkId.LOWEST, 100);
 

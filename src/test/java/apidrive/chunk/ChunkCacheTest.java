@@ -22,7 +22,7 @@ class ChunkCacheTest {
     private final Random random = new Random(5);
 
     @Test
-    void gives_back_what_it_holds_until_the_lease_ends() {
+    void returns_a_chunk_until_its_lease_ends() {
         ChunkCache cache = new ChunkCache(100_000);
         StoredChunk stored = stored(1_000);
         cache.put(stored);
@@ -32,7 +32,7 @@ class ChunkCacheTest {
     }
 
     @Test
-    void takes_the_later_lease_of_a_chunk_it_holds() {
+    void extends_the_lease_of_a_cached_chunk() {
         ChunkCache cache = new ChunkCache(100_000);
         StoredChunk stored = stored(1_000);
         cache.put(stored);
@@ -42,17 +42,17 @@ class ChunkCacheTest {
     }
 
     @Test
-    void holds_no_more_bytes_than_its_bound() {
+    void holds_no_more_bytes_than_its_limit() {
         ChunkCache cache = new ChunkCache(10 * Chunk.MAX_BYTES);
         List<StoredChunk> many = Stream.generate(() -> stored(Chunk.MAX_BYTES)).limit(50).toList();
         many.forEach(cache::put);
 
         assertThat(many.stream().filter(one -> cache.get(one.chunk().id(), NOON).isPresent()).count())
-                .isBetween(1L, 9L);  // ten would fit but for what each takes besides its data
+                .isBetween(1L, 9L);  // ten would fit without the overhead of each entry
     }
 
     @Test
-    void counts_what_an_empty_chunk_takes() {
+    void counts_the_overhead_of_an_empty_chunk() {
         ChunkCache cache = new ChunkCache(100);
         cache.put(stored(0));
 
@@ -60,7 +60,7 @@ class ChunkCacheTest {
     }
 
     @Test
-    void of_no_bytes_holds_nothing() {
+    void a_cache_of_size_zero_holds_nothing() {
         ChunkCache cache = new ChunkCache(0);
         StoredChunk stored = stored(10);
         cache.put(stored);
@@ -69,24 +69,25 @@ class ChunkCacheTest {
     }
 
     @Test
-    void of_a_chunk_retrieved_often_it_holds_the_answer_outside_of_the_heap() {
+    void caches_the_response_for_a_hot_chunk_off_heap() {
         ChunkCache cache = new ChunkCache(100_000);
         StoredChunk stored = stored(1_000);
         cache.put(stored);
-        OffHeapResponse direct = warmed(cache, stored).direct().orElseThrow();
+        OffHeapResponse direct = warmUp(cache, stored).direct().orElseThrow();
 
         byte[] bson = Format.BSON.write(new Document().with("Id", null).with("Data", stored.chunk().data()));
-        assertThat(direct.bson()).isEqualTo(ByteBuffer.wrap(bson)).matches(ByteBuffer::isDirect).matches(Buffer::isReadOnly);
+        assertThat(direct.bson()).isEqualTo(ByteBuffer.wrap(bson)).matches(ByteBuffer::isDirect)
+                .matches(Buffer::isReadOnly);
         assertThat(direct.bytes()).isEqualTo(ByteBuffer.wrap(stored.chunk().data())).matches(ByteBuffer::isDirect);
-        assertThat(direct.bytes()).as("another reader's").isNotSameAs(direct.bytes());
+        assertThat(direct.bytes()).as("each reader gets its own buffer").isNotSameAs(direct.bytes());
     }
 
     @Test
-    void answers_outside_of_the_heap_take_the_half_of_the_bound_at_most_and_count_towards_it() {
+    void off_heap_responses_use_at_most_half_the_limit() {
         ChunkCache cache = new ChunkCache(10 * Chunk.MAX_BYTES);
         List<StoredChunk> many = Stream.generate(() -> stored(Chunk.MAX_BYTES)).limit(8).toList();
         many.forEach(cache::put);
-        many.forEach(one -> warmed(cache, one));
+        many.forEach(one -> warmUp(cache, one));
 
         List<StoredChunk> held = many.stream().flatMap(one -> cache.get(one.chunk().id(), NOON).stream()).toList();
         long direct = held.stream().filter(one -> one.direct().isPresent()).count();
@@ -95,13 +96,13 @@ class ChunkCacheTest {
     }
 
     @Test
-    void a_chunk_is_read_again_after_ten_minutes_however_often_it_was_retrieved_or_renewed() {
+    void evicts_even_a_hot_chunk_after_ten_minutes() {
         AtomicLong nanos = new AtomicLong();
         ChunkCache cache = new ChunkCache(100_000, nanos::get);
         StoredChunk stored = stored(1_000);
         cache.put(stored);
         nanos.set(ChunkCache.LONGEST.minusSeconds(1).toNanos());
-        assertThat(warmed(cache, stored).direct()).isPresent();
+        assertThat(warmUp(cache, stored).direct()).isPresent();
         cache.put(new StoredChunk(stored.chunk(), 3, LATER.plusSeconds(60), false));
         assertThat(cache.get(stored.chunk().id(), NOON)).isPresent();
 
@@ -109,8 +110,8 @@ class ChunkCacheTest {
         assertThat(cache.get(stored.chunk().id(), NOON)).isEmpty();
     }
 
-    /** As the cache holds it after a thousand hits. */
-    private static StoredChunk warmed(ChunkCache cache, StoredChunk stored) {
+    /** Returns the cached chunk after a thousand hits. */
+    private static StoredChunk warmUp(ChunkCache cache, StoredChunk stored) {
         for (int i = 0; i < 1_000; i++) {
             cache.get(stored.chunk().id(), NOON);
         }

@@ -30,7 +30,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What a service does for peers, and how that meets what users see of its caches. */
+/** The operations that peers use, and their effect on the cache that serves clients. */
 class ChunkServiceTest {
     private static final ChunkId A = chunk("a").id();
     private static final Instant END = NOON.plus(MONTH.lifetime());
@@ -51,15 +51,15 @@ class ChunkServiceTest {
     }
 
     @Test
-    void users_stores_are_timed_whoever_took_them_and_copies_that_are_made_are_not() {
-        service.keep(ofUser("a")).join();
+    void times_writes_of_clients_but_not_repair_copies() {
+        service.keep(clientPut("a")).join();
         service.keep(Put.copy(chunk("b"), 3, END, Set.of())).join();
 
         assertThat(metrics.get("apidrive.store").timer().count()).isEqualTo(1);
     }
 
     @Test
-    void a_store_says_how_many_copies_are_wanted_and_what_is_owed_is_noted() {
+    void a_write_records_its_wanted_copies_and_hints() {
         NodeId node = new NodeId(new UUID(1, 1));
         service.keep(Put.leased(chunk("b"), 5, List.of(node))).join();
 
@@ -69,13 +69,14 @@ class ChunkServiceTest {
     }
 
     @Test
-    void peers_copies_share_a_transaction_and_each_hears_what_became_of_its_own() throws Exception {
+    void copies_share_a_transaction_and_get_separate_results() throws Exception {
         blocks.change(chunk("blocked").id(), true, NOON);
         store.hold();
-        CompletableFuture<PutResult> user = service.keep(ofUser("a user's"));
+        CompletableFuture<PutResult> user = service.keep(clientPut("a user's"));
         store.awaitPut();
         List<CompletableFuture<PutResult>> kept = Stream.of(Put.copy(chunk("a"), 3, END.minusSeconds(9), Set.of()),
-                Put.copy(chunk("blocked"), 3, END, Set.of()), Put.copy(chunk("over"), 3, NOON, Set.of())).map(service::keep).toList();
+                Put.copy(chunk("blocked"), 3, END, Set.of()), Put.copy(chunk("over"), 3, NOON, Set.of()))
+                .map(service::keep).toList();
         store.letAllThrough();
 
         assertThat(user.get(20, TimeUnit.SECONDS).leasedUntil()).isEqualTo(END);
@@ -86,9 +87,9 @@ class ChunkServiceTest {
     }
 
     @Test
-    void peers_copies_beyond_what_the_queue_takes_are_refused_one_by_one() throws Exception {
+    void refuses_only_the_copies_that_overflow_the_queue() throws Exception {
         store.hold();
-        service.keep(ofUser("a user's"));
+        service.keep(clientPut("a user's"));
         store.awaitPut();
         List<CompletableFuture<PutResult>> kept = IntStream.range(0, 66)
                 .mapToObj(i -> service.keep(Put.copy(chunk("copy " + i), 3, END, Set.of()))).toList();
@@ -102,27 +103,28 @@ class ChunkServiceTest {
     }
 
     @Test
-    void peers_who_read_renew_nothing_and_leave_the_cache_to_users() {
+    void reads_by_peers_neither_renew_nor_fill_the_cache() {
         memory.put(puts(chunk("a"), chunk("b")), MONTH.from(NOON));
         now = NOON.plus(Duration.ofDays(10));
         for (int i = 0; i < 2; i++) {
             assertThat(service.copies(List.of(A, chunk("never").id()))).containsOnlyKeys(A);
         }
 
-        assertThat(store.gets()).as("ids read anew each time").containsExactly(2, 2);
+        assertThat(store.gets()).as("ids read again each time").containsExactly(2, 2);
         service.renewals().step(now);
         assertThat(service.retrieve(A).leasedUntil()).isEqualTo(now.plus(MONTH.lifetime()));
-        assertThat(service.copies(List.of(A)).get(A).stored().leasedUntil()).as("what users renewed is told")
+        assertThat(service.copies(List.of(A)).get(A).stored().leasedUntil()).as("peers see renewals by clients")
                 .isEqualTo(now.plus(MONTH.lifetime()));
         assertThat(memory.held(List.of(A), now).get(0).leasedUntil()).isEqualTo(END);
     }
 
     @Test
-    void a_lease_that_a_peer_keeps_longer_is_told_at_once_of_what_is_cached_too_and_is_bounded() {
+    void merged_leases_are_capped_and_update_the_cache() {
         memory.put(puts(chunk("a"), chunk("b")), MONTH.from(NOON));
         service.retrieve(List.of(A, chunk("b").id()));
         now = NOON.plus(Duration.ofHours(10));
-        service.merge(List.of(new InventoryEntry(A, 7, END.plusSeconds(60)), new InventoryEntry(chunk("b").id(), 1, END.plus(Duration.ofDays(900)))));
+        service.merge(List.of(new InventoryEntry(A, 7, END.plusSeconds(60)),
+                new InventoryEntry(chunk("b").id(), 1, END.plus(Duration.ofDays(900)))));
 
         assertThat(service.retrieve(A)).extracting(StoredChunk::copies, StoredChunk::leasedUntil)
                 .containsExactly(7, END.plusSeconds(60));
@@ -133,7 +135,7 @@ class ChunkServiceTest {
     }
 
     @Test
-    void a_cached_chunk_whose_lease_ran_out_is_not_brought_back_by_merging() {
+    void merging_does_not_revive_an_expired_cached_chunk() {
         memory.put(puts(chunk("a")), MONTH.from(NOON));
         service.copies(List.of(A));
         service.find(A);
@@ -144,12 +146,13 @@ class ChunkServiceTest {
     }
 
     @Test
-    void a_blocked_chunk_is_neither_stored_nor_served_from_cache_or_store_until_it_is_unblocked() {
-        service.keep(ofUser("a")).join();
+    void neither_stores_nor_serves_a_chunk_while_blocked() {
+        service.keep(clientPut("a")).join();
         service.retrieve(A);
         blocks.change(A, true, NOON);
 
-        assertThat(service.keep(List.of(ofUser("a"), ofUser("b"))).stream().map(CompletableFuture::join).map(PutResult::refusal))
+        assertThat(service.keep(List.of(clientPut("a"), clientPut("b"))).stream().map(CompletableFuture::join)
+                .map(PutResult::refusal))
                 .containsExactly(Optional.of(CHUNK_BLOCKED), Optional.empty());
         assertThat(service.retrieve(List.of(A)).get(A).refusal()).contains(CHUNK_BLOCKED);
         assertThat(service.copies(List.of(A)).get(A).refusal()).contains(CHUNK_BLOCKED);
@@ -160,15 +163,15 @@ class ChunkServiceTest {
     }
 
     @Test
-    void what_is_released_is_read_no_more() {
-        service.keep(ofUser("a")).join();
+    void a_released_chunk_can_no_longer_be_read() {
+        service.keep(clientPut("a")).join();
         service.retrieve(A);
 
         assertThat(service.release(memory.held(List.of(A), NOON))).isEqualTo(1);
         assertThat(service.find(A)).isEmpty();
     }
 
-    private static Put ofUser(String text) {
+    private static Put clientPut(String text) {
         return Put.leased(chunk(text), 3, List.of());
     }
 }

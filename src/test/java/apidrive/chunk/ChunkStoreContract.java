@@ -30,27 +30,27 @@ public abstract class ChunkStoreContract {
     public static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
     public static final Lease MONTH = new Lease(Duration.ofDays(30));
     public static final int SLOTS = 2_000;
-    /** So few that nobody may add beside others. */
+    /** So few slots that transactions must add chunks one after another. */
     private static final int FEW = 20;
     private static final NodeId NEAR = new NodeId(new UUID(1, 1));
     private static final NodeId FAR = new NodeId(new UUID(2, 2));
 
     private ChunkStore chunks;
 
-    /** An empty store of so many slots that is ready for leases that begin at {@link #NOON} and later. */
+    /** An empty store with this number of slots, ready for leases that begin at {@link #NOON} and later. */
     public abstract ChunkStore emptyStore(int slots);
 
-    /** What that store owes to other nodes. */
+    /** The heal queue that receives the hints of the store. */
     public abstract HealQueue heals();
 
-    /** Keeps other bytes under the chunk's id, as only a clash of SHA-256 prefixes could. */
+    /** Stores different bytes under the chunk's id, to simulate a collision of SHA-256 prefixes. */
     public abstract void plantClash(Chunk chunk);
 
     public static Chunk chunk(String text) {
         return Chunk.of(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** A user's store of each chunk. */
+    /** Returns a client's put for each chunk. */
     public static List<Put> puts(Chunk... chunks) {
         return puts(List.of(chunks));
     }
@@ -59,7 +59,7 @@ public abstract class ChunkStoreContract {
         return chunks.stream().map(chunk -> Put.leased(chunk, 3, List.of())).toList();
     }
 
-    /** One chunk; throws CHUNK_DAMAGED. */
+    /** Reads one chunk; throws CHUNK_DAMAGED. */
     public static Optional<StoredChunk> get(ChunkStore store, ChunkId id, Instant now) {
         return Optional.ofNullable(store.get(List.of(id), now).get(id)).map(result -> result.orThrow(id));
     }
@@ -70,7 +70,7 @@ public abstract class ChunkStoreContract {
     }
 
     @Test
-    void gives_back_the_bytes_it_was_given_until_the_lease_ends() {
+    void returns_the_stored_bytes_until_the_lease_ends() {
         PutResult result = put(chunk("a"), NOON);
 
         assertThat(result.refusal()).isEmpty();
@@ -82,7 +82,7 @@ public abstract class ChunkStoreContract {
     }
 
     @Test
-    void keeps_the_smallest_and_the_largest_chunk() {
+    void stores_the_smallest_and_the_largest_chunk() {
         byte[] largest = new byte[Chunk.MAX_BYTES];
         new Random(7).nextBytes(largest);
         for (Chunk chunk : List.of(Chunk.of(new byte[0]), Chunk.of(largest))) {
@@ -92,28 +92,28 @@ public abstract class ChunkStoreContract {
     }
 
     @Test
-    void knows_nothing_of_a_chunk_it_was_never_given() {
+    void does_not_find_a_chunk_that_was_never_stored() {
         assertThat(get(chunks, chunk("never").id(), NOON)).isEmpty();
         assertThat(chunks.info(chunk("never").id(), NOON)).isEmpty();
         assertThat(chunks.renew(List.of(chunk("never").id()), MONTH.from(NOON), false)).isEmpty();
     }
 
     @Test
-    void gives_back_many_at_once_and_leaves_out_what_it_does_not_know() {
+    void reads_several_chunks_and_omits_unknown_ones() {
         Instant later = NOON.plus(Duration.ofDays(3));
         put(chunk("today's"), NOON);
         openUntil(later);
-        put(chunk("a later expiry_partition's"), later);
-        Map<ChunkId, GetResult> found = chunks.get(List.of(chunk("a later expiry_partition's").id(), chunk("never").id(),
+        put(chunk("later"), later);
+        Map<ChunkId, GetResult> found = chunks.get(List.of(chunk("later").id(), chunk("never").id(),
                 chunk("today's").id()), later);
 
-        assertThat(found).containsOnlyKeys(chunk("today's").id(), chunk("a later expiry_partition's").id());
+        assertThat(found).containsOnlyKeys(chunk("today's").id(), chunk("later").id());
         found.forEach((id, result) -> assertThat(result.orThrow(id).chunk().id()).isEqualTo(id));
         assertThat(found.get(chunk("today's").id()).stored().leasedUntil()).isEqualTo(NOON.plus(MONTH.lifetime()));
     }
 
     @Test
-    void tells_of_a_chunk_without_its_bytes() {
+    void describes_a_chunk_without_its_bytes() {
         put(chunk("told"), NOON);
         ChunkInfo info = chunks.info(chunk("told").id(), NOON).orElseThrow();
 
@@ -122,7 +122,7 @@ public abstract class ChunkStoreContract {
     }
 
     @Test
-    void takes_one_slot_for_the_same_bytes_however_often_they_come() {
+    void identical_chunks_use_one_slot() {
         chunks.put(puts(chunk("same"), chunk("other"), chunk("same")), MONTH.from(NOON));
         put(chunk("same"), NOON.plusSeconds(1));
 
@@ -130,7 +130,7 @@ public abstract class ChunkStoreContract {
     }
 
     @Test
-    void answers_in_the_order_asked() {
+    void returns_results_in_the_order_of_the_puts() {
         put(chunk("old"), NOON);
         Instant later = NOON.plusSeconds(30);
         List<PutResult> results = chunks.put(puts(chunk("z"), chunk("old"), chunk("a")), MONTH.from(later));
@@ -140,14 +140,15 @@ public abstract class ChunkStoreContract {
     }
 
     @Test
-    void a_user_who_stores_again_begins_the_lease_anew_after_a_minute() {
+    void storing_again_after_a_minute_restarts_the_lease() {
         put(chunk("again"), NOON);
         Instant atOnce = NOON.plusSeconds(60);
         Instant later = NOON.plusSeconds(61);
 
         assertThat(put(chunk("again"), atOnce).leasedUntil()).isEqualTo(NOON.plus(MONTH.lifetime()));
         assertThat(put(chunk("again"), later).leasedUntil()).isEqualTo(later.plus(MONTH.lifetime()));
-        assertThat(get(chunks, chunk("again").id(), later).orElseThrow().leasedUntil()).isEqualTo(later.plus(MONTH.lifetime()));
+        assertThat(get(chunks, chunk("again").id(), later).orElseThrow().leasedUntil())
+                .isEqualTo(later.plus(MONTH.lifetime()));
     }
 
     @Test
@@ -162,26 +163,28 @@ public abstract class ChunkStoreContract {
     }
 
     @Test
-    void does_not_renew_a_lease_that_has_run_out() {
+    void does_not_renew_an_expired_lease() {
         put(chunk("gone"), NOON);
 
-        assertThat(chunks.renew(List.of(chunk("gone").id()), MONTH.from(NOON.plus(MONTH.lifetime())), false)).isEmpty();
+        assertThat(chunks.renew(List.of(chunk("gone").id()), MONTH.from(NOON.plus(MONTH.lifetime())),
+                false)).isEmpty();
     }
 
     @Test
-    void renews_a_chunk_that_is_stored_again_even_when_its_lease_has_run_out() {
+    void storing_an_expired_chunk_again_renews_it() {
         put(chunk("again"), NOON);
         Instant later = NOON.plus(MONTH.lifetime()).plusSeconds(1);
         openUntil(later);
         PutResult result = put(chunk("again"), later);
 
         assertThat(result.leasedUntil()).isEqualTo(later.plus(MONTH.lifetime()));
-        assertThat(get(chunks, chunk("again").id(), later).orElseThrow().chunk().data()).isEqualTo(chunk("again").data());
+        assertThat(get(chunks, chunk("again").id(), later).orElseThrow().chunk().data())
+                .isEqualTo(chunk("again").data());
         assertThat(chunks.slots().used()).isEqualTo(1);
     }
 
     @Test
-    void refuses_other_bytes_under_a_taken_id_and_keeps_its_neighbours() {
+    void refuses_only_the_chunk_whose_id_collides() {
         plantClash(chunk("mine"));
         List<PutResult> results = chunks.put(puts(chunk("before"), chunk("mine"), chunk("after")), MONTH.from(NOON));
 
@@ -189,7 +192,7 @@ public abstract class ChunkStoreContract {
     }
 
     @Test
-    void refuses_what_no_slot_is_left_for_and_still_renews_what_it_keeps() {
+    void a_full_store_refuses_new_chunks_but_still_renews() {
         chunks = emptyStore(2);
         chunks.put(puts(chunk("1"), chunk("2")), MONTH.from(NOON));
         List<PutResult> results = chunks.put(puts(chunk("3"), chunk("1")), MONTH.from(NOON.plus(Duration.ofDays(2))));
@@ -202,7 +205,7 @@ public abstract class ChunkStoreContract {
 
     @ParameterizedTest(name = "of {0} slots")
     @ValueSource(ints = {FEW, SLOTS})
-    void a_peers_copy_has_its_own_lease_and_copies_and_no_longer_lease_than_a_users(int slots) {
+    void a_copy_brings_its_copy_count_and_a_capped_lease(int slots) {
         chunks = emptyStore(slots);
         Instant end = NOON.plus(Duration.ofDays(11));
         List<PutResult> results = chunks.put(List.of(Put.copy(chunk("own"), 5, end, Set.of()),
@@ -218,23 +221,25 @@ public abstract class ChunkStoreContract {
     }
 
     @Test
-    void a_peers_copy_that_has_run_out_is_no_chunk_any_more() {
+    void refuses_a_copy_whose_lease_has_expired() {
         List<PutResult> results = chunks.put(List.of(Put.copy(chunk("over"), 3, NOON, Set.of()),
                 Put.copy(chunk("alive"), 3, NOON.plusSeconds(1), Set.of())), MONTH.from(NOON));
 
         assertThat(results.get(0).refusal()).contains(CHUNK_NOT_FOUND);
         assertThat(results.get(1).refusal()).isEmpty();
-        assertThat(chunks.put(List.of(Put.copy(chunk("over"), 3, Instant.EPOCH, Set.of())), MONTH.from(NOON)).get(0).refusal())
+        assertThat(chunks.put(List.of(Put.copy(chunk("over"), 3, Instant.EPOCH, Set.of())), MONTH.from(NOON))
+                .get(0).refusal())
                 .contains(CHUNK_NOT_FOUND);
         assertThat(chunks.slots().used()).isEqualTo(1);
     }
 
     @ParameterizedTest(name = "of {0} slots")
     @ValueSource(ints = {FEW, SLOTS})
-    void a_peers_copy_of_what_is_kept_moves_its_lease_to_the_later_end_and_its_copies_to_the_greater(int slots) {
+    void a_second_copy_only_raises_lease_and_copy_count(int slots) {
         chunks = emptyStore(slots);
         Instant middle = NOON.plus(Duration.ofDays(10));
-        chunks.put(List.of(Put.copy(chunk("a"), 3, middle, Set.of()), Put.copy(chunk("b"), 3, middle, Set.of())), MONTH.from(NOON));
+        chunks.put(List.of(Put.copy(chunk("a"), 3, middle, Set.of()), Put.copy(chunk("b"), 3, middle, Set.of())),
+                MONTH.from(NOON));
         List<PutResult> results = chunks.put(List.of(Put.copy(chunk("a"), 2, middle.plusSeconds(1), Set.of()),
                 Put.copy(chunk("b"), 4, middle.minusSeconds(1), Set.of())), MONTH.from(NOON));
 
@@ -246,9 +251,10 @@ public abstract class ChunkStoreContract {
     }
 
     @Test
-    void a_user_raises_the_copies_of_what_is_kept_and_never_lowers_them() {
+    void a_client_can_raise_but_not_lower_the_copy_count() {
         chunks.put(List.of(Put.leased(chunk("a"), 3, List.of())), MONTH.from(NOON));
-        PutResult raised = chunks.put(List.of(Put.leased(chunk("a"), 5, List.of())), MONTH.from(NOON.plusSeconds(1))).get(0);
+        PutResult raised = chunks.put(List.of(Put.leased(chunk("a"), 5, List.of())),
+                MONTH.from(NOON.plusSeconds(1))).get(0);
         chunks.put(List.of(Put.leased(chunk("a"), 1, List.of())), MONTH.from(NOON.plusSeconds(2)));
 
         assertThat(get(chunks, chunk("a").id(), NOON).orElseThrow().copies()).isEqualTo(5);
@@ -257,7 +263,7 @@ public abstract class ChunkStoreContract {
 
     @ParameterizedTest(name = "of {0} slots")
     @ValueSource(ints = {FEW, SLOTS})
-    void one_call_brings_users_and_peers_chunks_of_several_expiry_partitions_new_and_known(int slots) {
+    void stores_a_mixed_batch_across_several_expiry_partitions(int slots) {
         chunks = emptyStore(slots);
         put(chunk("known"), NOON);
         List<Put> mixed = new ArrayList<>(puts(chunk("a user's"), chunk("known"), chunk("both's")));
@@ -280,24 +286,26 @@ public abstract class ChunkStoreContract {
 
     @ParameterizedTest(name = "of {0} slots")
     @ValueSource(ints = {FEW, SLOTS})
-    void what_is_owed_is_noted_with_the_chunk_new_or_known_once_and_left_for_a_while_to_who_stored_it(int slots) {
+    void records_each_hint_once_and_with_a_delay(int slots) {
         chunks = emptyStore(slots);
         put(chunk("known"), NOON);
         for (int i = 0; i < 2; i++) {
-            chunks.put(List.of(Put.leased(chunk("new"), 3, List.of(NEAR, FAR)), Put.leased(chunk("known"), 3, List.of(FAR)),
+            chunks.put(List.of(Put.leased(chunk("new"), 3, List.of(NEAR, FAR)),
+                    Put.leased(chunk("known"), 3, List.of(FAR)),
                     Put.leased(chunk("nothing"), 1, List.of())), MONTH.from(NOON));
         }
         Instant due = NOON.plus(Put.OWED_AFTER);
 
         assertThat(heals().take(due.minusMillis(1), 10, Put.OWED_AFTER)).isEmpty();
         assertThat(heals().take(due, 10, Put.OWED_AFTER)).extracting(HealQueue.Task::need).containsExactlyInAnyOrder(
-                new HealQueue.Need(chunk("new").id(), NEAR, Set.of()), new HealQueue.Need(chunk("new").id(), FAR, Set.of()),
+                new HealQueue.Need(chunk("new").id(), NEAR, Set.of()),
+                new HealQueue.Need(chunk("new").id(), FAR, Set.of()),
                 new HealQueue.Need(chunk("known").id(), FAR, Set.of()));
     }
 
     @ParameterizedTest(name = "of {0} slots")
     @ValueSource(ints = {0, SLOTS})
-    void nothing_is_owed_of_what_is_refused(int slots) {
+    void records_no_hint_for_a_refused_chunk(int slots) {
         chunks = emptyStore(slots);
         plantClash(chunk("mine"));
         List<PutResult> results = chunks.put(List.of(Put.leased(chunk("mine"), 3, List.of(NEAR)),
@@ -309,7 +317,7 @@ public abstract class ChunkStoreContract {
     }
 
     @Test
-    void frees_the_slot_of_a_chunk_whose_lease_ran_out_and_leaves_the_other() {
+    void frees_only_the_slots_of_expired_chunks() {
         put(chunk("old"), NOON);
         openUntil(NOON.plus(Duration.ofDays(3)));
         put(chunk("young"), NOON.plus(Duration.ofDays(3)));
@@ -330,7 +338,7 @@ public abstract class ChunkStoreContract {
     }
 
     @Test
-    void chunks_whose_time_is_over_are_due_until_they_are_swept() {
+    void counts_expired_chunks_until_they_are_swept() {
         put(chunk("old"), NOON);
         Instant later = NOON.plus(Duration.ofDays(40));
         openUntil(later);
@@ -346,7 +354,7 @@ public abstract class ChunkStoreContract {
         }
     }
 
-    /** Stores that need partitions make them for leases that begin then. */
+    /** Creates the expiry partitions for leases that begin at {@code now}, if the store needs any. */
     public void openUntil(Instant now) {
         assertThat(now).isAfter(NOON);
     }

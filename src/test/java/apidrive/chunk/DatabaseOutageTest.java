@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Stores and retrievals on a PostgreSQL that goes away and comes back. */
+/** Writes and reads during and after an outage of PostgreSQL. */
 @Timeout(60)
 class DatabaseOutageTest {
     private TestDatabase database;
@@ -42,7 +42,8 @@ class DatabaseOutageTest {
         PostgresChunkStore postgres = new PostgresChunkStore(new Database(pool), 10_000, MONTH);
         postgres.openAhead(NOON);
         store = new HeldChunkStore(postgres);
-        chunks = new ChunkService(store, new PostgresInventory(new Database(pool)), new MemoryBlockList(), () -> NOON, MONTH,
+        chunks = new ChunkService(store, new PostgresInventory(new Database(pool)), new MemoryBlockList(), () -> NOON,
+                MONTH,
                 new ChunkService.Bounds(4, 2_000, Duration.ofSeconds(20), 4, 4, 64, 0), new SimpleMeterRegistry());
     }
 
@@ -63,18 +64,19 @@ class DatabaseOutageTest {
     }
 
     @Test
-    void everyone_who_waits_hears_of_the_outage_and_the_node_goes_on_by_itself_when_it_is_over() throws Exception {
+    void requests_fail_during_an_outage_and_succeed_afterwards() throws Exception {
         store("before").join();
-        takeAway();
+        startOutage();
         for (CompletableFuture<PutResult> waiting : submit("during", 100)) {
             assertThatThrownBy(() -> waiting.get(20, TimeUnit.SECONDS)).cause().isInstanceOfSatisfying(
                     SqlFailure.class, failure -> assertThat(failure.isOutage()).isTrue());
         }
         assertThatThrownBy(() -> chunks.retrieve(chunk("before").id())).isInstanceOfSatisfying(
                 SqlFailure.class, failure -> assertThat(failure.isOutage()).isTrue());
-        giveBack();
+        endOutage();
 
-        Awaitility.await().until(() -> store("after").handle((kept, failure) -> failure == null).join());  // the pool finds its dead connections
+        // the pool finds its dead connections
+        Awaitility.await().until(() -> store("after").handle((kept, failure) -> failure == null).join());
         assertThat(chunks.retrieve(chunk("before").id()).chunk().data()).isEqualTo(chunk("before").data());
         assertThat(chunks.retrieve(chunk("after").id()).chunk().data()).isEqualTo(chunk("after").data());
         assertThat(chunks.slots().used()).isEqualTo(2);
@@ -82,16 +84,16 @@ class DatabaseOutageTest {
     }
 
     @Test
-    void a_transaction_that_is_cut_off_is_not_acknowledged_and_leaves_no_trace() throws Exception {
+    void an_aborted_transaction_fails_and_leaves_no_rows() throws Exception {
         store.hold();
         List<CompletableFuture<PutResult>> stored = submit("cut off", 20);
         store.awaitPut();
-        takeAway();
+        startOutage();
         store.letAllThrough();
         for (CompletableFuture<PutResult> waiting : stored) {
             assertThatThrownBy(() -> waiting.get(20, TimeUnit.SECONDS)).cause().isInstanceOf(SqlFailure.class);
         }
-        giveBack();
+        endOutage();
 
         assertThat(database.number("SELECT count(*) FROM apidrive.chunk")).isZero();
         assertThat(database.number("SELECT sum(used) FROM apidrive.slot_shard")).isZero();
@@ -106,13 +108,14 @@ class DatabaseOutageTest {
                 .mapToObj(number -> store(text + " " + number)).toList());
     }
 
-    /** From now on the database lets nobody in, and those who are in are out. */
-    private void takeAway() {
+    /** Refuses new connections and terminates existing ones. */
+    private void startOutage() {
         allowConnections(false);
-        database.executeOutside("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '" + database.name() + "'");
+        database.executeOutside("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '"
+                + database.name() + "'");
     }
 
-    private void giveBack() {
+    private void endOutage() {
         allowConnections(true);
     }
 
@@ -125,7 +128,7 @@ class DatabaseOutageTest {
         config.setJdbcUrl(database.jdbcUrl());
         config.setUsername(TestDatabase.RUNNER);
         config.setMaximumPoolSize(8);
-        config.setConnectionTimeout(300);  // the least that the pool takes, about
+        config.setConnectionTimeout(300);  // close to the pool's minimum
         return new HikariDataSource(config);
     }
 }

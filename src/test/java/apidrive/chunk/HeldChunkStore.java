@@ -11,19 +11,19 @@ import java.util.concurrent.TimeUnit;
 
 import apidrive.wire.ChunkId;
 
-/** Another store whose writes a test counts, and lets through one by one while it is held. */
+/** Wraps a store, so that a test can count its calls, block them, and let them through one by one. */
 public final class HeldChunkStore implements ChunkStore {
     private static final int ALL = 1_000_000;
-    private static final long PATIENCE_SECONDS = 20;
+    private static final long TIMEOUT_SECONDS = 20;
 
     private final ChunkStore store;
     private final List<Integer> puts = new CopyOnWriteArrayList<>();
     private final List<Integer> renewals = new CopyOnWriteArrayList<>();
     private final List<Integer> gets = new CopyOnWriteArrayList<>();
-    private final Semaphore leaveReading = new Semaphore(ALL);
-    private final Semaphore arrivedToRead = new Semaphore(0);
-    private final Semaphore leave = new Semaphore(ALL);
-    private final Semaphore arrived = new Semaphore(0);
+    private final Semaphore readPermits = new Semaphore(ALL);
+    private final Semaphore arrivedReads = new Semaphore(0);
+    private final Semaphore putPermits = new Semaphore(ALL);
+    private final Semaphore arrivedPuts = new Semaphore(0);
     private volatile boolean renewalsAreBroken;
     private volatile boolean readsAreBroken;
 
@@ -33,58 +33,58 @@ public final class HeldChunkStore implements ChunkStore {
 
     /** From now on a put waits for {@link #letThrough}. */
     public void hold() {
-        leave.drainPermits();
-        arrived.drainPermits();
+        putPermits.drainPermits();
+        arrivedPuts.drainPermits();
     }
 
     public void letThrough(int count) {
-        leave.release(count);
+        putPermits.release(count);
     }
 
     public void letAllThrough() {
-        leave.release(ALL);
+        putPermits.release(ALL);
     }
 
-    /** Returns when one more put has come. */
+    /** Waits for the next put. */
     public void awaitPut() {
-        acquire(arrived);
+        acquire(arrivedPuts);
     }
 
     /** From now on a get waits for {@link #letReadThrough}. */
     public void holdReads() {
-        leaveReading.drainPermits();
+        readPermits.drainPermits();
     }
 
     public void letReadThrough(int count) {
-        leaveReading.release(count);
+        readPermits.release(count);
     }
 
-    /** Returns when one more get has come. */
+    /** Waits for the next get. */
     public void awaitRead() {
-        acquire(arrivedToRead);
+        acquire(arrivedReads);
     }
 
-    /** Whether a get throws. */
+    /** Sets whether a get throws. */
     public void breakReads(boolean broken) {
         readsAreBroken = broken;
     }
 
-    /** How many ids each get brought, in order. */
+    /** The number of ids in each get, in order. */
     public List<Integer> gets() {
         return gets;
     }
 
-    /** Whether a renewal throws. */
+    /** Sets whether a renewal throws. */
     void breakRenewals(boolean broken) {
         renewalsAreBroken = broken;
     }
 
-    /** How many chunks each put brought, in order. */
+    /** The number of chunks in each put, in order. */
     public List<Integer> puts() {
         return puts;
     }
 
-    /** How many ids each renewal brought, in order. */
+    /** The number of ids in each renewal, in order. */
     List<Integer> renewals() {
         return renewals;
     }
@@ -92,16 +92,16 @@ public final class HeldChunkStore implements ChunkStore {
     @Override
     public List<PutResult> put(List<Put> chunks, Lease.Term term) {
         puts.add(chunks.size());
-        arrived.release();
-        acquire(leave);
+        arrivedPuts.release();
+        acquire(putPermits);
         return store.put(chunks, term);
     }
 
     @Override
     public Map<ChunkId, GetResult> get(Collection<ChunkId> ids, Instant now) {
         gets.add(ids.size());
-        arrivedToRead.release();
-        acquire(leaveReading);
+        arrivedReads.release();
+        acquire(readPermits);
         if (readsAreBroken) {
             throw new IllegalStateException("reads are broken");
         }
@@ -139,8 +139,8 @@ public final class HeldChunkStore implements ChunkStore {
 
     private static void acquire(Semaphore semaphore) {
         try {
-            if (!semaphore.tryAcquire(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-                throw new IllegalStateException("nobody came within " + PATIENCE_SECONDS + " s");
+            if (!semaphore.tryAcquire(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                throw new IllegalStateException("timed out after " + TIMEOUT_SECONDS + " s");
             }
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);

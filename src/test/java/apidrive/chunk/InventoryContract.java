@@ -27,7 +27,8 @@ public abstract class InventoryContract {
     private static final Instant SETTLED = NOON.plusSeconds(1);
     private static final List<IdPrefix> ALL = List.of(IdPrefix.ALL);
     private static final ChunkId FIRST = new ChunkId(IdPrefix.ALL.first());
-    private static final List<ChunkId> IDS = IntStream.range(0, 500).mapToObj(i -> chunk("chunk " + i).id()).sorted().toList();
+    private static final List<ChunkId> IDS = IntStream.range(0, 500).mapToObj(i -> chunk("chunk " + i).id())
+            .sorted().toList();
 
     private ChunkStore chunks;
     private Inventory inventory;
@@ -35,7 +36,7 @@ public abstract class InventoryContract {
     /** An empty store that is ready for leases that begin at {@link ChunkStoreContract#NOON}. */
     public abstract ChunkStore emptyStore();
 
-    /** What that store keeps. */
+    /** The inventory of the store from {@link #emptyStore}. */
     public abstract Inventory inventory();
 
     @BeforeEach
@@ -45,7 +46,7 @@ public abstract class InventoryContract {
     }
 
     @Test
-    void lists_what_is_kept_page_by_page_in_the_order_of_ids() {
+    void lists_chunks_page_by_page_in_id_order() {
         putAll();
         List<InventoryEntry> first = inventory.list(ALL, FIRST, 300, NOON);
         List<InventoryEntry> second = inventory.list(ALL, first.get(299).id(), 300, NOON);
@@ -57,19 +58,20 @@ public abstract class InventoryContract {
     }
 
     @Test
-    void lists_within_the_parts_asked_for_whether_they_adjoin_or_not() {
+    void lists_only_the_requested_partitions() {
         putAll();
         List<IdPrefix> some = prefixes(6, 3, 17, 4, 63, 0, 40);
         List<ChunkId> expected = IDS.stream().filter(id -> some.contains(IdPrefix.of(id, 6))).toList();
         assertThat(expected).hasSizeGreaterThan(20);
 
         assertThat(inventory.list(some, FIRST, 1_000, NOON)).extracting(InventoryEntry::id).isEqualTo(expected);
-        assertThat(inventory.list(some, expected.get(9), 5, NOON)).extracting(InventoryEntry::id).isEqualTo(expected.subList(10, 15));
+        assertThat(inventory.list(some, expected.get(9), 5, NOON)).extracting(InventoryEntry::id)
+                .isEqualTo(expected.subList(10, 15));
         assertThat(inventory.list(List.of(), FIRST, 5, NOON)).isEmpty();
     }
 
     @Test
-    void tells_of_what_has_run_out_no_more() {
+    void omits_expired_chunks() {
         putAll();
 
         assertThat(inventory.list(ALL, FIRST, 10, END.minusSeconds(1))).hasSize(10);
@@ -79,7 +81,7 @@ public abstract class InventoryContract {
     }
 
     @Test
-    void tells_which_of_some_ids_are_kept() {
+    void returns_entries_only_for_stored_ids() {
         put("kept", 5);
 
         assertThat(inventory.held(List.of(chunk("never").id(), chunk("kept").id()), NOON))
@@ -87,7 +89,7 @@ public abstract class InventoryContract {
     }
 
     @Test
-    void sums_up_every_part_by_itself_and_by_the_copies_that_are_wanted() {
+    void summarizes_by_partition_and_wanted_copies() {
         putAll();
         put("two copies", 2);
         List<Summary> sums = inventory.summaries(ALL, 4, NOON, SETTLED);
@@ -95,9 +97,10 @@ public abstract class InventoryContract {
         assertThat(sums).isSortedAccordingTo(Comparator.comparing(Summary::prefix).thenComparing(Summary::copies));
         assertThat(sums).filteredOn(sum -> sum.copies() == 2).extracting(Summary::prefix, Summary::count)
                 .containsExactly(tuple(IdPrefix.of(chunk("two copies").id(), 4), 1L));
-        for (IdPrefix part : prefixes(4, LongStream.range(0, 16).toArray())) {
-            assertThat(sums).filteredOn(sum -> sum.copies() == 3 && sum.prefix().equals(part)).extracting(Summary::count)
-                    .containsExactly(IDS.stream().filter(part::contains).count());
+        for (IdPrefix partition : prefixes(4, LongStream.range(0, 16).toArray())) {
+            assertThat(sums).filteredOn(sum -> sum.copies() == 3 && sum.prefix().equals(partition))
+                    .extracting(Summary::count)
+                    .containsExactly(IDS.stream().filter(partition::contains).count());
         }
         assertThat(inventory.summaries(ALL, 0, NOON, SETTLED)).filteredOn(sum -> sum.copies() == 3)
                 .extracting(Summary::sum).containsExactly(sums.stream().filter(sum -> sum.copies() == 3)
@@ -105,13 +108,15 @@ public abstract class InventoryContract {
     }
 
     @Test
-    void sums_of_few_parts_are_those_that_they_have_among_many_at_any_depth() {
+    void a_summary_is_independent_of_other_requested_partitions() {
         putAll();
         for (int bits : List.of(6, 8, 9, 16, 17, 24, 48)) {
             List<Summary> all = inventory.summaries(ALL, bits, NOON, SETTLED);
-            for (List<IdPrefix> some : List.of(prefixes(6, 5), prefixes(6, 5, 6, 60), prefixes(6, LongStream.range(9, 50).toArray()))) {
+            for (List<IdPrefix> some
+                    : List.of(prefixes(6, 5), prefixes(6, 5, 6, 60), prefixes(6, LongStream.range(9, 50).toArray()))) {
                 assertThat(inventory.summaries(some, bits, NOON, SETTLED)).as("%s bits of %s", bits, some).isNotEmpty()
-                        .isEqualTo(all.stream().filter(sum -> some.contains(new IdPrefix(6, sum.prefix().value() >> bits - 6)))
+                        .isEqualTo(all.stream()
+                                .filter(sum -> some.contains(new IdPrefix(6, sum.prefix().value() >> bits - 6)))
                                 .toList());
             }
             assertThat(all.stream().mapToLong(Summary::count).sum()).isEqualTo(500);
@@ -121,34 +126,36 @@ public abstract class InventoryContract {
     }
 
     @Test
-    void the_sum_of_a_part_changes_with_each_chunk_and_comes_back_when_it_goes() {
+    void adding_a_chunk_changes_a_summary_and_removing_restores_it() {
         putAll();
         List<Summary> before = inventory.summaries(ALL, 4, NOON, SETTLED);
         put("one more", 3);
-        IdPrefix part = IdPrefix.of(chunk("one more").id(), 4);
+        IdPrefix partition = IdPrefix.of(chunk("one more").id(), 4);
 
         assertThat(inventory.summaries(ALL, 4, NOON, SETTLED)).filteredOn(sum -> !before.contains(sum))
-                .extracting(Summary::prefix).containsExactly(part);
+                .extracting(Summary::prefix).containsExactly(partition);
         release(List.of(chunk("one more").id()));
         assertThat(inventory.summaries(ALL, 4, NOON, SETTLED)).isEqualTo(before);
     }
 
     @Test
-    void what_was_stored_just_now_is_not_summed_up_yet() {
+    void summaries_omit_chunks_that_were_just_stored() {
         put("old", 3);
         chunks.put(puts(chunk("young")), MONTH.from(SETTLED));
 
         assertThat(inventory.summaries(ALL, 0, SETTLED, SETTLED)).extracting(Summary::count).containsExactly(1L);
-        assertThat(inventory.summaries(ALL, 0, SETTLED, SETTLED.plusSeconds(1))).extracting(Summary::count).containsExactly(2L);
+        assertThat(inventory.summaries(ALL, 0, SETTLED, SETTLED.plusSeconds(1))).extracting(Summary::count)
+                .containsExactly(2L);
         assertThat(inventory.list(ALL, FIRST, 10, SETTLED)).hasSize(2);
     }
 
     @Test
-    void merging_moves_a_lease_to_the_later_end_and_copies_to_the_greater_number() {
+    void merging_only_raises_lease_and_copy_count() {
         put("shorter", 3);
         put("longer", 3);
         inventory.merge(List.of(new InventoryEntry(chunk("shorter").id(), 2, END.plusSeconds(1)),
-                new InventoryEntry(chunk("longer").id(), 4, END.minusSeconds(1)), new InventoryEntry(chunk("unknown").id(), 8, END)), NOON);
+                new InventoryEntry(chunk("longer").id(), 4, END.minusSeconds(1)),
+                new InventoryEntry(chunk("unknown").id(), 8, END)), NOON);
 
         assertThat(inventory.held(List.of(chunk("shorter").id(), chunk("longer").id(), chunk("unknown").id()), NOON))
                 .containsExactlyInAnyOrder(new InventoryEntry(chunk("shorter").id(), 3, END.plusSeconds(1)),
@@ -156,7 +163,7 @@ public abstract class InventoryContract {
     }
 
     @Test
-    void merging_brings_nothing_back_that_has_run_out() {
+    void merging_does_not_revive_an_expired_chunk() {
         put("gone", 3);
         inventory.merge(List.of(new InventoryEntry(chunk("gone").id(), 3, END.plusSeconds(60))), END);
 
@@ -164,7 +171,7 @@ public abstract class InventoryContract {
     }
 
     @Test
-    void what_is_released_is_gone_its_slots_are_free_and_a_peer_may_send_it_again() {
+    void released_chunks_free_their_slots_and_can_be_stored_again() {
         putAll();
         put("kept", 3);
 
@@ -173,26 +180,27 @@ public abstract class InventoryContract {
         assertThat(inventory.release(held)).isZero();
         assertThat(chunks.slots().used()).isEqualTo(1);
         assertThat(get(chunks, chunk("kept").id(), NOON)).isPresent();
-        assertThat(chunks.put(List.of(Put.copy(chunk("chunk 7"), 3, END, Set.of())), MONTH.from(NOON)).get(0).refusal()).isEmpty();
+        assertThat(chunks.put(List.of(Put.copy(chunk("chunk 7"), 3, END, Set.of())), MONTH.from(NOON)).get(0)
+                .refusal()).isEmpty();
         assertThat(get(chunks, chunk("chunk 7").id(), NOON)).isPresent();
     }
 
     @Test
-    void what_was_stored_since_somebody_looked_at_it_is_not_released() {
+    void does_not_release_chunks_that_changed_since_the_listing() {
         put("as it was", 3);
         put("renewed", 3);
         put("wanted more", 3);
-        List<InventoryEntry> looked = inventory.list(ALL, FIRST, 10, NOON);
+        List<InventoryEntry> listed = inventory.list(ALL, FIRST, 10, NOON);
         chunks.renew(List.of(chunk("renewed").id()), MONTH.from(NOON.plus(MONTH.step()).plusSeconds(1)), false);
         put("wanted more", 4);
 
-        assertThat(inventory.release(looked)).isEqualTo(1);
+        assertThat(inventory.release(listed)).isEqualTo(1);
         assertThat(get(chunks, chunk("as it was").id(), NOON)).isEmpty();
         assertThat(chunks.slots().used()).isEqualTo(2);
     }
 
     @Test
-    void works_on_nothing() {
+    void accepts_empty_lists() {
         inventory.merge(List.of(), NOON);
         inventory.checked(List.of(), NOON);
 

@@ -27,7 +27,7 @@ class LeaseClockTest {
     }
 
     @Test
-    void shows_the_real_time_on_a_new_database_and_after_a_restart() {
+    void shows_real_time_initially_and_after_a_restart() {
         assertThat(clock.instant()).isCloseTo(Instant.now(), within(5, ChronoUnit.SECONDS));
         moveBack(Duration.ofMinutes(1));
         assertThat(new LeaseClock(database).instant()).as("a short pause counts")
@@ -58,19 +58,23 @@ class LeaseClockTest {
     }
 
     @Test
-    void the_views_show_the_real_time_of_what_happened_before_and_after_an_absence() {
-        tenant.execute("UPDATE apidrive.running_period SET starts_at = starts_at - interval '1 h', real_start = real_start - interval '1 h'");
+    void views_show_real_times_before_and_after_downtime() {
+        tenant.execute("UPDATE apidrive.running_period SET starts_at = starts_at - interval '1 h', real_start = "
+                + "real_start - interval '1 h'");
         Instant stored = clock.instant().minusSeconds(1);
         moveBack(YEAR);
         new LeaseClock(database);
 
         assertThat(real(stored)).isEqualTo(stored.minus(YEAR));
-        assertThat(real(stored.plusSeconds(10))).isCloseTo(Instant.now().plusSeconds(10), within(5, ChronoUnit.SECONDS));
+        assertThat(real(stored.plusSeconds(10)))
+                .isCloseTo(Instant.now().plusSeconds(10), within(5, ChronoUnit.SECONDS));
     }
 
-    /** As if the node had last run so much earlier. */
+    /** Moves the recorded real times back, to simulate downtime. */
     private void moveBack(Duration by) {
-        tenant.execute("UPDATE apidrive.running_period SET real_start = real_start - interval '%1$d s', seen_at = seen_at - interval '%1$d s'"
+        tenant.execute("""
+                UPDATE apidrive.running_period
+                SET real_start = real_start - interval '%1$d s', seen_at = seen_at - interval '%1$d s'"""
                 .formatted(by.toSeconds()));
     }
 

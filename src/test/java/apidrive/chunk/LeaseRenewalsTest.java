@@ -39,13 +39,13 @@ class LeaseRenewalsTest {
     }
 
     @Test
-    void no_retrieval_costs_no_statement() {
+    void runs_no_statement_without_retrievals() {
         assertThat(renewals.step(LATER)).isEqualTo(LeaseRenewals.INTERVAL);
         assertThat(store.renewals()).isEmpty();
     }
 
     @Test
-    void a_step_is_bounded_and_the_next_follows_at_once_while_more_wait() {
+    void renews_in_batches_without_pausing_between_full_ones() {
         for (long number = 0; number < 2_500; number++) {
             renewals.add(new ChunkId(new UUID(0x8000L, 0x8000_0000_0000_0000L | number)), false);
         }
@@ -57,7 +57,7 @@ class LeaseRenewalsTest {
     }
 
     @Test
-    void what_could_not_be_written_is_kept_for_the_next_step() {
+    void retries_failed_renewals_in_the_next_step() {
         memory.put(puts(chunk("a")), MONTH.from(NOON));
         renewals.add(chunk("a").id(), false);
         store.breakRenewals(true);
@@ -69,7 +69,7 @@ class LeaseRenewalsTest {
     }
 
     @Test
-    void others_are_to_be_told_of_what_was_renewed_late_once_it_is_written() {
+    void queues_late_renewals_for_peers_after_writing_them() {
         memory.put(puts(chunk("a"), chunk("b"), chunk("c")), MONTH.from(NOON));
         renewals.add(chunk("a").id(), true);
         renewals.add(chunk("a").id(), false);

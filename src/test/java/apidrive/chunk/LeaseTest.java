@@ -16,14 +16,16 @@ class LeaseTest {
     }
 
     @Test
-    void of_a_month_or_more_is_written_at_most_once_a_day() {
-        assertThat(new Lease(Duration.ofDays(30)).from(NOON).renewBelow()).isEqualTo(Instant.parse("2026-03-30T12:00:00Z"));
+    void a_long_lease_is_renewed_at_most_daily() {
+        assertThat(new Lease(Duration.ofDays(30)).from(NOON).renewBelow())
+                .isEqualTo(Instant.parse("2026-03-30T12:00:00Z"));
         assertThat(new Lease(Duration.ofDays(365)).from(NOON).renewBelow())
                 .isEqualTo(NOON.plus(Duration.ofDays(364)));
     }
 
     @Test
-    void of_less_than_a_month_is_written_at_most_thirty_times_a_lifetime() {
-        assertThat(new Lease(Duration.ofHours(1)).from(NOON).renewBelow()).isEqualTo(NOON.plus(Duration.ofMinutes(58)));
+    void a_short_lease_is_renewed_at_most_thirty_times_per_lifetime() {
+        assertThat(new Lease(Duration.ofHours(1)).from(NOON).renewBelow())
+                .isEqualTo(NOON.plus(Duration.ofMinutes(58)));
     }
 }

@@ -9,14 +9,14 @@ import java.util.TreeMap;
 import apidrive.chunk.postgres.PostgresBlockList;
 import apidrive.wire.ChunkId;
 
-/** A block list on the heap: the model that the real one is compared with, and what a simulated node has. */
+/** An in-memory block list, for simulated nodes and as a model of the real one. */
 public final class MemoryBlockList implements BlockList {
     private record Row(Entry entry, Instant changedAt, boolean hasBytes) {
     }
 
     private final TreeMap<ChunkId, Row> rows = new TreeMap<>();
 
-    /** Returns a copy: what a backup of the node has. */
+    /** Returns a copy, to simulate a backup. */
     public synchronized MemoryBlockList copy() {
         MemoryBlockList copy = new MemoryBlockList();
         copy.rows.putAll(rows);
@@ -39,7 +39,8 @@ public final class MemoryBlockList implements BlockList {
     @Override
     public synchronized void merge(Collection<Entry> entries, Instant now) {
         entries.forEach(entry -> rows.merge(entry.id(), new Row(entry, now, true),
-                (known, told) -> known.entry().equals(entry) || known.entry().newest(entry) == known.entry() ? known : told));
+                (known, received) -> known.entry().equals(entry) || known.entry().newest(entry) == known.entry()
+                ? known : received));
     }
 
     @Override
@@ -50,7 +51,8 @@ public final class MemoryBlockList implements BlockList {
     /** Returns the chunks whose bytes are to be deleted now, each once. */
     public synchronized List<ChunkId> due(Instant now) {
         List<ChunkId> due = rows.values().stream().filter(row -> row.entry().isBlocked() && row.hasBytes()
-                && !row.changedAt().isAfter(now.minus(PostgresBlockList.BYTES_STAY))).map(row -> row.entry().id()).toList();
+                && !row.changedAt().isAfter(now.minus(PostgresBlockList.BYTES_STAY)))
+                .map(row -> row.entry().id()).toList();
         due.forEach(id -> rows.computeIfPresent(id, (same, row) -> new Row(row.entry(), row.changedAt(), false)));
         return due;
     }

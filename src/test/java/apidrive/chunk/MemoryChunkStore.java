@@ -28,8 +28,8 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.IdPrefix;
 
 /**
- * Chunks on the heap: the model that the tests hold the real store against, and what a simulated node keeps. Its
- * {@link #summaries} mix ids in a way of their own, so that they compare with those of others of this kind alone.
+ * An in-memory chunk store, for simulated nodes and as a model of the real one. Its {@link #summaries} use a different
+ * hash function, so they can be compared only with those of other in-memory stores.
  */
 public final class MemoryChunkStore implements ChunkStore, Inventory {
     private final TreeMap<ChunkId, MemoryRow> chunks = new TreeMap<>();
@@ -42,7 +42,7 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
         this(slots, new MemoryHealQueue());
     }
 
-    /** What a put owes to other nodes goes to {@code heals}. */
+    /** Creates a store that adds the hints of each put to {@code heals}. */
     public MemoryChunkStore(long slots, HealQueue heals) {
         this.slots = slots;
         this.heals = heals;
@@ -57,7 +57,7 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
         this.silentOwners.putAll(other.silentOwners);
     }
 
-    /** The same chunks and released pins, from now on apart: what a backup of the node has. */
+    /** Returns an independent copy of the chunks and released pins, to simulate a backup. */
     public synchronized MemoryChunkStore copy(HealQueue copyOfHeals) {
         return new MemoryChunkStore(this, copyOfHeals);
     }
@@ -70,14 +70,18 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
     public synchronized List<PutResult> put(List<Put> puts, Lease.Term term) {
         SortedMap<ChunkId, Put> distinct = Put.distinct(puts, term);
         Map<ChunkId, PutResult> results = new HashMap<>();
-        distinct.forEach((id, joined) -> joined.without(releases.known(), term.now()).ifPresent(put -> results.put(id, put(put, term))));
+        distinct.forEach((id, joined) ->
+                joined.without(releases.known(), term.now()).ifPresent(put -> results.put(id, put(put, term))));
         return puts.stream().map(put -> {
             ChunkId id = put.chunk().id();
             if (!put.isAlive(term.now())) {
                 return PutResult.refused(CHUNK_NOT_FOUND);
             }
-            return !put.isOfSameBytes(distinct.get(id)) ? PutResult.refused(ID_TAKEN)
-                    : put.without(releases.known(), term.now()).isEmpty() ? PutResult.refused(OBJECT_DELETED) : results.get(id);
+            if (!put.isOfSameBytes(distinct.get(id))) {
+                return PutResult.refused(ID_TAKEN);
+            }
+            boolean isDeleted = put.without(releases.known(), term.now()).isEmpty();
+            return isDeleted ? PutResult.refused(OBJECT_DELETED) : results.get(id);
         }).toList();
     }
 
@@ -127,14 +131,15 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
 
     @Override
     public synchronized List<Summary> summaries(Collection<IdPrefix> within, int bits, Instant now, Instant settled) {
-        record Part(IdPrefix prefix, int copies) {
+        record Group(IdPrefix prefix, int copies) {
         }
-        Map<Part, List<MemoryRow>> parts = alive(within, now).filter(row -> row.storedAt().isBefore(settled) || row.storedAt().isAfter(now))
-                .collect(Collectors.groupingBy(row -> new Part(IdPrefix.of(row.chunk().id(), bits), row.copies()),
-                        () -> new TreeMap<>(Comparator.comparing(Part::prefix).thenComparing(Part::copies)),
+        Map<Group, List<MemoryRow>> groups = alive(within, now)
+                .filter(row -> row.storedAt().isBefore(settled) || row.storedAt().isAfter(now))
+                .collect(Collectors.groupingBy(row -> new Group(IdPrefix.of(row.chunk().id(), bits), row.copies()),
+                        () -> new TreeMap<>(Comparator.comparing(Group::prefix).thenComparing(Group::copies)),
                         Collectors.toList()));
-        return parts.entrySet().stream().map(part -> new Summary(part.getKey().prefix(), part.getKey().copies(),
-                part.getValue().size(), part.getValue().stream().mapToLong(MemoryRow::mixed)
+        return groups.entrySet().stream().map(group -> new Summary(group.getKey().prefix(), group.getKey().copies(),
+                group.getValue().size(), group.getValue().stream().mapToLong(MemoryRow::mixed)
                         .reduce(0, (one, other) -> one ^ other))).toList();
     }
 
@@ -155,7 +160,7 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
                 chunks.put(lease.id(), row.merged(lease.copies(), lease.leasedUntil()))));
     }
 
-    /** Nothing to note: the heap's bytes do not change. */
+    /** Does nothing, because bytes in memory need no scrub. */
     @Override
     public void checked(Collection<ChunkId> ids, Instant now) {
     }
@@ -169,23 +174,24 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
     }
 
     @Override
-    public synchronized Map<ChunkId, Set<UUID>> pins(Collection<ChunkId> ids, UUID after, int most) {
+    public synchronized Map<ChunkId, Set<UUID>> pins(Collection<ChunkId> ids, UUID after, int limit) {
         Map<ChunkId, Set<UUID>> pins = new HashMap<>();
-        ids.stream().filter(chunks::containsKey).forEach(id -> pins.put(id, chunks.get(id).pins().stream().map(ChunkId::new).sorted()
-                .filter(pin -> pin.compareTo(new ChunkId(after)) > 0).limit(most).map(ChunkId::uuid)
+        ids.stream().filter(chunks::containsKey)
+                .forEach(id -> pins.put(id, chunks.get(id).pins().stream().map(ChunkId::new).sorted()
+                .filter(pin -> pin.compareTo(new ChunkId(after)) > 0).limit(limit).map(ChunkId::uuid)
                 .collect(Collectors.toCollection(LinkedHashSet::new))));
         pins.values().removeIf(Set::isEmpty);
         return pins;
     }
 
     @Override
-    public synchronized Set<ChunkId> pin(Map<ChunkId, Set<UUID>> told) {
-        told.forEach((id, some) -> {
+    public synchronized Set<ChunkId> pin(Map<ChunkId, Set<UUID>> newPins) {
+        newPins.forEach((id, some) -> {
             Set<UUID> left = new HashSet<>(some);
             left.removeAll(releases.known());
             chunks.computeIfPresent(id, (same, row) -> row.with(left));
         });
-        return told.keySet().stream().filter(chunks::containsKey).collect(Collectors.toSet());
+        return newPins.keySet().stream().filter(chunks::containsKey).collect(Collectors.toSet());
     }
 
     @Override
@@ -221,15 +227,17 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
 
     /** At most {@code limit} chunks with the pin, ascending. */
     synchronized List<ChunkId> pinnedBy(UUID pin, int limit) {
-        return chunks.values().stream().filter(row -> row.pins().contains(pin)).limit(limit).map(row -> row.chunk().id()).toList();
+        return chunks.values().stream().filter(row -> row.pins().contains(pin)).limit(limit)
+                .map(row -> row.chunk().id()).toList();
     }
 
-    /** Removes the pin from the chunk; whether that was deleted, since nothing else ever kept it. */
+    /** Removes a pin from a chunk. Deletes the chunk and returns true if it has no other pin and never had a lease. */
     synchronized boolean release(UUID pin, ChunkId id) {
-        return chunks.computeIfPresent(id, (same, row) -> row.without(pin).isAlive(Instant.EPOCH) ? row.without(pin) : null) == null;
+        return chunks.computeIfPresent(id, (same, row) -> row.without(pin).isAlive(Instant.EPOCH) ? row.without(pin)
+                : null) == null;
     }
 
-    /** Puts other bytes under an id, which no caller can. */
+    /** Stores different bytes under an id, to simulate a collision. */
     public synchronized void plant(ChunkId id, StoredChunk other) {
         chunks.put(id, new MemoryRow(other.chunk(), other.copies(), Instant.EPOCH, other.leasedUntil(), Set.of()));
     }

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import apidrive.chunk.postgres.PostgresReleases;
 import apidrive.wire.ChunkId;
 
-/** The released pins of a {@link MemoryChunkStore}, whose lock it takes, and the objects that the node keeps itself. */
+/** The released pins of a {@link MemoryChunkStore}, and the objects that its node owns. Uses the store's lock. */
 public final class MemoryReleases implements Releases {
     private record Row(UUID pin, Instant releasedAt, Instant searchAt, boolean isSent, boolean isSettled) {
         private Row sent() {
@@ -40,7 +40,7 @@ public final class MemoryReleases implements Releases {
         this.chunks = chunks;
     }
 
-    /** The same, of a copy of the chunks. */
+    /** Returns a copy that belongs to {@code copyOfChunks}. */
     MemoryReleases copy(MemoryChunkStore copyOfChunks) {
         MemoryReleases copy = new MemoryReleases(copyOfChunks);
         copy.rows.putAll(rows);
@@ -55,7 +55,7 @@ public final class MemoryReleases implements Releases {
         return rows.keySet();
     }
 
-    /** The pins of objects that the node keeps, as its tables of objects and files have them. */
+    /** The pins of the objects that the node owns; a real node has them in its tables of objects and files. */
     public Set<UUID> objects() {
         return objects;
     }

@@ -7,7 +7,7 @@ import java.util.UUID;
 
 import apidrive.wire.Chunk;
 
-/** What {@link MemoryChunkStore} knows of a chunk. Rows are not changed, but replaced. */
+/** An immutable row of {@link MemoryChunkStore}. */
 record MemoryRow(Chunk chunk, int copies, Instant storedAt, Instant leasedUntil, Set<UUID> pins) {
     static MemoryRow of(Put put, Instant now) {
         return new MemoryRow(put.chunk(), put.copies(), now, put.leasedUntil(), Set.copyOf(put.pins()));
@@ -25,14 +25,15 @@ record MemoryRow(Chunk chunk, int copies, Instant storedAt, Instant leasedUntil,
         return !pins.isEmpty() || leasedUntil.isAfter(now);
     }
 
-    /** Put once more. */
+    /** Returns the row after another put of its chunk. */
     MemoryRow with(Put put) {
         MemoryRow pinned = with(put.pins());
         return put.adds(copies, leasedUntil) ? pinned.merged(put.copies(), put.leasedUntil()) : pinned;
     }
 
     MemoryRow merged(int moreCopies, Instant until) {
-        return new MemoryRow(chunk, Math.max(copies, moreCopies), storedAt, until.isAfter(leasedUntil) ? until : leasedUntil, pins);
+        return new MemoryRow(chunk, Math.max(copies, moreCopies), storedAt, until.isAfter(leasedUntil) ? until
+                : leasedUntil, pins);
     }
 
     MemoryRow with(Set<UUID> more) {
@@ -47,10 +48,11 @@ record MemoryRow(Chunk chunk, int copies, Instant storedAt, Instant leasedUntil,
         return new MemoryRow(chunk, copies, storedAt, leasedUntil, left);
     }
 
-    /** Spreads the bits of its id and pins evenly over a number (the finaliser of MurmurHash3, by Austin Appleby). */
+    /** Hashes the id and the pins (the finaliser of MurmurHash3, by Austin Appleby). */
     long mixed() {
         UUID id = chunk.id().uuid();
-        long mixed = 31 * InventoryEntry.checksum(pins) + id.getMostSignificantBits() ^ Long.rotateLeft(id.getLeastSignificantBits(), 31);
+        long mixed = 31 * InventoryEntry.checksum(pins)
+                + id.getMostSignificantBits() ^ Long.rotateLeft(id.getLeastSignificantBits(), 31);
         mixed = (mixed ^ mixed >>> 33) * 0xFF51_AFD7_ED55_8CCDL;
         mixed = (mixed ^ mixed >>> 33) * 0xC4CE_B9FE_1A85_EC53L;
         return mixed ^ mixed >>> 33;

@@ -49,19 +49,21 @@ class MessageOrderTest {
     }
 
     @Test
-    void leave_exactly_the_chunks_of_objects_that_were_not_deleted() {
+    void any_order_leaves_exactly_the_chunks_of_live_objects() {
         System.out.println("MessageOrderTest -Dseed=" + seed);
         store.openAhead(NOON);
         for (int round = 0; round < Rounds.of(3, 20); round++) {
             int number = round;
-            List<Chunk> chunks = IntStream.range(0, CHUNKS).mapToObj(i -> chunk("round " + number + " chunk " + i)).toList();
+            List<Chunk> chunks = IntStream.range(0, CHUNKS)
+                    .mapToObj(i -> chunk("round " + number + " chunk " + i)).toList();
             Map<ChunkId, Set<UUID>> kept = new HashMap<>();
             List<Runnable> messages = new ArrayList<>();
             for (int object = 0; object < OBJECTS; object++) {
                 UUID pin = new UUID(round + 1, object);
                 boolean isDeleted = random.nextBoolean();
                 for (Chunk one : chunks.subList(random.nextInt(CHUNKS / 2), CHUNKS / 2 + random.nextInt(CHUNKS / 2))) {
-                    messages.add(() -> store.put(List.of(Put.copy(one, 3, Instant.EPOCH, Set.of(pin))), MONTH.from(NOON)));
+                    messages.add(() ->
+                            store.put(List.of(Put.copy(one, 3, Instant.EPOCH, Set.of(pin))), MONTH.from(NOON)));
                     if (!isDeleted) {
                         kept.computeIfAbsent(one.id(), id -> new HashSet<>()).add(pin);
                     }
@@ -77,10 +79,13 @@ class MessageOrderTest {
             deleteReleased();
 
             List<ChunkId> ids = chunks.stream().map(Chunk::id).toList();
-            assertThat(inventory.pins(ids, new UUID(0, 0), ALL)).as("round %d of seed %d", round, seed).isEqualTo(kept);
-            assertThat(inventory.held(ids, NOON)).extracting(InventoryEntry::id).containsExactlyInAnyOrderElementsOf(kept.keySet());
+            assertThat(inventory.pins(ids, new UUID(0, 0), ALL)).as("round %d of seed %d", round, seed)
+                    .isEqualTo(kept);
+            assertThat(inventory.held(ids, NOON)).extracting(InventoryEntry::id)
+                    .containsExactlyInAnyOrderElementsOf(kept.keySet());
         }
-        assertThat(store.slots().used()).isEqualTo(inventory.list(List.of(IdPrefix.ALL), ChunkId.LOWEST, 100 * ALL, NOON).size());
+        assertThat(store.slots().used())
+                .isEqualTo(inventory.list(List.of(IdPrefix.ALL), ChunkId.LOWEST, 100 * ALL, NOON).size());
     }
 
     private void deleteReleased() {

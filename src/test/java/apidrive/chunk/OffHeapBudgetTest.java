@@ -13,25 +13,25 @@ import org.junit.jupiter.api.Test;
 
 class OffHeapBudgetTest {
     @Test
-    void what_is_held_or_sent_takes_room_until_the_garbage_collector_has_freed_it() {
-        OffHeapBudget room = new OffHeapBudget(1_000);
-        Optional<ByteBuffer> taken = room.take(600);
+    void a_buffer_counts_until_it_is_garbage_collected() {
+        OffHeapBudget budget = new OffHeapBudget(1_000);
+        Optional<ByteBuffer> taken = budget.take(600);
         ByteBuffer sent = taken.orElseThrow().asReadOnlyBuffer().slice(100, 10);
         taken = Optional.empty();
         System.gc();
-        assertThat(room.take(600)).as("beside what is being sent: " + sent).isEmpty();
-        assertThat(room.take(400)).isPresent();
+        assertThat(budget.take(600)).as("while a slice is in use: " + sent).isEmpty();
+        assertThat(budget.take(400)).isPresent();
         assertThat(sent.isReadOnly()).isTrue();
 
         sent = null;
         await().atMost(Duration.ofSeconds(20)).until(() -> {
             System.gc();
-            return room.take(600).isPresent();
+            return budget.take(600).isPresent();
         });
     }
 
     @Test
-    void where_java_was_given_less_it_does_without() throws Exception {
+    void stops_allocating_at_the_direct_memory_limit() throws Exception {
         Process java = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:MaxDirectMemorySize=1m", "-cp", System.getProperty("java.class.path"), Small.class.getName())
                 .inheritIO().start();
@@ -39,13 +39,13 @@ class OffHeapBudgetTest {
         assertThat(java.exitValue()).isZero();
     }
 
-    /** Ends with 0 when a buffer over Java's bound was not had, and none is tried for after it. */
+    /** Exits with 0 if a buffer above the JVM's limit is refused, and so is the next small one. */
     static final class Small {
         public static void main(String[] arguments) {
-            OffHeapBudget room = new OffHeapBudget(10 << 20);
-            boolean within = room.take(1 << 10).isPresent();
-            boolean over = room.take(2 << 20).isPresent();
-            boolean after = room.take(1 << 10).isPresent();
+            OffHeapBudget budget = new OffHeapBudget(10 << 20);
+            boolean within = budget.take(1 << 10).isPresent();
+            boolean over = budget.take(2 << 20).isPresent();
+            boolean after = budget.take(1 << 10).isPresent();
             System.exit(within && !over && !after ? 0 : 1);
         }
     }

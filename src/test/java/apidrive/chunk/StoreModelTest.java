@@ -32,33 +32,34 @@ import apidrive.wire.NodeId;
 import org.junit.jupiter.api.Test;
 
 /**
- * PostgreSQL answers whatever it is asked as the store on the heap does, of which everybody sees that it is right. Nothing is
- * swept meanwhile: when, differs.
+ * Random operations have the same results in PostgreSQL as in the simple in-memory store. The test does not sweep,
+ * because the two stores free expired chunks at different times.
  */
 class StoreModelTest {
     private static final int STEPS = Rounds.of(150, 500);
     private static final int CHUNKS = 80;
     private static final int SLOTS = 50;  // so that some stores meet the limit
-    private static final int OBJECTS = 12;  // one makes room for another after so many steps
+    private static final int OBJECTS = 12;  // pins in use; also the steps after which one is replaced
     private static final int ALL = 1_000;
     private static final ChunkId FIRST = new ChunkId(new UUID(0, 0));
-    private static final String CHUNKS_BUT_SLOTS = """
+    private static final String SLOT_MISMATCH = """
             SELECT (SELECT sum(used) FROM apidrive.slot_shard) - (SELECT count(*) FROM apidrive.chunk)""";
     private static final String WRONG_MARKS = """
-            SELECT count(*) FROM apidrive.chunk WHERE is_pinned <> EXISTS (SELECT FROM apidrive.pin WHERE pin.chunk = chunk.id)""";
-    private static final String BYTES_BUT_CHUNKS = """
+            SELECT count(*) FROM apidrive.chunk
+            WHERE is_pinned <> EXISTS (SELECT FROM apidrive.pin WHERE pin.chunk = chunk.id)""";
+    private static final String DATA_MISMATCH = """
             SELECT (SELECT count(*) FROM apidrive.chunk_data) - (SELECT count(*) FROM apidrive.chunk)
                  - (SELECT count(*) FROM apidrive.deferred_delete)""";
 
     private final long seed = Long.getLong("seed", System.nanoTime());
     private final Random random = new Random(seed);
-    private final MemoryHealQueue owed = new MemoryHealQueue();
-    private final MemoryChunkStore model = new MemoryChunkStore(SLOTS, owed);
+    private final MemoryHealQueue heals = new MemoryHealQueue();
+    private final MemoryChunkStore model = new MemoryChunkStore(SLOTS, heals);
     private final List<NodeId> nodes = IntStream.range(0, 4).mapToObj(i -> new NodeId(new UUID(i, i))).toList();
     private int steps;
 
     @Test
-    void postgres_does_as_the_model_does() {
+    void postgres_behaves_like_the_in_memory_model() {
         System.out.println("StoreModelTest -Dseed=" + seed);
         try (TestDatabase database = TestDatabase.migrated()) {
             Database runner = new Database(database.runner());
@@ -76,16 +77,17 @@ class StoreModelTest {
                     step(store, inventory, deferredDeletes, now, "step " + step + " of seed " + seed);
                 }
                 if (step % 20 == 0) {
-                    assertThat(database.number(CHUNKS_BUT_SLOTS)).isZero();
+                    assertThat(database.number(SLOT_MISMATCH)).isZero();
                     assertThat(database.number(WRONG_MARKS)).isZero();
-                    assertThat(database.number(BYTES_BUT_CHUNKS)).isZero();
+                    assertThat(database.number(DATA_MISMATCH)).isZero();
                 }
                 now = now.plus(Duration.ofMinutes(random.nextInt(300)));
             }
         }
     }
 
-    private void step(ChunkStore store, Inventory inventory, DeferredDeletes deferredDeletes, Instant now, String step) {
+    private void step(ChunkStore store, Inventory inventory, DeferredDeletes deferredDeletes, Instant now,
+            String step) {
         Lease.Term term = MONTH.from(now);
         switch (random.nextInt(9)) {
             case 0, 1, 2, 3 -> {
@@ -97,13 +99,16 @@ class StoreModelTest {
                 assertThat(store.renew(ids, term, false)).as(step).isEqualTo(model.renew(ids, term, false));
             }
             case 5 -> {
-                List<InventoryEntry> leases = someIds().stream().map(id -> new InventoryEntry(id, copies(), lease(now))).toList();
+                List<InventoryEntry> leases = someIds().stream()
+                        .map(id -> new InventoryEntry(id, copies(), lease(now))).toList();
                 inventory.merge(leases, now);
                 model.merge(leases, now);
             }
             case 6 -> {
-                List<InventoryEntry> some = model.held(someIds(), now).stream().map(held -> random.nextInt(4) > 0 ? held
-                        : new InventoryEntry(held.id(), copies(), held.leasedUntil().plusMillis(random.nextInt(2)))).toList();
+                List<InventoryEntry> some = model.held(someIds(), now).stream()
+                        .map(held -> random.nextInt(4) > 0 ? held
+                        : new InventoryEntry(held.id(), copies(),
+                                held.leasedUntil().plusMillis(random.nextInt(2)))).toList();
                 assertThat(inventory.release(some)).as(step).isEqualTo(model.release(some));
             }
             case 7 -> deferredDeletes.delete(1 + random.nextInt(9));
@@ -116,9 +121,9 @@ class StoreModelTest {
     private void stepOfPins(Inventory inventory, Releases releases, Instant now, String step) {
         switch (random.nextInt(3)) {
             case 0 -> {
-                Map<ChunkId, Set<UUID>> told = new HashMap<>();
-                someIds().forEach(id -> told.put(id, pins()));
-                assertThat(inventory.pin(told)).as(step).isEqualTo(model.pin(told));
+                Map<ChunkId, Set<UUID>> newPins = new HashMap<>();
+                someIds().forEach(id -> newPins.put(id, pins()));
+                assertThat(inventory.pin(newPins)).as(step).isEqualTo(model.pin(newPins));
             }
             case 1 -> {
                 List<UUID> pins = List.of(pin());
@@ -136,7 +141,8 @@ class StoreModelTest {
                 List<UUID> due = releases.due(now, ALL);
                 assertThat(due).as(step).containsExactlyInAnyOrderElementsOf(model.releases().due(now, ALL));
                 int limit = 1 + random.nextInt(30);
-                due.forEach(pin -> assertThat(releases.free(pin, limit, now)).as(step).isEqualTo(model.releases().free(pin, limit, now)));
+                due.forEach(pin -> assertThat(releases.free(pin, limit, now)).as(step)
+                        .isEqualTo(model.releases().free(pin, limit, now)));
                 releases.sent(due);
                 model.releases().sent(due);
                 assertThat(releases.forget(now, ALL)).as(step).isEqualTo(model.releases().forget(now, ALL));
@@ -157,11 +163,13 @@ class StoreModelTest {
 
     private void compareLists(Inventory inventory, Instant now, String step) {
         int bits = random.nextInt(5);
-        Set<IdPrefix> within = random.longs(1 + random.nextInt(6), 0, 1L << bits).mapToObj(value -> new IdPrefix(bits, value))
+        Set<IdPrefix> within = random.longs(1 + random.nextInt(6), 0, 1L << bits)
+                .mapToObj(value -> new IdPrefix(bits, value))
                 .collect(Collectors.toSet());
         ChunkId after = random.nextBoolean() ? FIRST : someIds().iterator().next();
         int limit = 1 + random.nextInt(40);
-        assertThat(inventory.list(within, after, limit, now)).as(step).isEqualTo(model.list(within, after, limit, now));
+        assertThat(inventory.list(within, after, limit, now)).as(step)
+                .isEqualTo(model.list(within, after, limit, now));
         Set<ChunkId> some = someIds();
         assertThat(inventory.pins(some, FIRST.uuid(), ALL)).as(step).isEqualTo(model.pins(some, FIRST.uuid(), ALL));
         Instant settled = now.minus(Duration.ofMinutes(random.nextInt(3_000)));
@@ -192,13 +200,14 @@ class StoreModelTest {
         return 1 + random.nextInt(Put.MAX_COPIES);
     }
 
-    /** From a day before now, which is over, to beyond the longest. */
+    /** Returns a random end of a lease, from a day ago to beyond the maximum. */
     private Instant lease(Instant now) {
         return now.plus(Duration.ofMinutes(random.nextInt(-1_440, 50_000)));
     }
 
     private Set<ChunkId> someIds() {
-        return random.ints(1 + random.nextInt(12), 0, CHUNKS).mapToObj(i -> ChunkStoreContract.chunk("chunk " + i).id())
+        return random.ints(1 + random.nextInt(12), 0, CHUNKS)
+                .mapToObj(i -> ChunkStoreContract.chunk("chunk " + i).id())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 }

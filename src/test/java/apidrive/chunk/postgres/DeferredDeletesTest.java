@@ -33,22 +33,27 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is left of chunks that were deleted: their slots are free at once, their bytes go in a while, or when they are stored again. */
+/** Deleting a chunk frees its slot at once. Its bytes are deleted later, or when the chunk is stored again. */
 class DeferredDeletesTest {
     private static final int ALL = 1_000;
     private static final Chunk A = chunk("a");
     private static final Chunk B = chunk("b");
     private static final Chunk C = chunk("c");
     private static final String BYTES = "SELECT count(*) FROM apidrive.chunk_data";
-    private static final String LEFT = "SELECT count(*) FROM apidrive.deferred_delete";
-    private static final String UNEQUAL = """
+    private static final String DEFERRED = "SELECT count(*) FROM apidrive.deferred_delete";
+    private static final String MISMATCHES = """
             SELECT (SELECT abs(sum(used) - (SELECT count(*) FROM apidrive.chunk)) FROM apidrive.slot_shard)
-                 + (SELECT abs(sum(bytes) - (SELECT COALESCE(sum(size), 0) FROM apidrive.chunk)) FROM apidrive.slot_shard)
-                 + (SELECT count(*) FROM apidrive.deferred_delete WHERE EXISTS (SELECT FROM apidrive.chunk WHERE chunk.id = deferred_delete.id))
+                 + (SELECT abs(sum(bytes) - (SELECT COALESCE(sum(size), 0) FROM apidrive.chunk))
+                    FROM apidrive.slot_shard)
+                 + (SELECT count(*) FROM apidrive.deferred_delete
+                    WHERE EXISTS (SELECT FROM apidrive.chunk WHERE chunk.id = deferred_delete.id))
                  + (SELECT count(*) FROM apidrive.chunk_data
-                     WHERE NOT EXISTS (SELECT FROM apidrive.chunk WHERE (chunk.id, chunk.expiry_partition) = (chunk_data.id, chunk_data.expiry_partition))
+                     WHERE NOT EXISTS (SELECT FROM apidrive.chunk
+                                       WHERE (chunk.id, chunk.expiry_partition)
+                                           = (chunk_data.id, chunk_data.expiry_partition))
                        AND NOT EXISTS (SELECT FROM apidrive.deferred_delete
-                                        WHERE (deferred_delete.id, deferred_delete.expiry_partition) = (chunk_data.id, chunk_data.expiry_partition)))""";
+                                        WHERE (deferred_delete.id, deferred_delete.expiry_partition)
+                                            = (chunk_data.id, chunk_data.expiry_partition)))""";
 
     private final TestDatabase tenant = TestDatabase.opened(NOON);
     private final Database database = new Database(tenant.runner());
@@ -67,7 +72,7 @@ class DeferredDeletesTest {
     }
 
     @Test
-    void a_deletion_frees_the_slot_and_notes_the_bytes() {
+    void deleting_frees_the_slot_and_defers_the_bytes() {
         store.put(puts(A, B, C), MONTH.from(NOON));
         release(A, B);
 
@@ -75,11 +80,11 @@ class DeferredDeletesTest {
         assertThat(get(store, A.id(), NOON)).isEmpty();
         assertThat(tenant.number(BYTES)).isEqualTo(3);
         assertThat(tenant.number("SELECT deferred_deletes FROM apidrive_view.slots")).isEqualTo(2);
-        assertThat(tenant.number(UNEQUAL)).isZero();
+        assertThat(tenant.number(MISMATCHES)).isZero();
     }
 
     @Test
-    void the_bytes_go_a_batch_at_a_time_and_those_of_the_others_stay() {
+    void deletes_only_deferred_bytes_in_batches() {
         store.put(puts(A, B, C), MONTH.from(NOON));
         release(A, B);
 
@@ -93,55 +98,58 @@ class DeferredDeletesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {10_000, 3})
-    void a_chunk_that_is_stored_again_meanwhile_is_kept_anew_also_in_the_last_slot(int slots) {
+    void storing_a_chunk_again_cancels_its_deferred_delete(int slots) {
         PostgresChunkStore some = new PostgresChunkStore(database, slots, MONTH);
         some.put(puts(A, B, C), MONTH.from(NOON));
         release(A, B);
         tenant.execute("UPDATE apidrive.chunk_data SET data = '\\x00' WHERE id = '" + A.id() + "'");
-        assertThat(some.put(puts(A, B), MONTH.from(NOON))).allSatisfy(result -> assertThat(result.refusal()).isEmpty());
+        assertThat(some.put(puts(A, B), MONTH.from(NOON)))
+                .allSatisfy(result -> assertThat(result.refusal()).isEmpty());
 
         assertThat(deferredDeletes.delete(ALL)).isZero();
         assertThat(get(some, A.id(), NOON).orElseThrow().chunk().data()).isEqualTo(A.data());
         assertThat(get(some, B.id(), NOON)).isPresent();
-        assertThat(tenant.number(UNEQUAL)).isZero();
+        assertThat(tenant.number(MISMATCHES)).isZero();
     }
 
     @Test
-    void a_chunk_that_is_stored_again_for_another_day_leaves_no_bytes_in_the_first() {
+    void storing_in_another_partition_deletes_the_old_bytes() {
         store.put(puts(A), MONTH.from(NOON));
         release(A);
         store.openAhead(NOON.plus(Duration.ofDays(3)));
         store.put(puts(A), MONTH.from(NOON.plus(Duration.ofDays(3))));
 
         assertThat(tenant.number(BYTES)).isOne();
-        assertThat(tenant.number(LEFT)).isZero();
+        assertThat(tenant.number(DEFERRED)).isZero();
         assertThat(get(store, A.id(), NOON)).isPresent();
     }
 
     @Test
-    void a_partition_that_is_dropped_takes_its_bytes_along() {
+    void completes_a_deferred_delete_whose_partition_was_dropped() {
         store.put(puts(A), MONTH.from(NOON));
         release(A);
-        tenant.execute("SELECT apidrive.drop_expiry_partition((SELECT expiry_partition FROM apidrive.deferred_delete))");
+        tenant.execute("SELECT apidrive.drop_expiry_partition((SELECT expiry_partition FROM "
+                + "apidrive.deferred_delete))");
 
         assertThat(deferredDeletes.delete(ALL)).isOne();
-        assertThat(tenant.number(LEFT)).isZero();
+        assertThat(tenant.number(DEFERRED)).isZero();
     }
 
     @Test
-    void where_many_are_left_already_bytes_go_with_the_deletion() {
+    void deletes_bytes_at_once_when_the_backlog_is_full() {
         store.put(puts(A), MONTH.from(NOON));
-        tenant.execute("INSERT INTO apidrive.deferred_delete SELECT gen_random_uuid(), 1 FROM generate_series(1, " + DeferredDeletes.MOST + ")");
+        tenant.execute("INSERT INTO apidrive.deferred_delete SELECT gen_random_uuid(), 1 FROM generate_series(1, "
+                + DeferredDeletes.MOST + ")");
         release(A);
 
         assertThat(tenant.number(BYTES)).isZero();
-        assertThat(tenant.number(LEFT)).isEqualTo(DeferredDeletes.MOST);
+        assertThat(tenant.number(DEFERRED)).isEqualTo(DeferredDeletes.MOST);
         assertThat(store.slots().used()).isZero();
     }
 
     @Test
     @Timeout(60)
-    void what_one_job_deletes_another_passes_over() throws Exception {
+    void skips_rows_that_another_job_has_locked() throws Exception {
         store.put(puts(A, B), MONTH.from(NOON));
         release(A, B);
         try (Connection other = tenant.runner().getConnection(); Statement statement = other.createStatement()) {
@@ -156,7 +164,7 @@ class DeferredDeletesTest {
 
     @Test
     @Timeout(90)
-    void chunks_that_are_stored_and_deleted_while_bytes_go_are_whole_or_not_there() throws Exception {
+    void concurrent_writes_and_deletes_leave_no_partial_chunks() throws Exception {
         List<Chunk> chunks = IntStream.range(0, 24).mapToObj(i -> chunk("x".repeat(i))).toList();
         ExecutorService executor = Executors.newFixedThreadPool(4);
         CyclicBarrier start = new CyclicBarrier(4);
@@ -175,12 +183,14 @@ class DeferredDeletesTest {
             for (Future<?> future : List.of(one, other, release, delete)) {
                 future.get(20, TimeUnit.SECONDS);
             }
-            assertThat(tenant.number(UNEQUAL)).as("after round %d", round).isZero();
-            List<ChunkId> kept = inventory.held(chunks.stream().map(Chunk::id).toList(), NOON).stream().map(InventoryEntry::id).toList();
-            assertThat(store.get(kept, NOON)).hasSameSizeAs(kept).allSatisfy((id, result) -> assertThat(result.refusal()).isEmpty());
+            assertThat(tenant.number(MISMATCHES)).as("after round %d", round).isZero();
+            List<ChunkId> kept = inventory.held(chunks.stream().map(Chunk::id).toList(), NOON).stream()
+                    .map(InventoryEntry::id).toList();
+            assertThat(store.get(kept, NOON)).hasSameSizeAs(kept)
+                    .allSatisfy((id, result) -> assertThat(result.refusal()).isEmpty());
         }
         executor.shutdown();
-        assertThat(tenant.number(LEFT)).as("something was left now and then").isPositive();
+        assertThat(tenant.number(DEFERRED)).as("some deletes were deferred").isPositive();
     }
 
     private void release(Chunk... chunks) {

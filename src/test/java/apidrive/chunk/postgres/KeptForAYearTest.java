@@ -23,14 +23,14 @@ import apidrive.chunk.Releases;
 import apidrive.sql.Database;
 import org.junit.jupiter.api.Test;
 
-/** A node that stores many objects once and then works for a year, during which nothing is done for them. */
+/** Objects survive a year of other activity on their node, without being read or renewed. */
 class KeptForAYearTest {
     private static final int OBJECTS = Rounds.of(5_000, 200_000);
     private static final int DAYS = 365;
     private static final int STEP = Rounds.of(5, 1);  // days
 
     @Test
-    void all_objects_are_there_while_others_and_single_chunks_come_and_go() {
+    void objects_survive_while_other_chunks_come_and_go() {
         try (TestDatabase tenant = TestDatabase.opened(NOON)) {
             Database database = new Database(tenant.runner());
             PostgresChunkStore store = new PostgresChunkStore(database, 2L * OBJECTS, MONTH);
@@ -38,7 +38,8 @@ class KeptForAYearTest {
             DeferredDeletes deferredDeletes = new DeferredDeletes(database);
             store.openAhead(NOON);
             for (int from = 0; from < OBJECTS; from += ChunkStore.MAX_PUT) {
-                store.put(IntStream.range(from, Math.min(OBJECTS, from + ChunkStore.MAX_PUT)).mapToObj(i -> object(i, 1)).toList(), MONTH.from(NOON));
+                store.put(IntStream.range(from, Math.min(OBJECTS, from + ChunkStore.MAX_PUT))
+                        .mapToObj(i -> object(i, 1)).toList(), MONTH.from(NOON));
             }
 
             Instant now = NOON;
@@ -58,13 +59,16 @@ class KeptForAYearTest {
             }
 
             assertThat(tenant.number("SELECT count(*) FROM apidrive.chunk WHERE is_pinned")).isEqualTo(OBJECTS);
-            assertThat(tenant.number("SELECT count(*) FROM apidrive.chunk JOIN apidrive.chunk_data USING (id, expiry_partition) WHERE is_pinned"))
+            assertThat(tenant.number("SELECT count(*) FROM apidrive.chunk JOIN apidrive.chunk_data USING (id, "
+                    + "expiry_partition) WHERE is_pinned"))
                     .isEqualTo(OBJECTS);
-            assertThat(store.slots().used()).as("single chunks of the last month").isBetween(OBJECTS + 30L / STEP - 1, OBJECTS + 30L / STEP + 3);
+            assertThat(store.slots().used()).as("single chunks of the last month")
+                    .isBetween(OBJECTS + 30L / STEP - 1, OBJECTS + 30L / STEP + 3);
             Random random = new Random(3);
             for (int i = 0; i < 1_000; i++) {
                 Put some = object(random.nextInt(OBJECTS), 1);
-                assertThat(get(store, some.chunk().id(), now).orElseThrow().chunk().data()).isEqualTo(some.chunk().data());
+                assertThat(get(store, some.chunk().id(), now).orElseThrow().chunk().data())
+                        .isEqualTo(some.chunk().data());
             }
         }
     }

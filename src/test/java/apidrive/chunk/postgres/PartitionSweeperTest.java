@@ -58,8 +58,9 @@ class PartitionSweeperTest {
     }
 
     @Test
-    void after_31_days_what_was_not_read_is_gone_partition_and_all_and_what_was_read_is_spared_also_when_full() {
-        try (ChunkService service = new ChunkService(store, new PostgresInventory(new Database(database.runner())), new MemoryBlockList(), () -> now, MONTH,
+    void a_full_node_drops_unread_chunks_and_keeps_renewed_ones() {
+        try (ChunkService service = new ChunkService(store, new PostgresInventory(new Database(database.runner())),
+                new MemoryBlockList(), () -> now, MONTH,
                 new ChunkService.Bounds(2, 64, Duration.ofSeconds(5), 4, 4, 64, 0), new SimpleMeterRegistry())) {
             for (String text : List.of("read", "unread 1", "unread 2", "unread 3")) {
                 service.keep(Put.leased(chunk(text), 3, List.of())).join();
@@ -84,7 +85,7 @@ class PartitionSweeperTest {
     }
 
     @Test
-    void a_partition_in_use_is_dropped_later_and_does_not_keep_the_next_from_being_dropped() throws SQLException {
+    void a_locked_partition_does_not_block_dropping_the_next() throws SQLException {
         put("first");
         long first = partitionOf("first");
         now = NOON.plus(Duration.ofDays(2));
@@ -92,7 +93,8 @@ class PartitionSweeperTest {
         put("second");
         long second = partitionOf("second");
         now = NOON.plus(Duration.ofDays(40));
-        try (Connection reader = database.superuser().getConnection(); Statement statement = reader.createStatement()) {
+        try (Connection reader = database.superuser().getConnection();
+                Statement statement = reader.createStatement()) {
             reader.setAutoCommit(false);
             statement.execute("LOCK TABLE apidrive.chunk_data_" + first + " IN ACCESS SHARE MODE");
             long began = System.nanoTime();
@@ -108,13 +110,13 @@ class PartitionSweeperTest {
     }
 
     @Test
-    void a_partition_that_is_in_use_for_a_second_as_by_autovacuum_is_waited_for() throws Exception {
+    void waits_for_a_partition_that_is_locked_briefly() throws Exception {
         put("old");
         long due = partitionOf("old");
         now = NOON.plus(Duration.ofDays(33));
         Semaphore held = new Semaphore(0);
         ExecutorService executor = Executors.newSingleThreadExecutor();
-        Future<?> holder = executor.submit(() -> {
+        Future<?> locker = executor.submit(() -> {
             try (Connection other = database.runner().getConnection(); Statement statement = other.createStatement()) {
                 other.setAutoCommit(false);
                 statement.execute("LOCK TABLE apidrive.chunk_data_" + due + " IN ACCESS SHARE MODE");
@@ -128,13 +130,13 @@ class PartitionSweeperTest {
         sweepAll(store);
 
         assertThat(tables("chunk_data_" + due)).isZero();
-        holder.get(20, TimeUnit.SECONDS);
+        locker.get(20, TimeUnit.SECONDS);
         executor.shutdown();
     }
 
     @Test
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void of_many_due_partitions_in_use_one_alone_is_waited_for_patiently() throws SQLException {
+    void waits_long_for_only_one_of_many_locked_partitions() throws SQLException {
         now = NOON.plus(Duration.ofDays(6));
         store.openAhead(now);
         assertThat(due()).isGreaterThanOrEqualTo(5);
@@ -151,27 +153,28 @@ class PartitionSweeperTest {
     }
 
     @Test
-    void the_job_tells_how_many_of_the_due_chunks_it_has_come_through() {
+    void the_job_reports_its_progress_in_chunks() {
         PartitionSweepJob job = new PartitionSweepJob(store, MONTH);
         put("first");
         put("second");
         now = NOON.plus(Duration.ofDays(1));
         put("third");
         now = NOON.plus(Duration.ofDays(33));
-        List<Progress> told = new ArrayList<>();
+        List<Progress> reported = new ArrayList<>();
         for (Instant at = now; job.step(at).isZero(); at = at.plusSeconds(10)) {
-            job.progress().ifPresent(told::add);
+            job.progress().ifPresent(reported::add);
         }
 
-        assertThat(told).startsWith(new Progress(0, 3, "chunks")).contains(new Progress(2, 3, "chunks"))
+        assertThat(reported).startsWith(new Progress(0, 3, "chunks")).contains(new Progress(2, 3, "chunks"))
                 .endsWith(new Progress(3, 3, "chunks"));
         assertThat(job.progress()).isEmpty();
     }
 
     @Test
-    void a_node_that_was_off_for_two_months_keeps_what_has_still_a_lease_and_takes_new_chunks() {
+    void keeps_leased_chunks_and_accepts_writes_after_long_downtime() {
         put("old");
-        database.execute("UPDATE apidrive.chunk SET leased_until = '2027-01-01'");  // renewed far beyond its expiry partition
+        // renewed far beyond its expiry partition
+        database.execute("UPDATE apidrive.chunk SET leased_until = '2027-01-01'");
         now = NOON.plus(Duration.ofDays(60));
         PostgresChunkStore year = storeOf(SLOTS, new Lease(Duration.ofDays(365)));
         sweepAll(year);
@@ -181,26 +184,27 @@ class PartitionSweeperTest {
     }
 
     @Test
-    void another_lifetime_leaves_no_gap_between_expiry_partitions() {
+    void changing_the_lifetime_leaves_no_gap_between_partitions() {
         for (int days : List.of(30, 60, 1, 365, 30)) {
             storeOf(SLOTS, new Lease(Duration.ofDays(days))).openAhead(now);
             now = now.plus(Duration.ofHours(7));
         }
         assertThat(database.number("""
                 SELECT count(*) FROM apidrive.expiry_partition AS one
-                 WHERE NOT EXISTS (SELECT FROM apidrive.expiry_partition AS next WHERE next.starts_at = one.ends_at)"""))
-                .as("only the last expiry_partition has no successor").isEqualTo(1);
+                 WHERE NOT EXISTS (SELECT FROM apidrive.expiry_partition AS next
+                                   WHERE next.starts_at = one.ends_at)"""))
+                .as("only the last expiry partition has no successor").isEqualTo(1);
     }
 
     @Test
     @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void while_a_dump_reads_partitions_are_not_waited_for_but_made_afterwards() throws SQLException {
+    void postpones_creating_partitions_while_a_dump_runs() throws SQLException {
         now = NOON.plus(Duration.ofDays(2));
         try (Connection dump = database.superuser().getConnection(); Statement statement = dump.createStatement()) {
             dump.setAutoCommit(false);
             statement.execute("LOCK TABLE apidrive.chunk_data IN ACCESS SHARE MODE");
             assertThat(store.sweep(now)).isFalse();
-            assertThat(store.isReady(MONTH.from(now))).as("made ahead").isTrue();
+            assertThat(store.isReady(MONTH.from(now))).as("created in advance").isTrue();
             assertThat(put("new").refusal()).isEmpty();
             assertThat(store.isReady(MONTH.from(NOON.plus(Duration.ofDays(4))))).isFalse();
         }
@@ -209,7 +213,7 @@ class PartitionSweeperTest {
     }
 
     @Test
-    void a_gap_that_lies_in_the_past_is_not_filled_again_and_again() {
+    void does_not_create_partitions_for_past_gaps() {
         database.execute("TRUNCATE apidrive.expiry_partition");
         now = NOON.plusSeconds(1);
         storeOf(SLOTS, new Lease(Duration.ofMinutes(5))).openAhead(now);
@@ -223,19 +227,19 @@ class PartitionSweeperTest {
     }
 
     @Test
-    void a_due_partition_on_another_server_is_asked_for_renewed_bytes_alone_and_then_dropped() {
+    void fetches_only_renewed_chunks_before_dropping_a_remote_partition() {
         put("renewed");
         put("expired");
         long due = partitionOf("renewed");
         try (TestDatabase other = TestDatabase.empty()) {
-            layOut(due, other);
+            movePartition(due, other);
             now = NOON.plus(Duration.ofDays(20));
             store.openAhead(now);
             store.renew(List.of(chunk("renewed").id()), MONTH.from(now), false);
             other.execute("""
                     CREATE FUNCTION fetched(data bytea) RETURNS bytea LANGUAGE plpgsql AS $$
                     BEGIN
-                        IF data = 'expired' THEN RAISE 'fetched what nobody asked for'; END IF;
+                        IF data = 'expired' THEN RAISE 'fetched an expired chunk'; END IF;
                         RETURN data;
                     END $$;
                     ALTER TABLE bytes RENAME TO kept;
@@ -284,7 +288,7 @@ class PartitionSweeperTest {
     }
 
     @Test
-    void what_is_stored_again_while_it_is_swept_is_never_lost() throws Exception {
+    void a_chunk_stored_again_during_a_sweep_survives() throws Exception {
         PostgresChunkStore roomy = storeOf(5_000, MONTH);
         for (int i = 0; i < 500; i++) {
             put(roomy, "racing " + i, MONTH);
@@ -316,16 +320,18 @@ class PartitionSweeperTest {
         assertCountersEqualSums();
     }
 
-    /** As ops/spread/lay does. */
-    private void layOut(long expiryPartition, TestDatabase other) {
+    /** Moves an expiry partition to another server, like the script ops/spread/lay. */
+    private void movePartition(long expiryPartition, TestDatabase other) {
         other.execute("CREATE TABLE bytes (id uuid PRIMARY KEY, expiry_partition integer, data bytea)");
         URI server = URI.create(other.jdbcUrl().substring("jdbc:".length()));
         String table = "apidrive.chunk_data_" + expiryPartition;
         database.execute("""
                 CREATE EXTENSION postgres_fdw;
-                CREATE SERVER other FOREIGN DATA WRAPPER postgres_fdw OPTIONS (host '%1$s', port '%2$s', dbname '%3$s');
+                CREATE SERVER other FOREIGN DATA WRAPPER postgres_fdw
+                    OPTIONS (host '%1$s', port '%2$s', dbname '%3$s');
                 CREATE USER MAPPING FOR PUBLIC SERVER other OPTIONS (user 'postgres', password_required 'false');
-                CREATE TABLE fresh (id uuid, expiry_partition integer, data bytea) PARTITION BY LIST (expiry_partition);
+                CREATE TABLE fresh (id uuid, expiry_partition integer, data bytea)
+                    PARTITION BY LIST (expiry_partition);
                 CREATE FOREIGN TABLE at_other PARTITION OF fresh FOR VALUES IN (%4$s) SERVER other
                     OPTIONS (schema_name 'public', table_name 'bytes');
                 INSERT INTO fresh SELECT id, expiry_partition, data FROM %5$s;

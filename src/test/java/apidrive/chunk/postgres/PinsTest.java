@@ -42,7 +42,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Objects keep their chunks by pins, until the pins are released. */
+/** Pins protect the chunks of an object until they are released. */
 class PinsTest {
     private static final UUID ONE = new UUID(1, 1);
     private static final UUID OTHER = new UUID(2, 2);
@@ -57,10 +57,12 @@ class PinsTest {
     /** 0 if the counters and marks are right. */
     private static final String WRONG = """
             SELECT (SELECT abs(sum(used) - (SELECT count(*) FROM apidrive.chunk)) FROM apidrive.slot_shard)
-                 + (SELECT abs(sum(bytes) - (SELECT COALESCE(sum(size), 0) FROM apidrive.chunk)) FROM apidrive.slot_shard)
+                 + (SELECT abs(sum(bytes) - (SELECT COALESCE(sum(size), 0) FROM apidrive.chunk))
+                    FROM apidrive.slot_shard)
                  + (SELECT count(*) FROM apidrive.chunk CROSS JOIN LATERAL (
                         SELECT count(*) > 0 AS has_pins,
-                               COALESCE(bit_xor(('x' || right(replace(pin::text, '-', ''), 16))::bit(64)::bigint), 0) AS checksum
+                               COALESCE(bit_xor(('x' || right(replace(pin::text, '-', ''), 16))::bit(64)::bigint),
+                                        0) AS checksum
                           FROM apidrive.pin WHERE pin.chunk = chunk.id) AS known
                      WHERE (is_pinned, pins) IS DISTINCT FROM (has_pins, checksum))""";
 
@@ -82,7 +84,7 @@ class PinsTest {
     }
 
     @Test
-    void a_pinned_chunk_outlives_every_lease_and_its_bytes_are_written_once() {
+    void a_pinned_chunk_outlives_leases_without_being_rewritten() {
         store.put(List.of(pinned(A, ONE)), MONTH.from(NOON));
         store.put(puts(B), MONTH.from(NOON));
         sweepAll(YEARS_LATER);
@@ -93,7 +95,7 @@ class PinsTest {
     }
 
     @Test
-    void a_chunk_with_one_pin_is_deleted_at_once_when_that_is_released() {
+    void deletes_the_chunk_when_its_last_pin_is_released() {
         store.put(List.of(pinned(A, ONE), pinned(B, ONE)), MONTH.from(NOON));
 
         assertThat(release(ONE)).containsExactlyInAnyOrder(A.id(), B.id());
@@ -129,7 +131,7 @@ class PinsTest {
     }
 
     @Test
-    void a_chunk_of_two_objects_stays_until_both_pins_are_released() {
+    void a_shared_chunk_stays_until_both_pins_are_released() {
         store.put(List.of(pinned(A, ONE), pinned(A, OTHER)), MONTH.from(NOON));
         assertThat(inventory.pins(List.of(A.id()), FIRST, PAGE)).containsEntry(A.id(), Set.of(ONE, OTHER));
 
@@ -139,7 +141,7 @@ class PinsTest {
     }
 
     @Test
-    void a_lease_keeps_a_chunk_whose_last_pin_is_released_and_the_sweep_deletes_it_when_the_lease_ends() {
+    void an_unpinned_chunk_stays_until_its_lease_ends() {
         store.put(List.of(pinned(A, ONE)), MONTH.from(NOON));
         store.put(puts(A), MONTH.from(NOON));
 
@@ -153,7 +155,7 @@ class PinsTest {
     }
 
     @Test
-    void a_chunk_that_had_a_lease_and_gets_a_pin_moves_out_of_the_partition_that_is_dropped() {
+    void a_chunk_pinned_later_survives_its_expiry_partition() {
         store.put(puts(A), MONTH.from(NOON));
         store.put(List.of(pinned(A, ONE)), MONTH.from(NOON));
         sweepAll(YEARS_LATER);
@@ -163,7 +165,7 @@ class PinsTest {
     }
 
     @Test
-    void a_retrieval_begins_no_lease_for_a_pinned_chunk_and_a_client_that_asks_for_one_gets_it() {
+    void only_an_explicit_renewal_leases_a_pinned_chunk() {
         store.put(List.of(pinned(A, ONE), pinned(B, ONE)), MONTH.from(NOON));
 
         assertThat(store.renew(List.of(A.id()), MONTH.from(NOON), true)).isEmpty();
@@ -176,7 +178,8 @@ class PinsTest {
     void the_database_refuses_to_delete_a_pinned_chunk() {
         store.put(List.of(pinned(A, ONE)), MONTH.from(NOON));
 
-        assertThatThrownBy(() -> tenant.execute("DELETE FROM apidrive.chunk")).rootCause().hasMessageContaining("foreign key");
+        assertThatThrownBy(() -> tenant.execute("DELETE FROM apidrive.chunk")).rootCause()
+                .hasMessageContaining("foreign key");
     }
 
     @Test
@@ -191,7 +194,7 @@ class PinsTest {
     }
 
     @Test
-    void a_release_that_arrives_late_or_again_harms_no_object_that_was_stored_since() {
+    void a_repeated_release_does_not_affect_newer_objects() {
         store.put(List.of(pinned(A, ONE)), MONTH.from(NOON));
         release(ONE);
         store.put(List.of(pinned(A, OTHER)), MONTH.from(NOON));
@@ -202,7 +205,7 @@ class PinsTest {
     }
 
     @Test
-    void pins_that_a_peer_sends_are_added_to_chunks_that_this_node_has() {
+    void adds_pins_from_peers_only_to_existing_chunks() {
         store.put(puts(A), MONTH.from(NOON));
 
         assertThat(inventory.pin(Map.of(A.id(), Set.of(ONE), B.id(), Set.of(ONE)))).containsExactly(A.id());
@@ -213,7 +216,7 @@ class PinsTest {
     }
 
     @Test
-    void pins_are_listed_once_whatever_they_keep() {
+    void lists_each_pin_once() {
         store.put(List.of(pinned(A, ONE), pinned(B, ONE), pinned(A, OTHER)), MONTH.from(NOON));
 
         assertThat(pins.after(FIRST, PAGE)).containsExactly(ONE, OTHER);
@@ -222,12 +225,12 @@ class PinsTest {
     }
 
     @Test
-    void a_copy_that_got_a_pin_since_a_peer_looked_at_it_is_not_given_up() {
+    void does_not_release_a_copy_pinned_since_the_listing() {
         store.put(List.of(pinned(A, ONE), pinned(B, ONE)), MONTH.from(NOON));
-        List<InventoryEntry> looked = inventory.held(List.of(A.id(), B.id()), NOON);
+        List<InventoryEntry> listed = inventory.held(List.of(A.id(), B.id()), NOON);
         store.put(List.of(pinned(A, OTHER)), MONTH.from(NOON));
 
-        assertThat(inventory.release(looked)).isOne();
+        assertThat(inventory.release(listed)).isOne();
         assertThat(get(store, A.id(), NOON)).isPresent();
         assertThat(tenant.number(WRONG)).isZero();
     }
@@ -244,7 +247,7 @@ class PinsTest {
     }
 
     @Test
-    void wrong_marks_of_pinned_chunks_are_found_and_repaired_and_nothing_is_deleted() {
+    void repairs_wrong_pin_marks_without_deleting_chunks() {
         store.put(List.of(pinned(A, ONE), pinned(C, ONE)), MONTH.from(NOON));
         store.put(puts(B), MONTH.from(NOON));
         tenant.execute("UPDATE apidrive.chunk SET is_pinned = NOT is_pinned WHERE id <> '" + C.id() + "'");
@@ -252,7 +255,8 @@ class PinsTest {
         Check check = new PinCheck(database, MONTH, () -> NOON);
         List<Finding> found = check.look("").findings();
 
-        assertThat(found).extracting(Finding::kind).containsExactly(Finding.Kind.PIN_MARK_WRONG, Finding.Kind.PIN_MARK_WRONG,
+        assertThat(found).extracting(Finding::kind)
+                .containsExactly(Finding.Kind.PIN_MARK_WRONG, Finding.Kind.PIN_MARK_WRONG,
                 Finding.Kind.PIN_MARK_WRONG);
         found.forEach(one -> one.repair().orElseThrow().run());
         assertThat(check.look("").findings()).isEmpty();
@@ -266,7 +270,8 @@ class PinsTest {
         releases.add(List.of(ONE), NOON);
         for (Duration since : List.of(Duration.ZERO, PostgresReleases.SEARCH_SOON, PostgresReleases.SEARCH_AGAIN)) {
             Instant now = NOON.plus(since);
-            tenant.execute("INSERT INTO apidrive.pin (pin, chunk) VALUES ('" + ONE + "', '" + A.id() + "')");  // a transaction that began earlier
+            // a transaction that began earlier
+            tenant.execute("INSERT INTO apidrive.pin (pin, chunk) VALUES ('" + ONE + "', '" + A.id() + "')");
             assertThat(releases.due(now, PAGE)).containsExactly(ONE);
             releases.free(ONE, PAGE, now);
             assertThat(pins.after(FIRST, PAGE)).doesNotContain(ONE);
@@ -276,7 +281,7 @@ class PinsTest {
     }
 
     @Test
-    void pins_are_released_at_their_time_sent_once_and_forgotten_after_60_days() {
+    void releases_are_scheduled_sent_once_and_forgotten_after_60_days() {
         releases.schedule(List.of(ONE, OTHER), NOON.plusSeconds(9));
         releases.schedule(List.of(ONE), NOON);
         releases.releaseDue(NOON, PAGE);
@@ -293,8 +298,9 @@ class PinsTest {
     }
 
     @Test
-    void a_pin_that_the_node_does_not_know_is_released_after_30_days() {
-        tenant.execute("INSERT INTO apidrive.object_pin (pin, root, uploader, stored_at) VALUES ('%s', '%s', '', now())"
+    void releases_an_unknown_pin_after_30_days() {
+        tenant.execute(
+        "INSERT INTO apidrive.object_pin (pin, root, uploader, stored_at) VALUES ('%s', '%s', '', now())"
                 .formatted(OTHER, A.id()));
         Set<UUID> both = Set.of(ONE, OTHER);
         assertThat(releases.released(both, NOON, NOON)).isEmpty();
@@ -309,7 +315,7 @@ class PinsTest {
     }
 
     @Test
-    void a_pin_that_was_asked_about_during_its_upload_leaves_no_row_when_it_is_released() {
+    void releasing_a_pin_removes_it_from_the_unknown_pins() {
         releases.released(Set.of(ONE), NOON, NOON);
         releases.schedule(List.of(ONE), NOON);
         releases.releaseDue(NOON, PAGE);
@@ -318,7 +324,7 @@ class PinsTest {
     }
 
     @Test
-    void chunks_of_a_pin_that_was_released_before_the_clock_was_set_back_are_deleted() {
+    void processes_a_release_after_the_clock_goes_back() {
         releases.add(List.of(ONE), YEARS_LATER);
         assertThat(releases.due(NOON, PAGE)).isEmpty();
 
@@ -338,7 +344,7 @@ class PinsTest {
 
     @Test
     @Timeout(60)
-    void a_chunk_that_is_stored_while_its_last_pin_is_released_is_kept() throws Exception {
+    void a_chunk_stored_during_its_last_release_survives() throws Exception {
         ExecutorService executor = Executors.newFixedThreadPool(2);
         CyclicBarrier start = new CyclicBarrier(2);
         Random random = new Random(5);
@@ -352,7 +358,8 @@ class PinsTest {
             Future<List<PutResult>> putting = executor.submit(() -> {
                 start.await(20, TimeUnit.SECONDS);
                 TimeUnit.MICROSECONDS.sleep(pause);
-                return store.put(hasLease ? puts(chunks) : chunks.stream().map(one -> pinned(one, fresh)).toList(), MONTH.from(NOON.plusSeconds(1)));
+                return store.put(hasLease ? puts(chunks) : chunks.stream().map(one -> pinned(one, fresh)).toList(),
+                        MONTH.from(NOON.plusSeconds(1)));
             });
             Future<Set<ChunkId>> releasing = executor.submit(() -> {
                 start.await(20, TimeUnit.SECONDS);
@@ -368,13 +375,14 @@ class PinsTest {
         }
         executor.shutdown();
         assertThat(tenant.number(WRONG)).isZero();
-        assertThat(tenant.number("SELECT count(*) FROM apidrive.chunk_data")).isEqualTo(tenant.number("SELECT count(*) FROM apidrive.chunk")
+        assertThat(tenant.number("SELECT count(*) FROM apidrive.chunk_data"))
+                .isEqualTo(tenant.number("SELECT count(*) FROM apidrive.chunk")
                 + tenant.number("SELECT count(*) FROM apidrive.deferred_delete"));
     }
 
     @Test
     @Timeout(90)
-    void counters_and_marks_are_right_whatever_is_stored_released_and_swept() {
+    void counters_and_marks_stay_correct_under_random_operations() {
         Random random = new Random(11);
         List<UUID> objects = new ArrayList<>();
         Instant now = NOON;
@@ -387,7 +395,8 @@ class PinsTest {
                 case 0, 1, 2 -> {
                     objects.add(new UUID(9, i));
                     store.put(IntStream.range(0, 1 + random.nextInt(6)).mapToObj(
-                            n -> pinned(chunk("x".repeat(random.nextInt(40))), objects.get(objects.size() - 1))).toList(), term);
+                            n -> pinned(chunk("x".repeat(random.nextInt(40))), objects.get(objects.size() - 1)))
+                            .toList(), term);
                 }
                 case 3 -> store.put(puts(some), term);
                 case 4 -> {

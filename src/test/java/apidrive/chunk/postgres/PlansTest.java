@@ -21,12 +21,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What users wait for is planned when a connection first executes it, and not again each time, which costs as much as it does. */
+/** PostgreSQL caches the plans of reads and writes. Planning them each time would cost as much as running them. */
 class PlansTest {
     private static final int EXECUTIONS = 20;
-    private static final int TRIED_FIRST = 5;  // executions that PostgreSQL plans for their values, to compare
+    private static final int CUSTOM_PLANS = 5;  // PostgreSQL makes these before it considers a generic plan
     private static final NodeId OTHER = new NodeId(new UUID(1, 1));
-    private static final String READ = "SELECT seq_tup_read + coalesce(idx_tup_fetch, 0) FROM pg_stat_user_tables WHERE relname = 'deferred_delete'";
+    private static final String READ = "SELECT seq_tup_read + coalesce(idx_tup_fetch, 0) FROM pg_stat_user_tables "
+            + "WHERE relname = 'deferred_delete'";
 
     private final TestDatabase tenant = TestDatabase.migrated();
     private final Database database = new Database(tenant.runner());
@@ -53,8 +54,9 @@ class PlansTest {
     }
 
     @Test
-    void retrieves_of_few_are_planned_once() throws Exception {
-        store.put(List.of(Put.leased(chunk("a", 1), 3, List.of()), Put.leased(chunk("b", 2), 3, List.of())), MONTH.from(NOON));
+    void small_reads_are_planned_once() throws Exception {
+        store.put(List.of(Put.leased(chunk("a", 1), 3, List.of()), Put.leased(chunk("b", 2), 3, List.of())),
+                MONTH.from(NOON));
 
         for (int i = 0; i < EXECUTIONS; i++) {
             assertThat(store.get(List.of(chunk("a", 1).id(), chunk("b", 2).id()), NOON)).hasSize(2);
@@ -64,13 +66,15 @@ class PlansTest {
     }
 
     @Test
-    void stores_read_nothing_of_what_many_deletions_left() {
+    void writes_do_not_scan_the_deferred_deletes() {
         for (int i = 0; i < EXECUTIONS; i++) {
             store.put(List.of(Put.leased(chunk("before", i), 3, List.of())), MONTH.from(NOON));
         }
-        tenant.execute("INSERT INTO apidrive.deferred_delete (id, expiry_partition) SELECT gen_random_uuid(), 1 FROM generate_series(1, 5000)");
+        tenant.execute("INSERT INTO apidrive.deferred_delete (id, expiry_partition) SELECT gen_random_uuid(), 1 FROM "
+                + "generate_series(1, 5000)");
         for (int i = 0; i < EXECUTIONS; i++) {
-            store.put(List.of(Put.leased(chunk("after", i), 3, List.of()), Put.leased(chunk("and", i), 3, List.of())), MONTH.from(NOON));
+            store.put(List.of(Put.leased(chunk("after", i), 3, List.of()), Put.leased(chunk("and", i), 3, List.of())),
+                    MONTH.from(NOON));
         }
         database.autocommit(connection -> connection.createStatement().execute("SELECT pg_stat_force_next_flush()"));
 
@@ -81,16 +85,17 @@ class PlansTest {
         return ChunkStoreContract.chunk(name + number);
     }
 
-    /** Statements of the one connection that this thread has used that were planned for their values more often than needed. */
+    /** Returns the statements of this thread's connection that got too many custom plans. */
     private Map<String, Integer> plannedEachTime(String word) {
         return database.autocommit(connection -> {
             Map<String, Integer> often = new HashMap<>();
             int seen = 0;
             try (Statement statement = connection.createStatement();
-                 ResultSet row = statement.executeQuery("SELECT statement, custom_plans FROM pg_prepared_statements")) {
+                 ResultSet row = statement.executeQuery(
+                         "SELECT statement, custom_plans FROM pg_prepared_statements")) {
                 while (row.next()) {
                     seen += row.getString(1).contains(word) ? 1 : 0;
-                    if (row.getInt(2) > TRIED_FIRST) {
+                    if (row.getInt(2) > CUSTOM_PLANS) {
                         often.put(row.getString(1), row.getInt(2));
                     }
                 }

@@ -43,7 +43,7 @@ class PostgresBlockListTest extends BlockListContract {
     }
 
     @Test
-    void deletes_the_bytes_of_a_blocked_chunk_after_a_day_and_no_others() {
+    void deletes_only_blocked_bytes_after_a_day() {
         store.openAhead(NOON);
         store.put(puts(BLOCKED, OTHER), MONTH.from(NOON));
         blocks.change(BLOCKED.id(), true, NOON);
@@ -68,7 +68,7 @@ class PostgresBlockListTest extends BlockListContract {
     }
 
     @Test
-    void the_pins_of_a_blocked_chunk_stay_and_keep_it_when_it_is_stored_again() {
+    void pins_survive_blocking_and_storing_a_chunk_again() {
         UUID pin = new UUID(1, 1);
         store.openAhead(NOON);
         store.put(List.of(Put.pinned(BLOCKED, 3, List.of(), pin, Optional.empty())), MONTH.from(NOON));
@@ -78,7 +78,8 @@ class PostgresBlockListTest extends BlockListContract {
         store.put(puts(BLOCKED), MONTH.from(TOMORROW));
 
         assertThat(get(store, BLOCKED.id(), TOMORROW)).isPresent();
-        assertThat(new PostgresInventory(database).pins(List.of(BLOCKED.id()), new UUID(0, 0), 9)).containsEntry(BLOCKED.id(), Set.of(pin));
+        assertThat(new PostgresInventory(database).pins(List.of(BLOCKED.id()), new UUID(0, 0), 9))
+                .containsEntry(BLOCKED.id(), Set.of(pin));
     }
 
     @Test

@@ -35,7 +35,8 @@ class PostgresChunkStoreTest extends ChunkStoreContract {
     public void plantClash(Chunk chunk) {
         database.execute("""
                 INSERT INTO apidrive.chunk (id, stored_at, leased_until, expiry_partition, size, digest)
-                VALUES ('%s', now(), '2026-03-31T12:00:00Z', (SELECT min(expiry_partition) FROM apidrive.expiry_partition), 1,
+                VALUES ('%s', now(), '2026-03-31T12:00:00Z',
+                        (SELECT min(expiry_partition) FROM apidrive.expiry_partition), 1,
                         sha256('other bytes'))""".formatted(chunk.id()));
     }
 

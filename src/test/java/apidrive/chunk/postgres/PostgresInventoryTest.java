@@ -46,23 +46,27 @@ class PostgresInventoryTest extends InventoryContract {
     }
 
     @Test
-    void a_sum_is_the_exclusive_or_of_the_servers_own_hash() {
+    void a_sum_is_the_xor_of_postgres_uuid_hashes() {
         store.put(puts(chunk("a"), chunk("b")), MONTH.from(NOON));
 
         assertThat(inventory().summaries(List.of(IdPrefix.ALL), 0, NOON, NOON.plusSeconds(1)))
-                .extracting(Summary::sum).containsExactly(database.number("SELECT uuid_hash_extended('" + chunk("a").id()
+                .extracting(Summary::sum)
+                .containsExactly(database.number("SELECT uuid_hash_extended('" + chunk("a").id()
                         + "', 0) # uuid_hash_extended('" + chunk("b").id() + "', 0)"));
     }
 
     @Test
-    void bytes_go_with_their_row_from_whatever_partition_they_are_in_also_from_none() {
+    void releases_chunks_whose_bytes_are_misplaced_or_missing() {
         store.put(puts(chunk("here"), chunk("elsewhere"), chunk("lost")), MONTH.from(NOON));
         store.openAhead(NOON.plus(Duration.ofDays(2)));
         store.put(puts(chunk("later"), chunk("nowhere")), MONTH.from(NOON.plus(Duration.ofDays(2))));
-        database.execute("UPDATE apidrive.chunk SET expiry_partition = 1 + expiry_partition WHERE id = '" + chunk("elsewhere").id() + "'");
-        database.execute("UPDATE apidrive.chunk SET expiry_partition = 1000000 WHERE id = '" + chunk("nowhere").id() + "'");
+        database.execute("UPDATE apidrive.chunk SET expiry_partition = 1 + expiry_partition WHERE id = '"
+                + chunk("elsewhere").id() + "'");
+        database.execute("UPDATE apidrive.chunk SET expiry_partition = 1000000 WHERE id = '" + chunk("nowhere").id()
+                + "'");
         database.execute("DELETE FROM apidrive.chunk_data WHERE id = '" + chunk("lost").id() + "'");
-        List<ChunkId> ids = List.of(chunk("here").id(), chunk("elsewhere").id(), chunk("lost").id(), chunk("later").id(),
+        List<ChunkId> ids = List.of(chunk("here").id(), chunk("elsewhere").id(), chunk("lost").id(),
+                chunk("later").id(),
                 chunk("nowhere").id());
 
         assertThat(inventory().release(inventory().held(ids, NOON))).isEqualTo(5);
@@ -72,7 +76,7 @@ class PostgresInventoryTest extends InventoryContract {
     }
 
     @Test
-    void what_is_damaged_is_listed_nowhere_and_may_be_released() {
+    void a_damaged_chunk_is_unlisted_but_can_be_released() {
         store.put(puts(chunk("hurt"), chunk("sound")), MONTH.from(NOON));
         database.execute("UPDATE apidrive.chunk SET damaged_at = now() WHERE id = '" + chunk("hurt").id() + "'");
         List<IdPrefix> all = List.of(IdPrefix.ALL);
@@ -80,12 +84,14 @@ class PostgresInventoryTest extends InventoryContract {
 
         assertThat(inventory().list(all, new ChunkId(new UUID(0, 0)), 10, NOON)).containsExactly(sound);
         assertThat(inventory().held(List.of(chunk("hurt").id(), sound.id()), NOON)).containsExactly(sound);
-        assertThat(inventory().summaries(all, 0, NOON, NOON.plusSeconds(1))).extracting(Summary::count).containsExactly(1L);
-        assertThat(inventory().release(List.of(new InventoryEntry(chunk("hurt").id(), 3, sound.leasedUntil())))).isEqualTo(1);
+        assertThat(inventory().summaries(all, 0, NOON, NOON.plusSeconds(1))).extracting(Summary::count)
+                .containsExactly(1L);
+        assertThat(inventory()
+                .release(List.of(new InventoryEntry(chunk("hurt").id(), 3, sound.leasedUntil())))).isEqualTo(1);
     }
 
     @Test
-    void when_bytes_were_read_is_noted() {
+    void records_when_a_chunk_was_verified() {
         store.put(puts(chunk("read"), chunk("unread")), MONTH.from(NOON));
         inventory().checked(List.of(chunk("read").id()), NOON.plusSeconds(5));
 

@@ -32,8 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Stores, renewals and sweeps of two WARs on one database while months pass: nothing with a live lease is lost, and in
- * every snapshot the slots counted are the chunks kept.
+ * Two WARs store, renew and sweep on one database while weeks pass. No leased chunk is lost, and in every snapshot the
+ * slot count equals the number of chunks.
  */
 class SlotCountTest {
     private static final int SLOTS = 1_300;  // so few that some stores meet the limit
@@ -53,7 +53,7 @@ class SlotCountTest {
 
     @Test
     @Timeout(90)
-    void equals_the_chunks_kept_at_every_moment_and_no_promise_is_broken() throws Exception {
+    void the_count_stays_exact_and_no_leased_chunk_is_lost() throws Exception {
         List<PostgresChunkStore> wars = List.of(war(), war());
         wars.get(0).openAhead(NOON);
         ExecutorService executor = Executors.newCachedThreadPool();
@@ -66,10 +66,10 @@ class SlotCountTest {
         for (PostgresChunkStore war : wars) {
             running.add(executor.submit(whileDaysPass(() -> war.sweep(now()))));
         }
-        AtomicInteger looks = new AtomicInteger();
+        AtomicInteger checks = new AtomicInteger();
         running.add(executor.submit(whileDaysPass(() -> {
             assertThat(database.number(DIFFERENCE)).isZero();
-            return looks.incrementAndGet();
+            return checks.incrementAndGet();
         })));
         for (; day.get() < DAYS; day.incrementAndGet()) {
             for (int batch = 0; batch < 4; batch++) {
@@ -84,7 +84,7 @@ class SlotCountTest {
             assertThat(database.number(DIFFERENCE)).isZero();
         }
 
-        assertThat(looks).hasPositiveValue();
+        assertThat(checks).hasPositiveValue();
         promised.forEach((id, until) -> {
             if (until.isAfter(now())) {
                 assertThat(get(wars.get(1), id, now())).as("%s, promised until %s", id, until).isPresent();
@@ -93,7 +93,7 @@ class SlotCountTest {
         assertThat(wars.get(0).slots().used()).isBetween(1L, (long) SLOTS);
     }
 
-    /** Stores a few of the chunks again and renews others; whatever is answered is a promise. */
+    /** Stores a few of the chunks again and renews others; records the leases that the store confirms. */
     private int use(PostgresChunkStore war, Random random) {
         Instant now = now();
         List<Chunk> some = IntStream.range(0, 1 + random.nextInt(24))
@@ -104,7 +104,8 @@ class SlotCountTest {
                 promise(some.get(i).id(), results.get(i).leasedUntil());
             }
         }
-        List<ChunkId> others = IntStream.range(0, 8).mapToObj(i -> chunk("chunk " + random.nextInt(CHUNKS)).id()).toList();
+        List<ChunkId> others = IntStream.range(0, 8)
+                .mapToObj(i -> chunk("chunk " + random.nextInt(CHUNKS)).id()).toList();
         war.renew(others, MONTH.from(now), false).forEach(this::promise);
         return results.size();
     }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
-/** Slots never overshoot, however many store at once. */
+/** Concurrent writers never exceed the slot limit. */
 class SlotCounterTest {
     private TestDatabase database;
 
@@ -38,34 +38,36 @@ class SlotCounterTest {
     }
 
     @RepeatedTest(3)
-    void sixty_four_writers_on_the_last_ten_slots_of_two_wars_store_exactly_ten() throws Exception {
+    void concurrent_writers_fill_exactly_the_last_ten_slots() throws Exception {
         assertThat(storeAtOnce(64, 64, 1, 10)).isEqualTo(10);
     }
 
     @Test
-    void writers_that_cross_from_far_to_full_fill_every_slot_and_none_beyond() throws Exception {
+    void concurrent_batches_fill_an_empty_store_exactly() throws Exception {
         assertThat(storeAtOnce(16, 2_400, 12, 1_500)).isEqualTo(1_500);
     }
 
-    /** {@code writers} threads store {@code count} chunks, {@code together} a transaction; returns how many were kept. */
-    private int storeAtOnce(int writers, int count, int together, int slots) throws Exception {
+    /** Stores {@code count} chunks concurrently, {@code batchSize} per transaction; returns how many were accepted. */
+    private int storeAtOnce(int writers, int count, int batchSize, int slots) throws Exception {
         List<PostgresChunkStore> wars = List.of(storeOf(slots), storeOf(slots));
         wars.get(0).openAhead(NOON);
         CountDownLatch start = new CountDownLatch(1);
         AtomicInteger next = new AtomicInteger();
-        AtomicInteger kept = new AtomicInteger();
+        AtomicInteger accepted = new AtomicInteger();
         ExecutorService executor = Executors.newFixedThreadPool(writers);
         List<Future<?>> running = new ArrayList<>();
         for (int i = 0; i < writers; i++) {
             PostgresChunkStore war = wars.get(i % 2);
             running.add(executor.submit(() -> {
                 start.await();
-                for (int from = next.getAndAdd(together); from < count; from = next.getAndAdd(together)) {
+                for (int from = next.getAndAdd(batchSize); from < count; from = next.getAndAdd(batchSize)) {
                     int first = from;
-                    List<PutResult> results = war.put(java.util.stream.IntStream.range(first, first + together)
-                            .mapToObj(number -> Put.leased(chunk("chunk " + number), 3, List.of())).toList(), MONTH.from(NOON));
-                    kept.addAndGet((int) results.stream().filter(result -> result.refusal().isEmpty()).count());
-                    assertThat(database.number("SELECT sum(used) FROM apidrive.slot_shard")).isLessThanOrEqualTo(slots);
+                    List<PutResult> results = war.put(java.util.stream.IntStream.range(first, first + batchSize)
+                            .mapToObj(number -> Put.leased(chunk("chunk " + number), 3, List.of())).toList(),
+                            MONTH.from(NOON));
+                    accepted.addAndGet((int) results.stream().filter(result -> result.refusal().isEmpty()).count());
+                    assertThat(database.number("SELECT sum(used) FROM apidrive.slot_shard"))
+                            .isLessThanOrEqualTo(slots);
                 }
                 return null;
             }));
@@ -75,9 +77,9 @@ class SlotCounterTest {
             one.get(120, TimeUnit.SECONDS);
         }
         executor.shutdown();
-        assertThat(database.number("SELECT count(*) FROM apidrive.chunk")).isEqualTo(kept.get());
-        assertThat(database.number("SELECT sum(used) FROM apidrive.slot_shard")).isEqualTo(kept.get());
-        return kept.get();
+        assertThat(database.number("SELECT count(*) FROM apidrive.chunk")).isEqualTo(accepted.get());
+        assertThat(database.number("SELECT sum(used) FROM apidrive.slot_shard")).isEqualTo(accepted.get());
+        return accepted.get();
     }
 
     private PostgresChunkStore storeOf(int slots) {

@@ -22,65 +22,67 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.Digest;
 import org.junit.jupiter.api.Test;
 
-/** Short parts of an object of more leaves than one node has, read one after another. */
+/** Reads short ranges, one after another, of an object whose tree has inner nodes. */
 class TreeNodeCacheTest {
     private static final TreeShape SHAPE = TreeShape.STANDARD;
     private static final int LEAVES = SHAPE.fanOut() + 10;
     private static final Digest LEAF = Digest.of(new byte[] {1});
 
-    private final Map<ChunkId, Chunk> kept = new HashMap<>();
-    private final List<ChunkId> asked = new ArrayList<>();
+    private final Map<ChunkId, Chunk> stored = new HashMap<>();
+    private final List<ChunkId> requested = new ArrayList<>();
     private final TreeNode root = root();
     private long nanos;
     private final TreeNodeCache nodes = new TreeNodeCache(ids -> {
         Map<ChunkId, GetResult> results = new HashMap<>();
-        ids.forEach(id -> results.put(id, GetResult.found(new StoredChunk(kept.get(id), 3, Instant.MAX, false))));
-        asked.addAll(ids);
+        ids.forEach(id -> results.put(id, GetResult.found(new StoredChunk(stored.get(id), 3, Instant.MAX, false))));
+        requested.addAll(ids);
         return results;
     }, () -> nanos);
 
     @Test
-    void a_node_is_fetched_once_for_all_who_read_below_it_within_a_minute_and_then_again() {
+    void caches_a_tree_node_for_one_minute() {
         read(0);
         read(5);
         read(SHAPE.fanOut() - 1);
-        assertThat(asked).containsExactly(ChunkId.of(root.child(0)));
+        assertThat(requested).containsExactly(ChunkId.of(root.child(0)));
         read(SHAPE.fanOut() + 3);
-        assertThat(asked).containsExactly(ChunkId.of(root.child(0)), ChunkId.of(root.child(1)));
+        assertThat(requested).containsExactly(ChunkId.of(root.child(0)), ChunkId.of(root.child(1)));
 
         nanos = Duration.ofMinutes(1).toNanos();
         read(0);
-        assertThat(asked).hasSize(3);
+        assertThat(requested).hasSize(3);
     }
 
     @Test
-    void a_node_that_is_not_the_one_its_parent_names_is_refused_and_not_remembered() {
+    void neither_accepts_nor_caches_a_node_with_the_wrong_digest() {
         ChunkId first = ChunkId.of(root.child(0));
-        Chunk right = kept.put(first, kept.get(ChunkId.of(root.child(1))));
+        Chunk right = stored.put(first, stored.get(ChunkId.of(root.child(1))));
         assertThatThrownBy(() -> read(0)).hasMessageContaining("parent");
 
-        kept.put(first, right);
+        stored.put(first, right);
         read(0);
-        assertThat(asked).containsExactly(first, first);
+        assertThat(requested).containsExactly(first, first);
     }
 
     @Test
-    void a_node_that_is_known_is_refused_where_it_does_not_belong() {
+    void refuses_a_cached_node_at_the_wrong_position() {
         read(0);
         byte[] children = new byte[2 * Digest.BYTES];
         System.arraycopy(root.child(1).bytes(), 0, children, 0, Digest.BYTES);
         System.arraycopy(root.child(0).bytes(), 0, children, Digest.BYTES, Digest.BYTES);
-        byte[] turned = rootChunk();
-        System.arraycopy(children, 0, turned, turned.length - children.length, children.length);
+        byte[] swapped = rootChunk();
+        System.arraycopy(children, 0, swapped, swapped.length - children.length, children.length);
 
-        assertThatThrownBy(() -> new TreeWalk(SHAPE, TreeNode.decodeRoot(SHAPE, turned), root.bytes() - 1, root.bytes(), nodes).next())
+        assertThatThrownBy(() ->
+                new TreeWalk(SHAPE, TreeNode.decodeRoot(SHAPE, swapped), root.bytes() - 1, root.bytes(), nodes).next())
                 .hasMessageContaining("belong");
     }
 
-    /** A byte of that leaf. */
+    /** Reads one byte of a leaf. */
     private void read(int leaf) {
         long from = (long) leaf * SHAPE.leafBytes();
-        assertThat(new TreeWalk(SHAPE, root, from, from + 1, nodes).next()).isEqualTo(new TreeWalk.Leaf(LEAF, from, SHAPE.leafBytes()));
+        assertThat(new TreeWalk(SHAPE, root, from, from + 1, nodes).next())
+                .isEqualTo(new TreeWalk.Leaf(LEAF, from, SHAPE.leafBytes()));
     }
 
     private TreeNode root() {
@@ -88,7 +90,7 @@ class TreeNodeCacheTest {
     }
 
     private byte[] rootChunk() {
-        TreeBuilder tree = new TreeBuilder(SHAPE, node -> kept.put(Chunk.of(node).id(), Chunk.of(node)));
+        TreeBuilder tree = new TreeBuilder(SHAPE, node -> stored.put(Chunk.of(node).id(), Chunk.of(node)));
         for (int leaf = 0; leaf < LEAVES; leaf++) {
             tree.leaf(LEAF, SHAPE.leafBytes());
         }

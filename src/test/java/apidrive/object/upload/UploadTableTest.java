@@ -25,7 +25,6 @@ import apidrive.wire.Digest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The rows of uploads. */
 class UploadTableTest {
     private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
     private static final Duration HOUR = Duration.ofHours(1);
@@ -66,7 +65,7 @@ class UploadTableTest {
     }
 
     @Test
-    void who_was_overtaken_does_not_delete_the_upload_of_another() {
+    void a_superseded_claim_cannot_delete_the_upload() {
         uploads.create(digest(6), pinned(new UUID(6, 6), NOON.plusSeconds(20)));
         UploadTable.Claim late = uploads.claim(digest(6), 0, NOON, NOON.plusSeconds(1));
         UploadTable.Claim next = uploads.claim(digest(6), 0, NOON.plusSeconds(2), NOON.plusSeconds(10));
@@ -77,23 +76,28 @@ class UploadTableTest {
     }
 
     @Test
-    void a_claim_holds_until_it_ends_is_released_or_overtaken_and_only_its_holder_writes() {
+    void only_the_current_claim_can_write_to_an_upload() {
         uploads.create(digest(1), upload(0, NOON.plus(HOUR)));
         UploadTable.Claim first = uploads.claim(digest(1), 0, NOON, NOON.plusSeconds(10));
-        assertThat(problem(() -> uploads.claim(digest(1), 0, NOON.plusSeconds(9), NOON.plusSeconds(20)))).isEqualTo(Problem.UPLOAD_LOCKED);
+        assertThat(problem(() -> uploads.claim(digest(1), 0, NOON.plusSeconds(9), NOON.plusSeconds(20))))
+                .isEqualTo(Problem.UPLOAD_LOCKED);
         uploads.hold(first, NOON.plusSeconds(30));
         assertThat(problem(() -> uploads.claim(digest(1), 0, NOON.plusSeconds(29), NOON.plus(HOUR))))
                 .isEqualTo(Problem.UPLOAD_LOCKED);
 
         UploadTable.Claim second = uploads.claim(digest(1), 0, NOON.plusSeconds(30), NOON.plusSeconds(40));
         Upload further = upload(7, NOON.plus(HOUR)).upload();
-        assertThat(problem(() -> uploads.save(first, further, ObjectChunker.State.EMPTY, NOON))).isEqualTo(Problem.UPLOAD_LOCKED);
+        assertThat(problem(() -> uploads.save(first, further, ObjectChunker.State.EMPTY, NOON)))
+                .isEqualTo(Problem.UPLOAD_LOCKED);
         assertThat(problem(() -> uploads.hold(first, NOON.plus(HOUR)))).isEqualTo(Problem.UPLOAD_LOCKED);
-        assertThat(problem(() -> uploads.finish(first, further, object(1, LABEL), NOON))).isEqualTo(Problem.UPLOAD_LOCKED);
+        assertThat(problem(() -> uploads.finish(first, further, object(1, LABEL), NOON)))
+                .isEqualTo(Problem.UPLOAD_LOCKED);
         assertThat(database.number("SELECT count(*) FROM apidrive.object_pin")).as("objects").isZero();
         uploads.release(first);
-        assertThat(problem(() -> uploads.claim(digest(1), 0, NOON.plusSeconds(31), NOON.plusSeconds(40)))).isEqualTo(Problem.UPLOAD_LOCKED);
-        uploads.save(second, further, new ObjectChunker.State(new byte[] {1}, new byte[] {2, 3}), NOON.plusSeconds(40));
+        assertThat(problem(() -> uploads.claim(digest(1), 0, NOON.plusSeconds(31), NOON.plusSeconds(40))))
+                .isEqualTo(Problem.UPLOAD_LOCKED);
+        uploads.save(second, further, new ObjectChunker.State(new byte[] {1}, new byte[] {2, 3}),
+                NOON.plusSeconds(40));
         uploads.release(second);
 
         assertThat(problem(() -> uploads.claim(digest(1), 0, NOON, NOON))).isEqualTo(Problem.OFFSET_MISMATCH);
@@ -104,14 +108,15 @@ class UploadTableTest {
         assertThat(row.label()).isEqualTo(LABEL);
     }
 
-    private static Problem problem(Runnable deed) {
+    private static Problem problem(Runnable action) {
         ProblemException[] thrown = new ProblemException[1];
-        assertThatThrownBy(deed::run).isInstanceOfSatisfying(ProblemException.class, e -> thrown[0] = e);
+        assertThatThrownBy(action::run).isInstanceOfSatisfying(ProblemException.class, e -> thrown[0] = e);
         return thrown[0].problem();
     }
 
     private static UploadTable.Row upload(long received, Instant expiresAt) {
-        return new UploadTable.Row(new Upload(received, OptionalLong.of(10), "", expiresAt, Optional.empty()), LABEL, new WriteConcern(4, 2),
+        return new UploadTable.Row(new Upload(received, OptionalLong.of(10), "", expiresAt, Optional.empty()), LABEL,
+                new WriteConcern(4, 2),
                 ObjectChunker.State.EMPTY, NOON, Optional.empty(), Uploader.unknown());
     }
 
