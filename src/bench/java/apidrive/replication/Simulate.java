@@ -10,8 +10,8 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
 /**
- * {@code Simulate N [seed]} runs N worlds, from that seed or one of the time, and prints those that fail;
- * {@code Simulate replay SEED} runs one and prints what happens in it.
+ * {@code Simulate N [seed]} runs N simulations and prints those that fail. The first seed defaults to the current
+ * time. {@code Simulate replay SEED} runs one simulation and prints its events.
  */
 final class Simulate {
     private static final Logger PRODUCT = Logger.getLogger("apidrive");
@@ -22,22 +22,23 @@ final class Simulate {
     public static void main(String[] arguments) {
         PRODUCT.setLevel(Level.OFF);
         if (arguments[0].equals("replay")) {
-            logToo();
+            printNodeLog();
             long seed = Long.parseLong(arguments[1]);
             System.out.println(described(arguments.length > 2 ? Simulation.run(seed, false, System.out::println)
                     : Simulation.run(seed, System.out::println)));
             return;
         }
         long first = arguments.length > 1 ? Long.parseLong(arguments[1]) : System.nanoTime();
-        Tally tally = run(Integer.parseInt(arguments[0]), first, outcome -> System.out.println(described(outcome)), System.out::println);
+        Tally tally = run(Integer.parseInt(arguments[0]), first, outcome -> System.out.println(described(outcome)),
+                System.out::println);
         System.exit(tally.failed() == 0 ? 0 : 1);
     }
 
-    /** How many runs failed, and how often what happened in all of them. */
+    /** The number of failed runs, and the count of each kind of event in all runs. */
     record Tally(int failed, Map<String, Integer> counts) {
     }
 
-    /** Runs so many seeds from {@code first} on. {@code summary} is told what happened in all. */
+    /** Runs consecutive seeds from {@code first} on, and passes one line of totals to {@code summary}. */
     static Tally run(int runs, long first, Consumer<Simulation.Outcome> failures, Consumer<String> summary) {
         long began = System.nanoTime();
         Map<String, Integer> counts = new TreeMap<>();
@@ -52,13 +53,14 @@ final class Simulate {
                 failures.accept(outcome);
             }
         }
-        summary.accept(String.format("%,d simulated runs from seed %d in %.1f s, %d failed; mean quiet time needed %d min; %s", runs, first,
+        summary.accept(String.format("%,d simulated runs from seed %d in %.1f s, %d failed; mean quiet time needed %d "
+                + "min; %s", runs, first,
                 (System.nanoTime() - began) / 1e9, failed, quiet / 60_000 / runs, counts));
         return new Tally(failed, counts);
     }
 
-    /** What the product itself logs stands between what happens. */
-    private static void logToo() {
+    /** Prints the log of the nodes between the events of the simulation. */
+    private static void printNodeLog() {
         PRODUCT.setUseParentHandlers(false);
         PRODUCT.setLevel(Level.FINE);
         PRODUCT.addHandler(new Handler() {
@@ -78,8 +80,9 @@ final class Simulate {
     }
 
     static String described(Simulation.Outcome outcome) {
-        return "seed " + outcome.seed() + ": " + outcome.failure().orElse("all is well") + (outcome.cause() == null ? ""
-                : "\n" + Objects.toString(stack(outcome.cause()))) + "  (history " + Long.toHexString(outcome.hash()) + ")";
+        return "seed " + outcome.seed() + ": " + outcome.failure().orElse("passed") + (outcome.cause() == null ? ""
+                : "\n" + Objects.toString(stack(outcome.cause()))) + "  (history " + Long.toHexString(outcome.hash())
+                + ")";
     }
 
     private static String stack(Throwable cause) {

@@ -1,6 +1,6 @@
 package apidrive.replication;
 
-/** Unwinds what a simulated node was doing when it died. Nothing of it is done any more. */
+/** Unwinds the stack of a simulated node that has crashed, which aborts its work. */
 final class Crash extends Error {
     private static final long serialVersionUID = 1;
 

@@ -1,29 +1,31 @@
 package apidrive.replication;
 
 /**
- * What may go wrong in one run, each as the chance that it happens to a call, unless it says otherwise.
+ * The probability of each fault per call, in one simulation.
  *
- * @param lost      the request never arrives
- * @param answerLost it is done, and nobody hears of it
- * @param twice     it is done twice
- * @param late      the caller gives up; it is done up to a minute later
- * @param refused   the node is too busy for it
- * @param slow      it takes up to seconds, while other things happen
- * @param garbled   a byte of the answer is another
- * @param crash     the calling node dies right before it, or the called one right after the work is done
+ * @param lost       the request never arrives
+ * @param answerLost the request is executed, but the response is lost
+ * @param twice      the request is executed twice
+ * @param late       the caller times out, and the request is executed up to a minute later
+ * @param refused    the receiver is too busy
+ * @param slow       the call takes up to several seconds, while other events happen
+ * @param garbled    one byte of the response is corrupted
+ * @param crash      the caller crashes just before the call, or the receiver just after executing it
  */
 record Faults(double lost, double answerLost, double twice, double late, double refused, double slow, double garbled,
         double crash) {
     static final Faults NONE = new Faults(0, 0, 0, 0, 0, 0, 0, 0);
 
-    /** As hard as the seed wants it. */
+    /** Draws random probabilities. */
     static Faults drawn(Timeline timeline) {
-        double hard = timeline.chance(0.2) ? 0 : timeline.random.nextDouble() * 0.12;
-        return new Faults(some(timeline, hard), some(timeline, hard), some(timeline, hard), some(timeline, hard),
-                some(timeline, hard), some(timeline, hard), some(timeline, hard / 4), some(timeline, hard / 20));
+        double severity = timeline.chance(0.2) ? 0 : timeline.random.nextDouble() * 0.12;
+        return new Faults(rate(timeline, severity), rate(timeline, severity), rate(timeline, severity),
+                rate(timeline, severity),
+                rate(timeline, severity), rate(timeline, severity), rate(timeline, severity / 4),
+                rate(timeline, severity / 20));
     }
 
-    private static double some(Timeline timeline, double most) {
-        return timeline.chance(0.5) ? most * timeline.random.nextDouble() : 0;
+    private static double rate(Timeline timeline, double max) {
+        return timeline.chance(0.5) ? max * timeline.random.nextDouble() : 0;
     }
 }

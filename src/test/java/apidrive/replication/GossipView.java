@@ -35,35 +35,37 @@ import apidrive.replication.replica.MemberClusterView;
 import apidrive.wire.NodeId;
 
 /**
- * The real membership over the simulated network: its table, pings and exchanges, and what repair makes of them. Slower by far
- * than {@link SimulatedView}, so that a share of the runs has it.
+ * Runs the real membership protocol over the simulated network. It is much slower than {@link SimulatedView}, so only
+ * some simulations use it.
  */
 final class GossipView implements View {
     private static final String NAME = "simulated";
-    /** The usual settings, ten times slower: a run has as many periods as it has time for. */
-    private static final SwimSettings SETTINGS = new SwimSettings(Duration.ofSeconds(20), Duration.ofSeconds(5), 3, 3, 6, 3, 4,
+    /** The usual settings, ten times slower, so that a simulation has fewer periods to compute. */
+    private static final SwimSettings SETTINGS = new SwimSettings(Duration.ofSeconds(20), Duration.ofSeconds(5), 3, 3,
+            6, 3, 4,
             4_096, Duration.ofSeconds(120));
     private static final Duration HEAL_DELAY = Duration.ofMinutes(10);
     private static final Duration FORGET_AFTER = Duration.ofDays(7);
-    private static final Duration EXCHANGE_LIMIT = Duration.ofSeconds(10);
-    private static final long LONGEST_TRIP = 400;  // milliseconds, each way
+    private static final Duration EXCHANGE_TIMEOUT = Duration.ofSeconds(10);
+    private static final long MAX_LATENCY = 400;  // milliseconds, each way
     private static final List<NodeKey> KEYS = new ArrayList<>();
     /** A signature costs more than hundreds of simulated messages: each is checked once. */
-    private static final Map<Announcement, Optional<Announcement>> CHECKED = new HashMap<>();
+    private static final Map<Announcement, Optional<Announcement>> VERIFIED = new HashMap<>();
 
     private final SimulatedNode node;
-    private final Life life;
+    private final Life process;
     private final World world;
     private final MemberTable table = new MemberTable(HEAL_DELAY, FORGET_AFTER);
     private final Swim swim;
     private final MemberExchange exchange;
     private final ClusterView network;
 
-    GossipView(SimulatedNode node, Life life, World world) {
+    GossipView(SimulatedNode node, Life process, World world) {
         this.node = node;
-        this.life = life;
+        this.process = process;
         this.world = world;
-        node.known.forEach(member -> table.restore(member.announcement().toBytes(), member.observed(), member.since()));
+        node.known.forEach(member ->
+                table.restore(member.announcement().toBytes(), member.observed(), member.since()));
         RejectionCounts refusals = new RejectionCounts();
         LocalMember self = new LocalMember(node.key, NAME, profile(), node.sequence, table,
                 own -> node.sequence = own.sequence());
@@ -74,7 +76,7 @@ final class GossipView implements View {
                 () -> swim.self().profile().declared(), () -> false);
     }
 
-    /** Key pairs that are the same in every run, since making one takes longer than many. */
+    /** Returns a key pair that all simulations share, because generating one takes longer than many simulations. */
     static NodeKey key(int number) {
         while (KEYS.size() <= number) {
             Random random = new Random(KEYS.size());
@@ -93,19 +95,19 @@ final class GossipView implements View {
     @Override
     public void begin() {
         tick();
-        meet();
-        life.later(world.timeline.between(1, SETTINGS.exchange().toMillis()), this::exchange);
+        join();
+        process.later(world.timeline.between(1, SETTINGS.exchange().toMillis()), this::exchange);
     }
 
     /**
-     * What an administrator does in the end: those that joined through a node that was switched off since, and know nobody of
-     * the others, join again.
+     * Joins the network again, as an administrator would after the faults end. Otherwise a node stays isolated if the
+     * only peer that it knew was switched off.
      */
     @Override
     public void look() {
         SimulatedNode first = world.up().get(0);
         if (first != node) {
-            converse(exchange.begin(), first.id);
+            runExchange(exchange.begin(), first.id);
         }
     }
 
@@ -180,7 +182,8 @@ final class GossipView implements View {
     }
 
     private static Optional<Announcement> checked(Announcement announcement) {
-        return CHECKED.computeIfAbsent(announcement, one -> new SignedAnnouncementPolicy(NAME, url -> true, new RejectionCounts()).admit(one));
+        return VERIFIED.computeIfAbsent(announcement,
+                one -> new SignedAnnouncementPolicy(NAME, url -> true, new RejectionCounts()).admit(one));
     }
 
     private long nanos() {
@@ -190,7 +193,8 @@ final class GossipView implements View {
     private void tick() {
         swim.announce(profile());
         send(swim.tick(nanos()));
-        life.later(Math.max(1, Math.min(swim.untilDue().toMillis() + 1, SETTINGS.period().toMillis() / 4)), this::tick);
+        process.later(Math.max(1, Math.min(swim.untilDue().toMillis() + 1, SETTINGS.period().toMillis() / 4)),
+                this::tick);
     }
 
     private void send(List<Call> calls) {
@@ -208,20 +212,21 @@ final class GossipView implements View {
         } else {
             Relay relay = swim.help(call.body(), nanos());
             Consumer<byte[]> outcome = reply -> answer.accept(swim.helped(relay, Optional.ofNullable(reply), nanos()));
-            relay.call().ifPresentOrElse(ping -> post(ping.to(), ping.timeout(), (view, told) -> view.serve(ping, told), outcome),
+            relay.call().ifPresentOrElse(ping ->
+                    post(ping.to(), ping.timeout(), (view, respond) -> view.serve(ping, respond), outcome),
                     () -> outcome.accept(null));
         }
         swim.settle(nanos());
     }
 
-    /** Joins through whichever node is up; while nobody is known, again and again. */
-    private void meet() {
+    /** Joins through a random running node, and retries until a peer is reachable. */
+    private void join() {
         if (network.reachable().isEmpty()) {
             List<SimulatedNode> others = world.nodes.stream().filter(other -> other != node && other.isUp()).toList();
             if (!others.isEmpty()) {
-                converse(exchange.begin(), others.get(world.timeline.random.nextInt(others.size())).id);
+                runExchange(exchange.begin(), others.get(world.timeline.random.nextInt(others.size())).id);
             }
-            life.later(SETTINGS.period().toMillis(), this::meet);
+            process.later(SETTINGS.period().toMillis(), this::join);
         }
     }
 
@@ -230,16 +235,17 @@ final class GossipView implements View {
         if (!world.isFaulty()) {
             world.nodes.stream().filter(other -> other.isGone).forEach(other -> table.forget(other.id));  // by hand
         }
-        exchange.partner().map(Member::id).ifPresent(partner -> converse(exchange.begin(), partner));
-        life.later(world.timeline.between(SETTINGS.exchange().toMillis() * 4 / 5, SETTINGS.exchange().toMillis() * 6 / 5), this::exchange);
+        exchange.partner().map(Member::id).ifPresent(partner -> runExchange(exchange.begin(), partner));
+        process.later(world.timeline.between(SETTINGS.exchange().toMillis() * 4 / 5,
+                SETTINGS.exchange().toMillis() * 6 / 5), this::exchange);
     }
 
-    private void converse(MemberExchange.Conversation conversation, NodeId other) {
-        conversation.request().ifPresent(request -> post(other, EXCHANGE_LIMIT,
+    private void runExchange(MemberExchange.Conversation conversation, NodeId other) {
+        conversation.request().ifPresent(request -> post(other, EXCHANGE_TIMEOUT,
                 (view, answer) -> answer.accept(view.exchange.answer(request, view.nanos())), answer -> {
                     if (answer != null) {
                         conversation.take(answer, nanos());
-                        converse(conversation, other);
+                        runExchange(conversation, other);
                     }
                 }));
     }
@@ -248,26 +254,27 @@ final class GossipView implements View {
         void serve(GossipView view, Consumer<byte[]> answer);
     }
 
-    /** The outcome is told once: the answer, or null once the time is over. */
-    private void post(NodeId to, Duration limit, Route route, Consumer<byte[]> outcome) {
+    /** Sends a request. Calls {@code outcome} once: with the response, or with null after the timeout. */
+    private void post(NodeId to, Duration timeout, Route route, Consumer<byte[]> outcome) {
         Timeline timeline = world.timeline;
         SimulatedNode target = world.node(to);
         boolean[] isOver = {false};
-        Consumer<byte[]> once = answer -> life.run(() -> {
+        Consumer<byte[]> once = answer -> process.run(() -> {
             if (!isOver[0]) {
                 isOver[0] = true;
-                told(() -> outcome.accept(answer));
+                ignoreRefusal(() -> outcome.accept(answer));
             }
         });
-        timeline.after(limit.toMillis(), () -> once.accept(null));
+        timeline.after(timeout.toMillis(), () -> once.accept(null));
         int times = timeline.chance(world.faults().twice()) ? 2 : 1;
         for (int i = 0; i < times; i++) {
             if (!timeline.chance(world.faults().lost())) {
-                timeline.after(timeline.between(1, LONGEST_TRIP), () -> {
+                timeline.after(timeline.between(1, MAX_LATENCY), () -> {
                     if (world.connects(node, target) && target.answers()) {
-                        target.life.run(() -> told(() -> route.serve((GossipView) target.life.view(), answer -> {
+                        target.process.run(() ->
+                                ignoreRefusal(() -> route.serve((GossipView) target.process.view(), answer -> {
                             if (world.connects(target, node) && !timeline.chance(world.faults().answerLost())) {
-                                timeline.after(timeline.between(1, LONGEST_TRIP), () -> once.accept(answer));
+                                timeline.after(timeline.between(1, MAX_LATENCY), () -> once.accept(answer));
                             }
                         })));
                     }
@@ -276,12 +283,12 @@ final class GossipView implements View {
         }
     }
 
-    /** What is refused is answered so, which tells the caller no more than silence. */
-    private static void told(Runnable work) {
+    /** Ignores a refused request, because the caller treats a refusal like a timeout. */
+    private static void ignoreRefusal(Runnable work) {
         try {
             work.run();
         } catch (ProblemException e) {
-            // the caller hears nothing until its time is over
+            // the caller times out
         }
     }
 }

@@ -40,12 +40,12 @@ import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 
 /**
- * A node from its start to its end: the real classes of repair, wired as a node wires them, on a simulated disk and
- * network.
+ * The process of a simulated node, from its start until it stops or crashes. It wires the real replication classes to
+ * a simulated disk and network.
  */
 final class Life {
     private static final long USUAL_DELAY = 20;  // milliseconds until another thread takes up a task
-    private static final long LONGEST_DELAY = 5_000;
+    private static final long MAX_DELAY = 5_000;
 
     final SimulatedNode node;
     final HandoffJob handoff;
@@ -56,13 +56,13 @@ final class Life {
     private final LiveDisk own;
     private final View view;
     private final Lease lease;
-    private final ReplicatedWriter spreading;
-    private final HedgedReader fetching;
+    private final ReplicatedWriter writer;
+    private final HedgedReader reader;
     private final OtherReplicas others;
-    private final ChunkBlocker blocking;
+    private final ChunkBlocker blocker;
     private final LocalReplicaStore replicaStore;
     private final Releases releases;
-    private final PinReleaseJob releasing;
+    private final PinReleaseJob releaseJob;
     private final HealQueue queue;
     private final List<Job> jobs;
     private boolean isOver;
@@ -77,30 +77,34 @@ final class Life {
         SimulatedPeers peers = new SimulatedPeers(this, world);
         this.queue = mortal(HealQueue.class, disk.heals);
         Random random = new Random(world.timeline.random.nextLong());
-        RepairThrottle budget = new RepairThrottle(world.bytesPerSecond(), () -> Double.NaN);
+        RepairThrottle throttle = new RepairThrottle(world.bytesPerSecond(), () -> Double.NaN);
         this.releases = mortal(Releases.class, disk.chunks.releases());
-        this.releasing = new PinReleaseJob(releases, view, peers, disk::forget, () -> false, node, node, Runnable::run);
-        this.replicaStore = new LocalReplicaStore(own, view, queue, releasing, lease, node);
-        this.spreading = new ReplicatedWriter(view, own, peers, queue, lease, node, this::soon,
-                task -> later(ReplicatedWriter.LEISURE.toMillis(), task), task -> later(ReplicatedWriter.HURRY.toMillis(), task));
-        this.fetching = new HedgedReader(view, peers, world.copies(), this::soon, task -> later(HedgedReader.HEDGE.toMillis(), task), random);
+        this.releaseJob = new PinReleaseJob(releases, view, peers, disk::forget, () -> false, node, node,
+                Runnable::run);
+        this.replicaStore = new LocalReplicaStore(own, view, queue, releaseJob, lease, node);
+        this.writer = new ReplicatedWriter(view, own, peers, queue, lease, node, this::soon,
+                task -> later(ReplicatedWriter.LEISURE.toMillis(), task),
+                task -> later(ReplicatedWriter.HURRY.toMillis(), task));
+        this.reader = new HedgedReader(view, peers, world.copies(), this::soon,
+                task -> later(HedgedReader.HEDGE.toMillis(), task), random);
         this.others = new OtherReplicas(view, peers, node, world.copies());
-        this.blocking = new ChunkBlocker(view, peers, own.blocks(), node);
+        this.blocker = new ChunkBlocker(view, peers, own.blocks(), node);
         this.sync = new SyncJob(view, peers, own, queue, lease, random);
         this.handoff = new HandoffJob(view, peers, own, queue);
-        this.scrub = new ScrubJob(view, own, (ids, now) -> disk.get(ids, now), queue, budget, mortal(ScrubJob.Bookmark.class, disk));
-        HealJob heal = new HealJob(view, peers, own, queue, lease, budget);
-        this.jobs = new ArrayList<>(List.of(sync, heal, handoff, scrub, spreading.receipts(),
+        this.scrub = new ScrubJob(view, own, (ids, now) -> disk.get(ids, now), queue, throttle,
+                mortal(ScrubJob.Bookmark.class, disk));
+        HealJob heal = new HealJob(view, peers, own, queue, lease, throttle);
+        this.jobs = new ArrayList<>(List.of(sync, heal, handoff, scrub, writer.receipts(),
                 new Expiry()));
         if (world.hasObjects()) {
-            jobs.add(releasing);
-            jobs.add(new PinCollectorJob(view, peers, mortal(PinOwners.class, disk.chunks.owners()), releasing,
+            jobs.add(releaseJob);
+            jobs.add(new PinCollectorJob(view, peers, mortal(PinOwners.class, disk.chunks.owners()), releaseJob,
                     heal::takeMissedRelease));
         }
     }
 
     void begin() {
-        jobs.forEach(job -> later(world.timeline.between(1, world.pace()), () -> work(job)));
+        jobs.forEach(job -> later(world.timeline.between(1, world.pace()), () -> runJob(job)));
         view.begin();
     }
 
@@ -112,14 +116,14 @@ final class Life {
         return isOver;
     }
 
-    /** Unwinds what a node does after its death. */
+    /** Throws {@link Crash} if this process has stopped. */
     void check() {
         if (isOver) {
             throw new Crash();
         }
     }
 
-    /** The node dies here and now. */
+    /** Crashes the node now. */
     void die() {
         world.crash(node);
         throw new Crash();
@@ -140,21 +144,21 @@ final class Life {
         return view;
     }
 
-    /** How many nodes it counts on for a promise. */
+    /** The size of the network as this node sees it, which limits the quorum. */
     int size() {
         return view.size();
     }
 
-    /** As a client's store here, for the object with this pin where there is one. */
+    /** Stores a chunk for a client, with a pin if the chunk belongs to an object. */
     CompletableFuture<WriteResult> store(Chunk chunk, WriteConcern writeConcern, Optional<UUID> pin) {
         try {
-            return spreading.store(chunk, writeConcern, pin, Optional.empty());
+            return writer.store(chunk, writeConcern, pin, Optional.empty());
         } catch (ProblemException e) {
             return CompletableFuture.failedFuture(e);
         }
     }
 
-    /** As a user's retrieval here; what is kept here comes from here. */
+    /** Retrieves a chunk for a client, from the local disk if possible. */
     CompletableFuture<Optional<Chunk>> retrieve(ChunkId id) {
         GetResult here = own.copies(List.of(id)).get(id);
         if (own.blocks().isBlocked(id)) {
@@ -162,7 +166,8 @@ final class Life {
         }
         if (here != null && here.refusal().isEmpty()) {
             disk.chunks.renew(List.of(id), lease.from(node.instant()), true);
-            if (!here.stored().isPinned() && lease.isLate(Duration.between(node.instant(), here.stored().leasedUntil()))) {
+            if (!here.stored().isPinned()
+                    && lease.isLate(Duration.between(node.instant(), here.stored().leasedUntil()))) {
                 own.renewedLate(List.of(id));
             }
             return CompletableFuture.completedFuture(Optional.of(here.stored().chunk()));
@@ -170,10 +175,10 @@ final class Life {
         if (here != null && here.refusal().get() == CHUNK_DAMAGED) {
             queue.add(List.of(new HealQueue.Need(id, node.id, Set.of())), node.instant());
         }
-        return fetching.fetch(id).thenApply(found -> found.map(Replica::chunk));
+        return reader.fetch(id).thenApply(found -> found.map(Replica::chunk));
     }
 
-    /** As a user's renewal here; whether any holder has it. */
+    /** Renews a lease for a client; returns whether any replica has the chunk. */
     boolean renew(ChunkId id) {
         check();
         Map<ChunkId, Instant> here = disk.chunks.renew(List.of(id), lease.from(node.instant()), false);
@@ -187,22 +192,20 @@ final class Life {
         mayDie();
     }
 
-    /**
-     * Deletes such an object, if there is one, or an upload that failed; its pin is released after the restore window.
-     */
+    /** Deletes an object of this node, or a failed upload. Its pin is released after the restore window. */
     void delete(UUID pin, Duration window) {
         releases.schedule(List.of(pin), node.instant().plus(window));
         disk.chunks.releases().objects().remove(pin);
         mayDie();
     }
 
-    /** An administrator's change of the block list here. */
+    /** Blocks or unblocks a chunk for an administrator. */
     void block(ChunkId id, boolean isBlocked) {
         check();
-        blocking.change(id, isBlocked);
+        blocker.change(id, isBlocked);
     }
 
-    /** Runs what belongs to this life, unless it is over; a paused node does it later. */
+    /** Runs a task unless this process has stopped. A paused node runs it later. */
     void run(Runnable task) {
         if (isOver) {
             return;
@@ -220,39 +223,41 @@ final class Life {
         }
     }
 
-    private void work(Job job) {
+    private void runJob(Job job) {
         Duration wait;
         try {
             wait = job.step(node.instant());
         } catch (ProblemException e) {
-            wait = Duration.ofSeconds(1);  // the runner of jobs logs it, and tries again
+            wait = Duration.ofSeconds(1);  // JobRunner would log the failure and retry
         }
-        long pause = wait.isZero() ? 1 : Math.max(wait.toMillis(), world.timeline.between(world.pace() / 2, world.pace()));
-        later(pause, () -> work(job));
+        long pause = wait.isZero() ? 1
+                : Math.max(wait.toMillis(), world.timeline.between(world.pace() / 2, world.pace()));
+        later(pause, () -> runJob(job));
     }
 
     private void soon(Runnable task) {
-        later(world.timeline.between(0, world.timeline.chance(world.faults().slow()) ? LONGEST_DELAY : USUAL_DELAY), task);
+        later(world.timeline.between(0, world.timeline.chance(world.faults().slow()) ? MAX_DELAY : USUAL_DELAY), task);
     }
 
-    /** As {@link #run}, so much later. */
+    /** Calls {@link #run} after a delay. */
     void later(long millis, Runnable task) {
         world.timeline.after(millis, () -> run(task));
     }
 
-    /** What this life may use until it ends. */
-    <T> T mortal(Class<T> type, T lasting) {
-        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+    /** Wraps durable state so that each call may crash the node, and fails once this process has stopped. */
+    <T> T mortal(Class<T> type, T durable) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type},
+                (proxy, method, arguments) -> {
             mayDie();
             try {
-                return method.invoke(lasting, arguments);
+                return method.invoke(durable, arguments);
             } catch (InvocationTargetException e) {
                 throw e.getCause();
             }
         }));
     }
 
-    /** Frees what has run out, as the job of the chunk package does. */
+    /** Deletes expired chunks, like the real sweep job. */
     private final class Expiry implements Job {
         @Override
         public String name() {
@@ -261,7 +266,7 @@ final class Life {
 
         @Override
         public String description() {
-            return "Frees what has run out";
+            return "Deletes expired chunks";
         }
 
         @Override

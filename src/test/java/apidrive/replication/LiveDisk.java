@@ -25,9 +25,9 @@ import apidrive.manifest.StoredObject;
 import apidrive.wire.ChunkId;
 import apidrive.wire.IdPrefix;
 
-/** A node's disk as one life of the node sees it: gone with that life, which may end at any of these. */
+/** One process's access to the disk of its node. Calls may crash the node, and fail once the process has stopped. */
 final class LiveDisk implements LocalChunks {
-    private final Life life;
+    private final Life process;
     private final SimulatedDisk disk;
     private final Lease lease;
     private final World world;
@@ -35,12 +35,12 @@ final class LiveDisk implements LocalChunks {
     private final Inventory listing = new Listing();
     private final Set<ChunkId> late = new TreeSet<>();
 
-    LiveDisk(Life life, SimulatedDisk disk, Lease lease, World world) {
-        this.life = life;
+    LiveDisk(Life process, SimulatedDisk disk, Lease lease, World world) {
+        this.process = process;
         this.disk = disk;
         this.lease = lease;
         this.world = world;
-        this.blocks = life.mortal(BlockList.class, disk.blocks);
+        this.blocks = process.mortal(BlockList.class, disk.blocks);
     }
 
     @Override
@@ -50,19 +50,19 @@ final class LiveDisk implements LocalChunks {
 
     @Override
     public CompletableFuture<PutResult> keep(Put put) {
-        life.check();
+        process.check();
         if (disk.blocks.isBlocked(put.chunk().id())) {
             return CompletableFuture.completedFuture(new PutResult(null, Optional.of(CHUNK_BLOCKED)));
         }
-        PutResult result = disk.put(put, lease.from(life.node.instant()));
-        life.mayDie();
+        PutResult result = disk.put(put, lease.from(process.node.instant()));
+        process.mayDie();
         return CompletableFuture.completedFuture(result);
     }
 
     @Override
     public Map<ChunkId, GetResult> copies(Collection<ChunkId> ids) {
-        life.check();
-        Map<ChunkId, GetResult> found = disk.get(ids, life.node.instant());
+        process.check();
+        Map<ChunkId, GetResult> found = disk.get(ids, process.node.instant());
         found.replaceAll((id, result) -> disk.blocks.isBlocked(id) ? GetResult.refused(CHUNK_BLOCKED) : result);
         return found;
     }
@@ -73,24 +73,24 @@ final class LiveDisk implements LocalChunks {
     }
 
     @Override
-    public List<ChunkId> takeRenewedLate(int most) {
-        life.check();
-        List<ChunkId> some = late.stream().limit(most).toList();
+    public List<ChunkId> takeRenewedLate(int limit) {
+        process.check();
+        List<ChunkId> some = late.stream().limit(limit).toList();
         late.removeAll(some);
         return some;
     }
 
     @Override
     public void merge(Collection<InventoryEntry> leases) {
-        inventory().merge(leases, life.node.instant());
+        inventory().merge(leases, process.node.instant());
     }
 
     @Override
     public int release(Collection<InventoryEntry> copies) {
-        life.mayDie();
+        process.mayDie();
         for (InventoryEntry copy : copies) {
-            if (disk.chunks.held(List.of(copy.id()), life.node.instant()).contains(copy)) {
-                world.oracle.released(life.node, copy.id());
+            if (disk.chunks.held(List.of(copy.id()), process.node.instant()).contains(copy)) {
+                world.oracle.released(process.node, copy.id());
                 disk.forget(List.of(copy.id()));
             }
         }
@@ -104,7 +104,7 @@ final class LiveDisk implements LocalChunks {
 
     @Override
     public Instant now() {
-        return life.node.instant();
+        return process.node.instant();
     }
 
     @Override
@@ -115,26 +115,26 @@ final class LiveDisk implements LocalChunks {
     private final class Listing implements Inventory {
         @Override
         public List<Summary> summaries(Collection<IdPrefix> within, int bits, Instant now, Instant settled) {
-            life.check();
+            process.check();
             return disk.summaries(within, bits, now, settled);
         }
 
         @Override
         public List<InventoryEntry> list(Collection<IdPrefix> within, ChunkId after, int limit, Instant now) {
-            life.check();
+            process.check();
             return disk.sound(disk.chunks.list(within, after, limit, now));
         }
 
         @Override
         public List<InventoryEntry> held(Collection<ChunkId> ids, Instant now) {
-            life.check();
+            process.check();
             return disk.sound(disk.chunks.held(ids, now));
         }
 
         @Override
-        public Map<ChunkId, Set<UUID>> pins(Collection<ChunkId> ids, UUID after, int most) {
-            life.check();
-            return disk.chunks.pins(ids, after, most);
+        public Map<ChunkId, Set<UUID>> pins(Collection<ChunkId> ids, UUID after, int limit) {
+            process.check();
+            return disk.chunks.pins(ids, after, limit);
         }
 
         @Override
@@ -143,28 +143,28 @@ final class LiveDisk implements LocalChunks {
         }
 
         @Override
-        public Set<ChunkId> pin(Map<ChunkId, Set<UUID>> told) {
-            life.check();
-            Set<ChunkId> pinned = disk.chunks.pin(told);
-            life.mayDie();
+        public Set<ChunkId> pin(Map<ChunkId, Set<UUID>> newPins) {
+            process.check();
+            Set<ChunkId> pinned = disk.chunks.pin(newPins);
+            process.mayDie();
             return pinned;
         }
 
         @Override
         public void checked(Collection<ChunkId> ids, Instant now) {
-            life.check();
+            process.check();
         }
 
         @Override
         public void merge(Collection<InventoryEntry> leases, Instant now) {
-            life.check();
+            process.check();
             disk.chunks.merge(disk.sound(List.copyOf(leases)), now);
-            life.mayDie();
+            process.mayDie();
         }
 
         @Override
         public int release(Collection<InventoryEntry> copies) {
-            throw new UnsupportedOperationException("what a node keeps in step with its cache goes by OwnChunks");
+            throw new UnsupportedOperationException("release through LocalChunks, which also updates the cache");
         }
     }
 }

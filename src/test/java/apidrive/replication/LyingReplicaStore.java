@@ -21,15 +21,15 @@ import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 import apidrive.wire.IdPrefix;
 
-/** A node that says what is not so: it confirms what it throws away, sends other bytes, and hides what it has. */
+/** A dishonest node: it confirms chunks that it discards, returns wrong bytes, and hides chunks that it has. */
 final class LyingReplicaStore implements ReplicaStore {
     private static final Duration ABSURD = Duration.ofDays(20_000);
 
-    private final ReplicaStore truth;
+    private final ReplicaStore honest;
     private final Timeline timeline;
 
-    LyingReplicaStore(ReplicaStore truth, Timeline timeline) {
-        this.truth = truth;
+    LyingReplicaStore(ReplicaStore honest, Timeline timeline) {
+        this.honest = honest;
         this.timeline = timeline;
     }
 
@@ -60,14 +60,16 @@ final class LyingReplicaStore implements ReplicaStore {
 
     @Override
     public List<Summary> summaries(Collection<IdPrefix> within, int bits) {
-        return timeline.chance(0.5) ? List.of() : truth.summaries(within, bits).stream()
-                .map(summary -> new Summary(summary.prefix(), summary.copies(), summary.count(), timeline.random.nextLong())).toList();
+        return timeline.chance(0.5) ? List.of() : honest.summaries(within, bits).stream()
+                .map(summary -> new Summary(summary.prefix(), summary.copies(), summary.count(),
+                        timeline.random.nextLong())).toList();
     }
 
     @Override
     public List<LeaseInfo> list(Collection<IdPrefix> within, ChunkId after) {
-        return timeline.chance(0.5) ? List.of() : truth.list(within, after).stream()
-                .map(leased -> new LeaseInfo(leased.id(), leased.copies(), ABSURD, leased.pins())).collect(Collectors.toList());
+        return timeline.chance(0.5) ? List.of() : honest.list(within, after).stream()
+                .map(leased -> new LeaseInfo(leased.id(), leased.copies(), ABSURD, leased.pins()))
+                .collect(Collectors.toList());
     }
 
     @Override

@@ -16,7 +16,7 @@ import apidrive.replication.replica.HealQueue;
 import apidrive.wire.ChunkId;
 import apidrive.wire.NodeId;
 
-/** Needs on the heap: the model that the tests hold the real queue against, and the queue of a simulated node. */
+/** An in-memory heal queue, for simulated nodes and as a model of the real one. */
 public final class MemoryHealQueue implements HealQueue {
     private record Key(ChunkId chunk, NodeId node) {
         static Key of(Need need) {
@@ -24,7 +24,7 @@ public final class MemoryHealQueue implements HealQueue {
         }
     }
 
-    private record Row(Need need, int attempts, Instant madeAt, Instant dueAt, String lastError) {
+    private record Row(Need need, int attempts, Instant createdAt, Instant dueAt, String lastError) {
         int sources() {
             return Math.min(need.sources().size(), MOST_SOURCES);
         }
@@ -32,7 +32,8 @@ public final class MemoryHealQueue implements HealQueue {
         Row joined(Set<NodeId> others) {
             Set<NodeId> all = new HashSet<>(need.sources());
             all.addAll(others);
-            return new Row(new Need(need.chunk(), need.node(), Set.copyOf(all)), attempts, madeAt, dueAt, lastError);
+            return new Row(new Need(need.chunk(), need.node(), Set.copyOf(all)), attempts, createdAt, dueAt,
+                    lastError);
         }
     }
 
@@ -48,7 +49,7 @@ public final class MemoryHealQueue implements HealQueue {
         this.self = Optional.of(self);
     }
 
-    /** The same needs, from now on apart: what a backup of the node has. */
+    /** Returns an independent copy, to simulate a backup. */
     public synchronized MemoryHealQueue copy() {
         MemoryHealQueue copy = new MemoryHealQueue();
         copy.rows.putAll(rows);
@@ -71,7 +72,8 @@ public final class MemoryHealQueue implements HealQueue {
                 .sorted(Comparator.comparing(Row::sources).thenComparing(Row::dueAt)).limit(limit).toList();
         List<Task> taken = new ArrayList<>();
         for (Row row : due) {
-            rows.put(Key.of(row.need()), new Row(row.need(), row.attempts() + 1, row.madeAt(), now.plus(claim), row.lastError()));
+            rows.put(Key.of(row.need()),
+                    new Row(row.need(), row.attempts() + 1, row.createdAt(), now.plus(claim), row.lastError()));
             taken.add(new Task(row.need(), row.attempts() + 1));
         }
         return taken;
@@ -86,24 +88,25 @@ public final class MemoryHealQueue implements HealQueue {
     public synchronized void failed(Collection<Need> needs, String error, Instant dueAt) {
         String cut = error.substring(0, Math.min(error.length(), MAX_ERROR));
         needs.forEach(need -> rows.computeIfPresent(Key.of(need), (key, row) ->
-                new Row(row.need(), row.attempts(), row.madeAt(), dueAt, cut)));
+                new Row(row.need(), row.attempts(), row.createdAt(), dueAt, cut)));
     }
 
     @Override
     public synchronized void hasten(Instant latest) {
         rows.replaceAll((key, row) -> row.dueAt().isAfter(latest)
-                ? new Row(row.need(), row.attempts(), row.madeAt(), latest, row.lastError()) : row);
+                ? new Row(row.need(), row.attempts(), row.createdAt(), latest, row.lastError()) : row);
     }
 
     @Override
     public synchronized Backlog backlog(Instant now) {
         return new Backlog(rows.keySet().stream().map(Key::chunk).distinct().count(), rows.size(),
                 rows.values().stream().filter(row -> row.lastError() != null).count(),
-                rows.values().stream().map(Row::madeAt).min(Instant::compareTo).map(made -> Duration.between(made, now))
+                rows.values().stream().map(Row::createdAt).min(Instant::compareTo)
+                .map(made -> Duration.between(made, now))
                         .filter(waited -> !waited.isNegative()).orElse(Duration.ZERO));
     }
 
-    /** Every need with how often it was tried and what came of it last. */
+    /** Lists all rows with their attempts and last errors. */
     @Override
     public synchronized String toString() {
         return rows.values().toString();

@@ -7,14 +7,14 @@ import java.util.Optional;
 
 import apidrive.chunk.InventoryEntry;
 
-/** What befalls nodes, disks, clocks and the network between them, drawn from the seed; in the end it makes all good again. */
+/** Injects random faults into nodes, disks, clocks and the network, like Jepsen's nemesis, and finally ends them. */
 final class Nemesis {
-    private static final long LONGEST_MILLIS = 25 * 60_000;  // of what passes: twice the heal delay
+    private static final long MAX_MILLIS = 25 * 60_000;  // duration of a fault: twice the heal delay
     private static final long SOON_MILLIS = 1_000;
 
     private final World world;
     private final Timeline timeline;
-    private final boolean isBadWithClocks;
+    private final boolean hasClockFaults;
     private final List<Backup> backups = new ArrayList<>();
 
     private record Backup(SimulatedNode node, SimulatedDisk disk) {
@@ -23,32 +23,32 @@ final class Nemesis {
     Nemesis(World world) {
         this.world = world;
         this.timeline = world.timeline;
-        this.isBadWithClocks = timeline.chance(0.5);
+        this.hasClockFaults = timeline.chance(0.5);
     }
 
-    /** Does something, now. */
+    /** Injects one random fault. */
     void act() {
         SimulatedNode node = world.nodes.get(timeline.random.nextInt(world.nodes.size()));
-        long passes = timeline.between(100, timeline.chance(0.5) ? 60_000 : LONGEST_MILLIS);
+        long durationMillis = timeline.between(100, timeline.chance(0.5) ? 60_000 : MAX_MILLIS);
         switch (timeline.random.nextInt(16)) {
-            case 0, 1 -> crash(node, passes);
-            case 2 -> loseDisk(node, passes);
-            case 3 -> goForGood(node);
+            case 0, 1 -> crash(node, durationMillis);
+            case 2 -> loseDisk(node, durationMillis);
+            case 3 -> removeNode(node);
             case 4 -> join();
             case 5 -> drain(node);
-            case 6, 7 -> partition(passes);
-            case 8 -> pause(node, passes);
+            case 6, 7 -> partition(durationMillis);
+            case 8 -> pause(node, durationMillis);
             case 9 -> adjust(node);
-            case 10 -> fill(node, passes);
-            case 11 -> lie(node, passes);
+            case 10 -> fill(node, durationMillis);
+            case 11 -> lie(node, durationMillis);
             case 12 -> damage(node);
             case 13 -> backup(node);
-            case 14 -> restore(passes);
+            case 14 -> restore(durationMillis);
             default -> sleep();
         }
     }
 
-    /** Faults end: who is down starts, the network is whole, clocks run right, and nobody lies. */
+    /** Ends all faults: starts stopped nodes, reconnects the network, and stops clock drift and lying. */
     void end() {
         timeline.tell("faults end");
         world.faults(Faults.NONE, false);
@@ -62,14 +62,14 @@ final class Nemesis {
                 node.start();
             }
         }
-        world.up().forEach(node -> node.life.view().look());
-        world.up().forEach(node -> node.life.run(() -> node.life.scrub.ask()));
+        world.up().forEach(node -> node.process.view().look());
+        world.up().forEach(node -> node.process.run(() -> node.process.scrub.ask()));
     }
 
-    /** Those that say that they are drained are switched off. */
+    /** Switches off the nodes that report that they are drained. */
     void switchOff() {
         for (SimulatedNode node : world.up()) {
-            if (node.isDraining && node.life.handoff.drain().isDone() && !node.isLying) {
+            if (node.isDraining && node.process.handoff.drain().isDone() && !node.isLying) {
                 timeline.tell(node + " is drained and switched off");
                 world.oracle.switchedOff(node);
                 node.stop();
@@ -78,15 +78,15 @@ final class Nemesis {
         }
     }
 
-    private void crash(SimulatedNode node, long passes) {
+    private void crash(SimulatedNode node, long durationMillis) {
         if (node.isUp()) {
             world.crash(node);
-            restart(node, passes);
+            restart(node, durationMillis);
         }
     }
 
-    private void restart(SimulatedNode node, long passes) {
-        timeline.after(passes, () -> {
+    private void restart(SimulatedNode node, long durationMillis) {
+        timeline.after(durationMillis, () -> {
             if (!node.isUp() && !node.isGone) {
                 timeline.tell(node + " starts");
                 node.start();
@@ -94,18 +94,19 @@ final class Nemesis {
         });
     }
 
-    private void loseDisk(SimulatedNode node, long passes) {
+    private void loseDisk(SimulatedNode node, long durationMillis) {
         if (!node.isGone) {
             timeline.tell(node + " loses its disk");
             world.oracle.losing(node);
             node.stop();
             node.disk = new SimulatedDisk();
-            restart(node, passes);
+            restart(node, durationMillis);
         }
     }
 
-    private void goForGood(SimulatedNode node) {
-        if (!node.isGone && world.members().stream().filter(SimulatedNode::offersRoom).anyMatch(other -> other != node)) {
+    private void removeNode(SimulatedNode node) {
+        if (!node.isGone
+                && world.members().stream().filter(SimulatedNode::offersRoom).anyMatch(other -> other != node)) {
             timeline.tell(node + " is gone for good");
             world.oracle.losing(node);
             node.stop();
@@ -122,13 +123,14 @@ final class Nemesis {
     }
 
     private void drain(SimulatedNode node) {
-        if (node.offersRoom() && world.members().stream().filter(SimulatedNode::offersRoom).anyMatch(other -> other != node)) {
-            timeline.tell(node + " is to be drained");
+        if (node.offersRoom()
+                && world.members().stream().filter(SimulatedNode::offersRoom).anyMatch(other -> other != node)) {
+            timeline.tell(node + " starts draining");
             node.isDraining = true;
         }
     }
 
-    private void partition(long passes) {
+    private void partition(long durationMillis) {
         List<SimulatedNode> side = world.nodes.stream().filter(node -> timeline.chance(0.5)).toList();
         boolean isOneWay = timeline.chance(0.3);
         timeline.tell("the network is cut " + (isOneWay ? "one way " : "") + "around " + side);
@@ -140,43 +142,44 @@ final class Nemesis {
                 }
             });
         }
-        timeline.after(passes, () -> {
-            timeline.tell("the network is whole");
+        timeline.after(durationMillis, () -> {
+            timeline.tell("the network is reconnected");
             world.mend();
         });
     }
 
-    private void pause(SimulatedNode node, long passes) {
+    private void pause(SimulatedNode node, long durationMillis) {
         if (node.isUp()) {
-            timeline.tell(node + " stands still");
+            timeline.tell(node + " is paused");
             node.isPaused = true;
-            timeline.after(passes, () -> node.isPaused = false);
+            timeline.after(durationMillis, () -> node.isPaused = false);
         }
     }
 
     private void adjust(SimulatedNode node) {
-        if (!isBadWithClocks) {
+        if (!hasClockFaults) {
             return;
         }
-        Duration jump = timeline.chance(0.3) ? Duration.ZERO : Duration.ofMinutes(timeline.between(-5 * 1_440, 5 * 1_440));
+        Duration jump = timeline.chance(0.3) ? Duration.ZERO
+                : Duration.ofMinutes(timeline.between(-5 * 1_440, 5 * 1_440));
         double rate = timeline.chance(0.5) ? node.rate() : 0.95 + timeline.random.nextDouble() * 0.1;
         timeline.tell("the clock of " + node + " jumps by " + jump + " and runs at " + rate);
         node.adjust(rate, jump);
         world.oracle.clockAdjusted(jump, rate);
     }
 
-    private void fill(SimulatedNode node, long passes) {
+    private void fill(SimulatedNode node, long durationMillis) {
         timeline.tell(node + " is full");
         node.disk.isFull = true;
-        timeline.after(passes, () -> node.disk.isFull = false);
+        timeline.after(durationMillis, () -> node.disk.isFull = false);
     }
 
-    private void lie(SimulatedNode node, long passes) {
+    private void lie(SimulatedNode node, long durationMillis) {
         timeline.tell(node + " lies");
         node.isLying = true;
         node.lied = true;
         world.oracle.nodeLies();
-        timeline.after(passes, () -> node.isLying = false);
+        timeline.after(durationMillis, () -> node.isLying = false);
     }
 
     private void damage(SimulatedNode node) {
@@ -198,7 +201,7 @@ final class Nemesis {
         }
     }
 
-    private void restore(long passes) {
+    private void restore(long durationMillis) {
         Optional<Backup> found = backups.stream().filter(backup -> !backup.node().isGone).findFirst();
         if (found.isPresent()) {
             SimulatedNode node = found.get().node();
@@ -207,11 +210,11 @@ final class Nemesis {
             node.stop();
             node.disk = found.get().disk().copy();
             world.oracle.restored(node);
-            restart(node, passes);
+            restart(node, durationMillis);
         }
     }
 
-    /** Whatever is under way comes to its end before days go by. */
+    /** Skips hours or days, after all calls in progress have finished. */
     private void sleep() {
         if (timeline.isCalling()) {
             timeline.after(SOON_MILLIS, this::sleep);

@@ -22,44 +22,45 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.NodeId;
 
 /**
- * Knows what users were promised, by books of its own, and looks at all disks at once, which no node can. It is the judge of
- * a run: what it finds wrong first is what the run fails with.
+ * Checks the invariants of a simulation. It records the guarantees that clients got, and compares them with the disks
+ * of all nodes. The first violation fails the simulation.
  */
 final class Oracle {
-    /** A store and a change of the block list this close to each other have no order, since either may still be on its way. */
-    private static final long AT_ONCE_MILLIS = 300_000;
+    /** Events this close together count as concurrent, because messages about either may still be in flight. */
+    private static final long CONCURRENT_MILLIS = 300_000;
     private static final int ALL = 10_000;
     private static final Duration SOON = Duration.ofHours(2);
 
-    private enum State { UNCLAIMED, LIVE }
+    private enum State { NO_GUARANTEE, LIVE }
 
-    /** What is known of one chunk. */
-    private static final class Book {
+    /** The guarantees and history of one chunk. */
+    private static final class ChunkHistory {
         private final Chunk chunk;
-        private State state = State.UNCLAIMED;
-        private long damaged = -AT_ONCE_MILLIS;
-        private long released = -AT_ONCE_MILLIS;
+        private State state = State.NO_GUARANTEE;
+        private long damaged = -CONCURRENT_MILLIS;
+        private long releasedAt = -CONCURRENT_MILLIS;
         private int stores;  // begun, acknowledged or not
-        private Instant promised = Instant.EPOCH;  // by the last of them
+        private Instant promised = Instant.EPOCH;  // by the last write
         private int copies;
-        private Instant copiesUntil = Instant.EPOCH;  // as long as the lease of the store that wished for so many
-        private int credit;  // copies that there have been: so many disks may be lost before it may be
-        private Instant until = Instant.EPOCH;  // as a store promised
-        private Instant renewedUntil = Instant.EPOCH;  // as a retrieval did: known to one holder for a time
+        private Instant copiesUntil = Instant.EPOCH;  // end of the lease of the write that requested these copies
+        private int credit;  // copies that faults must destroy before the chunk may be lost
+        private Instant until = Instant.EPOCH;  // end of the lease that a write guaranteed
+        private Instant renewedUntil = Instant.EPOCH;  // after a renewal, which at first only one replica knows
         private Duration gained = Duration.ZERO;
-        private long blocked = -AT_ONCE_MILLIS;  // when it was last blocked or unblocked; negative while it never was
+        // when it was last blocked or unblocked; negative while it never was
+        private long blocked = -CONCURRENT_MILLIS;
 
-        private Book(Chunk chunk) {
+        private ChunkHistory(Chunk chunk) {
             this.chunk = chunk;
         }
     }
 
-    /** When a store began, in {@link Timeline#millis} and by true time, and what clocks had gained until then. */
+    /** When a write began, in {@link Timeline#millis} and in real time, and the sum of forward clock jumps by then. */
     record Begun(long at, Instant time, Duration gained) {
     }
 
     private final World world;
-    private final Map<ChunkId, Book> books = new TreeMap<>();
+    private final Map<ChunkId, ChunkHistory> histories = new TreeMap<>();
     private final Map<String, Integer> counts = new TreeMap<>();
     private Duration gained = Duration.ZERO;
     private double fastest = 1;
@@ -71,7 +72,7 @@ final class Oracle {
         this.world = world;
     }
 
-    /** The first thing that went wrong; empty while nothing has. */
+    /** The first violation, if any. */
     Optional<String> failure() {
         return Optional.ofNullable(failure);
     }
@@ -80,12 +81,12 @@ final class Oracle {
         return cause;
     }
 
-    /** What begins now. */
+    /** Returns the start times for a write that begins now. */
     Begun begun() {
         return new Begun(world.timeline.millis(), world.timeline.time(), gained);
     }
 
-    /** How often things happened. */
+    /** The count of each kind of event. */
     Map<String, Integer> counts() {
         return counts;
     }
@@ -106,15 +107,13 @@ final class Oracle {
         counts.merge(what, 1, Integer::sum);
     }
 
-    /**
-     * A clock jumped, and runs so fast from now on.
-     */
+    /** Records that a clock jumped and changed its rate. */
     void clockAdjusted(Duration jump, double rate) {
         gained = jump.isNegative() ? gained : gained.plus(jump);
         fastest = Math.max(fastest, rate);
     }
 
-    /** A node lies: what it confirms need not be so. */
+    /** Records that a node lies, so confirmations may be false. */
     void nodeLies() {
         wasLiedTo = true;
         world.pins.nodeLies();
@@ -123,121 +122,133 @@ final class Oracle {
     // What users did
 
     Begun storing(Chunk chunk) {
-        Book book = book(chunk);
-        book.stores++;
+        ChunkHistory history = history(chunk);
+        history.stores++;
         return begun();
     }
 
     /**
-     * The store that {@code begun} tells of was acknowledged: invariant 1 is checked here. Its lease is promised from then on, for
-     * days may pass before the answer does, and clocks jump.
+     * Checks invariant 1: an acknowledged chunk is on the disks that the response names. The lease counts from the
+     * start of the write, because days may pass and clocks may jump before the response.
      */
     void acknowledged(Chunk chunk, WriteConcern writeConcern, int promised, WriteResult stored, Begun begun) {
         long at = begun.at();
         count("acknowledged");
-        Book book = book(chunk);
-        long sound = stored.holders().stream().map(world::node).filter(node -> !node.lied && keeps(node, chunk.id())).count();
-        boolean isExcused = wasLiedTo || book.blocked + AT_ONCE_MILLIS > at || lostSince(stored.holders(), at) || book.damaged >= at;
+        ChunkHistory history = history(chunk);
+        long intact = stored.holders().stream().map(world::node)
+                .filter(node -> !node.lied && keeps(node, chunk.id())).count();
+        boolean isExcused = wasLiedTo || history.blocked + CONCURRENT_MILLIS > at || lostSince(stored.holders(), at)
+                || history.damaged >= at;
         if (stored.holders().size() < promised || Set.copyOf(stored.holders()).size() != stored.holders().size()) {
-            fail(name(chunk.id()) + " was acknowledged on " + names(stored.holders()) + ", promised were " + promised);
+            fail(name(chunk.id()) + " was acknowledged on " + names(stored.holders()) + ", but the quorum is "
+                    + promised);
         }
-        boolean isHandedOver = book.released >= at && copies(chunk.id()) >= stored.holders().size();  // by one that stood in for holders
-        if (!isExcused && !isHandedOver && sound < stored.holders().size()) {
-            fail(name(chunk.id()) + " was acknowledged on " + names(stored.holders()) + " and lies on " + sound + " of them");
+        // a fallback node has handed its copy off
+        boolean isHandedOff = history.releasedAt >= at && copies(chunk.id()) >= stored.holders().size();
+        if (!isExcused && !isHandedOff && intact < stored.holders().size()) {
+            fail(name(chunk.id()) + " was acknowledged on " + names(stored.holders()) + " but is stored on " + intact
+                    + " of them");
         }
-        stored.holders().stream().map(world::node).filter(node -> !node.lied && keeps(node, chunk.id())).forEach(node -> leased(node, chunk.id(), begun));
-        if (book.blocked + AT_ONCE_MILLIS > at || isBlockedAnywhere(chunk.id())) {
-            book.state = State.UNCLAIMED;
+        stored.holders().stream().map(world::node).filter(node -> !node.lied && keeps(node, chunk.id()))
+                .forEach(node -> checkLease(node, chunk.id(), begun));
+        if (history.blocked + CONCURRENT_MILLIS > at || isBlockedAnywhere(chunk.id())) {
+            history.state = State.NO_GUARANTEE;
             return;
         }
-        if (sound == 0) {
-            return;  // who said so lied: what was promised before holds still
+        if (intact == 0) {
+            return;  // the confirmations were lies: the earlier guarantees still apply
         }
-        boolean isMoreWished = book.state == State.LIVE && book.copies > writeConcern.copies() && book.copiesUntil.isAfter(world.timeline.time());
-        book.copies = isMoreWished ? book.copies : writeConcern.copies();
-        book.copiesUntil = isMoreWished ? book.copiesUntil : begun.time().plus(world.lease().lifetime());
-        book.credit = book.state == State.LIVE ? Math.max(book.credit, (int) sound) : (int) sound;
-        book.state = State.LIVE;
-        book.until = begun.time().plus(world.lease().lifetime()).minus(world.lease().step()).minusSeconds(60);
-        book.promised = book.until;
-        book.renewedUntil = book.until;
-        book.gained = begun.gained();
+        boolean wantsMoreCopies = history.state == State.LIVE && history.copies > writeConcern.copies()
+                && history.copiesUntil.isAfter(world.timeline.time());
+        history.copies = wantsMoreCopies ? history.copies : writeConcern.copies();
+        history.copiesUntil = wantsMoreCopies ? history.copiesUntil : begun.time().plus(world.lease().lifetime());
+        history.credit = history.state == State.LIVE ? Math.max(history.credit, (int) intact) : (int) intact;
+        history.state = State.LIVE;
+        history.until = begun.time().plus(world.lease().lifetime()).minus(world.lease().step()).minusSeconds(60);
+        history.promised = history.until;
+        history.renewedUntil = history.until;
+        history.gained = begun.gained();
     }
 
-    private void leased(SimulatedNode node, ChunkId id, Begun begun) {
-        Duration left = Duration.between(node.instant(), node.disk.chunks.held(List.of(id), node.instant()).get(0).leasedUntil());
-        Duration gone = Duration.between(begun.time(), world.timeline.time()).plus(faster(begun.time(), begun.gained()));
-        if (left.plus(gone).plusMillis(AT_ONCE_MILLIS).compareTo(world.lease().lifetime().minus(world.lease().step())) < 0) {
+    private void checkLease(SimulatedNode node, ChunkId id, Begun begun) {
+        Duration left = Duration.between(node.instant(),
+                node.disk.chunks.held(List.of(id), node.instant()).get(0).leasedUntil());
+        Duration gone = Duration.between(begun.time(), world.timeline.time())
+                .plus(clockGain(begun.time(), begun.gained()));
+        if (left.plus(gone).plusMillis(CONCURRENT_MILLIS)
+                .compareTo(world.lease().lifetime().minus(world.lease().step())) < 0) {
             fail(name(id) + " was acknowledged on " + node + " with a lease of " + left);
         }
     }
 
-    /** An administrator changes whether the chunk is blocked: until it is stored again nothing is promised of it. */
+    /** Records that a chunk is blocked or unblocked. It has no guarantees until it is stored again. */
     void blocking(Chunk chunk) {
         count("blocked or unblocked");
-        Book book = book(chunk);
-        book.blocked = world.timeline.millis();
-        book.state = State.UNCLAIMED;
+        ChunkHistory history = history(chunk);
+        history.blocked = world.timeline.millis();
+        history.state = State.NO_GUARANTEE;
     }
 
-    /** The node has the disk of a backup, and may believe that chunks are blocked that were unblocked since. */
+    /** Records a restore from a backup, whose block list may contain chunks that were unblocked since. */
     void restored(SimulatedNode node) {
-        books.values().stream().filter(book -> node.disk.blocks.isBlocked(book.chunk.id())).forEach(book -> book.state = State.UNCLAIMED);
+        histories.values().stream().filter(history -> node.disk.blocks.isBlocked(history.chunk.id()))
+                .forEach(history -> history.state = State.NO_GUARANTEE);
     }
 
-    /** Invariant 2. */
-    void retrieved(Chunk asked, Optional<Chunk> got) {
+    /** Checks invariant 2: a read never returns wrong bytes. */
+    void retrieved(Chunk requested, Optional<Chunk> got) {
         count(got.isPresent() ? "retrieved" : "not found");
-        if (got.isPresent() && !Arrays.equals(got.get().data(), asked.data())) {
-            fail(name(asked.id()) + " was retrieved with other bytes");
+        if (got.isPresent() && !Arrays.equals(got.get().data(), requested.data())) {
+            fail(name(requested.id()) + " was retrieved with other bytes");
         }
     }
 
-    /** A retrieval or renewal at one node, so that the lease goes on there at least. */
+    /** Records a read or renewal, which extends the lease on at least one node. */
     void renewed(Chunk chunk) {
-        Book book = book(chunk);
-        if (book.state == State.LIVE) {
-            book.renewedUntil = world.timeline.time().plus(world.lease().lifetime()).minus(world.lease().step().multipliedBy(2));
+        ChunkHistory history = history(chunk);
+        if (history.state == State.LIVE) {
+            history.renewedUntil = world.timeline.time().plus(world.lease().lifetime())
+                    .minus(world.lease().step().multipliedBy(2));
         }
     }
 
     // What happened to disks
 
-    /** All that the node has is about to be lost. */
+    /** Records that a node is about to lose its disk. */
     void losing(SimulatedNode node) {
         count("disks lost");
         node.lostDiskAt = world.timeline.millis();
         world.pins.losing(node);
-        for (ChunkId id : books.keySet()) {
+        for (ChunkId id : histories.keySet()) {
             losing(node, id);
         }
     }
 
     /** The node's copy of the chunk, if it has one, is about to be lost. */
     void losing(SimulatedNode node, ChunkId id) {
-        Book book = books.get(id);
-        if (book.state == State.LIVE) {
-            book.credit = Math.max(book.credit, Math.min(book.copies, copies(id)));
-            book.renewedUntil = book.until;
+        ChunkHistory history = histories.get(id);
+        if (history.state == State.LIVE) {
+            history.credit = Math.max(history.credit, Math.min(history.copies, copies(id)));
+            history.renewedUntil = history.until;
             if (keeps(node, id)) {
-                lostCopy(node, book);
+                lostCopy(node, history);
             }
         }
     }
 
-    /** The node's copy is about to be damaged, and nobody will know before it is read. */
+    /** Records that a node's copy is about to be damaged. The node notices this only when it reads the copy. */
     void damaging(SimulatedNode node, ChunkId id) {
         if (world.pins.has(id)) {
             world.pins.damaging(node, id);
             return;
         }
-        books.get(id).damaged = world.timeline.millis();
+        histories.get(id).damaged = world.timeline.millis();
         losing(node, id);
     }
 
-    /** What only that copy knew, a longer lease or more copies wanted, may be lost with it. */
-    private void lostCopy(SimulatedNode node, Book book) {
-        ChunkId id = book.chunk.id();
+    /** Weakens the guarantees, because only the lost copy may have had a longer lease or a higher copy count. */
+    private void lostCopy(SimulatedNode node, ChunkHistory history) {
+        ChunkId id = history.chunk.id();
         Duration left = Duration.ZERO;
         int copies = 1;
         for (SimulatedNode other : world.members()) {
@@ -249,34 +260,34 @@ final class Oracle {
             }
         }
         Instant known = world.timeline.time().plus(left).minusSeconds(60);
-        book.until = book.until.isBefore(known) ? book.until : known;
-        book.renewedUntil = book.until;
-        book.copies = Math.min(book.copies, copies);
-        if (--book.credit <= 0) {
+        history.until = history.until.isBefore(known) ? history.until : known;
+        history.renewedUntil = history.until;
+        history.copies = Math.min(history.copies, copies);
+        if (--history.credit <= 0) {
             world.timeline.tell(name(id) + " may be lost from now on");
             count("lost with its disks");
-            book.state = State.UNCLAIMED;
+            history.state = State.NO_GUARANTEE;
         }
     }
 
-    /** Invariant 7: a copy is let go of only where all that are wanted lie elsewhere. */
+    /** Checks invariant 7: a node deletes its copy only if other nodes have all wanted copies. */
     void released(SimulatedNode node, ChunkId id) {
         count("released");
         if (world.pins.has(id)) {
-            world.pins.lettingGo(node, id, "let go");
+            world.pins.lettingGo(node, id, "released");
             return;
         }
         List<InventoryEntry> row = node.disk.chunks.held(List.of(id), node.instant());
         if (!row.isEmpty()) {
-            books.get(id).released = world.timeline.millis();
+            histories.get(id).releasedAt = world.timeline.millis();
             if (!isOutdated()) {
-                enoughElsewhere(node, row.get(0), "let go");
+                checkOtherCopies(node, row.get(0), "released");
             }
-            excuseLies(node, row.get(0));
+            lowerGuarantees(node, row.get(0));
         }
     }
 
-    /** A drained node is switched off for good, since it said that it may be. */
+    /** Checks that other nodes have the chunks of a drained node that is switched off. */
     void switchedOff(SimulatedNode node) {
         count("drained");
         world.pins.switchedOff(node);
@@ -285,69 +296,73 @@ final class Oracle {
                 continue;
             }
             if (!isOutdated()) {
-                enoughElsewhere(node, held, "switched off");
+                checkOtherCopies(node, held, "switched off");
             }
-            excuseLies(node, held);
+            lowerGuarantees(node, held);
         }
     }
 
-    /** Whether some disk was lost of which others may have been told a moment before. */
+    /** Whether a disk was lost so recently that other nodes may still rely on its copies. */
     private boolean isOutdated() {
-        return world.nodes.stream().anyMatch(other -> other.lostDiskAt + AT_ONCE_MILLIS > world.timeline.millis());
+        return world.nodes.stream().anyMatch(other -> other.lostDiskAt + CONCURRENT_MILLIS > world.timeline.millis());
     }
 
-    /** Fewer copies than there were are enough where no more are wanted, or where a liar confirmed the others. */
-    private void excuseLies(SimulatedNode node, InventoryEntry held) {
-        Book book = books.get(held.id());
-        if (wasLiedTo) {  // a liar may be the only one who was told how many copies are wanted
+    /** Weakens the guarantees after a release: the copy was surplus, or a lying node confirmed the other copies. */
+    private void lowerGuarantees(SimulatedNode node, InventoryEntry held) {
+        ChunkHistory history = histories.get(held.id());
+        if (wasLiedTo) {  // perhaps only a lying node learned how many copies are wanted
             int wanted = world.members().stream().filter(other -> other != node && keeps(other, held.id()))
-                    .mapToInt(other -> other.disk.chunks.held(List.of(held.id()), other.instant()).get(0).copies()).max().orElse(1);
-            book.copies = Math.min(book.copies, wanted);
+                    .mapToInt(other -> other.disk.chunks.held(List.of(held.id()), other.instant()).get(0).copies())
+                    .max().orElse(1);
+            history.copies = Math.min(history.copies, wanted);
         }
-        book.credit = Math.min(book.credit, copies(held.id()) - 1);
-        if (book.credit <= 0) {
-            book.state = State.UNCLAIMED;
+        history.credit = Math.min(history.credit, copies(held.id()) - 1);
+        if (history.credit <= 0) {
+            history.state = State.NO_GUARANTEE;
         }
     }
 
-    private void enoughElsewhere(SimulatedNode node, InventoryEntry held, String what) {
+    private void checkOtherCopies(SimulatedNode node, InventoryEntry held, String what) {
         long liars = world.nodes.stream().filter(other -> other.isLying || other.lied).count();
-        int takers = (int) world.members().stream().filter(other -> other.offersRoom() && other != node
-                && other.joined + AT_ONCE_MILLIS < world.timeline.millis()).count();
+        int writableNodes = (int) world.members().stream().filter(other -> other.offersRoom() && other != node
+                && other.joined + CONCURRENT_MILLIS < world.timeline.millis()).count();
         int others = copies(held.id()) - (keeps(node, held.id()) ? 1 : 0);
-        Book book = books.get(held.id());
-        boolean isExcused = book.damaged + AT_ONCE_MILLIS > world.timeline.millis() || book.state != State.LIVE && book.blocked >= 0;
-        if (others < Math.min(held.copies(), takers) - liars && !isExcused) {
-            fail(name(held.id()) + " was " + what + " on " + node + " while " + others + " of " + held.copies() + " copies lie elsewhere");
+        ChunkHistory history = histories.get(held.id());
+        boolean isJustDamaged = history.damaged + CONCURRENT_MILLIS > world.timeline.millis();
+        boolean wasBlocked = history.state != State.LIVE && history.blocked >= 0;
+        boolean isExcused = isJustDamaged || wasBlocked;
+        if (others < Math.min(held.copies(), writableNodes) - liars && !isExcused) {
+            fail(name(held.id()) + " was " + what + " on " + node + " while " + others + " of " + held.copies()
+                    + " copies are elsewhere");
         }
     }
 
-    // What is to hold in the end
+    // The final state
 
-    /** What is not yet as it is to be once faults have ended; none in the end. */
+    /** Describes what has not converged yet after the faults ended. The list must become empty. */
     List<String> unsettled() {
-        List<String> open = new ArrayList<>();
+        List<String> problems = new ArrayList<>();
         for (SimulatedNode node : world.members()) {
             long needs = node.disk.heals.backlog(node.instant()).needs();
             boolean isRefused = world.pins.hasMissedRelease(node)  // copies that are offered again and again
-                    || !world.isClosed() && books.values().stream().anyMatch(book -> book.blocked >= 0);
+                    || !world.isClosed() && histories.values().stream().anyMatch(history -> history.blocked >= 0);
             if (needs > 0 && !isRefused) {
-                open.add("the heal queue of " + node + " has " + needs + " needs: " + node.disk.heals);
+                problems.add("the heal queue of " + node + " has " + needs + " needs: " + node.disk.heals);
             }
             if (world.isClosed() && !node.disk.blocks.after(ChunkId.LOWEST, ALL).equals(blocks())) {
-                open.add("the block list of " + node + " is not that of the others");
+                problems.add("the block list of " + node + " differs from the others");
             }
             if (node.isDraining && !isRefused) {
-                open.add(node + " is not drained yet");
+                problems.add(node + " is not drained yet");
             }
         }
-        books.values().forEach(book -> unsettled(book, open));
-        return open;
+        histories.values().forEach(history -> unsettled(history, problems));
+        return problems;
     }
 
-    private void unsettled(Book book, List<String> open) {
-        ChunkId id = book.chunk.id();
-        if (isBlockedAnywhere(id) || !world.isClosed() && book.blocked >= 0) {
+    private void unsettled(ChunkHistory history, List<String> problems) {
+        ChunkId id = history.chunk.id();
+        if (isBlockedAnywhere(id) || !world.isClosed() && history.blocked >= 0) {
             return;  // in an open network each node has a list of its own
         }
         Map<SimulatedNode, InventoryEntry> rows = new HashMap<>();
@@ -355,58 +370,63 @@ final class Oracle {
             node.disk.chunks.held(List.of(id), node.instant()).stream().filter(held -> !node.disk.damaged.contains(id))
                     .forEach(held -> rows.put(node, held));
         }
-        boolean isPromised = isPromised(book);
-        Duration left = rows.entrySet().stream().map(row -> Duration.between(row.getKey().instant(), row.getValue().leasedUntil()))
+        boolean isPromised = isPromised(history);
+        Duration left = rows.entrySet().stream()
+                .map(row -> Duration.between(row.getKey().instant(), row.getValue().leasedUntil()))
                 .max(Duration::compareTo).orElse(Duration.ZERO);
         if (!isPromised && left.compareTo(SOON) < 0) {
             return;
         }
         int wanted = rows.values().stream().mapToInt(InventoryEntry::copies).max().orElse(0);
-        boolean isWished = book.copiesUntil.minus(faster(book)).isAfter(world.timeline.time().plus(SOON));
-        if (isPromised && isWished && wanted < book.copies) {
-            open.add(name(id) + " is wanted " + wanted + " times only, not " + book.copies);
-            wanted = book.copies;
+        boolean areCopiesRequired = history.copiesUntil.minus(clockGain(history))
+                .isAfter(world.timeline.time().plus(SOON));
+        if (isPromised && areCopiesRequired && wanted < history.copies) {
+            problems.add(name(id) + " is wanted " + wanted + " times only, not " + history.copies);
+            wanted = history.copies;
         }
-        List<SimulatedNode> holders = world.placement().holders(id, wanted).stream().map(world::node).toList();
-        if (isPromised && book.stores == 1 && book.until.equals(book.promised)) {
-            Duration least = rows.entrySet().stream().filter(row -> holders.contains(row.getKey()))
-                    .map(row -> Duration.between(row.getKey().instant(), row.getValue().leasedUntil())).min(Duration::compareTo).orElse(Duration.ZERO);
-            if (world.timeline.time().plus(least).plus(SOON).isBefore(book.until.minus(faster(book)))) {
-                open.add(name(id) + " has a lease that ends in " + least + ", promised was " + book.until);
+        List<SimulatedNode> replicas = world.placement().holders(id, wanted).stream().map(world::node).toList();
+        if (isPromised && history.stores == 1 && history.until.equals(history.promised)) {
+            Duration least = rows.entrySet().stream().filter(row -> replicas.contains(row.getKey()))
+                    .map(row -> Duration.between(row.getKey().instant(), row.getValue().leasedUntil()))
+                    .min(Duration::compareTo).orElse(Duration.ZERO);
+            if (world.timeline.time().plus(least).plus(SOON).isBefore(history.until.minus(clockGain(history)))) {
+                problems.add(name(id) + " has a lease that ends in " + least + ", promised was " + history.until);
             }
         }
-        List<SimulatedNode> lacking = holders.stream().filter(holder -> !rows.containsKey(holder)).toList();
+        List<SimulatedNode> lacking = replicas.stream().filter(replica -> !rows.containsKey(replica)).toList();
         if (!lacking.isEmpty()) {
-            open.add(name(id) + (isPromised ? ", promised" : "") + ", lies on " + names(rows.keySet()) + " and lacks on " + names(lacking));
+            problems.add(name(id) + (isPromised ? ", promised" : "") + ", is on " + names(rows.keySet())
+                    + " and is missing on " + names(lacking));
         }
-        List<SimulatedNode> strays = rows.keySet().stream().filter(node -> !holders.contains(node) && !node.isDraining).toList();
+        List<SimulatedNode> strays = rows.keySet().stream()
+                .filter(node -> !replicas.contains(node) && !node.isDraining).toList();
         if (!strays.isEmpty()) {
-            open.add(name(id) + " lies on " + names(holders) + " and strays on " + names(strays));
+            problems.add(name(id) + " belongs on " + names(replicas) + " but is also on " + names(strays));
         }
     }
 
-    /** What users are to get in the end, wherever they ask: true for what is to be found, false for what is not. */
+    /** Returns for each chunk whether clients must find it (true) or must not find it (false) on any node. */
     Map<Chunk, Boolean> expected() {
         Map<Chunk, Boolean> expected = new HashMap<>();
-        books.values().stream().filter(this::isPromised).forEach(book -> expected.put(book.chunk, true));
-        books.values().stream().filter(book -> world.isClosed() && isBlockedAnywhere(book.chunk.id()))
-                .forEach(book -> expected.put(book.chunk, false));
+        histories.values().stream().filter(this::isPromised).forEach(history -> expected.put(history.chunk, true));
+        histories.values().stream().filter(history -> world.isClosed() && isBlockedAnywhere(history.chunk.id()))
+                .forEach(history -> expected.put(history.chunk, false));
         return expected;
     }
 
-    private boolean isPromised(Book book) {
+    private boolean isPromised(ChunkHistory history) {
         Instant now = world.timeline.time();
-        Instant until = book.renewedUntil.isAfter(book.until) ? book.renewedUntil : book.until;
-        return book.state == State.LIVE && until.minus(faster(book)).isAfter(now.plus(SOON));
+        Instant until = history.renewedUntil.isAfter(history.until) ? history.renewedUntil : history.until;
+        return history.state == State.LIVE && until.minus(clockGain(history)).isAfter(now.plus(SOON));
     }
 
-    /** By how much a lease may end sooner than promised, since clocks went faster than time. */
-    private Duration faster(Book book) {
-        return faster(book.until.minus(world.lease().lifetime()), book.gained);
+    /** How much earlier than guaranteed a lease may end because of fast clocks. */
+    private Duration clockGain(ChunkHistory history) {
+        return clockGain(history.until.minus(world.lease().lifetime()), history.gained);
     }
 
-    /** By how much some clock may have gone further than time since then, when {@code before} was gained. */
-    Duration faster(Instant since, Duration before) {
+    /** The most that a clock can have gained since a time at which the forward jumps added up to {@code before}. */
+    Duration clockGain(Instant since, Duration before) {
         long millis = Duration.between(since, world.timeline.time()).toMillis();
         return gained.minus(before).plusMillis((long) (millis * (fastest - 1)));
     }
@@ -415,7 +435,7 @@ final class Oracle {
         return world.members().stream().anyMatch(node -> node.disk.blocks.isBlocked(id));
     }
 
-    /** What every list is to be in the end: of each chunk the entry with the highest version. */
+    /** Returns the block list that all nodes must converge to: the highest version for each chunk. */
     private List<BlockList.Entry> blocks() {
         BlockList all = new MemoryBlockList();
         world.members().forEach(node -> all.merge(node.disk.blocks.after(ChunkId.LOWEST, ALL), Instant.EPOCH));
@@ -430,12 +450,12 @@ final class Oracle {
         return !node.isGone && node.disk.keeps(id, node.instant());
     }
 
-    private boolean lostSince(List<NodeId> holders, long at) {
-        return holders.stream().anyMatch(holder -> world.node(holder).lostDiskAt >= at);
+    private boolean lostSince(List<NodeId> replicas, long at) {
+        return replicas.stream().anyMatch(replica -> world.node(replica).lostDiskAt >= at);
     }
 
-    private Book book(Chunk chunk) {
-        return books.computeIfAbsent(chunk.id(), id -> new Book(chunk));
+    private ChunkHistory history(Chunk chunk) {
+        return histories.computeIfAbsent(chunk.id(), id -> new ChunkHistory(chunk));
     }
 
     static String name(ChunkId id) {

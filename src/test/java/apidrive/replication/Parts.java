@@ -4,7 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** Bodies in parts. */
+/** Joins the buffers of a message body. */
 public final class Parts {
     private Parts() {
     }

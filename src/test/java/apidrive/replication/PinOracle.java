@@ -18,22 +18,22 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.NodeId;
 
 /**
- * Knows which objects clients stored, and searches all disks at once for the pins of their chunks. While the owner of
- * an object has a row for it, each of its chunks has a copy with the pin of the object, however much time passes and
- * whatever clocks show. A chunk may be lost only where faults destroyed its last such copy. In the end no node has a
- * pin that its owner does not know. It tells the {@link Oracle} what is wrong.
+ * Checks the invariants of pins against the disks of all nodes in a simulation, for each object that clients stored.
+ * While the owner of an object has a row for it, each of its chunks has a copy with the pin of the object, however
+ * much time passes and whatever clocks show. A chunk may be lost only if faults destroyed its last such copy. In the
+ * end no node has a pin that its owner does not know. Violations go to the {@link Oracle}.
  */
 final class PinOracle {
-    private static final long AT_ONCE_MILLIS = 300_000;
+    private static final long CONCURRENT_MILLIS = 300_000;
 
-    private static final class Book {
+    private static final class ObjectHistory {
         private final UUID pin;
         private final SimulatedNode owner;
         private final List<Chunk> chunks;
         private final long began;
-        private boolean isStored;  // all of it, and no fault has destroyed the last copy of a chunk since
+        private boolean isStored;  // completely, and no fault has destroyed the last copy of a chunk since
 
-        private Book(UUID pin, SimulatedNode owner, List<Chunk> chunks, long began) {
+        private ObjectHistory(UUID pin, SimulatedNode owner, List<Chunk> chunks, long began) {
             this.pin = pin;
             this.owner = owner;
             this.chunks = chunks;
@@ -46,9 +46,9 @@ final class PinOracle {
     }
 
     private final World world;
-    private final Map<UUID, Book> books = new LinkedHashMap<>();
+    private final Map<UUID, ObjectHistory> histories = new LinkedHashMap<>();
     private boolean wasLiedTo;
-    private long hurtAt = -AT_ONCE_MILLIS;
+    private long lastDataLossAt = -CONCURRENT_MILLIS;
 
     PinOracle(World world) {
         this.world = world;
@@ -56,102 +56,102 @@ final class PinOracle {
 
     /** Whether an object contains the chunk, so that clients store it only as part of objects. */
     boolean has(ChunkId id) {
-        return books.values().stream().anyMatch(book -> book.has(id));
+        return histories.values().stream().anyMatch(history -> history.has(id));
     }
 
     // What clients did
 
     void storing(UUID pin, SimulatedNode owner, List<Chunk> chunks) {
-        books.put(pin, new Book(pin, owner, chunks, world.timeline.millis()));
+        histories.put(pin, new ObjectHistory(pin, owner, chunks, world.timeline.millis()));
     }
 
     /** Invariant 1: an acknowledged chunk is on as many disks as the answer says, with its pin. */
     void acknowledged(UUID pin, Chunk chunk, WriteResult stored) {
-        Book book = books.get(pin);
-        long sound = world.members().stream().filter(node -> node.disk.hasPin(chunk.id(), pin)).count();
-        if (!isExcused(book) && sound < stored.holders().size()) {
-            fail(book, chunk.id(), "was acknowledged on " + names(stored.holders()) + " and is pinned on " + sound);
+        ObjectHistory history = histories.get(pin);
+        long intact = world.members().stream().filter(node -> node.disk.hasPin(chunk.id(), pin)).count();
+        if (!isExcused(history) && intact < stored.holders().size()) {
+            fail(history, chunk.id(),
+                    "was acknowledged on " + names(stored.holders()) + " and is pinned on " + intact);
         }
     }
 
-    /** All of its chunks are acknowledged, and the owner has recorded it. */
+    /** Records that all chunks of an object are acknowledged, and that its owner has committed it. */
     void kept(UUID pin) {
-        Book book = books.get(pin);
-        book.isStored = isPinnedBeside(null, book);
-        if (book.isStored) {
+        ObjectHistory history = histories.get(pin);
+        history.isStored = isPinnedElsewhere(null, history);
+        if (history.isStored) {
             world.oracle.count("objects kept");
-        } else if (!isExcused(book)) {
-            fail(book, book.chunks.get(0).id(), "was kept, and some chunk is pinned nowhere");
+        } else if (!isExcused(history)) {
+            fail(history, history.chunks.get(0).id(), "was kept, and some chunk is pinned nowhere");
         }
     }
 
-    private boolean isExcused(Book book) {
-        return wasLiedTo || hurtAt >= book.began;
+    private boolean isExcused(ObjectHistory history) {
+        return wasLiedTo || lastDataLossAt >= history.began;
     }
 
     // What happened to disks
 
-    /** A node lies: it says that it has chunks and pins that it has not, and that it has released its pins. */
+    /** Records that a node lies about its chunks, pins and releases. */
     void nodeLies() {
         wasLiedTo = true;
     }
 
     /**
-     * All that the node has is about to be lost. If a backup replaces it, objects that were deleted since are there
-     * again, unless their pins were released before.
+     * Records that a node is about to lose its disk. If a backup replaces it, objects that were deleted since are
+     * there again, unless their pins were released before.
      */
     void losing(SimulatedNode node) {
-        hurtAt = world.timeline.millis();
-        books.values().forEach(book -> book.isStored &= isPinnedBeside(node, book) && !isReleased(book));
+        lastDataLossAt = world.timeline.millis();
+        histories.values()
+                .forEach(history -> history.isStored &= isPinnedElsewhere(node, history) && !isReleased(history));
     }
 
     /** The node's copy of the chunk is about to be damaged. */
     void damaging(SimulatedNode node, ChunkId id) {
-        hurtAt = world.timeline.millis();
-        books.values().stream().filter(book -> book.has(id))
-                .forEach(book -> book.isStored &= isPinnedBeside(node, book, id));
+        lastDataLossAt = world.timeline.millis();
+        histories.values().stream().filter(history -> history.has(id))
+                .forEach(history -> history.isStored &= isPinnedElsewhere(node, history, id));
     }
 
-    /**
-     * The node is about to delete its copy, or to be switched off: another node has the chunk with all pins that keep
-     * it.
-     */
+    /** Checks that another node has the chunk with all needed pins, before this node gives up its copy. */
     void lettingGo(SimulatedNode node, ChunkId id, String what) {
-        boolean isExcused = wasLiedTo || hurtAt + AT_ONCE_MILLIS > world.timeline.millis();
-        for (Book book : books.values()) {
-            if (isKept(book) && book.has(id) && node.disk.hasPin(id, book.pin) && !isPinnedBeside(node, book, id)) {
+        boolean isExcused = wasLiedTo || lastDataLossAt + CONCURRENT_MILLIS > world.timeline.millis();
+        for (ObjectHistory history : histories.values()) {
+            if (isKept(history) && history.has(id) && node.disk.hasPin(id, history.pin)
+                    && !isPinnedElsewhere(node, history, id)) {
                 if (!isExcused) {
-                    fail(book, id, "was " + what + " on " + node + " while no other node has it with this pin");
+                    fail(history, id, "was " + what + " on " + node + " while no other node has it with this pin");
                 }
-                book.isStored = false;
+                history.isStored = false;
             }
         }
     }
 
-    /** As {@link #losing}, of a node that is drained. */
+    /** Checks that other nodes have the pinned chunks of a drained node that is switched off. */
     void switchedOff(SimulatedNode node) {
-        books.values().stream().flatMap(book -> book.chunks.stream()).map(Chunk::id).distinct().toList()
+        histories.values().stream().flatMap(history -> history.chunks.stream()).map(Chunk::id).distinct().toList()
                 .forEach(id -> lettingGo(node, id, "switched off"));
     }
 
-    // What is so in the end
+    // The final state
 
     /**
-     * Whether all of its chunks have to be there. A liar may release its own pins, and an open network keeps none for a
-     * node that is gone.
+     * Whether all chunks of the object must still exist. A liar may release its own pins, and an open network keeps
+     * none for a node that is gone.
      */
-    private boolean isKept(Book book) {
-        return book.isStored && isOwned(book) && !book.owner.lied;
+    private boolean isKept(ObjectHistory history) {
+        return history.isStored && isOwned(history) && !history.owner.lied;
     }
 
-    /** Whether its owner has it, or had it until that was gone for good; then only closed networks keep it. */
-    private boolean isOwned(Book book) {
-        return book.owner.disk.chunks.releases().objects().contains(book.pin)
-                && (world.isClosed() || !book.owner.isGone);
+    /** Whether the owner has the object. If the owner is permanently gone, only a closed network keeps its objects. */
+    private boolean isOwned(ObjectHistory history) {
+        return history.owner.disk.chunks.releases().objects().contains(history.pin)
+                && (world.isClosed() || !history.owner.isGone);
     }
 
-    private boolean isReleased(Book book) {
-        return world.nodes.stream().anyMatch(node -> node.disk.knowsRelease(book.pin));
+    private boolean isReleased(ObjectHistory history) {
+        return world.nodes.stream().anyMatch(node -> node.disk.knowsRelease(history.pin));
     }
 
     /**
@@ -159,55 +159,56 @@ final class PinOracle {
      * its disk.
      */
     boolean hasMissedRelease(SimulatedNode node) {
-        return books.values().stream()
-                .anyMatch(book -> isReleased(book) && (book.owner.isGone || !book.owner.disk.knowsRelease(book.pin))
-                && book.chunks.stream().anyMatch(chunk -> node.disk.pins(chunk.id()).contains(book.pin)));
+        return histories.values().stream()
+                .anyMatch(history -> isReleased(history)
+                        && (history.owner.isGone || !history.owner.disk.knowsRelease(history.pin))
+                && history.chunks.stream().anyMatch(chunk -> node.disk.pins(chunk.id()).contains(history.pin)));
     }
 
-    /** What is not as it should be once faults have ended; none in the end. */
+    /** Describes what has not converged yet after the faults ended. The list must become empty. */
     List<String> unsettled() {
-        List<String> open = new ArrayList<>();
-        books.values().stream().filter(this::isKept)
-                .forEach(book -> book.chunks.forEach(chunk -> lacking(book, chunk.id(), open)));
-        return open;
+        List<String> problems = new ArrayList<>();
+        histories.values().stream().filter(this::isKept)
+                .forEach(history -> history.chunks.forEach(chunk -> lacking(history, chunk.id(), problems)));
+        return problems;
     }
 
-    /** Months later: which pins there are although their owners do not know them. */
+    /** Describes the pins and chunks of deleted objects that still exist. After some months there must be none. */
     List<String> unreleased() {
-        List<String> open = new ArrayList<>();
-        books.values().stream().filter(this::isOver).forEach(book -> book.chunks.forEach(chunk -> {
-            Set<String> pinning = names(node -> node.disk.pins(chunk.id()).contains(book.pin));
+        List<String> problems = new ArrayList<>();
+        histories.values().stream().filter(this::mustBeReleased).forEach(history -> history.chunks.forEach(chunk -> {
+            Set<String> pinning = names(node -> node.disk.pins(chunk.id()).contains(history.pin));
             if (!pinning.isEmpty()) {
-                open.add(name(book, chunk.id()) + " is deleted and pinned on " + pinning);
+                problems.add(name(history, chunk.id()) + " is deleted and pinned on " + pinning);
             }
         }));
         expected().forEach((chunk, isKept) -> {
             Set<String> keeping = names(node -> node.disk.keeps(chunk.id(), node.instant()));
             if (!isKept && !keeping.isEmpty()) {
-                open.add(Oracle.name(chunk.id()) + ", which no object contains, lies on " + keeping);
+                problems.add(Oracle.name(chunk.id()) + ", which no object contains, is on " + keeping);
             }
         });
-        return open;
+        return problems;
     }
 
-    /** Whether no node may have its pin in the end: a closed network keeps all pins of a node that is gone. */
-    private boolean isOver(Book book) {
-        return !isOwned(book) && (!book.owner.isGone || !world.isClosed());
+    /** Whether all nodes must release the object's pin. A closed network keeps all pins of a node that is gone. */
+    private boolean mustBeReleased(ObjectHistory history) {
+        return !isOwned(history) && (!history.owner.isGone || !world.isClosed());
     }
 
-    private void lacking(Book book, ChunkId id, List<String> open) {
+    private void lacking(ObjectHistory history, ChunkId id, List<String> problems) {
         List<SimulatedNode> keeping = world.members().stream()
                 .filter(node -> node.disk.keeps(id, node.instant())).toList();
         int wanted = keeping.stream().flatMap(node -> node.disk.chunks.held(List.of(id), node.instant()).stream())
                 .mapToInt(InventoryEntry::copies).max().orElse(world.copies());
-        List<NodeId> holders = world.placement().holders(id, wanted);
-        Set<String> lacking = names(node -> holders.contains(node.id) && !node.disk.hasPin(id, book.pin));
+        List<NodeId> replicas = world.placement().holders(id, wanted);
+        Set<String> lacking = names(node -> replicas.contains(node.id) && !node.disk.hasPin(id, history.pin));
         if (!lacking.isEmpty()) {
-            open.add(name(book, id) + ", promised, lacks on " + lacking);
+            problems.add(name(history, id) + ", promised, is missing on " + lacking);
         }
-        Set<String> strays = names(node -> keeping.contains(node) && !holders.contains(node.id) && !node.isDraining);
+        Set<String> strays = names(node -> keeping.contains(node) && !replicas.contains(node.id) && !node.isDraining);
         if (!strays.isEmpty()) {
-            open.add(name(book, id) + " strays on " + strays);
+            problems.add(name(history, id) + " has surplus copies on " + strays);
         }
     }
 
@@ -216,14 +217,14 @@ final class PinOracle {
      * contained.
      */
     Map<Chunk, Boolean> expected() {
-        Map<Chunk, List<Book>> having = new LinkedHashMap<>();
-        books.values().forEach(book -> book.chunks.forEach(chunk ->
-                having.computeIfAbsent(chunk, one -> new ArrayList<>()).add(book)));
+        Map<Chunk, List<ObjectHistory>> having = new LinkedHashMap<>();
+        histories.values().forEach(history -> history.chunks.forEach(chunk ->
+                having.computeIfAbsent(chunk, one -> new ArrayList<>()).add(history)));
         Map<Chunk, Boolean> expected = new LinkedHashMap<>();
         having.forEach((chunk, some) -> {
             if (some.stream().anyMatch(this::isKept)) {
                 expected.put(chunk, true);
-            } else if (some.stream().allMatch(this::isOver) && !hasStrangePin(chunk.id())) {
+            } else if (some.stream().allMatch(this::mustBeReleased) && !hasCorruptPin(chunk.id())) {
                 expected.put(chunk, false);
             }
         });
@@ -231,29 +232,26 @@ final class PinOracle {
     }
 
     /** Whether a pin was garbled on its way so that no node may release it. */
-    private boolean hasStrangePin(ChunkId id) {
+    private boolean hasCorruptPin(ChunkId id) {
         return world.members().stream().flatMap(node -> node.disk.pins(id).stream())
                 .anyMatch(pin -> world.owner(pin).isEmpty());
     }
 
-    /**
-     * Whether each chunk of the object has a sound copy with the pin on some member but {@code node}; null for all of
-     * them.
-     */
-    private boolean isPinnedBeside(SimulatedNode node, Book book) {
-        return book.chunks.stream().allMatch(chunk -> isPinnedBeside(node, book, chunk.id()));
+    /** Whether each chunk has an intact copy with the pin on a member other than {@code node}, which may be null. */
+    private boolean isPinnedElsewhere(SimulatedNode node, ObjectHistory history) {
+        return history.chunks.stream().allMatch(chunk -> isPinnedElsewhere(node, history, chunk.id()));
     }
 
-    private boolean isPinnedBeside(SimulatedNode node, Book book, ChunkId id) {
-        return world.members().stream().anyMatch(other -> other != node && other.disk.hasPin(id, book.pin));
+    private boolean isPinnedElsewhere(SimulatedNode node, ObjectHistory history, ChunkId id) {
+        return world.members().stream().anyMatch(other -> other != node && other.disk.hasPin(id, history.pin));
     }
 
-    private void fail(Book book, ChunkId id, String what) {
-        world.oracle.fail(name(book, id) + " " + what);
+    private void fail(ObjectHistory history, ChunkId id, String what) {
+        world.oracle.fail(name(history, id) + " " + what);
     }
 
-    private static String name(Book book, ChunkId id) {
-        return Oracle.name(id) + " of " + Owners.name(book.pin);
+    private static String name(ObjectHistory history, ChunkId id) {
+        return Oracle.name(id) + " of " + Owners.name(history.pin);
     }
 
     private Set<String> names(Predicate<SimulatedNode> which) {

@@ -25,7 +25,7 @@ import apidrive.replication.repair.ScrubJob;
 import apidrive.wire.ChunkId;
 import apidrive.wire.IdPrefix;
 
-/** What outlives a crash: chunks, some of them damaged, the block list, released pins, the heal queue, and where a scrub stands. */
+/** The state that survives a crash: chunks, the block list, released pins, the heal queue and the scrub position. */
 final class SimulatedDisk implements ScrubJob.Bookmark {
     private static final int ALL = 10_000;
     private static final ChunkId BEFORE_ALL = new ChunkId(new UUID(0, 0));
@@ -51,7 +51,7 @@ final class SimulatedDisk implements ScrubJob.Bookmark {
         this.place = other.place;
     }
 
-    /** A backup. */
+    /** Returns a backup. */
     SimulatedDisk copy() {
         return new SimulatedDisk(this);
     }
@@ -83,12 +83,12 @@ final class SimulatedDisk implements ScrubJob.Bookmark {
         blocks.due(now).stream().filter(id -> !chunks.held(List.of(id), now).isEmpty()).forEach(damaged::add);
     }
 
-    /** Everything that is alive and sound. */
+    /** Lists the chunks that are neither expired nor damaged. */
     List<InventoryEntry> sound(Instant now) {
         return sound(chunks.list(List.of(IdPrefix.ALL), BEFORE_ALL, ALL, now));
     }
 
-    /** Of what is sound alone. */
+    /** Summarizes the chunks that are not damaged. */
     List<Summary> summaries(Collection<IdPrefix> within, int bits, Instant now, Instant settled) {
         if (damaged.isEmpty()) {
             return chunks.summaries(within, bits, now, settled);
@@ -98,7 +98,7 @@ final class SimulatedDisk implements ScrubJob.Bookmark {
         return sound.summaries(within, bits, now, settled);
     }
 
-    /** Whether it has a sound copy of the chunk with this pin. */
+    /** Whether the disk has an intact copy of the chunk with this pin. */
     boolean hasPin(ChunkId id, UUID pin) {
         return !damaged.contains(id) && pins(id).contains(pin);
     }
@@ -107,7 +107,7 @@ final class SimulatedDisk implements ScrubJob.Bookmark {
         return chunks.pins(List.of(id), PinSender.FIRST, ALL).getOrDefault(id, Set.of());
     }
 
-    /** Whether it is known here that the pin is released. */
+    /** Whether this node knows that the pin is released. */
     boolean knowsRelease(UUID pin) {
         return chunks.releases().known().contains(pin);
     }

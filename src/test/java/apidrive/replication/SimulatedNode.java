@@ -10,7 +10,7 @@ import apidrive.peer.member.NodeKey;
 import apidrive.placement.Placement;
 import apidrive.wire.NodeId;
 
-/** A node of the simulated network: its disk and clock, which outlive it, and its present life, if it has one. */
+/** A simulated node: its disk and clock, which survive restarts, and its process while it is running. */
 final class SimulatedNode implements InstantSource {
     final int number;
     final NodeKey key;
@@ -20,7 +20,7 @@ final class SimulatedNode implements InstantSource {
     List<Member> known = List.of();
     long sequence;
     SimulatedDisk disk = new SimulatedDisk();
-    Life life;
+    Life process;
     boolean isDraining;
     boolean isGone;
     boolean isPaused;
@@ -30,9 +30,9 @@ final class SimulatedNode implements InstantSource {
     final long joined;
     private Duration ahead;
     private double rate = 1;
-    private Instant rated;
+    private Instant rateSetAt;
 
-    /** {@code key} is what its id follows from. */
+    /** {@code key} selects the key pair, which determines the id. */
     SimulatedNode(int number, int key, World world, String zone, double weight) {
         this.number = number;
         this.world = world;
@@ -40,23 +40,23 @@ final class SimulatedNode implements InstantSource {
         this.id = this.key.id();
         this.server = new Placement.Server(id, zone, weight);
         this.joined = world.timeline.millis() == 0 ? Long.MIN_VALUE / 2 : world.timeline.millis();
-        this.rated = world.timeline.time();
+        this.rateSetAt = world.timeline.time();
         this.ahead = Duration.ofHours(world.timeline.between(-24 * 20, 24 * 20));
     }
 
-    /** What its clock shows. */
+    /** Returns the time on this node's clock. */
     @Override
     public Instant instant() {
         Instant now = world.timeline.time();
-        long drift = (long) (Duration.between(rated, now).toMillis() * (rate - 1));
+        long drift = (long) (Duration.between(rateSetAt, now).toMillis() * (rate - 1));
         return now.plus(ahead).plusMillis(drift);
     }
 
-    /** From now on the clock runs so fast, and shows so much more than it did. */
+    /** Sets the rate of the clock, and moves it by {@code jump}. */
     void adjust(double newRate, Duration jump) {
         Instant shown = instant();
-        rated = world.timeline.time();
-        ahead = Duration.between(rated, shown).plus(jump);
+        rateSetAt = world.timeline.time();
+        ahead = Duration.between(rateSetAt, shown).plus(jump);
         rate = newRate;
     }
 
@@ -65,10 +65,10 @@ final class SimulatedNode implements InstantSource {
     }
 
     boolean isUp() {
-        return life != null;
+        return process != null;
     }
 
-    /** Whether a call to it would be answered. */
+    /** Whether the node answers calls. */
     boolean answers() {
         return isUp() && !isPaused;
     }
@@ -78,14 +78,14 @@ final class SimulatedNode implements InstantSource {
     }
 
     void start() {
-        life = new Life(this, world);
-        life.begin();
+        process = new Life(this, world);
+        process.begin();
     }
 
     void stop() {
-        if (life != null) {
-            life.end();
-            life = null;
+        if (process != null) {
+            process.end();
+            process = null;
         }
     }
 

@@ -16,10 +16,10 @@ import apidrive.replication.rpc.RemoteReplicaStore;
 import apidrive.replication.rpc.ReplicaRpc;
 import apidrive.wire.NodeId;
 
-/** Calls from one life of a node to others: the bodies that HTTP would carry, and everything that may happen to them. */
+/** Carries the calls of one process to other nodes, with the real message bodies and random {@link Faults}. */
 final class SimulatedPeers implements ReplicaStores {
-    private static final long LATEST = 60_000;  // milliseconds after which a request that hung is done all the same
-    private static final long SLOWEST = 4_000;
+    private static final long MAX_DELAY = 60_000;  // milliseconds until a late request is executed
+    private static final long MAX_LATENCY = 4_000;
 
     private final Life caller;
     private final World world;
@@ -29,7 +29,7 @@ final class SimulatedPeers implements ReplicaStores {
         this.world = world;
     }
 
-    /** A call, as the node that is called answers it. */
+    /** A call, and the function with which the receiver answers it. */
     private record Request(String route, Function<Life, List<ByteBuffer>> answer) {
         @Override
         public String toString() {
@@ -39,14 +39,15 @@ final class SimulatedPeers implements ReplicaStores {
 
     @Override
     public ReplicaStore replicaStore(NodeId node) {
-        return new RemoteReplicaStore((route, body, mostBytes) -> {
+        return new RemoteReplicaStore((route, body, maxBytes) -> {
             byte[] joined = Parts.joined(body);
             return post(world.node(node),
-                    new Request(route.name(), life -> route.answer(life.replicaStore(), caller.node.id, joined)), mostBytes);
+                    new Request(route.name(), process -> route.answer(process.replicaStore(), caller.node.id, joined)),
+                    maxBytes);
         });
     }
 
-    private byte[] post(SimulatedNode target, Request route, int mostBytes) {
+    private byte[] post(SimulatedNode target, Request route, int maxBytes) {
         caller.check();
         Timeline timeline = world.timeline;
         Faults faults = world.faults();
@@ -54,17 +55,17 @@ final class SimulatedPeers implements ReplicaStores {
             caller.die();
         }
         if (timeline.chance(faults.slow())) {
-            timeline.pass(timeline.between(1, SLOWEST));
+            timeline.pass(timeline.between(1, MAX_LATENCY));
             caller.check();
         }
         if (!world.connects(caller.node, target) || !target.answers() || timeline.chance(faults.lost())) {
-            throw away(target);
+            throw unreachable(target);
         }
         if (timeline.chance(faults.late())) {
             Instant sent = timeline.time();
-            long late = timeline.between(1, LATEST);
+            long late = timeline.between(1, MAX_DELAY);
             timeline.after(late, () -> serveLate(target, route, sent));
-            throw away(target);
+            throw unreachable(target);
         }
         if (timeline.chance(faults.refused())) {
             throw BUSY.because("simulated", Duration.ofSeconds(1));
@@ -73,37 +74,38 @@ final class SimulatedPeers implements ReplicaStores {
             serve(target, route);
         }
         if (!target.answers()) {
-            throw away(target);
+            throw unreachable(target);
         }
         byte[] answer = serve(target, route);
         if (answer == null || timeline.chance(faults.answerLost()) || !world.connects(target, caller.node)) {
-            throw away(target);
+            throw unreachable(target);
         }
         if (timeline.chance(faults.slow())) {
-            timeline.pass(timeline.between(1, SLOWEST));
+            timeline.pass(timeline.between(1, MAX_LATENCY));
             caller.check();
         }
-        if (answer.length > mostBytes) {
+        if (answer.length > maxBytes) {
             world.oracle.fail(target + " answered " + route + " with more bytes than it may");
         }
-        boolean isProven = route.toString().equals(ReplicaRpc.BLOCKS.name());  // only closed networks exchange these
-        return timeline.chance(faults.garbled()) && !isProven ? garbled(answer) : answer;
+        // only closed networks exchange these
+        boolean isAuthenticated = route.toString().equals(ReplicaRpc.BLOCKS.name());
+        return timeline.chance(faults.garbled()) && !isAuthenticated ? garbled(answer) : answer;
     }
 
-    /** Nobody waits for the answer any more. No connection outlives a standstill of all the world. */
+    /** Executes a request after its caller has timed out, unless the simulation has skipped time meanwhile. */
     private void serveLate(SimulatedNode target, Request route, Instant sent) {
-        if (target.answers() && Duration.between(sent, world.timeline.time()).toMillis() <= 2 * LATEST) {
+        if (target.answers() && Duration.between(sent, world.timeline.time()).toMillis() <= 2 * MAX_DELAY) {
             try {
                 serve(target, route);
-            } catch (ProblemException | Crash nobodyHears) {
+            } catch (ProblemException | Crash e) {
                 world.timeline.tell(target + " did " + route + " late, and failed");
             }
         }
     }
 
-    /** The answer; null where the node died over it. Throws the problem that it answers with. */
+    /** Returns the response, or null if the receiver crashed. Throws if the receiver refuses the request. */
     private byte[] serve(SimulatedNode target, Request route) {
-        Life serving = target.life;
+        Life serving = target.process;
         try {
             byte[] answer = Parts.joined(route.answer().apply(serving));
             if (world.timeline.chance(world.faults().crash())) {
@@ -136,7 +138,7 @@ final class SimulatedPeers implements ReplicaStores {
         return other;
     }
 
-    private static ProblemException away(SimulatedNode target) {
+    private static ProblemException unreachable(SimulatedNode target) {
         return PEER_FAILED.because("server " + target + " does not answer");
     }
 }

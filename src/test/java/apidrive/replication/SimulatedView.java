@@ -14,39 +14,39 @@ import apidrive.placement.Placement;
 import apidrive.wire.NodeId;
 
 /**
- * What one node holds of the others: true a while ago at best, and wrong now and then. A stand-in for gossip that is cheap
- * enough for thousands of runs.
+ * A node's view of its peers, which is always stale and sometimes wrong. It replaces gossip, and is cheap enough for
+ * thousands of simulations.
  */
 final class SimulatedView implements View {
     private static final long HEAL_DELAY_MILLIS = 600_000;
-    private static final double WRONGED = 0.05;  // the share of looks at a node that take it for dead while it is not
+    private static final double FALSE_POSITIVES = 0.05;  // probability that a live node is seen as dead
 
     private final SimulatedNode self;
-    private static final int LOOK_MILLIS = 30_000;
+    private static final int REFRESH_MILLIS = 30_000;
 
-    private final Life life;
+    private final Life process;
     private final World world;
     private final Map<NodeId, Long> silentSince = new HashMap<>();
     private final Set<NodeId> reachable = new HashSet<>();
     private Placement placement;
     private int size = 1;
 
-    SimulatedView(SimulatedNode self, Life life, World world) {
+    SimulatedView(SimulatedNode self, Life process, World world) {
         this.self = self;
-        this.life = life;
+        this.process = process;
         this.world = world;
         look();
     }
 
     @Override
     public void begin() {
-        life.later(world.timeline.between(LOOK_MILLIS / 10, LOOK_MILLIS * 2), () -> {
+        process.later(world.timeline.between(REFRESH_MILLIS / 10, REFRESH_MILLIS * 2), () -> {
             look();
             begin();
         });
     }
 
-    /** Takes notice of how things are; while faults go on, not always rightly. */
+    /** Updates the view from the real state, with random errors while faults are enabled. */
     @Override
     public void look() {
         Timeline timeline = world.timeline;
@@ -54,7 +54,7 @@ final class SimulatedView implements View {
         int counted = 0;
         for (SimulatedNode node : world.members()) {
             boolean answers = node == self || world.connects(self, node) && node.answers()
-                    && !(world.isFaulty() && timeline.chance(WRONGED));
+                    && !(world.isFaulty() && timeline.chance(FALSE_POSITIVES));
             if (answers) {
                 silentSince.remove(node.id);
                 reachable.add(node.id);
@@ -98,7 +98,7 @@ final class SimulatedView implements View {
 
     @Override
     public Collection<NodeId> away() {
-        return List.of();  // of which nothing that is simulated asks
+        return List.of();  // no simulated class uses this
     }
 
     @Override
@@ -108,7 +108,8 @@ final class SimulatedView implements View {
 
     @Override
     public Optional<URI> url(NodeId node) {
-        return world.node(node).isGone ? Optional.empty() : Optional.of(URI.create("http://" + world.node(node) + ".example"));
+        return world.node(node).isGone ? Optional.empty()
+                : Optional.of(URI.create("http://" + world.node(node) + ".example"));
     }
 
     @Override

@@ -10,22 +10,23 @@ import java.util.stream.Stream;
 import apidrive.replication.release.PinCollectorJob;
 
 /**
- * One run of a small network: nodes of the real classes, users, a nemesis, all drawn from one seed, in one thread and
- * in simulated time; then a quiet time without faults, and the judgement of the {@link Oracle}. The same seed is the
- * same run.
+ * A deterministic simulation of a small network, in one thread and in simulated time. Clients use nodes that run the
+ * real replication classes, while the {@link Nemesis} injects faults. After a quiet period without faults, the
+ * {@link Oracle} checks the final state. The same seed always gives the same run.
  */
 final class Simulation {
-    private static final long SHORTEST_MILLIS = 10 * 60_000;
-    private static final long LONGEST_MILLIS = 120 * 60_000;
-    private static final int MOST_ACTS = 120;
-    private static final int MOST_BLOWS = 16;
-    private static final long LOOK_MILLIS = 5 * 60_000;
-    private static final long QUIET_MILLIS = 4 * 60 * 60_000;  // beyond which faults are no excuse for anything
-    private static final int MOST_MONTHS = 6;
-    private static final long ASKING_MILLIS = 30 * 60_000;  // all nodes about all pins
+    private static final long MIN_MILLIS = 10 * 60_000;
+    private static final long MAX_MILLIS = 120 * 60_000;
+    private static final int MAX_REQUESTS = 120;
+    private static final int MAX_FAULTS = 16;
+    private static final long CHECK_MILLIS = 5 * 60_000;
+    private static final long QUIET_MILLIS = 4 * 60 * 60_000;  // the network must converge within this time
+    private static final int MAX_MONTHS = 6;
+    private static final long PIN_CHECK_MILLIS = 30 * 60_000;  // enough for all nodes to check all pins
 
-    /** How a run ended; {@code failure} is empty where all is well. */
-    record Outcome(long seed, Optional<String> failure, Throwable cause, Map<String, Integer> counts, long hash, long quietMillis) {
+    /** How a run ended; {@code failure} is empty if it passed. */
+    record Outcome(long seed, Optional<String> failure, Throwable cause, Map<String, Integer> counts, long hash,
+            long quietMillis) {
     }
 
     private final long seed;
@@ -44,21 +45,18 @@ final class Simulation {
         this.owners = new Owners(world);
     }
 
-    /**
-     * Runs the world of this seed, with objects in it if it is odd; {@code trace} is told what happens, null for
-     * nobody.
-     */
+    /** Runs a simulation, with objects if the seed is odd. {@code trace} receives the events, and may be null. */
     static Outcome run(long seed, Consumer<String> trace) {
         return run(seed, seed % 2 != 0, trace);
     }
 
-    /** As the other; {@code hasObjects}: users store objects as well. */
+    /** Runs a simulation. If {@code hasObjects} is true, clients store objects as well as single chunks. */
     static Outcome run(long seed, boolean hasObjects, Consumer<String> trace) {
         Simulation simulation = new Simulation(seed, hasObjects, trace);
         try {
             return simulation.run();
         } catch (RuntimeException | Error e) {
-            simulation.world.oracle.fail("the run broke off: " + e, e);
+            simulation.world.oracle.fail("the run was aborted: " + e, e);
             return simulation.outcome(0);
         }
     }
@@ -66,11 +64,11 @@ final class Simulation {
     private Outcome run() {
         world.nodes.forEach(SimulatedNode::start);
         world.faults(Faults.drawn(timeline), timeline.chance(0.8));
-        long end = timeline.between(SHORTEST_MILLIS, LONGEST_MILLIS);
-        some(MOST_ACTS, end, users::act);
-        some(MOST_BLOWS, end, nemesis::act);
+        long end = timeline.between(MIN_MILLIS, MAX_MILLIS);
+        scheduleRandomly(MAX_REQUESTS, end, users::act);
+        scheduleRandomly(MAX_FAULTS, end, nemesis::act);
         if (world.hasObjects()) {
-            some(MOST_ACTS, end, owners::act);
+            scheduleRandomly(MAX_REQUESTS, end, owners::act);
         }
         while (timeline.millis() < end && world.oracle.failure().isEmpty()) {
             timeline.run(Math.min(end, timeline.millis() + 60_000));
@@ -85,7 +83,7 @@ final class Simulation {
             nemesis.switchOff();
             return Stream.concat(world.oracle.unsettled().stream(), world.pins.unsettled().stream()).toList();
         });
-        timeline.run(timeline.millis() + LOOK_MILLIS);
+        timeline.run(timeline.millis() + CHECK_MILLIS);
         users.look(world.oracle.expected());
         if (world.hasObjects()) {
             passMonths();
@@ -93,41 +91,42 @@ final class Simulation {
         return outcome(took);
     }
 
-    /** Until leases have ended and nodes have asked often enough which pins are released. */
+    /** Advances time until leases have expired and the nodes have collected released pins. */
     private void passMonths() {
-        for (int month = 0; month < 2 || month < MOST_MONTHS && !world.pins.unreleased().isEmpty(); month++) {
+        for (int month = 0; month < 2 || month < MAX_MONTHS && !world.pins.unreleased().isEmpty(); month++) {
             timeline.sleep(PinCollectorJob.INTERVAL.plusDays(1));
-            timeline.run(timeline.millis() + ASKING_MILLIS);
+            timeline.run(timeline.millis() + PIN_CHECK_MILLIS);
         }
         settle(() -> Stream.concat(world.pins.unsettled().stream(), world.pins.unreleased().stream()).toList());
-        timeline.run(timeline.millis() + LOOK_MILLIS);
+        timeline.run(timeline.millis() + CHECK_MILLIS);
         users.look(world.pins.expected());
     }
 
-    /** Lets time pass until nothing is open; returns how much. */
-    private long settle(Supplier<List<String>> look) {
+    /** Advances time until {@code check} finds no problems; returns the milliseconds that this took. */
+    private long settle(Supplier<List<String>> check) {
         long began = timeline.millis();
-        List<String> open = List.of("nothing was looked at");
-        while (!open.isEmpty() && timeline.millis() < began + QUIET_MILLIS && world.oracle.failure().isEmpty()) {
-            timeline.run(timeline.millis() + LOOK_MILLIS);
-            open = look.get();
+        List<String> problems = List.of("not checked yet");
+        while (!problems.isEmpty() && timeline.millis() < began + QUIET_MILLIS && world.oracle.failure().isEmpty()) {
+            timeline.run(timeline.millis() + CHECK_MILLIS);
+            problems = check.get();
         }
         long took = timeline.millis() - began;
-        if (!open.isEmpty()) {
-            world.oracle.fail("after " + took / 60_000 + " quiet minutes " + String.join("; ", open));
+        if (!problems.isEmpty()) {
+            world.oracle.fail("after " + took / 60_000 + " quiet minutes " + String.join("; ", problems));
         }
         return took;
     }
 
     private Outcome outcome(long quietMillis) {
-        return new Outcome(seed, world.oracle.failure(), world.oracle.cause(), world.oracle.counts(), timeline.hash(), quietMillis);
+        return new Outcome(seed, world.oracle.failure(), world.oracle.cause(), world.oracle.counts(), timeline.hash(),
+                quietMillis);
     }
 
-    /** So many times at most, at moments of chance. */
-    private void some(int most, long until, Runnable what) {
-        int times = timeline.random.nextInt(most + 1);
+    /** Schedules an action up to {@code max} times, at random moments. */
+    private void scheduleRandomly(int max, long until, Runnable action) {
+        int times = timeline.random.nextInt(max + 1);
         for (int i = 0; i < times; i++) {
-            timeline.after(timeline.between(0, until), what);
+            timeline.after(timeline.between(0, until), action);
         }
     }
 }

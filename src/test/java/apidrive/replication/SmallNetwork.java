@@ -15,7 +15,7 @@ import apidrive.replication.replica.ClusterView;
 import apidrive.wire.ChunkId;
 import apidrive.wire.NodeId;
 
-/** Five servers that take chunks, and a sixth that looks at them and takes none. */
+/** Five servers that store chunks, as seen by a sixth that stores none. */
 public final class SmallNetwork implements ClusterView {
     public static final NodeId SELF = node(9);
 
@@ -41,7 +41,7 @@ public final class SmallNetwork implements ClusterView {
         return new NodeId(new UUID(number, number));
     }
 
-    /** The servers, the one first that a chunk belongs on first. */
+    /** The servers in placement order, which is the same for all chunks. */
     public List<NodeId> ranking() {
         return placement.ranking(placement.part(ChunkId.LOWEST));
     }

@@ -6,10 +6,10 @@ import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.function.Consumer;
 
-/** The one thread of a simulated world: what is to happen when, and the time that no node's clock shows. */
+/** The event queue of a simulation, and its real time, from which the clocks of the nodes deviate. */
 final class Timeline {
     private static final Instant BEGIN = Instant.parse("2030-01-01T00:00:00Z");
-    private static final int DEEPEST = 4;  // calls that may wait for one another while time passes
+    private static final int MAX_DEPTH = 4;  // calls that may wait for one another while time passes
 
     private record Event(long at, long serial, Runnable action) implements Comparable<Event> {
         @Override
@@ -27,23 +27,23 @@ final class Timeline {
     private int depth;
     private long hash = 17;
 
-    /** {@code trace} is told what happens; null for nobody. */
+    /** {@code trace} receives the events, and may be null. */
     Timeline(long seed, Consumer<String> trace) {
         this.random = new Random(seed);
         this.trace = trace;
     }
 
-    /** Milliseconds in which anything could happen. */
+    /** Simulated milliseconds since the start, without those that {@link #sleep} skipped. */
     long millis() {
         return now;
     }
 
-    /** True time. */
+    /** The real time in the simulation. */
     Instant time() {
         return BEGIN.plusMillis(now).plus(slept);
     }
 
-    /** All the world sleeps: true time goes on, and nothing else. */
+    /** Skips real time without running any events. */
     void sleep(Duration duration) {
         slept = slept.plus(duration);
     }
@@ -52,7 +52,7 @@ final class Timeline {
         events.add(new Event(now + millis, serial++, action));
     }
 
-    /** What is due until then happens. */
+    /** Runs all events that are due by {@code until}. */
     void run(long until) {
         while (!events.isEmpty() && events.peek().at() <= until) {
             next();
@@ -60,9 +60,9 @@ final class Timeline {
         now = Math.max(now, until);
     }
 
-    /** A call takes so long: meanwhile what is due happens, as it would in other threads. */
+    /** Simulates a slow call: runs the events that other threads would run meanwhile. */
     void pass(long millis) {
-        if (depth == DEEPEST) {
+        if (depth == MAX_DEPTH) {
             return;
         }
         depth++;
@@ -78,13 +78,13 @@ final class Timeline {
         return depth > 0;
     }
 
-    /** True once in {@code 1 / chance} draws. */
+    /** Returns true with this probability. */
     boolean chance(double chance) {
         return chance > 0 && random.nextDouble() < chance;
     }
 
-    long between(long least, long most) {
-        return least + (long) (random.nextDouble() * (most - least));
+    long between(long min, long max) {
+        return min + (long) (random.nextDouble() * (max - min));
     }
 
     void tell(String event) {
@@ -94,7 +94,7 @@ final class Timeline {
         }
     }
 
-    /** What was told until now, as a number: the same for the same run. */
+    /** A hash of the events logged so far, which is equal for equal runs. */
     long hash() {
         return hash * 31 + now;
     }

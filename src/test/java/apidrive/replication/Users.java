@@ -9,10 +9,10 @@ import java.util.Random;
 import apidrive.replication.write.WriteConcern;
 import apidrive.wire.Chunk;
 
-/** People who store, retrieve, renew, block and unblock, each time at whichever node they find. */
+/** Clients that store, retrieve, renew, block and unblock chunks, each time at a random node. */
 final class Users {
-    private static final int MOST_BYTES = 40;
-    private static final int MOST_CHUNKS = 24;
+    private static final int MAX_BYTES = 40;
+    private static final int MAX_CHUNKS = 24;
     private static final List<Chunk> CHUNKS = chunks();
 
     private final World world;
@@ -23,11 +23,11 @@ final class Users {
     Users(World world) {
         this.world = world;
         this.timeline = world.timeline;
-        this.chunks = 1 + timeline.random.nextInt(MOST_CHUNKS);
+        this.chunks = 1 + timeline.random.nextInt(MAX_CHUNKS);
         this.blocks = timeline.chance(0.5) ? timeline.random.nextDouble() * 0.3 : 0;
     }
 
-    /** Does something, now. */
+    /** Sends one random request. */
     void act() {
         List<SimulatedNode> up = world.nodes.stream().filter(SimulatedNode::answers).toList();
         if (up.isEmpty()) {
@@ -35,32 +35,33 @@ final class Users {
         }
         SimulatedNode at = up.get(timeline.random.nextInt(up.size()));
         Chunk chunk = CHUNKS.get(timeline.random.nextInt(chunks));
-        double what = timeline.random.nextDouble();
-        Life life = at.life;
-        life.run(() -> {
-            if (what < blocks) {
+        double choice = timeline.random.nextDouble();
+        Life process = at.process;
+        process.run(() -> {
+            if (choice < blocks) {
                 block(at, chunk);
-            } else if (what < blocks + (1 - blocks) * 0.6) {
+            } else if (choice < blocks + (1 - blocks) * 0.6) {
                 store(at, chunk);
-            } else if (what < blocks + (1 - blocks) * 0.9) {
+            } else if (choice < blocks + (1 - blocks) * 0.9) {
                 retrieve(at, chunk);
-            } else if (life.renew(chunk.id())) {
+            } else if (process.renew(chunk.id())) {
                 timeline.tell(Oracle.name(chunk.id()) + " is renewed at " + at);
                 world.oracle.renewed(chunk);
             }
         });
     }
 
-    /** In the end: whether every chunk is found that is to be, and no other that is not, at a node drawn for each. */
+    /** Reads each chunk at a random node, and checks that exactly the expected ones are found. */
     void look(Map<Chunk, Boolean> expected) {
         List<SimulatedNode> up = world.up();
         expected.forEach((chunk, isKept) -> {
             SimulatedNode at = up.get(timeline.random.nextInt(up.size()));
             boolean[] answered = {false};
-            at.life.run(() -> at.life.retrieve(chunk.id()).whenComplete((got, thrown) -> {
+            at.process.run(() -> at.process.retrieve(chunk.id()).whenComplete((got, thrown) -> {
                 answered[0] = true;
                 if (thrown != null || got.isPresent() != isKept) {
-                    world.oracle.fail(Oracle.name(chunk.id()) + (isKept ? ", promised," : ", blocked,") + " was retrieved at " + at
+                    world.oracle.fail(Oracle.name(chunk.id()) + (isKept ? ", promised," : ", blocked,")
+                            + " was retrieved at " + at
                             + " as " + (thrown != null ? thrown : got.map(Chunk::id)));
                 } else {
                     world.oracle.retrieved(chunk, got);
@@ -75,11 +76,12 @@ final class Users {
 
     private void store(SimulatedNode at, Chunk chunk) {
         int copies = timeline.chance(0.7) ? world.copies() : 1 + timeline.random.nextInt(5);
-        WriteConcern writeConcern = new WriteConcern(copies, timeline.chance(0.7) ? 2 : 1 + timeline.random.nextInt(copies));
-        int promised = Math.min(writeConcern.ack(), at.life.size());
+        WriteConcern writeConcern = new WriteConcern(copies, timeline.chance(0.7) ? 2
+                : 1 + timeline.random.nextInt(copies));
+        int promised = Math.min(writeConcern.ack(), at.process.size());
         timeline.tell(Oracle.name(chunk.id()) + " is stored at " + at + ", " + writeConcern);
         Oracle.Begun begun = world.oracle.storing(chunk);
-        at.life.store(chunk, writeConcern, Optional.empty()).whenComplete((stored, thrown) -> {
+        at.process.store(chunk, writeConcern, Optional.empty()).whenComplete((stored, thrown) -> {
             timeline.tell(Oracle.name(chunk.id()) + (thrown == null ? " is acknowledged by " + at + ": "
                     + stored.holders().stream().map(world::node).toList() : " is refused by " + at + ": " + thrown));
             if (thrown == null) {
@@ -89,9 +91,10 @@ final class Users {
     }
 
     private void retrieve(SimulatedNode at, Chunk chunk) {
-        at.life.retrieve(chunk.id()).whenComplete((got, thrown) -> {
+        at.process.retrieve(chunk.id()).whenComplete((got, thrown) -> {
             Optional<Chunk> found = thrown == null ? got : Optional.empty();
-            timeline.tell(Oracle.name(chunk.id()) + " is retrieved at " + at + ": " + (thrown != null ? thrown : found.isPresent()));
+            timeline.tell(Oracle.name(chunk.id()) + " is retrieved at " + at + ": "
+                    + (thrown != null ? thrown : found.isPresent()));
             world.oracle.retrieved(chunk, found);
             if (found.isPresent()) {
                 world.oracle.renewed(chunk);
@@ -103,15 +106,15 @@ final class Users {
         boolean isBlocked = !at.disk.blocks.isBlocked(chunk.id());
         timeline.tell(Oracle.name(chunk.id()) + " is " + (isBlocked ? "blocked" : "unblocked") + " at " + at);
         world.oracle.blocking(chunk);
-        at.life.block(chunk.id(), isBlocked);
+        at.process.block(chunk.id(), isBlocked);
         world.oracle.blocking(chunk);
     }
 
     private static List<Chunk> chunks() {
         Random random = new Random(1);
         List<Chunk> chunks = new ArrayList<>();
-        for (int i = 0; i < MOST_CHUNKS; i++) {
-            byte[] data = new byte[1 + random.nextInt(MOST_BYTES)];
+        for (int i = 0; i < MAX_CHUNKS; i++) {
+            byte[] data = new byte[1 + random.nextInt(MAX_BYTES)];
             random.nextBytes(data);
             chunks.add(Chunk.of(data));
         }

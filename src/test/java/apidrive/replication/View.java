@@ -2,11 +2,11 @@ package apidrive.replication;
 
 import apidrive.replication.replica.ClusterView;
 
-/** How a simulated node comes to know the others. */
+/** A simulated node's view of its peers. */
 interface View extends ClusterView {
-    /** It starts: from now on it learns by itself. */
+    /** Starts the periodic updates. */
     void begin();
 
-    /** It is to be right at once, since faults have ended; one that cannot be learns as it always does. */
+    /** Updates the view now, as far as possible. Called when the faults end. */
     void look();
 }

@@ -16,14 +16,15 @@ import apidrive.placement.Placement;
 import apidrive.replication.release.PinId;
 import apidrive.wire.NodeId;
 
-/** All nodes of one run, the network between them, and what is wrong with it at present. */
+/** The nodes of a simulation, the network between them, and the current faults. */
 final class World {
     private static final Lease LEASE = new Lease(Duration.ofDays(30));
     private static final int USUAL_COPIES = 3;
     private static final int USUAL_PACE = 15_000;
-    private static final double GOSSIPING = Double.parseDouble(System.getProperty("apidrive.simulation.gossip", "0.04"));
+    private static final double GOSSIPING =
+            Double.parseDouble(System.getProperty("apidrive.simulation.gossip", "0.04"));
 
-    private record Way(SimulatedNode from, SimulatedNode to) {
+    private record Link(SimulatedNode from, SimulatedNode to) {
     }
 
     final Timeline timeline;
@@ -32,7 +33,7 @@ final class World {
     final List<SimulatedNode> nodes = new ArrayList<>();
     private final Map<NodeId, SimulatedNode> byId = new HashMap<>();
     private final Map<List<SimulatedNode>, Placement> placements = new HashMap<>();
-    private final Set<Way> cut = new HashSet<>();
+    private final Set<Link> cut = new HashSet<>();
     private final boolean hasObjects;
     private final int bits;
     private final int zones;
@@ -43,7 +44,7 @@ final class World {
     private Faults faults = Faults.NONE;
     private boolean isFaulty;
 
-    /** {@code hasObjects}: users store objects there as well. */
+    /** If {@code hasObjects} is true, clients store objects as well as single chunks. */
     World(long seed, boolean hasObjects, Consumer<String> trace) {
         timeline = new Timeline(seed, trace);
         oracle = new Oracle(this);
@@ -59,14 +60,16 @@ final class World {
         for (int i = 0; i < size; i++) {
             join();
         }
-        timeline.tell((isGossiping ? "gossip, " : "") + size + " nodes in " + zones + " zones, " + (1 << bits) + " parts, " + (isClosed ? "closed" : "open"));
+        timeline.tell((isGossiping ? "gossip, " : "") + size + " nodes in " + zones + " zones, " + (1 << bits)
+                + " partitions, " + (isClosed ? "closed" : "open"));
     }
 
-    /** A new node, with nothing on its disk. */
+    /** Adds a node with an empty disk. */
     SimulatedNode join() {
         int number = nodes.size();
         double weight = timeline.chance(0.2) ? 1 + timeline.random.nextInt(3) : 1;
-        SimulatedNode node = new SimulatedNode(number, firstNumber + number, this, "zone " + timeline.random.nextInt(zones), weight);
+        SimulatedNode node = new SimulatedNode(number, firstNumber + number, this,
+                "zone " + timeline.random.nextInt(zones), weight);
         nodes.add(node);
         byId.put(node.id, node);
         return node;
@@ -81,7 +84,7 @@ final class World {
         return nodes.stream().filter(node -> PinId.isOf(pin, node.id)).findFirst();
     }
 
-    /** Those that are not gone for good, up or down. */
+    /** The nodes that have not left permanently, whether up or down. */
     List<SimulatedNode> members() {
         return nodes.stream().filter(node -> !node.isGone).toList();
     }
@@ -90,24 +93,24 @@ final class World {
         return nodes.stream().filter(SimulatedNode::isUp).toList();
     }
 
-    /** Where chunks belong while these are the ones that take them; the same object for the same ones. */
+    /** Returns the placement on these nodes; equal lists give the same instance. */
     Placement placement(List<SimulatedNode> placed) {
         return placements.computeIfAbsent(List.copyOf(placed),
                 some -> Placement.of(bits, some.stream().map(node -> node.server).toList()));
     }
 
-    /** Where they truly belong. */
+    /** Returns the correct placement, which the nodes may not know yet. */
     Placement placement() {
         return placement(members().stream().filter(SimulatedNode::offersRoom).toList());
     }
 
-    /** Whether what one sends gets to the other. */
+    /** Whether messages get through in this direction. */
     boolean connects(SimulatedNode from, SimulatedNode to) {
-        return from == to || !cut.contains(new Way(from, to));
+        return from == to || !cut.contains(new Link(from, to));
     }
 
     void cut(SimulatedNode from, SimulatedNode to) {
-        cut.add(new Way(from, to));
+        cut.add(new Link(from, to));
     }
 
     void mend() {
@@ -123,7 +126,7 @@ final class World {
         return faults;
     }
 
-    /** While faults are allowed at all, nodes also err about each other. */
+    /** Whether faults are enabled, including wrong views of peers. */
     boolean isFaulty() {
         return isFaulty;
     }
@@ -145,7 +148,7 @@ final class World {
         return isClosed;
     }
 
-    /** Whether nodes know each other by the real membership. */
+    /** Whether nodes use the real membership protocol. */
     boolean isGossiping() {
         return isGossiping;
     }
@@ -163,7 +166,7 @@ final class World {
         return isFaulty ? bytesPerSecond : 1e9;
     }
 
-    /** Milliseconds between two steps of an idle job: coarser than a real node's, for the sake of many runs. */
+    /** Milliseconds between two steps of an idle job: more than on a real node, to keep simulations fast. */
     int pace() {
         return USUAL_PACE;
     }

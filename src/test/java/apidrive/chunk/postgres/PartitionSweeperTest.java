@@ -320,7 +320,7 @@ class PartitionSweeperTest {
         assertCountersEqualSums();
     }
 
-    /** Moves an expiry partition to another server, like the script ops/spread/lay. */
+    /** Moves an expiry partition to another server, like the script ops/spread/distribute. */
     private void movePartition(long expiryPartition, TestDatabase other) {
         other.execute("CREATE TABLE bytes (id uuid PRIMARY KEY, expiry_partition integer, data bytea)");
         URI server = URI.create(other.jdbcUrl().substring("jdbc:".length()));

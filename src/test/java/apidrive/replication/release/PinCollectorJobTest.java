@@ -41,7 +41,7 @@ class PinCollectorJobTest {
     private final MemoryChunkStore here = new MemoryChunkStore(10);
     private final MemoryChunkStore there = new MemoryChunkStore(10);
     private final LocalReplicaStore owner = new LocalReplicaStore(null, null, null,
-            releasing(there, new SmallNetwork(OWNER)), null, () -> NOON);
+            releaseJob(there, new SmallNetwork(OWNER)), null, () -> NOON);
     private PinCollectorJob collector = collector();
     private int calls;
     private int failures;
@@ -64,7 +64,7 @@ class PinCollectorJobTest {
     }
 
     @Test
-    void asks_after_a_start_every_30_days_when_the_owner_answers_again_and_when_a_release_was_missed() {
+    void asks_at_start_monthly_on_reconnect_and_after_missed_releases() {
         round(0);
         round(29);
         assertThat(calls).isEqualTo(1);
@@ -88,7 +88,7 @@ class PinCollectorJobTest {
     }
 
     @Test
-    void keeps_all_pins_of_a_silent_owner_in_a_closed_network_and_releases_them_after_60_days_in_an_open_one() {
+    void only_open_networks_release_the_pins_of_silent_owners() {
         network.away.add(OWNER);
         round(0);
         round(1_000);
@@ -107,7 +107,7 @@ class PinCollectorJobTest {
         network.away.clear();
         failures = 100;
         round(59);
-        assertThat(released()).as("it is there, if too busy to answer").isEmpty();
+        assertThat(released()).as("the owner is up, but too busy to answer").isEmpty();
 
         network.away.add(OWNER);
         round(61);
@@ -118,7 +118,7 @@ class PinCollectorJobTest {
     }
 
     @Test
-    void an_absence_while_the_owner_had_no_pins_here_does_not_count() {
+    void ignores_an_absence_while_the_owner_had_no_pins() {
         network.isClosed = false;
         network.away.add(OWNER);
         round(0);
@@ -133,7 +133,7 @@ class PinCollectorJobTest {
     }
 
     @Test
-    void asks_about_each_pin_once_however_many_there_are_and_tries_again_after_a_failure() {
+    void asks_in_batches_and_retries_after_a_failure() {
         List<UUID> many = IntStream.range(3, 2 * ReplicaStore.MAX_IDS + 1).mapToObj(PinCollectorJobTest::pin).toList();
         here.pin(Map.of(CHUNK.id(), many.stream().collect(Collectors.toSet())));
         there.releases().add(many, NOON);
@@ -149,7 +149,7 @@ class PinCollectorJobTest {
         return here.releases().known();
     }
 
-    /** Takes steps until the collector rests, some days after noon. */
+    /** Runs the collector until it is idle, {@code days} after noon. */
     private void round(int days) {
         while (collector.step(NOON.plus(Duration.ofDays(days))).compareTo(PinCollectorJob.IDLE) < 0) {
             assertThat(calls).isLessThan(100);
@@ -157,17 +157,17 @@ class PinCollectorJobTest {
     }
 
     private PinCollectorJob collector() {
-        ReplicaStores peers = node -> new RemoteReplicaStore((route, body, mostBytes) -> {
+        ReplicaStores peers = node -> new RemoteReplicaStore((route, body, maxBytes) -> {
             calls++;
             if (failures-- > 0) {
                 throw PEER_FAILED.because("simulated");
             }
             return Parts.joined(route.answer(owner, SmallNetwork.SELF, Parts.joined(body)));
         });
-        return new PinCollectorJob(network, peers, here.owners(), releasing(here, network), () -> hasMissedRelease);
+        return new PinCollectorJob(network, peers, here.owners(), releaseJob(here, network), () -> hasMissedRelease);
     }
 
-    private static PinReleaseJob releasing(MemoryChunkStore store, ClusterView network) {
+    private static PinReleaseJob releaseJob(MemoryChunkStore store, ClusterView network) {
         return new PinReleaseJob(store.releases(), network, null, chunks -> { }, () -> false,
                 () -> NOON, () -> NOON, Runnable::run);
     }

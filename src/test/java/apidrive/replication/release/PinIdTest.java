@@ -13,7 +13,7 @@ class PinIdTest {
     private static final NodeId OWNER = NodeId.of(new byte[32]);
 
     @Test
-    void a_pin_belongs_to_its_owner_and_no_two_are_the_same() {
+    void pins_are_unique_and_identify_their_owner() {
         Set<UUID> created = new HashSet<>();
         for (int i = 0; i < 10_000; i++) {
             UUID pin = PinId.create(OWNER);

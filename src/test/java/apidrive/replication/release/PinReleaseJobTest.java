@@ -23,7 +23,7 @@ class PinReleaseJobTest {
     private final SmallNetwork network = new SmallNetwork();
     private final MemoryReleases releases = new MemoryChunkStore(10).releases();
     private boolean isFull;
-    private final PinReleaseJob releasing = new PinReleaseJob(releases, network, null, chunks -> { }, () -> isFull,
+    private final PinReleaseJob job = new PinReleaseJob(releases, network, null, chunks -> { }, () -> isFull,
             () -> NOON, () -> NOON, Runnable::run);
 
     @BeforeEach
@@ -57,7 +57,7 @@ class PinReleaseJobTest {
     }
 
     private Set<UUID> releasedAfter(Duration time) {
-        releasing.step(NOON.plus(time));
+        job.step(NOON.plus(time));
         return releases.known();
     }
 }

@@ -36,14 +36,15 @@ class ExpiringLeaseSyncTest {
     private static final LeaseInfo RENEWED = new LeaseInfo(CHUNK.id(), 3, MONTH.lifetime());
 
     private final SmallNetwork network = new SmallNetwork();
-    private final List<NodeId> holders = network.ranking().subList(0, 3);
+    private final List<NodeId> replicas = network.ranking().subList(0, 3);
     private final MemoryChunkStore store = new MemoryChunkStore(10);
     private final ChunkService service = new ChunkService(store, store, new MemoryBlockList(), () -> NOON, MONTH,
             new ChunkService.Bounds(1, 10, Duration.ofSeconds(5), 1, 1, 10, 1_000_000), new SimpleMeterRegistry());
-    private final LocalReplicaStore replicaStore = new LocalReplicaStore(service, network, new MemoryHealQueue(), null, MONTH, () -> NOON);
-    private final Map<NodeId, List<LeaseInfo>> told = new HashMap<>();
+    private final LocalReplicaStore replicaStore = new LocalReplicaStore(service, network, new MemoryHealQueue(), null,
+            MONTH, () -> NOON);
+    private final Map<NodeId, List<LeaseInfo>> sent = new HashMap<>();
     private final Set<NodeId> broken = new TreeSet<>();
-    private final ExpiringLeaseSync late = new ExpiringLeaseSync(network, this::replicaStore, service);
+    private final ExpiringLeaseSync sync = new ExpiringLeaseSync(network, this::replicaStore, service);
 
     @AfterEach
     void close() {
@@ -51,51 +52,53 @@ class ExpiringLeaseSyncTest {
     }
 
     @Test
-    void every_holder_is_told_of_a_lease_that_a_retrieval_renewed_two_days_before_its_end() {
+    void sends_a_late_renewal_to_every_replica_once() {
         keep(Duration.ofDays(2));
         service.retrieve(CHUNK.id());
         service.renewals().step(NOON);
-        late.tell(NOON);
+        sync.tell(NOON);
 
-        assertThat(told).containsOnlyKeys(holders).allSatisfy((node, leases) -> assertThat(leases).containsExactly(RENEWED));
-        late.tell(NOON);
-        assertThat(told).as("once").allSatisfy((node, leases) -> assertThat(leases).hasSize(1));
+        assertThat(sent).containsOnlyKeys(replicas)
+                .allSatisfy((node, leases) -> assertThat(leases).containsExactly(RENEWED));
+        sync.tell(NOON);
+        assertThat(sent).as("once").allSatisfy((node, leases) -> assertThat(leases).hasSize(1));
     }
 
     @Test
-    void also_of_one_that_a_retrieval_through_another_server_renewed() {
+    void sends_a_late_renewal_caused_by_a_remote_read() {
         keep(Duration.ofDays(2));
         replicaStore.fetch(List.of(CHUNK.id()), true);
-        late.tell(NOON);
+        sync.tell(NOON);
 
-        assertThat(told).containsOnlyKeys(holders).allSatisfy((node, leases) -> assertThat(leases).containsExactly(RENEWED));
+        assertThat(sent).containsOnlyKeys(replicas)
+                .allSatisfy((node, leases) -> assertThat(leases).containsExactly(RENEWED));
     }
 
     @Test
-    void nobody_is_told_of_what_all_find_out_in_time() {
+    void leaves_early_renewals_to_the_regular_sync() {
         keep(Duration.ofDays(4));
         replicaStore.fetch(List.of(CHUNK.id()), true);
-        late.tell(NOON);
+        sync.tell(NOON);
         keep(Duration.ofDays(4));
         service.retrieve(CHUNK.id());
         service.renewals().step(NOON);
-        late.tell(NOON);
+        sync.tell(NOON);
 
-        assertThat(told).isEmpty();
+        assertThat(sent).isEmpty();
     }
 
     @Test
-    void one_that_fails_is_told_next_time_and_one_that_is_away_is_passed_over() {
+    void retries_failed_replicas_and_skips_unreachable_ones() {
         keep(Duration.ofDays(2));
-        broken.add(holders.get(0));
-        network.away.add(holders.get(1));
+        broken.add(replicas.get(0));
+        network.away.add(replicas.get(1));
         replicaStore.fetch(List.of(CHUNK.id()), true);
-        late.tell(NOON);
-        assertThat(told).containsOnlyKeys(holders.get(2));
+        sync.tell(NOON);
+        assertThat(sent).containsOnlyKeys(replicas.get(2));
 
         broken.clear();
-        late.tell(NOON);
-        assertThat(told).containsOnlyKeys(holders.get(0), holders.get(2));
+        sync.tell(NOON);
+        assertThat(sent).containsOnlyKeys(replicas.get(0), replicas.get(2));
     }
 
     private void keep(Duration left) {
@@ -103,11 +106,13 @@ class ExpiringLeaseSyncTest {
     }
 
     private ReplicaStore replicaStore(NodeId node) {
-        return (ReplicaStore) Proxy.newProxyInstance(ReplicaStore.class.getClassLoader(), new Class<?>[] {ReplicaStore.class}, (proxy, method, arguments) -> {
+        return (ReplicaStore) Proxy.newProxyInstance(ReplicaStore.class.getClassLoader(),
+                new Class<?>[] {ReplicaStore.class}, (proxy, method, arguments) -> {
             if (broken.contains(node)) {
                 throw Problem.PEER_FAILED.because("broken");
             }
-            ((List<?>) arguments[0]).forEach(one -> told.computeIfAbsent(node, nobody -> new ArrayList<>()).add((LeaseInfo) one));
+            ((List<?>) arguments[0])
+                    .forEach(one -> sent.computeIfAbsent(node, key -> new ArrayList<>()).add((LeaseInfo) one));
             return null;
         });
     }

@@ -22,41 +22,43 @@ import apidrive.wire.Chunk;
 import apidrive.wire.NodeId;
 import org.junit.jupiter.api.Test;
 
-/** What the simulated networks show too seldom. */
+/** Cases that the simulations rarely reach. */
 class HealJobTest {
     private static final Lease MONTH = new Lease(Duration.ofDays(30));
     private static final Instant NOON = Instant.parse("2030-01-01T12:00:00Z");
     private static final Chunk CHUNK = Chunk.of(new byte[] {1});
 
     private final SmallNetwork network = new SmallNetwork();
-    private final NodeId owed = network.ranking().get(0);
+    private final NodeId target = network.ranking().get(0);
     private final MemoryHealQueue queue = new MemoryHealQueue();
     private final MemoryChunkStore store = new MemoryChunkStore(10, queue);
     private final List<LeaseInfo> renewed = new ArrayList<>();
-    private LeaseInfo there = new LeaseInfo(CHUNK.id(), 3, Duration.ofDays(30));
-    private final LocalChunks own = (LocalChunks) Proxy.newProxyInstance(LocalChunks.class.getClassLoader(), new Class<?>[] {LocalChunks.class},
+    private LeaseInfo remoteLease = new LeaseInfo(CHUNK.id(), 3, Duration.ofDays(30));
+    private final LocalChunks own = (LocalChunks) Proxy.newProxyInstance(LocalChunks.class.getClassLoader(),
+            new Class<?>[] {LocalChunks.class},
             (proxy, method, arguments) -> store);
-    private final HealJob heal = new HealJob(network, this::replicaStore, own, queue, MONTH, new RepairThrottle(1e9, () -> Double.NaN));
+    private final HealJob heal = new HealJob(network, this::replicaStore, own, queue, MONTH,
+            new RepairThrottle(1e9, () -> Double.NaN));
 
     @Test
-    void a_node_that_has_what_it_is_owed_already_is_told_the_longer_lease() {
-        there = new LeaseInfo(CHUNK.id(), 3, Duration.ofDays(20));
+    void sends_a_longer_lease_to_an_existing_replica() {
+        remoteLease = new LeaseInfo(CHUNK.id(), 3, Duration.ofDays(20));
         heal();
 
         assertThat(renewed).containsExactly(new LeaseInfo(CHUNK.id(), 3, Duration.ofDays(30)));
     }
 
     @Test
-    void and_that_more_copies_are_wanted() {
-        there = new LeaseInfo(CHUNK.id(), 2, Duration.ofDays(30));
+    void sends_a_higher_copy_count_to_an_existing_replica() {
+        remoteLease = new LeaseInfo(CHUNK.id(), 2, Duration.ofDays(30));
         heal();
 
         assertThat(renewed).containsExactly(new LeaseInfo(CHUNK.id(), 3, Duration.ofDays(30)));
     }
 
     @Test
-    void and_nothing_for_a_moment_more() {
-        there = new LeaseInfo(CHUNK.id(), 3, Duration.ofDays(30).minusSeconds(50));
+    void does_not_send_a_slightly_longer_lease() {
+        remoteLease = new LeaseInfo(CHUNK.id(), 3, Duration.ofDays(30).minusSeconds(50));
         heal();
 
         assertThat(renewed).isEmpty();
@@ -64,15 +66,16 @@ class HealJobTest {
 
     private void heal() {
         store.put(List.of(Put.leased(CHUNK, 3, List.of())), MONTH.from(NOON));
-        queue.add(List.of(new HealQueue.Need(CHUNK.id(), owed, Set.of())), NOON);
+        queue.add(List.of(new HealQueue.Need(CHUNK.id(), target, Set.of())), NOON);
         heal.step(NOON);
         assertThat(queue.backlog(NOON).needs()).isZero();
     }
 
     private ReplicaStore replicaStore(NodeId node) {
-        return (ReplicaStore) Proxy.newProxyInstance(ReplicaStore.class.getClassLoader(), new Class<?>[] {ReplicaStore.class}, (proxy, method, arguments) -> {
+        return (ReplicaStore) Proxy.newProxyInstance(ReplicaStore.class.getClassLoader(),
+                new Class<?>[] {ReplicaStore.class}, (proxy, method, arguments) -> {
             if (method.getName().equals("held")) {
-                return List.of(there);
+                return List.of(remoteLease);
             }
             assertThat(method.getName()).isEqualTo("renew");
             ((List<?>) arguments[0]).forEach(one -> renewed.add((LeaseInfo) one));

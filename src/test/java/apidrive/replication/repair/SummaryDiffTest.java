@@ -14,14 +14,14 @@ class SummaryDiffTest {
     private static final IdPrefix TWO = new IdPrefix(10, 2);
 
     @Test
-    void equal_summaries_of_two_holders_need_no_look() {
+    void equal_summaries_of_two_replicas_have_no_difference() {
         List<Summary> both = List.of(new Summary(ONE, 3, 5, 77), new Summary(TWO, 2, 1, 8));
 
         assertThat(SummaryDiff.between(both, both, at(0), at(1))).isEmpty();
     }
 
     @Test
-    void another_sum_another_count_and_what_is_missing_here_are_looked_at_in_order() {
+    void reports_different_and_missing_summaries_in_order() {
         List<Summary> here = List.of(new Summary(ONE, 3, 5, 77));
         List<Summary> there = List.of(new Summary(TWO, 3, 1, 8), new Summary(ONE, 3, 5, 78));
 
@@ -30,12 +30,12 @@ class SummaryDiffTest {
     }
 
     @Test
-    void what_only_this_node_keeps_is_the_others_to_find() {
+    void ignores_partitions_that_only_this_node_has() {
         assertThat(SummaryDiff.between(List.of(new Summary(ONE, 3, 5, 77)), List.of(), at(0), at(1))).isEmpty();
     }
 
     @Test
-    void chunks_that_one_of_both_need_not_keep_make_no_difference() {
+    void ignores_chunks_that_only_one_node_should_have() {
         List<Summary> here = List.of(new Summary(ONE, 1, 9, 5), new Summary(ONE, 3, 5, 77));
         List<Summary> there = List.of(new Summary(ONE, 3, 5, 77));
 
@@ -44,7 +44,7 @@ class SummaryDiffTest {
     }
 
     @Test
-    void what_a_stranger_keeps_for_this_node_is_worth_a_look_even_where_sums_agree() {
+    void reports_chunks_on_a_non_replica_despite_equal_sums() {
         List<Summary> both = List.of(new Summary(ONE, 3, 5, 77));
 
         assertThat(SummaryDiff.between(both, both, at(2), at(3))).containsExactly(ONE);
@@ -53,7 +53,7 @@ class SummaryDiffTest {
     }
 
     @Test
-    void a_node_without_a_place_that_any_copy_reaches_looks_at_nothing() {
+    void reports_nothing_if_this_node_is_not_a_replica() {
         List<Summary> there = List.of(new Summary(ONE, 8, 5, 77));
 
         assertThat(SummaryDiff.between(List.of(), there, at(8), at(0))).isEmpty();

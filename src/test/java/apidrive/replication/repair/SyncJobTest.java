@@ -25,7 +25,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What the simulated networks show too seldom. */
+/** Cases that the simulations rarely reach. */
 class SyncJobTest {
     private static final Lease MONTH = new Lease(Duration.ofDays(30));
     private static final Instant NOON = Instant.parse("2030-01-01T12:00:00Z");
@@ -42,7 +42,7 @@ class SyncJobTest {
     }
 
     @Test
-    void a_node_that_is_started_anew_every_day_compares_the_leases_of_every_part_within_two() {
+    void compares_all_leases_within_two_days_despite_daily_restarts() {
         service.keep(Put.leased(Chunk.of(new byte[] {1}), 3, List.of())).join();
         run(NOON, Duration.ofDays(1).minusMinutes(1));
         run(NOON.plus(Duration.ofDays(1)), Duration.ofDays(1).minusMinutes(1));
@@ -50,7 +50,7 @@ class SyncJobTest {
         assertThat(listed).containsExactlyInAnyOrderElementsOf(network.ranking());
     }
 
-    /** From one start to its end, without a difference that would have ids listed. */
+    /** Runs a new job for some time. All summaries are equal, so only the lease comparison lists ids. */
     private void run(Instant from, Duration time) {
         SyncJob sync = new SyncJob(network, this::replicaStore, service, new MemoryHealQueue(), MONTH, new Random(1));
         for (Instant now = from; now.isBefore(from.plus(time)); now = now.plusSeconds(30)) {
@@ -59,7 +59,8 @@ class SyncJobTest {
     }
 
     private ReplicaStore replicaStore(NodeId node) {
-        return (ReplicaStore) Proxy.newProxyInstance(ReplicaStore.class.getClassLoader(), new Class<?>[] {ReplicaStore.class}, (proxy, method, arguments) -> {
+        return (ReplicaStore) Proxy.newProxyInstance(ReplicaStore.class.getClassLoader(),
+                new Class<?>[] {ReplicaStore.class}, (proxy, method, arguments) -> {
             switch (method.getName()) {
                 case "summaries":
                     return store.summaries(List.of(IdPrefix.ALL), (int) arguments[1], NOON, NOON.plusSeconds(1));

@@ -29,7 +29,7 @@ public abstract class HealQueueContract {
 
     private HealQueue queue;
 
-    /** That of the node {@link #SELF}. */
+    /** Returns an empty queue for the node {@link #SELF}. */
     public abstract HealQueue emptyQueue();
 
     @BeforeEach
@@ -38,14 +38,14 @@ public abstract class HealQueueContract {
     }
 
     @Test
-    void gives_out_what_is_needed_with_its_sources_and_counts_the_attempt() {
+    void returns_a_task_with_its_sources_and_attempts() {
         queue.add(List.of(need("a", NEAR, FAR, node(3))), NOON);
 
         assertThat(queue.take(NOON, 10, CLAIM)).containsExactly(new Task(need("a", NEAR, FAR, node(3)), 1));
     }
 
     @Test
-    void what_is_taken_is_due_again_after_the_claim() {
+    void a_task_is_due_again_when_its_claim_expires() {
         queue.add(List.of(need("a", NEAR)), NOON);
         queue.take(NOON, 10, CLAIM);
 
@@ -54,7 +54,7 @@ public abstract class HealQueueContract {
     }
 
     @Test
-    void what_is_done_is_needed_no_more_and_what_another_node_needs_still_is() {
+    void completing_a_task_leaves_those_of_other_nodes() {
         queue.add(List.of(need("a", NEAR), need("a", FAR)), NOON);
         queue.done(List.of(need("a", NEAR), need("never", FAR)));
 
@@ -62,7 +62,7 @@ public abstract class HealQueueContract {
     }
 
     @Test
-    void what_failed_is_due_when_it_was_said_and_counts_as_failing() {
+    void a_failed_task_is_postponed_and_counted() {
         queue.add(List.of(need("a", NEAR), need("b", NEAR)), NOON);
         queue.take(NOON, 10, CLAIM);
         queue.failed(List.of(need("a", NEAR), need("never", NEAR)), "e".repeat(1_000), NOON.plusSeconds(60));
@@ -73,17 +73,19 @@ public abstract class HealQueueContract {
     }
 
     @Test
-    void what_was_put_off_by_a_clock_that_went_ahead_is_due_when_it_was_said_at_the_latest() {
+    void brings_forward_tasks_postponed_by_a_wrong_clock() {
         queue.add(List.of(need("a", NEAR), need("b", NEAR)), NOON);
         queue.failed(List.of(need("a", NEAR)), "away", NOON.plus(Duration.ofDays(3)));
         queue.hasten(NOON.plusSeconds(60));
 
-        assertThat(queue.take(NOON.plusSeconds(59), 10, CLAIM)).extracting(Task::need).containsExactly(need("b", NEAR));
-        assertThat(queue.take(NOON.plusSeconds(60), 10, CLAIM)).extracting(Task::need).containsExactly(need("a", NEAR));
+        assertThat(queue.take(NOON.plusSeconds(59), 10, CLAIM)).extracting(Task::need)
+                .containsExactly(need("b", NEAR));
+        assertThat(queue.take(NOON.plusSeconds(60), 10, CLAIM)).extracting(Task::need)
+                .containsExactly(need("a", NEAR));
     }
 
     @Test
-    void takes_those_with_the_fewest_sources_first_and_of_these_what_has_been_due_longest() {
+    void orders_tasks_by_fewest_sources_then_by_due_time() {
         queue.add(List.of(need("two", NEAR, node(3), node(4))), NOON);
         queue.add(List.of(need("none, later", NEAR)), NOON.plusSeconds(2));
         queue.add(List.of(need("none", NEAR)), NOON.plusSeconds(1));
@@ -100,14 +102,15 @@ public abstract class HealQueueContract {
     }
 
     @Test
-    void this_node_is_no_source_for_it_knows_what_it_keeps() {
+    void does_not_list_this_node_as_a_source() {
         queue.add(List.of(need("a", NEAR, SELF, FAR), need("b", NEAR, SELF)), NOON);
 
-        assertThat(queue.take(NOON, 10, CLAIM)).extracting(Task::need).containsExactly(need("b", NEAR), need("a", NEAR, FAR));
+        assertThat(queue.take(NOON, 10, CLAIM)).extracting(Task::need)
+                .containsExactly(need("b", NEAR), need("a", NEAR, FAR));
     }
 
     @Test
-    void a_need_that_is_known_gets_the_sources_of_both_and_keeps_all_else() {
+    void adding_a_task_again_only_merges_its_sources() {
         queue.add(List.of(need("a", NEAR, node(3))), NOON);
         queue.take(NOON, 1, CLAIM);
         queue.add(List.of(need("a", NEAR, node(4)), need("a", NEAR, node(3), node(5))), NOON.plusSeconds(1));
@@ -119,7 +122,7 @@ public abstract class HealQueueContract {
     }
 
     @Test
-    void tells_how_much_there_is_to_do_and_since_when() {
+    void reports_the_size_and_age_of_the_backlog() {
         assertThat(queue.backlog(NOON)).isEqualTo(new Backlog(0, 0, 0, Duration.ZERO));
         queue.add(List.of(need("a", NEAR), need("a", FAR)), NOON);
         queue.add(List.of(need("b", FAR)), NOON.plusSeconds(7));
@@ -128,7 +131,7 @@ public abstract class HealQueueContract {
     }
 
     @Test
-    void works_on_nothing() {
+    void accepts_empty_lists() {
         queue.add(List.of(), NOON);
         queue.done(List.of());
         queue.failed(List.of(), "nothing", NOON);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class PostgresHealQueueTest extends HealQueueContract {
-    private static final int PLANNED_EACH_TIME = 10;  // executions after which PostgreSQL keeps a plan for any values, and some
+    private static final int WARM_UP_RUNS = 10;  // enough executions for PostgreSQL to cache a generic plan
 
     private TestDatabase database;
 
@@ -34,9 +34,10 @@ class PostgresHealQueueTest extends HealQueueContract {
     }
 
     @Test
-    void wars_that_take_at_once_take_different_tasks_and_between_them_all() throws Exception {
+    void concurrent_wars_claim_each_task_exactly_once() throws Exception {
         HealQueue queue = new PostgresHealQueue(new Database(database.runner()), SELF);
-        queue.add(IntStream.range(0, 1_000).mapToObj(i -> need("chunk " + i, node(i % 3), node(9 + i % 2))).toList(), NOON);
+        queue.add(IntStream.range(0, 1_000).mapToObj(i -> need("chunk " + i, node(i % 3), node(9 + i % 2))).toList(),
+                NOON);
         ExecutorService wars = Executors.newFixedThreadPool(4);
         Callable<List<HealQueue.Task>> war = () -> {
             HealQueue own = new PostgresHealQueue(new Database(database.runner()), SELF);
@@ -58,26 +59,28 @@ class PostgresHealQueueTest extends HealQueueContract {
     }
 
     @Test
-    void a_queue_that_was_empty_for_long_is_worked_off_by_its_index() {
+    void uses_the_index_after_the_queue_was_long_empty() {
         database.execute("ALTER TABLE apidrive.heal SET (autovacuum_enabled = false)");
         Database own = new Database(database.runner());
         HealQueue queue = new PostgresHealQueue(own, SELF);
-        workOff(queue, 1);
+        process(queue, 1);
         database.execute("VACUUM ANALYZE apidrive.heal");
-        for (int i = 0; i < PLANNED_EACH_TIME; i++) {
-            assertThat(workOff(queue, 0)).isZero();
+        for (int i = 0; i < WARM_UP_RUNS; i++) {
+            assertThat(process(queue, 0)).isZero();
         }
-        queue.add(IntStream.range(0, 1_000).mapToObj(i -> need("chunk " + i, node(i % 3), node(9 + i % 2))).toList(), NOON);
+        queue.add(IntStream.range(0, 1_000).mapToObj(i -> need("chunk " + i, node(i % 3), node(9 + i % 2))).toList(),
+                NOON);
         long read = rowsRead(own);
 
-        assertThat(workOff(queue, 0)).isEqualTo(100);
+        assertThat(process(queue, 0)).isEqualTo(100);
         assertThat(rowsRead(own) - read).isLessThan(1_000);
     }
 
-    /** Takes a hundred tasks at most, after so many new ones were added, puts them off and strikes them off; returns how many. */
-    private static int workOff(HealQueue queue, int added) {
+    /** Adds tasks, then claims, postpones and completes up to 100; returns how many it claimed. */
+    private static int process(HealQueue queue, int added) {
         queue.add(IntStream.range(0, added).mapToObj(i -> need("new " + i, node(0), node(9))).toList(), NOON);
-        List<HealQueue.Need> taken = queue.take(NOON, 100, Duration.ofHours(1)).stream().map(HealQueue.Task::need).toList();
+        List<HealQueue.Need> taken = queue.take(NOON, 100, Duration.ofHours(1)).stream()
+                .map(HealQueue.Task::need).toList();
         queue.failed(taken, "away", NOON);
         queue.done(taken);
         return taken.size();

@@ -40,14 +40,14 @@ import org.junit.jupiter.api.Test;
 class ReplicaCodecTest {
     private static final int MUTANTS = 10_000;
     private static final int BITS = 10;
-    /** What reading may take at most: a few objects for each byte of the body, and what every read costs. */
-    private static final long BYTES_A_BYTE = 200;
-    private static final long BYTES_A_READ = 512 * 1024;  // classes are loaded, exceptions made
+    /** The allocation limit of decoding: a few objects per byte of the body, plus a fixed overhead. */
+    private static final long BYTES_PER_BYTE = 200;
+    private static final long BYTES_PER_READ = 512 * 1024;  // for class loading and exceptions
 
     private final Random random = new Random(7);
 
     @Test
-    void replicas_come_back_as_they_were() {
+    void replicas_survive_a_round_trip() {
         Chunk root = chunk(300);
         StoredObject object = new StoredObject(root.digest(), 300,
                 ObjectDigests.of(new byte[20], new byte[32], new byte[64]),
@@ -58,21 +58,25 @@ class ReplicaCodecTest {
 
         List<Replica> read = new ReplicaDecoder(body).replicas(2);
         assertThat(read).hasSize(2);
-        same(read.get(0), kept);
-        same(read.get(1), fresh);
+        assertSameReplica(read.get(0), kept);
+        assertSameReplica(read.get(1), fresh);
     }
 
     @Test
-    void ids_leases_blocks_copies_prefixes_summaries_and_answers_come_back_as_they_were() {
+    void all_other_message_types_survive_a_round_trip() {
         List<ChunkId> ids = List.of(new ChunkId(uuid()), new ChunkId(uuid()));
-        List<LeaseInfo> leased = List.of(new LeaseInfo(ids.get(0), 1, Duration.ofDays(30)), new LeaseInfo(ids.get(1), 8, Duration.ZERO));
+        List<LeaseInfo> leased = List.of(new LeaseInfo(ids.get(0), 1, Duration.ofDays(30)),
+                new LeaseInfo(ids.get(1), 8, Duration.ZERO));
         List<HintAck> made = List.of(new HintAck(ids.get(1), new NodeId(uuid())));
-        List<BlockList.Entry> blocks = List.of(new BlockList.Entry(ids.get(0), Long.MAX_VALUE, true), new BlockList.Entry(ids.get(1), 0, false));
+        List<BlockList.Entry> blocks = List.of(new BlockList.Entry(ids.get(0), Long.MAX_VALUE, true),
+                new BlockList.Entry(ids.get(1), 0, false));
         List<IdPrefix> prefixes = List.of(IdPrefix.ALL, new IdPrefix(48, (1L << 48) - 1), new IdPrefix(10, 512));
-        List<Summary> summaries = List.of(new Summary(new IdPrefix(BITS, 3), 2, 7, -5), new Summary(new IdPrefix(BITS, 3), 3, 1, 1),
+        List<Summary> summaries = List.of(new Summary(new IdPrefix(BITS, 3), 2, 7, -5),
+                new Summary(new IdPrefix(BITS, 3), 3, 1, 1),
                 new Summary(new IdPrefix(BITS, 1023), 3, Long.MAX_VALUE >>> 1, Long.MIN_VALUE));
         List<Optional<Problem>> answers = List.of(Optional.empty(), Optional.of(Problem.NO_FREE_SLOT));
-        ReplicaDecoder reader = new ReplicaDecoder(Parts.joined(new ReplicaEncoder().flag(true).ids(ids).leased(leased).made(made)
+        ReplicaDecoder reader =
+                new ReplicaDecoder(Parts.joined(new ReplicaEncoder().flag(true).ids(ids).leased(leased).made(made)
                 .prefixes(prefixes).summaries(summaries).answers(answers).blocks(blocks).parts()));
 
         assertThat(reader.flag()).isTrue();
@@ -87,22 +91,24 @@ class ReplicaCodecTest {
     }
 
     @Test
-    void a_lease_that_ran_out_on_the_way_has_nothing_left() {
-        byte[] body = Parts.joined(new ReplicaEncoder().leased(List.of(new LeaseInfo(new ChunkId(uuid()), 3, Duration.ofSeconds(-7)))).parts());
+    void encodes_an_expired_lease_as_zero() {
+        byte[] body = Parts.joined(new ReplicaEncoder()
+                .leased(List.of(new LeaseInfo(new ChunkId(uuid()), 3, Duration.ofSeconds(-7)))).parts());
 
         assertThat(new ReplicaDecoder(body).leased(1).get(0).left()).isZero();
     }
 
     @Test
-    void another_version_too_many_items_and_a_rest_are_malformed() {
-        byte[] body = Parts.joined(new ReplicaEncoder().ids(List.of(new ChunkId(uuid()), new ChunkId(uuid()))).parts());
+    void refuses_unknown_versions_excess_items_and_trailing_bytes() {
+        byte[] body = Parts.joined(new ReplicaEncoder()
+                .ids(List.of(new ChunkId(uuid()), new ChunkId(uuid()))).parts());
         byte[] later = body.clone();
         later[0] = 2;
 
-        malformed(() -> new ReplicaDecoder(later));
-        malformed(() -> new ReplicaDecoder(new byte[0]));
-        malformed(() -> new ReplicaDecoder(body).ids(1));
-        malformed(() -> {
+        assertMalformed(() -> new ReplicaDecoder(later));
+        assertMalformed(() -> new ReplicaDecoder(new byte[0]));
+        assertMalformed(() -> new ReplicaDecoder(body).ids(1));
+        assertMalformed(() -> {
             ReplicaDecoder reader = new ReplicaDecoder(Arrays.copyOf(body, body.length + 1));
             reader.ids(2);
             reader.end();
@@ -120,7 +126,7 @@ class ReplicaCodecTest {
     }
 
     @Test
-    void whatever_a_peer_sends_is_read_or_malformed_and_takes_no_more_memory_than_it_pays_for() {
+    void mutated_messages_decode_or_fail_cleanly_with_limited_memory() {
         List<byte[]> bodies = new ArrayList<>();
         List<Consumer<byte[]>> readers = List.of(
                 body -> new ReplicaDecoder(body).replicas(ReplicaStore.MAX_CHUNKS),
@@ -131,31 +137,40 @@ class ReplicaCodecTest {
                 body -> new ReplicaDecoder(body).prefixes(),
                 body -> new ReplicaDecoder(body).summaries(BITS),
                 body -> new ReplicaDecoder(body).answers(ReplicaStore.MAX_CHUNKS));
-        bodies.add(Parts.joined(new ReplicaEncoder().number(2).replica(Replica.ofKept(chunk(50), 3, Duration.ofDays(1)))
+        bodies.add(Parts.joined(new ReplicaEncoder().number(2)
+                .replica(Replica.ofKept(chunk(50), 3, Duration.ofDays(1)))
                 .replica(fresh(chunk(10), Duration.ofDays(1), List.of(new NodeId(uuid())))).parts()));
         bodies.add(Parts.joined(new ReplicaEncoder().ids(List.of(new ChunkId(uuid()), new ChunkId(uuid()))).parts()));
-        bodies.add(Parts.joined(new ReplicaEncoder().leased(List.of(new LeaseInfo(new ChunkId(uuid()), 3, Duration.ofDays(9)))).parts()));
-        bodies.add(Parts.joined(new ReplicaEncoder().blocks(List.of(new BlockList.Entry(new ChunkId(uuid()), 7, true))).parts()));
-        bodies.add(Parts.joined(new ReplicaEncoder().pinned(Map.of(new ChunkId(uuid()), Set.of(uuid(), uuid()))).parts()));
-        bodies.add(Parts.joined(new ReplicaEncoder().prefixes(List.of(new IdPrefix(20, 77), new IdPrefix(3, 1))).parts()));
-        bodies.add(Parts.joined(new ReplicaEncoder().summaries(List.of(new Summary(new IdPrefix(BITS, 3), 2, 7, -5))).parts()));
-        bodies.add(Parts.joined(new ReplicaEncoder().answers(List.of(Optional.empty(), Optional.of(Problem.BUSY))).parts()));
-        com.sun.management.ThreadMXBean threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
-        readers.forEach(reader -> bodies.forEach(body -> outcome(reader, body)));  // classes are loaded before it counts
+        bodies.add(Parts.joined(new ReplicaEncoder()
+                .leased(List.of(new LeaseInfo(new ChunkId(uuid()), 3, Duration.ofDays(9)))).parts()));
+        bodies.add(Parts.joined(new ReplicaEncoder()
+                .blocks(List.of(new BlockList.Entry(new ChunkId(uuid()), 7, true))).parts()));
+        bodies.add(Parts.joined(new ReplicaEncoder()
+                .pinned(Map.of(new ChunkId(uuid()), Set.of(uuid(), uuid()))).parts()));
+        bodies.add(Parts.joined(new ReplicaEncoder()
+                .prefixes(List.of(new IdPrefix(20, 77), new IdPrefix(3, 1))).parts()));
+        bodies.add(Parts.joined(new ReplicaEncoder()
+                .summaries(List.of(new Summary(new IdPrefix(BITS, 3), 2, 7, -5))).parts()));
+        bodies.add(Parts.joined(new ReplicaEncoder()
+                .answers(List.of(Optional.empty(), Optional.of(Problem.BUSY))).parts()));
+        com.sun.management.ThreadMXBean threads =
+                (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
+        readers.forEach(reader -> bodies.forEach(body -> tryDecode(reader, body)));  // loads classes before measuring
 
         for (int i = 0; i < MUTANTS; i++) {
             byte[] mutant = mutant(bodies.get(random.nextInt(bodies.size())));
             for (Consumer<byte[]> reader : readers) {
                 long before = threads.getThreadAllocatedBytes(Thread.currentThread().getId());
-                outcome(reader, mutant);
+                tryDecode(reader, mutant);
                 long took = threads.getThreadAllocatedBytes(Thread.currentThread().getId()) - before;
-                assertThat(took).as("mutant %d of %d bytes", i, mutant.length).isLessThan(BYTES_A_READ + mutant.length * BYTES_A_BYTE);
+                assertThat(took).as("mutant %d of %d bytes", i, mutant.length)
+                        .isLessThan(BYTES_PER_READ + mutant.length * BYTES_PER_BYTE);
             }
         }
     }
 
-    /** Reads it, or not: anything but MALFORMED goes through. */
-    private static void outcome(Consumer<byte[]> reader, byte[] body) {
+    /** Decodes a body. MALFORMED is the only failure allowed. */
+    private static void tryDecode(Consumer<byte[]> reader, byte[] body) {
         try {
             reader.accept(body);
         } catch (ProblemException e) {
@@ -164,7 +179,8 @@ class ReplicaCodecTest {
     }
 
     private byte[] mutant(byte[] body) {
-        byte[] mutant = random.nextInt(4) == 0 ? Arrays.copyOf(body, 1 + random.nextInt(body.length + 40)) : body.clone();
+        byte[] mutant = random.nextInt(4) == 0 ? Arrays.copyOf(body, 1 + random.nextInt(body.length + 40))
+                : body.clone();
         for (int changes = random.nextInt(4); changes >= 0; changes--) {
             int at = random.nextInt(mutant.length);
             mutant[at] = random.nextBoolean() ? (byte) random.nextInt() : (byte) 0xFF;
@@ -183,7 +199,7 @@ class ReplicaCodecTest {
         return new UUID(random.nextLong(), random.nextLong());
     }
 
-    private static void same(Replica read, Replica written) {
+    private static void assertSameReplica(Replica read, Replica written) {
         assertThat(read.chunk().data()).isEqualTo(written.chunk().data());
         assertThat(read.copies()).isEqualTo(written.copies());
         assertThat(read.left()).isEqualTo(written.left());
@@ -192,13 +208,14 @@ class ReplicaCodecTest {
         assertThat(read.pins()).isEqualTo(written.pins());
     }
 
-    private static void malformed(org.assertj.core.api.ThrowableAssert.ThrowingCallable read) {
+    private static void assertMalformed(org.assertj.core.api.ThrowableAssert.ThrowingCallable read) {
         assertThatThrownBy(read).isInstanceOfSatisfying(ProblemException.class,
                 e -> assertThat(e.problem()).isEqualTo(Problem.MALFORMED));
     }
 
     private Replica fresh(Chunk chunk, Duration left, List<NodeId> owed) {
-        return Replica.ofFresh(new PendingWrite(chunk, new WriteConcern(8, 2), Optional.of(uuid()), Optional.empty(), Instant.EPOCH),
+        return Replica.ofFresh(new PendingWrite(chunk, new WriteConcern(8, 2), Optional.of(uuid()), Optional.empty(),
+                Instant.EPOCH),
                 left, owed);
     }
 }

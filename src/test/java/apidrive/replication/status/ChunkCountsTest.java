@@ -25,8 +25,8 @@ class ChunkCountsTest {
     private static final NodeId PORTO = new NodeId(new UUID(7, 2));
     private static final NodeId ROME = new NodeId(new UUID(7, 3));
 
-    /** What was told, in the order in which it came. */
-    private static final class Told implements Consumer<ChunkCounts.Group> {
+    /** Collects groups in the order of their arrival. */
+    private static final class GroupCollector implements Consumer<ChunkCounts.Group> {
         private final List<ChunkCounts.Group> groups = new ArrayList<>();
 
         @Override
@@ -48,81 +48,90 @@ class ChunkCountsTest {
     }
 
     @Test
-    void those_together_of_which_the_same_is_known() {
-        keep("a1", 3, "NULL", "13:00");
-        keep("a2", 3, "NULL", "13:00");
-        keep("a3", 2, "NULL", "13:00");
-        keep("b1", 3, "NULL", "13:00");
+    void groups_chunks_by_partition_and_wanted_copies() {
+        insertChunk("a1", 3, "NULL", "13:00");
+        insertChunk("a2", 3, "NULL", "13:00");
+        insertChunk("a3", 2, "NULL", "13:00");
+        insertChunk("b1", 3, "NULL", "13:00");
 
-        assertThat(told(4)).containsExactlyInAnyOrder(group(0xa, Set.of(), Set.of(), 3, 2), group(0xa, Set.of(), Set.of(), 2, 1),
+        assertThat(count(4))
+                .containsExactlyInAnyOrder(group(0xa, Set.of(), Set.of(), 3, 2), group(0xa, Set.of(), Set.of(), 2, 1),
                 group(0xb, Set.of(), Set.of(), 3, 1));
     }
 
     @Test
-    void of_what_lacks_copies_who_needs_one_and_who_is_known_to_have_one_whether_it_is_kept_here_or_not() {
-        keep("a1", 3, "NULL", "13:00");
-        need("a1", OSLO, "{}");
-        keep("a2", 3, "NULL", "13:00");
-        need("a2", OSLO, "{" + ROME + "}");
-        need("a2", PORTO, "{" + ROME + "}");
-        need("a3", OSLO, "{" + ROME + "," + PORTO + "}");
+    void groups_missing_copies_by_target_nodes_and_sources() {
+        insertChunk("a1", 3, "NULL", "13:00");
+        insertHint("a1", OSLO, "{}");
+        insertChunk("a2", 3, "NULL", "13:00");
+        insertHint("a2", OSLO, "{" + ROME + "}");
+        insertHint("a2", PORTO, "{" + ROME + "}");
+        insertHint("a3", OSLO, "{" + ROME + "," + PORTO + "}");
 
-        assertThat(told(4)).containsExactlyInAnyOrder(group(0xa, Set.of(OSLO), Set.of(), 3, 1),
-                group(0xa, Set.of(OSLO, PORTO), Set.of(ROME), 3, 1), group(0xa, Set.of(OSLO), Set.of(ROME, PORTO), null, 1));
+        assertThat(count(4)).containsExactlyInAnyOrder(group(0xa, Set.of(OSLO), Set.of(), 3, 1),
+                group(0xa, Set.of(OSLO, PORTO), Set.of(ROME), 3, 1),
+                group(0xa, Set.of(OSLO), Set.of(ROME, PORTO), null, 1));
     }
 
     @Test
-    void a_copy_that_another_node_has_been_owed_for_seconds_is_on_its_way_and_one_that_this_node_lacks_is_not() {
-        keep("a1", 3, "NULL", "13:00");
-        need("a1", OSLO, "{}");
-        need("a2", SELF, "{" + ROME + "}");
+    void ignores_fresh_hints_except_those_for_this_node() {
+        insertChunk("a1", 3, "NULL", "13:00");
+        insertHint("a1", OSLO, "{}");
+        insertHint("a2", SELF, "{" + ROME + "}");
         database.execute("UPDATE apidrive.heal SET created_at = '2026-03-01T11:59:55Z'");
 
-        assertThat(told(4)).containsExactlyInAnyOrder(group(0xa, Set.of(), Set.of(), 3, 1),
+        assertThat(count(4)).containsExactlyInAnyOrder(group(0xa, Set.of(), Set.of(), 3, 1),
                 group(0xa, Set.of(SELF), Set.of(ROME), null, 1));
     }
 
     @Test
-    void what_has_ended_or_is_damaged_is_not_kept() {
-        keep("a0", 3, "NULL", "11:59");
-        keep("a1", 3, "NULL", "12:00");
-        keep("a2", 3, "'2026-03-01T11:00Z'", "13:00");
-        keep("a3", 3, "'2026-03-01T11:00Z'", "13:00");
-        need("a3", OSLO, "{" + ROME + "}");
+    void expired_and_damaged_chunks_do_not_count_as_stored() {
+        insertChunk("a0", 3, "NULL", "11:59");
+        insertChunk("a1", 3, "NULL", "12:00");
+        insertChunk("a2", 3, "'2026-03-01T11:00Z'", "13:00");
+        insertChunk("a3", 3, "'2026-03-01T11:00Z'", "13:00");
+        insertHint("a3", OSLO, "{" + ROME + "}");
 
-        assertThat(told(4)).containsExactly(group(0xa, Set.of(OSLO), Set.of(ROME), null, 1));
+        assertThat(count(4)).containsExactly(group(0xa, Set.of(OSLO), Set.of(ROME), null, 1));
     }
 
     @Test
-    void all_of_them_where_they_are_more_than_are_read_at_once() {
-        database.execute("INSERT INTO apidrive.chunk (id, stored_at, leased_until, expiry_partition, size, digest, copies) "
-                + "SELECT (lpad(to_hex(i), 5, '0') || repeat('0', 27))::uuid, '2026-03-01Z', '2026-03-02Z', 1, 1, sha256(''), 3 "
-                + "FROM generate_series(1, 3500) AS i");
+    void counts_more_chunks_than_one_fetch_returns() {
+        database.execute(
+                "INSERT INTO apidrive.chunk (id, stored_at, leased_until, expiry_partition, size, digest, copies) "
+                + "SELECT (lpad(to_hex(i), 5, '0') || repeat('0', 27))::uuid, "
+                + "'2026-03-01Z', '2026-03-02Z', 1, 1, sha256(''), 3 FROM generate_series(1, 3500) AS i");
 
-        assertThat(told(20)).hasSize(3_500).allMatch(group -> group.chunks() == 1).extracting(group -> group.part().value())
+        assertThat(count(20)).hasSize(3_500).allMatch(group -> group.chunks() == 1)
+                .extracting(group -> group.part().value())
                 .doesNotHaveDuplicates();
-        assertThat(told(4)).containsExactly(group(0, Set.of(), Set.of(), 3, 3_500));
+        assertThat(count(4)).containsExactly(group(0, Set.of(), Set.of(), 3, 3_500));
     }
 
-    private List<ChunkCounts.Group> told(int bits) {
-        return new ChunkCounts(new Database(database.runner()), SELF).tell(bits, NOON, Told::new).groups;
+    private List<ChunkCounts.Group> count(int bits) {
+        return new ChunkCounts(new Database(database.runner()), SELF).tell(bits, NOON, GroupCollector::new).groups;
     }
 
-    private static ChunkCounts.Group group(int part, Set<NodeId> nodes, Set<NodeId> sources, Integer copies, long chunks) {
+    private static ChunkCounts.Group group(int part, Set<NodeId> nodes, Set<NodeId> sources, Integer copies,
+            long chunks) {
         return new ChunkCounts.Group(new IdPrefix(4, part), nodes, sources, Optional.ofNullable(copies), chunks);
     }
 
-    private void keep(String begin, int copies, String damagedAt, String until) {
-        database.execute("INSERT INTO apidrive.chunk (id, stored_at, leased_until, damaged_at, expiry_partition, size, digest, copies) VALUES ('"
-                + id(begin) + "', '2026-03-01Z', '2026-03-01T" + until + "Z', " + damagedAt + ", 1, 1, sha256(''), " + copies + ")");
+    private void insertChunk(String prefix, int copies, String damagedAt, String until) {
+        database.execute(
+                "INSERT INTO apidrive.chunk (id, stored_at, leased_until, damaged_at, expiry_partition, "
+                + "size, digest, copies) VALUES ('"
+                + id(prefix) + "', '2026-03-01Z', '2026-03-01T" + until + "Z', " + damagedAt + ", 1, 1, sha256(''), "
+                + copies + ")");
     }
 
-    private void need(String begin, NodeId node, String sources) {
-        database.execute("INSERT INTO apidrive.heal (chunk, node, sources, created_at, due_at) VALUES ('" + id(begin) + "', '" + node
+    private void insertHint(String prefix, NodeId node, String sources) {
+        database.execute("INSERT INTO apidrive.heal (chunk, node, sources, created_at, due_at) VALUES ('" + id(prefix)
+                + "', '" + node
                 + "', '" + sources + "', '2026-03-01Z', '2026-03-01Z')");
     }
 
-    private static String id(String begin) {
-        return begin + "000000-0000-8000-8000-000000000000";
+    private static String id(String prefix) {
+        return prefix + "000000-0000-8000-8000-000000000000";
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class DelayedTasksTest {
     @Test
-    void tasks_run_in_their_order_and_not_before_their_time() {
+    void runs_tasks_in_order_after_the_delay() {
         Duration delay = Duration.ofMillis(400);
         List<Integer> ran = new CopyOnWriteArrayList<>();
         try (DelayedTasks later = new DelayedTasks(delay)) {
@@ -28,7 +28,7 @@ class DelayedTasksTest {
     }
 
     @Test
-    void what_waits_is_forgotten_at_the_end() throws Exception {
+    void closing_discards_waiting_tasks() throws Exception {
         List<Integer> ran = new CopyOnWriteArrayList<>();
         try (DelayedTasks later = new DelayedTasks(Duration.ofMillis(100))) {
             later.execute(() -> ran.add(1));

@@ -24,136 +24,137 @@ import org.junit.jupiter.api.Test;
 class PeerBatcherTest {
     private static final NodeId NEAR = new NodeId(new UUID(1, 1));
     private static final NodeId FAR = new NodeId(new UUID(2, 2));
-    private static final int UNDER_WAY = 2;
+    private static final int MAX_IN_FLIGHT = 2;
     private static final int WAITING = 1_024;
 
     private final Deque<Runnable> workers = new ArrayDeque<>();
     private final Deque<Runnable> timers = new ArrayDeque<>();
-    private final List<Integer> loads = new ArrayList<>();
+    private final List<Integer> batchSizes = new ArrayList<>();
     private boolean isBroken;
     private Runnable whileCalled = () -> { };
-    private final PeerBatcher couriers = new PeerBatcher(this::replicaStore, workers::add, timers::add);
+    private final PeerBatcher batcher = new PeerBatcher(this::replicaStore, workers::add, timers::add);
 
     @Test
-    void a_chunk_goes_at_once_and_its_answer_comes_back() {
-        CompletableFuture<Optional<Problem>> receipt = couriers.send(NEAR, replica(0), true);
-        CompletableFuture<Optional<Problem>> refused = couriers.send(FAR, replica(1), true);
-        work();
+    void sends_an_urgent_chunk_at_once_and_returns_the_result() {
+        CompletableFuture<Optional<Problem>> result = batcher.send(NEAR, replica(0), true);
+        CompletableFuture<Optional<Problem>> refused = batcher.send(FAR, replica(1), true);
+        runCalls();
 
-        assertThat(receipt).isCompletedWithValue(Optional.empty());
+        assertThat(result).isCompletedWithValue(Optional.empty());
         assertThat(refused).as("an odd one").isCompletedWithValue(Optional.of(Problem.NO_FREE_SLOT));
     }
 
     @Test
-    void what_comes_while_two_calls_are_under_way_shares_the_next_up_to_what_a_call_holds() {
-        List<CompletableFuture<Optional<Problem>>> receipts = new ArrayList<>();
+    void batches_chunks_while_two_calls_are_in_flight() {
+        List<CompletableFuture<Optional<Problem>>> results = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
-            receipts.add(couriers.send(NEAR, replica(i), true));
+            results.add(batcher.send(NEAR, replica(i), true));
         }
-        assertThat(workers).as("one travels while the other is committed").hasSize(UNDER_WAY);
-        assertThat(couriers.waiting()).isEqualTo(200);
-        work();
+        assertThat(workers).as("one travels while the other is committed").hasSize(MAX_IN_FLIGHT);
+        assertThat(batcher.waiting()).isEqualTo(200);
+        runCalls();
 
-        assertThat(loads).containsExactly(64, 64, 64, 8);
-        assertThat(receipts).allMatch(CompletableFuture::isDone);
-        assertThat(couriers.waiting()).isZero();
+        assertThat(batchSizes).containsExactly(64, 64, 64, 8);
+        assertThat(results).allMatch(CompletableFuture::isDone);
+        assertThat(batcher.waiting()).isZero();
     }
 
     @Test
-    void what_nobody_waits_for_travels_with_what_somebody_does() {
-        CompletableFuture<Optional<Problem>> leisurely = couriers.send(NEAR, replica(0), false);
-        couriers.send(FAR, replica(0), true);
-        work();
-        assertThat(leisurely).isNotDone();
-        assertThat(couriers.waiting()).isEqualTo(1);
+    void sends_background_copies_along_with_urgent_ones() {
+        CompletableFuture<Optional<Problem>> background = batcher.send(NEAR, replica(0), false);
+        batcher.send(FAR, replica(0), true);
+        runCalls();
+        assertThat(background).isNotDone();
+        assertThat(batcher.waiting()).isEqualTo(1);
 
-        couriers.send(NEAR, replica(2), true);
-        work();
-        assertThat(leisurely).isCompletedWithValue(Optional.empty());
-        assertThat(loads).containsExactly(1, 2);
+        batcher.send(NEAR, replica(2), true);
+        runCalls();
+        assertThat(background).isCompletedWithValue(Optional.empty());
+        assertThat(batchSizes).containsExactly(1, 2);
     }
 
     @Test
-    void what_nobody_waits_for_goes_alone_when_its_leisure_is_over() {
-        CompletableFuture<Optional<Problem>> first = couriers.send(NEAR, replica(0), false);
-        couriers.send(NEAR, replica(2), false);
+    void sends_background_copies_alone_after_a_delay() {
+        CompletableFuture<Optional<Problem>> first = batcher.send(NEAR, replica(0), false);
+        batcher.send(NEAR, replica(2), false);
         assertThat(timers).as("one for both").hasSize(1);
         timers.remove().run();
-        work();
+        runCalls();
         assertThat(first).isCompletedWithValue(Optional.empty());
-        assertThat(loads).containsExactly(2);
+        assertThat(batchSizes).containsExactly(2);
 
-        couriers.send(NEAR, replica(4), false);
+        batcher.send(NEAR, replica(4), false);
         assertThat(timers).as("one for those that come after").hasSize(1);
     }
 
     @Test
-    void what_nobody_waits_for_goes_once_it_is_worth_a_call_of_its_own() {
+    void sends_background_copies_once_four_are_waiting() {
         for (int i = 0; i < 4; i++) {
-            couriers.send(NEAR, replica(i), false);
+            batcher.send(NEAR, replica(i), false);
         }
-        work();
+        runCalls();
 
-        assertThat(loads).containsExactly(4);
+        assertThat(batchSizes).containsExactly(4);
     }
 
     @Test
-    void what_nobody_waits_for_does_not_go_with_the_answer_to_what_went_before() {
-        couriers.send(NEAR, replica(0), true);
+    void a_finished_call_does_not_flush_background_copies() {
+        batcher.send(NEAR, replica(0), true);
         Runnable call = workers.remove();
-        whileCalled = () -> couriers.send(NEAR, replica(2), false);
+        whileCalled = () -> batcher.send(NEAR, replica(2), false);
         call.run();
-        work();
-        assertThat(loads).containsExactly(1);
+        runCalls();
+        assertThat(batchSizes).containsExactly(1);
 
         timers.remove().run();
-        work();
-        assertThat(loads).containsExactly(1, 1);
+        runCalls();
+        assertThat(batchSizes).containsExactly(1, 1);
     }
 
     @Test
-    void what_is_waited_for_after_all_goes_at_once() {
-        CompletableFuture<Optional<Problem>> receipt = couriers.send(NEAR, replica(0), false);
-        couriers.hasten(FAR);
-        work();
-        assertThat(receipt).isNotDone();
+    void sends_a_background_copy_once_it_becomes_urgent() {
+        CompletableFuture<Optional<Problem>> result = batcher.send(NEAR, replica(0), false);
+        batcher.hasten(FAR);
+        runCalls();
+        assertThat(result).isNotDone();
 
-        couriers.hasten(NEAR);
-        work();
-        assertThat(receipt).isCompletedWithValue(Optional.empty());
+        batcher.hasten(NEAR);
+        runCalls();
+        assertThat(result).isCompletedWithValue(Optional.empty());
     }
 
     @Test
-    void a_node_that_is_too_slow_is_refused_more_and_the_others_are_not() {
+    void a_full_queue_for_one_peer_does_not_affect_others() {
         for (int i = 0; i < WAITING; i++) {
-            assertThat(couriers.send(NEAR, replica(i), true)).isNotDone();
+            assertThat(batcher.send(NEAR, replica(i), true)).isNotDone();
         }
 
-        assertThat(couriers.send(NEAR, replica(0), true)).isCompletedExceptionally();
-        assertThat(couriers.send(FAR, replica(0), true)).isNotDone();
+        assertThat(batcher.send(NEAR, replica(0), true)).isCompletedExceptionally();
+        assertThat(batcher.send(FAR, replica(0), true)).isNotDone();
     }
 
     @Test
-    void a_call_that_fails_fails_what_it_carried_and_the_next_goes_on() {
+    void a_failed_call_fails_only_its_own_batch() {
         isBroken = true;
-        CompletableFuture<Optional<Problem>> lost = couriers.send(NEAR, replica(0), true);
-        work();
+        CompletableFuture<Optional<Problem>> lost = batcher.send(NEAR, replica(0), true);
+        runCalls();
         assertThat(lost).isCompletedExceptionally();
 
         isBroken = false;
-        CompletableFuture<Optional<Problem>> next = couriers.send(NEAR, replica(2), true);
-        work();
+        CompletableFuture<Optional<Problem>> next = batcher.send(NEAR, replica(2), true);
+        runCalls();
         assertThat(next).isCompletedWithValue(Optional.empty());
     }
 
-    private void work() {
+    private void runCalls() {
         while (!workers.isEmpty()) {
             workers.remove().run();
         }
     }
 
     private ReplicaStore replicaStore(NodeId node) {
-        return (ReplicaStore) Proxy.newProxyInstance(ReplicaStore.class.getClassLoader(), new Class<?>[] {ReplicaStore.class}, (proxy, method, arguments) -> {
+        return (ReplicaStore) Proxy.newProxyInstance(ReplicaStore.class.getClassLoader(),
+                new Class<?>[] {ReplicaStore.class}, (proxy, method, arguments) -> {
             if (method.isDefault()) {
                 return InvocationHandler.invokeDefault(proxy, method, arguments);
             }
@@ -161,10 +162,11 @@ class PeerBatcherTest {
                 throw Problem.PEER_FAILED.because("broken");
             }
             List<?> replicas = (List<?>) arguments[0];
-            loads.add(replicas.size());
+            batchSizes.add(replicas.size());
             whileCalled.run();
             whileCalled = () -> { };
-            return replicas.stream().map(replica -> ((Replica) replica).chunk().data()[0] % 2 == 0 ? Optional.<Problem>empty()
+            return replicas.stream()
+                    .map(replica -> ((Replica) replica).chunk().data()[0] % 2 == 0 ? Optional.<Problem>empty()
                     : Optional.of(Problem.NO_FREE_SLOT)).collect(Collectors.toList());
         });
     }
