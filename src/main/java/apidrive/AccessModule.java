@@ -71,8 +71,8 @@ final class AccessModule implements AutoCloseable {
     private final Grants grants;
     private final Optional<Mailer> mailer;
 
-    /** {@code own} is the database of this node, {@code directory} the one that has the directory. */
-    AccessModule(NodeConfig config, Database own, Database directory, MemberClusterView network, ClientAddresses addresses,
+    /** {@code localDatabase} is the database of this node, {@code directory} the one that has the directory. */
+    AccessModule(NodeConfig config, Database localDatabase, Database directory, MemberClusterView network, ClientAddresses addresses,
             InstantSource clock) {
         this.config = config;
         this.clock = clock;
@@ -82,15 +82,15 @@ final class AccessModule implements AutoCloseable {
         this.mailer = config.access().smtp().map(Mailer::new);
         this.forwarding = config.network().key().map(key -> Forwarded.signer(key.bytes(), clock));
         PublicAccess publicAccess = config.access().publicAccess();
-        IdentitySource ofNode = IdentitySource.of(own, jwts).withoutAccounts();
-        this.proxy = config.directory().node().map(url -> new DirectoryProxy(new DirectoryUrl(url, network, own),
+        IdentitySource nodeIdentities = IdentitySource.of(localDatabase, jwts).withoutAccounts();
+        this.proxy = config.directory().node().map(url -> new DirectoryProxy(new DirectoryUrl(url, network, localDatabase),
                 request -> new Forwarded(ClientAddressResolver.client(addresses, request), ClientAddressResolver.isSecure(addresses, request),
-                        publicAccess, ofNode.find(request)), forwarding.orElseThrow()));
-        IdentitySource ofDirectory = proxy.isPresent() ? proxy.get()
+                        publicAccess, nodeIdentities.find(request)), forwarding.orElseThrow()));
+        IdentitySource directoryIdentities = proxy.isPresent() ? proxy.get()
                 : IdentitySource.of(directory, jwts).or(new ApplicationTokens(grants));
         boolean isDirectoryHere = proxy.isEmpty() && config.directory().jdbc().isEmpty();
-        this.authenticator = new Authenticator(isDirectoryHere ? ofDirectory : ofNode.or(ofDirectory), publicAccess,
-                new LoginThrottle(own, clock), addresses);
+        this.authenticator = new Authenticator(isDirectoryHere ? directoryIdentities : nodeIdentities.or(directoryIdentities), publicAccess,
+                new LoginThrottle(localDatabase, clock), addresses);
     }
 
     Shares shares(Directory directory, Database database) {
@@ -152,14 +152,14 @@ final class AccessModule implements AutoCloseable {
 
     /** Containers often have no folder to write to. The node then still starts, because no file depends on this key. */
     private static MasterKey masterKey(NodeConfig config) {
-        Optional<Path> named = config.access().masterKeyFile();
-        if (named.isEmpty() && config.network().key().isPresent()) {
+        Optional<Path> file = config.access().masterKeyFile();
+        if (file.isEmpty() && config.network().key().isPresent()) {
             return new MasterKey(config.network().key().get().bytes());
         }
         try {
-            return MasterKey.load(named.orElse(config.data().resolve("master.key")));
+            return MasterKey.load(file.orElse(config.data().resolve("master.key")));
         } catch (IOException e) {
-            if (named.isPresent()) {
+            if (file.isPresent()) {
                 throw new IllegalStateException("APIDRIVE_MASTER_KEY_FILE cannot be read or created: " + e, e);
             }
             LOG.warn("The master key cannot be saved. After a restart, shared links still work, but their owners "

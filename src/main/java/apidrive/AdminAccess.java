@@ -6,21 +6,18 @@ import apidrive.sql.Database;
 import apidrive.sql.DatabaseClock;
 import apidrive.sql.SqlFailure;
 
-/** The way into administration for whoever has the node's settings, and with them its database. */
+/** Creates admin links on the command line. Access to the node's database is the only authorization needed. */
 public final class AdminAccess {
-    private static final String BY = "command line";
+    private static final String ACTOR = "command line";
 
     private AdminAccess() {
     }
 
-    /**
-     * Makes a link that opens the admin page once, whether or not the node runs. Throws {@link IllegalStateException} with
-     * words for the operator.
-     */
+    /** Creates a link that opens the admin page once, whether or not the node is running. Throws {@link IllegalStateException} with a message for the operator. */
     public static String link(NodeConfig config) {
         try (NodeDatabase node = NodeDatabase.join(config)) {
             Database database = new Database(node.runner());
-            return AdminLink.make(database, config.url(), BY, new DatabaseClock(database));
+            return AdminLink.make(database, config.url(), ACTOR, new DatabaseClock(database));
         } catch (SqlFailure failure) {
             throw new IllegalStateException(failure.is(SqlFailure.UNDEFINED_TABLE)
                     ? "The database has no tables of this build yet: start the node once." : failure.getMessage(), failure);

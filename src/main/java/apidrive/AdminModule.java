@@ -75,7 +75,7 @@ final class AdminModule implements AutoCloseable {
     private final Database database;
     private final InstantSource clock;
     private final Instant startedAt;
-    private final LoginThrottle lock;
+    private final LoginThrottle throttle;
     private final Audit audit;
     private final MetricHistory history;
 
@@ -86,7 +86,7 @@ final class AdminModule implements AutoCloseable {
         this.database = database;
         this.clock = clock;
         this.startedAt = clock.instant();
-        this.lock = new LoginThrottle(database, clock);
+        this.throttle = new LoginThrottle(database, clock);
         this.audit = new Audit(database);
         this.history = new MetricHistory(metrics);
     }
@@ -98,18 +98,18 @@ final class AdminModule implements AutoCloseable {
         boolean isDirectoryHere = config.directory().node().isEmpty() && config.directory().jdbc().isEmpty();
         BooleanSupplier hasFiles = () -> isDirectoryHere && !new Listing(directory).isEmpty();
         return List.of(new AdminAuthFilter(authenticator), new NoStoreFilter(), new DocumentReader(),
-                new SessionResource(authenticator, new Sessions(database), lock, audit),
+                new SessionResource(authenticator, new Sessions(database), throttle, audit),
                 new TokenResource(database, config.url(), clock),
                 new NodeAdminResource(identity, startedAt, config.settings(), chunks, table,
                         network.membership()), new HistoryResource(history),
                 new JobResource(jobs, audit), new ClientResource(database, quota, limits, audit, clock),
-                new ChunkAdminResource(table, copies.chunks(), audit), new BlockResource(table, copies.blocking(), audit),
+                new ChunkAdminResource(table, copies.chunks(), audit), new BlockResource(table, copies.blocker(), audit),
                 new DatabaseResource(database), new AuditResource(audit),
                 new NetworkResource(config.network().name(), network.isClosed(), network.membership(), hasFiles,
                         audit));
     }
 
-    /** The resources of the network's copies. */
+    /** The resources that show the state of replication. */
     List<Object> repair(MemberClusterView network, ReplicationModule copies, ObjectModule objects, Inventory inventory, JobRunner jobs,
             LeaseClock leaseClock) {
         return List.of(new RepairResource(network, copies.repair(), objects.pins()::unsettled, copies.statusCollector(),
@@ -123,30 +123,30 @@ final class AdminModule implements AutoCloseable {
                 new ReleaseResource(database, new PostgresReleases(directory), clock, audit),
                 new HifadhiResource(directory),
                 new SosResource(drive.blobs(), audit),
-                new DtfcResource(database, drive.dtfc().switches(), drive.dtfc().marks(), audit),
+                new DtfcResource(database, drive.dtfc().switches(), drive.dtfc().tombstones(), audit),
                 new DtfcPurgeResource(new Purge(drive.dtfc().contents(), clock), audit));
     }
 
     /** The resource of objects of the whole network. */
     Object objects(ObjectModule objects, ReplicationModule copies) {
-        return new ObjectAdminResource(objects.reader(), objects.peers(), copies.whereabouts(),
+        return new ObjectAdminResource(objects.reader(), objects.peers(), copies.locator(),
                 config.network().copies(), audit);
     }
 
     /** The resource of {@code fsck}. */
     Object fsck(ObjectModule objects, DriveModule drive, ReplicationModule copies, LeaseClock leaseClock) {
-        TreeFindings doubts = new TreeFindings(copies.chunks(), copies.orders(), new PostgresPins(database));
+        TreeFindings findings = new TreeFindings(copies.chunks(), copies.repairRequests(), new PostgresPins(database));
         ObjectReader reader = objects.reader(copies.chunks()::look);
         return new FsckResource(Map.of(
-                "files", new TreeCheck(drive.contents(), reader, copies.whereabouts(), doubts, clock),
-                "objects", new TreeCheck(objects.pins(), reader, copies.whereabouts(), doubts, clock),
+                "files", new TreeCheck(drive.contents(), reader, copies.locator(), findings, clock),
+                "objects", new TreeCheck(objects.pins(), reader, copies.locator(), findings, clock),
                 "chunks", new PinCheck(database, new Lease(config.lifetime()), leaseClock),
                 "slots", new SlotCheck(database)), audit);
     }
 
     /** Starts the jobs. At the first start on a database, logs a link to the admin page. */
     void start(JobRunner jobs) {
-        jobs.start(new SessionExpiry(database, lock));
+        jobs.start(new SessionExpiry(database, throttle));
         jobs.start(history);
         if (audit.isEmpty()) {
             LOG.info("the admin page opens once, within {} hours, at {} ; 'apidrive admin-link' makes another link",

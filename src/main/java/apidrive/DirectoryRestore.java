@@ -77,7 +77,7 @@ public final class DirectoryRestore {
                 throw new IllegalStateException("A node uses this database already. Restore into a new one, for "
                         + "example with --data FOLDER.");
             }
-            for (Found dump : dumps(peers, config)) {
+            for (AvailableDump dump : dumps(peers, config)) {
                 Path file = Files.createTempFile("apidrive-directory-", ".dump");
                 try {
                     download(dump, file, key);
@@ -98,27 +98,27 @@ public final class DirectoryRestore {
     }
 
     /** A dump, and a node that can read it. */
-    private record Found(URI node, DumpList.Stored stored) {
+    private record AvailableDump(URI node, DumpList.Stored stored) {
     }
 
     /** The dumps of the server that is replaced, the newest first. */
-    private static List<Found> dumps(PeerClient peers, NodeConfig config) {
-        List<Found> all = config.network().join().stream().flatMap(url -> dumps(peers, url))
-                .sorted(Comparator.comparing(Found::stored, NEWEST_FIRST)).toList();
+    private static List<AvailableDump> dumps(PeerClient peers, NodeConfig config) {
+        List<AvailableDump> all = config.network().join().stream().flatMap(url -> dumps(peers, url))
+                .sorted(Comparator.comparing(AvailableDump::stored, NEWEST_FIRST)).toList();
         if (all.stream().map(dump -> dump.stored().node()).distinct().count() <= 1) {
             return all;
         }
         List<String> urls = all.stream().map(dump -> dump.stored().url()).distinct().toList();
-        UUID replaced = all.stream().map(Found::stored).filter(dump -> dump.url().equals(config.url().toString()))
+        UUID replaced = all.stream().map(AvailableDump::stored).filter(dump -> dump.url().equals(config.url().toString()))
                 .max(Comparator.comparing(DumpList.Stored::at)).orElseThrow(() -> new IllegalStateException(
                         "Several servers had files: " + String.join(", ", urls)
                         + ". Name the one to replace with --url.")).node();
         return all.stream().filter(dump -> dump.stored().node().equals(replaced)).toList();
     }
 
-    private static Stream<Found> dumps(PeerClient peers, URI node) {
+    private static Stream<AvailableDump> dumps(PeerClient peers, URI node) {
         try {
-            return DumpList.ask(peers, node).stream().map(dump -> new Found(node, dump));
+            return DumpList.ask(peers, node).stream().map(dump -> new AvailableDump(node, dump));
         } catch (ProblemException | PeerFailure e) {
             LOG.warn("{} does not answer: {}", node, e.getMessage());
             return Stream.empty();
@@ -126,7 +126,7 @@ public final class DirectoryRestore {
     }
 
     /** Authenticates like a node that forwards a request, because the other node may be closed to the public. */
-    private static void download(Found dump, Path file, byte[] key) throws IOException {
+    private static void download(AvailableDump dump, Path file, byte[] key) throws IOException {
         String path = "/api/drive/object/" + dump.stored().root();
         URLConnection connection = URI.create(dump.node() + path).toURL().openConnection();
         Identity self = new Identity("directory restore", Optional.empty(), false);
@@ -156,10 +156,10 @@ public final class DirectoryRestore {
 
     private static PeerClient client(NodeConfig config) {
         NodeConfig.Network network = config.network();
-        RequestSigner envelope = new RequestSigner(network.name(), network.partitionBits(),
+        RequestSigner signer = new RequestSigner(network.name(), network.partitionBits(),
                 network.key().map(NodeConfig.Key::bytes), NodeKey.generate(new SecureRandom()), InstantSource.system());
         try {
-            return new PeerClient(envelope, new PeerAddress(network.allowPrivatePeers(), InetAddress::getAllByName),
+            return new PeerClient(signer, new PeerAddress(network.allowPrivatePeers(), InetAddress::getAllByName),
                     SSLContext.getDefault(), new SimpleMeterRegistry());
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("Java has no default settings for TLS", e);

@@ -12,28 +12,29 @@ import org.glassfish.jersey.server.ResourceConfig;
 import org.glassfish.jersey.server.ServerProperties;
 import org.glassfish.jersey.servlet.ServletProperties;
 
-/** The JAX-RS application: the resources and providers of a node's resources, which the node made. */
+/** The JAX-RS application, built from the resources and providers that {@link Node} created. */
 public final class DriveApplication extends ResourceConfig {
     /** Files of the webapp, which the container serves; every other path is a route. */
     private static final String STATIC_FILES = "/|/(index\\.html|style\\.css|favicon\\.svg)";
 
-    /** The container buffers already, and what a stream flushes is to go out. */
+    /** The container already buffers responses, and flushed data must reach the client immediately. */
     private static final int UNBUFFERED = 0;
 
-    private static final String BELOW = "(/.*)?";
+    private static final String SUBPATHS = "(/.*)?";
 
-    /** Warns of every resource that is registered as an instance, as all are here. Held, so that the level stays. */
+    /** This logger warns about every resource that is registered as an instance, as all of ours are. The field prevents garbage collection, which would reset its level. */
     private static final Logger PROVIDERS = Logger.getLogger("org.glassfish.jersey.internal.inject.Providers");
 
-    /** Leaves {@code others}, and what lies below them, to the servlets that serve them. */
-    public DriveApplication(Set<Object> parts, Set<String> others) {
+    /** JAX-RS ignores {@code excludedPaths} and all paths below them, so that servlets can serve them. */
+    public DriveApplication(Set<Object> resources, Set<String> excludedPaths) {
         PROVIDERS.setLevel(Level.SEVERE);
-        registerInstances(parts);
+        registerInstances(resources);
         property(ServletProperties.FILTER_STATIC_CONTENT_REGEX, Stream.concat(Stream.of(STATIC_FILES),
-                others.stream().map(path -> Pattern.quote(path) + BELOW)).collect(Collectors.joining("|")));
+                excludedPaths.stream().map(path -> Pattern.quote(path) + SUBPATHS)).collect(Collectors.joining("|")));
         property(ServerProperties.OUTBOUND_CONTENT_LENGTH_BUFFER, UNBUFFERED);
         property(ServerProperties.RESPONSE_SET_STATUS_OVER_SEND_ERROR, true);
-        property(ServerProperties.LOCATION_HEADER_RELATIVE_URI_RESOLUTION_DISABLED, true);  // a proxy may be spoken to by TLS
+        // Location stays relative, because the client may use TLS to a proxy.
+        property(ServerProperties.LOCATION_HEADER_RELATIVE_URI_RESOLUTION_DISABLED, true);
         property(ServerProperties.WADL_FEATURE_DISABLE, true);
         property(CommonProperties.PROVIDER_DEFAULT_DISABLE, "ALL");
         property(ServerProperties.FEATURE_AUTO_DISCOVERY_DISABLE, true);

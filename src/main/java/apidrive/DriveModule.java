@@ -67,25 +67,25 @@ final class DriveModule implements AutoCloseable {
      * {@code isReady} tells whether the node can do its work.
      */
     DriveModule(NodeConfig config, Database database, Database own, InstantSource clock, ObjectModule objects,
-            ReplicatedChunks chunks, LocalObjects ownObjects, AccessModule access, ClientAddresses addresses, RequestMetrics traffic,
-            StoreRateLimit admission, MembershipModule network, BooleanSupplier isReady, DumpList dumps,
+            ReplicatedChunks chunks, LocalObjects ownObjects, AccessModule access, ClientAddresses addresses, RequestMetrics requestMetrics,
+            StoreRateLimit rateLimit, MembershipModule network, BooleanSupplier isReady, DumpList dumps,
             NetworkCapacity capacity) {
         Optional<DirectoryProxy> proxy = access.proxy();
-        this.directory = new Directory(database, clock, config.directory().restoreWindow(), network::requireOnlyOne);
+        this.directory = new Directory(database, clock, config.directory().restoreWindow(), network::requireUniqueIdentity);
         this.listing = new Listing(database);
-        this.files = new Files(directory, listing, objects.writer(), objects.claim(), objects.reader());
+        this.files = new Files(directory, listing, objects.writer(), objects.pinner(), objects.reader());
         this.contents = new Contents(database);
         FileRoutes.Parts parts = new FileRoutes.Parts(files, directory, listing, new Trash(directory, database),
-                objects.handout(), chunks, access.authenticator());
-        this.servlets = List.of(new FilesServlet(parts, traffic, admission),
-                new LinkServlet(parts, new Links(database, clock), traffic, admission));
+                objects.responder(), chunks, access.authenticator());
+        this.servlets = List.of(new FilesServlet(parts, requestMetrics, rateLimit),
+                new LinkServlet(parts, new Links(database, clock), requestMetrics, rateLimit));
         this.blobs = new Blobs(new Blobs.Parts(files, directory, listing, objects.writer(), objects.reader(),
-                objects.handout(), chunks, addresses), objects.downloading(), admission, config.protocols().sosStrict());
+                objects.responder(), chunks, addresses), objects.downloadLimit(), rateLimit, config.protocols().sosStrict());
         this.dtfc = new DtfcModule(config, own, new Tombstones(database), this, objects, chunks, ownObjects, network.addresses(),
-                admission, addresses, isReady);
+                rateLimit, addresses, isReady);
         Protocol cloudstrypeFiles = FilesProtocol.of(new FilesProtocol.Parts(files, directory, new Catalog(database),
                 new Annotations(directory, database), parts.trash(), access.shares(directory, database),
-                new Spaces(database), new Accounts(database), chunks, network::slots, objects.handout(), admission,
+                new Spaces(database), new Accounts(database), chunks, network::slots, objects.responder(), rateLimit,
                 access.authenticator()));
         this.protocols = Stream.of(new UploadProtocol(blobs), new DownloadProtocol(blobs), new BlobProtocol(blobs), dtfc.protocol(),
                         access.cloudstrype(database), cloudstrypeFiles)
@@ -93,8 +93,8 @@ final class DriveModule implements AutoCloseable {
         jobs.add(new TrashCleanupJob(database, config.directory().restoreWindow()));
         this.hifadhi = new HifadhiModule(config.hifadhi(), new HifadhiModule.Parts(files, directory,
                 new HifadhiSpace(directory, database, access.shares(directory, database)),
-                new HifadhiInstances(database), objects.handout(), objects.downloading(), chunks.writeConcern(null, null),
-                admission, access.authenticator(), capacity), proxy, clock);
+                new HifadhiInstances(database), objects.responder(), objects.downloadLimit(), chunks.writeConcern(null, null),
+                rateLimit, access.authenticator(), capacity), proxy, clock);
         jobs.addAll(hifadhi.jobs());
         if (proxy.isEmpty() && config.directory().jdbc().isEmpty()) {
             config.network().key().ifPresent(key ->

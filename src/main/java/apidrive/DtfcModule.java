@@ -24,7 +24,7 @@ import apidrive.sql.Database;
 /** The part of a node that serves clients of dtfc. */
 final class DtfcModule implements AutoCloseable {
     private final MethodSwitches switches;
-    private final Tombstones marks;
+    private final Tombstones tombstones;
     private final DtfcFiles contents;
     private final PeerReader peers;
     private final Protocol protocol;
@@ -33,24 +33,24 @@ final class DtfcModule implements AutoCloseable {
      * {@code own} finds objects whose chunks are all on this node. {@code peers} decides which addresses this node may
      * call; {@code isReady} tells whether the node can do its work.
      */
-    DtfcModule(NodeConfig config, Database database, Tombstones marks, DriveModule drive, ObjectModule objects, ReplicatedChunks chunks,
-            LocalObjects own, PeerAddress peers, StoreRateLimit admission, ClientAddresses addresses,
+    DtfcModule(NodeConfig config, Database database, Tombstones tombstones, DriveModule drive, ObjectModule objects, ReplicatedChunks chunks,
+            LocalObjects own, PeerAddress peers, StoreRateLimit rateLimit, ClientAddresses addresses,
             BooleanSupplier isReady) {
         NodeConfig.Dtfc settings = config.protocols().dtfc();
         this.switches = new MethodSwitches(database);
-        this.marks = marks;
-        this.contents = new DtfcFiles(drive.files(), drive.directory(), drive.listing(), objects.reader(), marks,
+        this.tombstones = tombstones;
+        this.contents = new DtfcFiles(drive.files(), drive.directory(), drive.listing(), objects.reader(), tombstones,
                 settings.deletedStays());
-        UploadHandler storing = new UploadHandler(objects.writer(), chunks, contents, admission, new CopyRules(settings.copies()),
+        UploadHandler uploads = new UploadHandler(objects.writer(), chunks, contents, rateLimit, new CopyRules(settings.copies()),
                 addresses);
-        DownloadHandler giving = new DownloadHandler(objects.reader(), own, objects.handout());
+        DownloadHandler downloads = new DownloadHandler(objects.reader(), own, objects.responder());
         this.peers = new PeerReader(peers, PeerReader.Patience.USUAL, config.objects().most());
-        PeerFetch loading = new PeerFetch(new PeerList(settings.peerFile(), config.url(), peers), this.peers, storing, contents);
-        this.protocol = new DtfcProtocol(storing, giving, loading, contents, switches, isReady, settings, addresses);
+        PeerFetch peerFetch = new PeerFetch(new PeerList(settings.peerFile(), config.url(), peers), this.peers, uploads, contents);
+        this.protocol = new DtfcProtocol(uploads, downloads, peerFetch, contents, switches, isReady, settings, addresses);
     }
 
-    Tombstones marks() {
-        return marks;
+    Tombstones tombstones() {
+        return tombstones;
     }
 
     MethodSwitches switches() {

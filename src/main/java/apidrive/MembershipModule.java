@@ -42,7 +42,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.slf4j.LoggerFactory;
 
-/** The part of a node that knows others: who it is to them, how it calls them, and what they may ask of it. */
+/** The part of a node that talks to peers: its identity, the member list, the peer client and the peer servlet. */
 final class MembershipModule implements AutoCloseable {
     private static final String REPLACED = "The directory of this node was restored on another server, which has taken "
             + "its place. Stop this node";
@@ -50,7 +50,7 @@ final class MembershipModule implements AutoCloseable {
             SELECT id FROM apidrive.peer WHERE declared <> 'left' AND id <> (SELECT id FROM apidrive.node) LIMIT 1""";
 
     private final PeerAddress addresses;
-    private final RequestSigner envelope;
+    private final RequestSigner signer;
     private final PeerClient client;
     private final Membership membership;
 
@@ -69,8 +69,8 @@ final class MembershipModule implements AutoCloseable {
             }
             key = Optional.of(Secret.random().getBytes(UTF_8));  // otherwise any node could join and read all chunks
         }
-        this.envelope = new RequestSigner(network.name(), network.partitionBits(), key, own.key(), clock);
-        this.client = new PeerClient(envelope, addresses, tls(), metrics);
+        this.signer = new RequestSigner(network.name(), network.partitionBits(), key, own.key(), clock);
+        this.client = new PeerClient(signer, addresses, tls(), metrics);
         Profile profile = new Profile(config.url(), config.zone(), network.group(), config.slots(), network.weight(),
                 network.preferred(), AnnouncedState.ACTIVE, version);
         this.membership = new Membership(network, store, own, profile, addresses, client, vitals);
@@ -101,23 +101,23 @@ final class MembershipModule implements AutoCloseable {
         return client;
     }
 
-    /** Whom this node may speak to. */
+    /** Decides which addresses this node may call. */
     PeerAddress addresses() {
         return addresses;
     }
 
     boolean isClosed() {
-        return envelope.isClosed();
+        return signer.isClosed();
     }
 
     /** Whether no other database is known to run with this node's key. */
-    boolean isOnlyOne() {
-        return envelope.fence().isEmpty();
+    boolean hasUniqueIdentity() {
+        return signer.fence().isEmpty();
     }
 
     /** Throws NOT_READY if another database has taken the place of this node, so that changes here would be lost. */
-    void requireOnlyOne() {
-        envelope.fence().ifPresent(reason -> {
+    void requireUniqueIdentity() {
+        signer.fence().ifPresent(reason -> {
             throw NOT_READY.because(reason);
         });
     }
@@ -125,17 +125,17 @@ final class MembershipModule implements AutoCloseable {
     /** Asks a peer for a higher epoch, in case this node cannot reach its successor. Throws if there is one. */
     void requireNoSuccessor(DumpList dumps, NodeId peer) {
         if (isClosed() && dumps.knowsSuccessor(peer)) {
-            envelope.fence(REPLACED);
+            signer.fence(REPLACED);
             LoggerFactory.getLogger(MembershipModule.class).error(REPLACED);
         }
-        requireOnlyOne();
+        requireUniqueIdentity();
     }
 
-    /** The protocol of peers: the routes of membership, and {@code others}. */
-    PeerServlet servlet(List<PeerRoute> others, RequestMetrics traffic, StoreRateLimit admission) {
+    /** Creates the servlet that peers call, with the membership routes and {@code otherRoutes}. */
+    PeerServlet servlet(List<PeerRoute> otherRoutes, RequestMetrics requestMetrics, StoreRateLimit rateLimit) {
         List<PeerRoute> routes = new ArrayList<>(membership.routes());
-        routes.addAll(others);
-        return new PeerServlet(envelope, routes, membership::isMember, membership.refusals(), traffic, admission);
+        routes.addAll(otherRoutes);
+        return new PeerServlet(signer, routes, membership::isMember, membership.refusals(), requestMetrics, rateLimit);
     }
 
     @Override
@@ -144,7 +144,7 @@ final class MembershipModule implements AutoCloseable {
         client.close();
     }
 
-    /** Whom this Java trusts. */
+    /** Returns the default TLS context, which uses the JVM's trust store. */
     private static SSLContext tls() {
         try {
             return SSLContext.getDefault();

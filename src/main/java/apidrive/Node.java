@@ -156,7 +156,7 @@ public final class Node implements AutoCloseable {
         checks.put("Database",
                 () -> database.autocommit(connection -> Sql.first(connection, NODE_ID, row -> true)).isPresent());
         checks.put("Partitions", () -> store.isReady(lease.from(leaseClock.instant())));
-        checks.put("Identity", network::isOnlyOne);
+        checks.put("Identity", network::hasUniqueIdentity);
         Readiness readiness = new Readiness(checks);
         resources.add(new ContentNegotiation());
         resources.add(new ProblemMapper());
@@ -166,7 +166,7 @@ public final class Node implements AutoCloseable {
         resources.add(traffic);
         MemberClusterView seen = new MemberClusterView(network.membership().id(), network.membership().table(),
                 config.network().partitionBits(), network.isClosed(),
-                () -> network.membership().self().profile().declared(), () -> !network.isOnlyOne());
+                () -> network.membership().self().profile().declared(), () -> !network.hasUniqueIdentity());
         this.access = new AccessModule(config, database, directory, seen, addresses, clock);
         Authenticator authenticator = access.authenticator();
         DumpList dumps = new DumpList(database, seen, network.client());

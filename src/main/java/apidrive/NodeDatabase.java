@@ -22,21 +22,20 @@ import apidrive.config.NodeConfig;
 import apidrive.sql.EmbeddedDatabase;
 
 /**
- * The database of a node: the one its settings name, else the container's {@code jdbc/apidrive} (and, for migrations,
- * {@code jdbc/apidrive-owner}), else an embedded one. Closing it closes what was opened here.
+ * The connection pools of a node. It uses the database in the settings, or else the container's {@code jdbc/apidrive} (and {@code jdbc/apidrive-owner} for migrations), or else an embedded PostgreSQL. {@link #close} closes the pools and the server that this class opened.
  */
 final class NodeDatabase implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeDatabase.class);
     private static final String JNDI_RUNNER = "java:comp/env/jdbc/apidrive";
     private static final String JNDI_OWNER = "java:comp/env/jdbc/apidrive-owner";
-    /** Some chunks and what precedes each in one write: by default the server is woken twice for every chunk. */
+    /** Fits several chunks and their headers in one write. The default size wakes the server twice per chunk. */
     private static final String SEND_BUFFER_BYTES = "262144";
     private static final String DRIVER = "org.postgresql.Driver";
-    private static final int OWNER_CONNECTIONS = 2;  // Flyway's
+    private static final int OWNER_CONNECTIONS = 2;  // Flyway needs two
     private static final int DIRECTORY_CONNECTIONS = 8;
-    private static final long CONNECTION_PATIENCE_MILLIS = 5_000;  // then a request is answered 503
-    private static final long TRY_AGAIN_MILLIS = 500;
-    /** A statement that takes longer has met a lock or a dying disk; its caller was answered 503 before. */
+    private static final long CONNECTION_TIMEOUT_MILLIS = 5_000;  // then the request fails with 503
+    private static final long RETRY_MILLIS = 500;
+    /** A slower statement is stuck on a lock or a failing disk, and its client has already received a 503. */
     private static final String STATEMENT_TIMEOUT = "SET statement_timeout = '60s'";
     private static final String LOCK_TIMEOUT = "SET lock_timeout = '60s'";
 
@@ -56,15 +55,12 @@ final class NodeDatabase implements AutoCloseable {
         this.embedded = embedded;
     }
 
-    /**
-     * Opens it; throws {@link IllegalStateException} with words for the operator when it does not answer within
-     * {@code patience}.
-     */
-    static NodeDatabase open(NodeConfig config, Duration patience) {
+    /** Opens the database. Throws {@link IllegalStateException} with a message for the operator if it does not answer within {@code timeout}. */
+    static NodeDatabase open(NodeConfig config, Duration timeout) {
         NodeDatabase database = config.jdbc().map(jdbc -> external(jdbc, config.pool()))
                 .or(NodeDatabase::ofContainer).orElseGet(() -> embedded(config));
         try {
-            database.await(patience);
+            database.await(timeout);
         } catch (IllegalStateException e) {
             database.close();
             throw e;
@@ -73,11 +69,11 @@ final class NodeDatabase implements AutoCloseable {
                 pool("apidrive-directory", jdbc.url(), jdbc.runner(), DIRECTORY_CONNECTIONS), database.embedded)).orElse(database);
     }
 
-    /** As {@link #open}, also while a node runs on the same folder: then by the PostgreSQL that it started. */
+    /** Opens the database for a command. If a node is running in the data folder, uses its embedded PostgreSQL. */
     static NodeDatabase join(NodeConfig config) {
         if (config.jdbc().isEmpty() && !EmbeddedDatabase.exists(config.data())) {
             throw new IllegalStateException("There is no node in " + config.data() + ". Name its folder with --data. "
-                    + "If the node uses a PostgreSQL of yours, for example in Tomcat, name that with --jdbc-url, "
+                    + "If the node uses an external PostgreSQL, for example in Tomcat, name that with --jdbc-url, "
                     + "--jdbc-user and --jdbc-password-file, and the node's address with --url.");
         }
         Optional<EmbeddedDatabase.Running> running = config.jdbc().isPresent() ? Optional.empty()
@@ -89,7 +85,7 @@ final class NodeDatabase implements AutoCloseable {
         }).orElseGet(() -> open(config, config.databaseWait()));
     }
 
-    /** Connections of the role that migrates; to be used before the node serves. */
+    /** Connections of the role that runs migrations; available until {@link #closeOwner}. */
     DataSource owner() {
         return owner;
     }
@@ -99,12 +95,12 @@ final class NodeDatabase implements AutoCloseable {
         return runner;
     }
 
-    /** Connections to the database of files and folders. It may be away while the node serves chunks and objects. */
+    /** Connections to the directory's database. The node still serves chunks and objects while it is down. */
     DataSource directory() {
         return directory;
     }
 
-    /** The owner's connections are of no use once the tables stand. */
+    /** Closes the owner's connections, which are not needed after the migration. */
     void closeOwner() {
         if (owner != runner && owner instanceof HikariDataSource pool) {
             pool.close();
@@ -157,7 +153,7 @@ final class NodeDatabase implements AutoCloseable {
         return new HikariDataSource(config);
     }
 
-    /** For migrations, of which one may take as long as it takes to read a table, but not wait for it: all others would wait behind. */
+    /** Creates the pool for migrations. They may run for any time, but their lock waits are limited, because all other statements would queue behind them. */
     private static HikariDataSource ownerPool(String url, NodeConfig.Role role) {
         HikariConfig config = connections("apidrive-owner", url, role, OWNER_CONNECTIONS);
         config.setConnectionInitSql(LOCK_TIMEOUT);
@@ -173,13 +169,13 @@ final class NodeDatabase implements AutoCloseable {
         config.setPassword(role.password());
         config.setMaximumPoolSize(connections);
         config.setMinimumIdle(Math.min(connections, 2));
-        config.setConnectionTimeout(CONNECTION_PATIENCE_MILLIS);
+        config.setConnectionTimeout(CONNECTION_TIMEOUT_MILLIS);
         config.setInitializationFailTimeout(-1);
         config.addDataSourceProperty("ApplicationName", "apidrive");
-        config.addDataSourceProperty("prepareThreshold", "1");  // bytea comes in binary from the second execution on
+        config.addDataSourceProperty("prepareThreshold", "1");  // binary bytea from the second execution on
         config.addDataSourceProperty("maxSendBufferSize", SEND_BUFFER_BYTES);
         config.addDataSourceProperty("tcpKeepAlive", "true");
-        config.addDataSourceProperty("logServerErrorDetail", "false");  // it has values of rows
+        config.addDataSourceProperty("logServerErrorDetail", "false");  // the details contain row values
         return config;
     }
 
@@ -191,21 +187,21 @@ final class NodeDatabase implements AutoCloseable {
         }
     }
 
-    private void await(Duration patience) {
+    private void await(Duration timeout) {
         long begin = System.nanoTime();
-        boolean isTold = false;
+        boolean isLogged = false;
         while (true) {
             try (Connection ofOwner = owner.getConnection(); Connection ofRunner = runner.getConnection()) {
                 LOG.debug("database answers {} {}", ofOwner, ofRunner);
                 return;
             } catch (SQLException e) {
                 String reason = e.getCause() == null ? e.getMessage() : e.getCause().getMessage();
-                if (System.nanoTime() - begin > patience.toNanos()) {
-                    throw new IllegalStateException("The database did not answer within " + patience + ": " + reason, e);
+                if (System.nanoTime() - begin > timeout.toNanos()) {
+                    throw new IllegalStateException("The database did not answer within " + timeout + ": " + reason, e);
                 }
-                if (!isTold && !Thread.currentThread().isInterrupted()) {
+                if (!isLogged && !Thread.currentThread().isInterrupted()) {
                     LOG.warn("The node waits for its database: {}", reason);
-                    isTold = true;
+                    isLogged = true;
                 }
                 pause();
             }
@@ -214,14 +210,14 @@ final class NodeDatabase implements AutoCloseable {
 
     private static void pause() {
         try {
-            Thread.sleep(TRY_AGAIN_MILLIS);
+            Thread.sleep(RETRY_MILLIS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("stopped while waiting for the database", e);
         }
     }
 
-    /** A container that unloads this application would else keep its classes for ever. */
+    /** A registered driver would prevent the container from unloading this application's classes. */
     private static void deregisterDriver() {
         if (NodeDatabase.class.getClassLoader() == ClassLoader.getSystemClassLoader()) {
             return;
@@ -231,7 +227,7 @@ final class NodeDatabase implements AutoCloseable {
                 try {
                     DriverManager.deregisterDriver(driver);
                 } catch (SQLException e) {
-                    LOG.warn("driver stays registered", e);
+                    LOG.warn("could not deregister the JDBC driver", e);
                 }
             }
         }

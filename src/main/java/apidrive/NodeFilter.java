@@ -30,7 +30,7 @@ import org.glassfish.jersey.servlet.ServletContainer;
 
 /**
  * Passes every request through the filters and servlets of the node, and answers 503 until there is a node. A
- * container takes filters only while it starts the web application, but the node may start later, when its database
+ * container accepts filters only while it starts the web application, but the node may start later, when its database
  * answers.
  */
 final class NodeFilter implements Filter {
@@ -50,8 +50,8 @@ final class NodeFilter implements Filter {
         build();
     }
 
-    /** Sets what clients are told while there is no node. */
-    void explain(String text) {
+    /** Sets the error message that clients get while there is no node. */
+    void setUnavailableReason(String text) {
         reason = text;
     }
 
@@ -61,8 +61,8 @@ final class NodeFilter implements Filter {
     }
 
     @Override
-    public synchronized void init(FilterConfig given) throws ServletException {
-        config = given;
+    public synchronized void init(FilterConfig filterConfig) throws ServletException {
+        config = filterConfig;
         build();
     }
 
@@ -82,7 +82,7 @@ final class NodeFilter implements Filter {
         Optional.ofNullable(all).stream().flatMap(Collection::stream).forEach(Filter::destroy);
     }
 
-    /** Needs both the node and the container's configuration, of which either may come first. */
+    /** Builds the filter chain once the node and the container's configuration are both set, in either order. */
     private void build() throws ServletException {
         if (node == null || config == null) {
             return;
@@ -111,12 +111,12 @@ final class NodeFilter implements Filter {
         }
     }
 
-    /** The filters that are left for a request, then those of the container. */
-    private record Chain(Iterator<Filter> left, FilterChain rest) implements FilterChain {
+    /** Runs the remaining filters of the node, then those of the container. */
+    private record Chain(Iterator<Filter> remaining, FilterChain rest) implements FilterChain {
         @Override
         public void doFilter(ServletRequest request, ServletResponse response) throws IOException, ServletException {
-            if (left.hasNext()) {
-                left.next().doFilter(request, response, this);
+            if (remaining.hasNext()) {
+                remaining.next().doFilter(request, response, this);
             } else {
                 rest.doFilter(request, response);
             }
@@ -134,7 +134,7 @@ final class NodeFilter implements Filter {
                     boolean isBelow = servlet.below().isPresent() && path.startsWith(served + "/");
                     if (isBelow || path.equals(served)) {
                         String below = isBelow ? path.substring(served.length()) : null;
-                        servlet.service(new Mapped((HttpServletRequest) request, served, below), response);
+                        servlet.service(new MappedRequest((HttpServletRequest) request, served, below), response);
                         return;
                     }
                 }
@@ -143,12 +143,12 @@ final class NodeFilter implements Filter {
         }
     }
 
-    /** A request as a container passes it to the servlet of a path. */
-    private static final class Mapped extends HttpServletRequestWrapper {
+    /** A request with the servlet path and path info that a container would set. */
+    private static final class MappedRequest extends HttpServletRequestWrapper {
         private final String servletPath;
         private final String pathInfo;
 
-        Mapped(HttpServletRequest request, String servletPath, String pathInfo) {
+        MappedRequest(HttpServletRequest request, String servletPath, String pathInfo) {
             super(request);
             this.servletPath = servletPath;
             this.pathInfo = pathInfo;

@@ -20,7 +20,7 @@ import jakarta.servlet.ServletContextEvent;
 import jakarta.servlet.ServletContextListener;
 
 /**
- * Starts a node with the web application and stops it with it.
+ * Starts and stops a node together with the web application.
  *
  * <p>In a container a node waits for its database as long as it takes, and answers 503 until it has started. When it
  * cannot start for another reason, such as a failed migration, it answers 503 until the application is started again.
@@ -31,34 +31,28 @@ public final class NodeListener implements ServletContextListener {
     public static final String FAIL_FAST = "apidrive.fail-fast";
     private static final Logger LOG = LoggerFactory.getLogger(NodeListener.class);
     private static final Duration UNLIMITED = Duration.ofDays(36_500);
-    private static final Duration START_PATIENCE = Duration.ofSeconds(30);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
     private static final int STOP_ATTEMPTS = 200;
     private static final long STOP_MILLIS = 100;
     private static final long RETRY_MILLIS = 5_000;
 
     private final Supplier<NodeConfig> config;
-    private final Duration patience;
+    private final Duration startTimeout;
     private final NodeFilter filter = new NodeFilter();
     private final CompletableFuture<Void> started = new CompletableFuture<>();
-    /**
-     * On a container's thread, libraries would leave thread-local values that keep this application's classes in
-     * memory.
-     */
-    private Thread starting;
+    /** The node starts on its own thread. On a container's thread, libraries would leave thread-local values that keep this application's classes in memory. */
+    private Thread startThread;
     private volatile Node node;
 
-    /** Made by the container: the node takes its settings from the process. */
+    /** Called by the container. The node reads its settings from the process. */
     public NodeListener() {
-        this(NodeConfig::ofProcess, START_PATIENCE);
+        this(NodeConfig::ofProcess, START_TIMEOUT);
     }
 
-    /**
-     * A container accepts requests after the web application has started. Without {@link #FAIL_FAST} this takes
-     * {@code patience} at most.
-     */
-    NodeListener(Supplier<NodeConfig> config, Duration patience) {
+    /** Without {@link #FAIL_FAST}, the listener delays the container's start by at most {@code startTimeout}. */
+    NodeListener(Supplier<NodeConfig> config, Duration startTimeout) {
         this.config = config;
-        this.patience = patience;
+        this.startTimeout = startTimeout;
     }
 
     NodeFilter filter() {
@@ -69,10 +63,10 @@ public final class NodeListener implements ServletContextListener {
     public void contextInitialized(ServletContextEvent event) {
         ServletContext context = event.getServletContext();
         boolean isFailFast = Boolean.parseBoolean(context.getInitParameter(FAIL_FAST));
-        starting = new Thread(() -> start(isFailFast), "apidrive-start");
-        starting.start();
+        startThread = new Thread(() -> start(isFailFast), "apidrive-start");
+        startThread.start();
         try {
-            started.get((isFailFast ? UNLIMITED : patience).toSeconds(), TimeUnit.SECONDS);
+            started.get((isFailFast ? UNLIMITED : startTimeout).toSeconds(), TimeUnit.SECONDS);
         } catch (TimeoutException e) {
             LOG.warn("The node has not started yet. Requests are answered 503 until it has.");
         } catch (ExecutionException e) {
@@ -91,9 +85,9 @@ public final class NodeListener implements ServletContextListener {
     @Override
     public void contextDestroyed(ServletContextEvent event) {
         try {
-            for (int i = 0; starting.isAlive() && i < STOP_ATTEMPTS; i++) {
-                starting.interrupt();
-                starting.join(STOP_MILLIS);
+            for (int i = 0; startThread.isAlive() && i < STOP_ATTEMPTS; i++) {
+                startThread.interrupt();
+                startThread.join(STOP_MILLIS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -106,18 +100,18 @@ public final class NodeListener implements ServletContextListener {
     private void start(boolean isFailFast) {
         try {
             NodeConfig settings = config.get();
-            node = isFailFast ? Node.start(settings, settings.databaseWait()) : startWithDatabase(settings);
+            node = isFailFast ? Node.start(settings, settings.databaseWait()) : startWithRetries(settings);
             filter.open(node);
             started.complete(null);
         } catch (Exception | Error e) {
-            filter.explain("the node could not start; its log says why");
+            filter.setUnavailableReason("the node could not start; its log says why");
             LOG.error("The node did not start. {}", e.getMessage(), e);
             started.completeExceptionally(e);
         }
     }
 
-    /** Starts again when the database goes away meanwhile. */
-    private static Node startWithDatabase(NodeConfig settings) throws InterruptedException {
+    /** Starts the node, and retries if the database goes down during the start. */
+    private static Node startWithRetries(NodeConfig settings) throws InterruptedException {
         while (true) {
             try {
                 return Node.start(settings, UNLIMITED);

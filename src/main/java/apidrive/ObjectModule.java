@@ -44,47 +44,47 @@ import io.micrometer.core.instrument.MeterRegistry;
 /** The part of a node that stores and reads objects of any size, as chunks of the whole network. */
 final class ObjectModule implements AutoCloseable {
     private static final Duration IDLE = Duration.ofSeconds(30);
-    private static final int GROUPS = 2;  // of chunks that a transfer fetches at the same time
+    private static final int FETCHES_PER_TRANSFER = 2;  // groups of chunks that are fetched concurrently
 
-    private final ExecutorService fetching;
+    private final ExecutorService fetchPool;
     private final ObjectPins pins;
     private final ObjectPeers peers;
     private final ObjectWriter writer;
-    private final ObjectPinner claim;
+    private final ObjectPinner pinner;
     private final Function<ChunkSource, ObjectReader> readers;
     private final ObjectReader reader;
-    private final TransferLimit downloading;
-    private final ObjectResponder handout;
+    private final TransferLimit downloadLimit;
+    private final ObjectResponder responder;
     private final List<Object> resources;
-    private final ObjectCleanupJob cleaning;
+    private final ObjectCleanupJob cleanup;
     private final ObjectHandoffJob handoff;
 
     ObjectModule(NodeConfig config, Database database, ReplicatedChunks chunks, MemberClusterView network, PeerClient client,
-            InstantSource clock, StoreRateLimit admission, ClientAddresses addresses, Authenticator authenticator,
+            InstantSource clock, StoreRateLimit rateLimit, ClientAddresses addresses, Authenticator authenticator,
             MeterRegistry metrics) {
-        NodeConfig.Objects bounds = config.objects();
-        this.fetching = fetching(GROUPS * (bounds.downloads() + bounds.uploads()));
+        NodeConfig.Objects limits = config.objects();
+        this.fetchPool = fetchPool(FETCHES_PER_TRANSFER * (limits.downloads() + limits.uploads()));
         ObjectTable table = new ObjectTable(database);
         this.pins = new ObjectPins(database, network.self(), clock);
         this.peers = new ObjectPeers(table, pins, network, client, config.network().copies());
         ObjectLookup lookup = new ObjectLookup(table, peers);
-        TransferLimit uploading = new TransferLimit("uploads", bounds.uploads());
-        this.downloading = new TransferLimit("downloads", bounds.downloads());
-        this.readers = source -> new ObjectReader(source, lookup, bounds.readAhead(), fetching);
+        TransferLimit uploadLimit = new TransferLimit("uploads", limits.uploads());
+        this.downloadLimit = new TransferLimit("downloads", limits.downloads());
+        this.readers = source -> new ObjectReader(source, lookup, limits.readAhead(), fetchPool);
         this.reader = readers.apply(chunks::retrieve);
-        this.writer = new ObjectWriter(chunks, lookup, uploading, bounds.most());
-        this.claim = new ObjectPinner(chunks, bounds.most());
+        this.writer = new ObjectWriter(chunks, lookup, uploadLimit, limits.most());
+        this.pinner = new ObjectPinner(chunks, limits.most());
         Uploads uploads = new Uploads(database, chunks, network.self(),
-                new UploadAppend.Reading(chunks, bounds.readAhead(), fetching), clock,
-                uploading, bounds.most(), bounds.uploadLifetime());
-        this.cleaning = new ObjectCleanupJob(uploads, pins);
-        this.handoff = new ObjectHandoffJob(pins, reader, claim, network, client);
-        this.handout = new ObjectResponder(downloading);
-        this.resources = List.of(new ObjectResource(writer, reader, pins, peers, chunks, new ObjectDownload(downloading),
-                downloading, admission, addresses, authenticator),
-                new UploadResource(uploads, chunks, admission, authenticator), new TusFilter());
-        measure(uploading, "apidrive.object.uploads", "Uploads of objects that run now", metrics);
-        measure(downloading, "apidrive.object.downloads", "Downloads of objects that run now", metrics);
+                new UploadAppend.Reading(chunks, limits.readAhead(), fetchPool), clock,
+                uploadLimit, limits.most(), limits.uploadLifetime());
+        this.cleanup = new ObjectCleanupJob(uploads, pins);
+        this.handoff = new ObjectHandoffJob(pins, reader, pinner, network, client);
+        this.responder = new ObjectResponder(downloadLimit);
+        this.resources = List.of(new ObjectResource(writer, reader, pins, peers, chunks, new ObjectDownload(downloadLimit),
+                downloadLimit, rateLimit, addresses, authenticator),
+                new UploadResource(uploads, chunks, rateLimit, authenticator), new TusFilter());
+        measure(uploadLimit, "apidrive.object.uploads", "Uploads of objects that run now", metrics);
+        measure(downloadLimit, "apidrive.object.downloads", "Downloads of objects that run now", metrics);
     }
 
     /** The resources and providers of objects. */
@@ -96,7 +96,7 @@ final class ObjectModule implements AutoCloseable {
         return pins;
     }
 
-    /** The calls of other nodes about objects. */
+    /** The routes that peers call for objects. */
     List<PeerRoute> routes() {
         return Stream.concat(peers.routes().stream(), Stream.of(handoff)).toList();
     }
@@ -109,8 +109,8 @@ final class ObjectModule implements AutoCloseable {
         return writer;
     }
 
-    ObjectPinner claim() {
-        return claim;
+    ObjectPinner pinner() {
+        return pinner;
     }
 
     /** Reads objects from the whole network. */
@@ -124,31 +124,31 @@ final class ObjectModule implements AutoCloseable {
     }
 
     /** Limits how many downloads run at the same time. */
-    TransferLimit downloading() {
-        return downloading;
+    TransferLimit downloadLimit() {
+        return downloadLimit;
     }
 
-    ObjectResponder handout() {
-        return handout;
+    ObjectResponder responder() {
+        return responder;
     }
 
     void start(JobRunner jobs) {
-        jobs.start(cleaning);
+        jobs.start(cleanup);
         jobs.start(handoff);
     }
 
     @Override
     public void close() {
-        fetching.shutdownNow();
+        fetchPool.shutdownNow();
     }
 
     private static void measure(TransferLimit places, String name, String meaning, MeterRegistry metrics) {
         Gauge.builder(name, places, TransferLimit::taken).description(meaning).register(metrics);
     }
 
-    /** Returns a pool that starts threads when transfers need them, at most {@code most}. */
-    private static ExecutorService fetching(int most) {
-        return new ThreadPoolExecutor(0, most, IDLE.toSeconds(), TimeUnit.SECONDS, new SynchronousQueue<>(), task -> {
+    /** Returns a pool that starts up to {@code maxThreads} threads on demand. */
+    private static ExecutorService fetchPool(int maxThreads) {
+        return new ThreadPoolExecutor(0, maxThreads, IDLE.toSeconds(), TimeUnit.SECONDS, new SynchronousQueue<>(), task -> {
             Thread thread = new Thread(task, "apidrive-object");
             thread.setDaemon(true);
             return thread;

@@ -14,9 +14,9 @@ import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;
 import io.micrometer.core.instrument.Tags;
 
-/** Shows the newest replication status of the network's copies as metrics. Before the first there are none but its age, which is NaN. */
+/** Publishes the latest replication status as metrics. Until the first status, only its age exists, and is NaN. */
 final class ReplicationMetrics {
-    private static final int SERVERS = 100;  // those with most at risk: each has a series, and a network may have a million
+    private static final int MAX_SERVERS = 100;  // limits the series to the servers with the most chunks at risk
     private static final double MILLIS = 1_000;
 
     private final MultiGauge copies;
@@ -27,34 +27,34 @@ final class ReplicationMetrics {
 
     ReplicationMetrics(MeterRegistry metrics, InstantSource clock) {
         this.copies = MultiGauge.builder("apidrive.copies.chunks")
-                .description("Chunks by the copies they are to have and those known on servers that can be reached").register(metrics);
+                .description("Chunks by wanted copies and by known copies on reachable servers").register(metrics);
         this.risk = MultiGauge.builder("apidrive.risk.chunks")
                 .description("Chunks that would be lost if the server left").register(metrics);
         this.parts = MultiGauge.builder("apidrive.partitions")
-                .description("Parts that this node is a holder of, by their copies that are known to be whole").register(metrics);
+                .description("Partitions that this node replicates, by their known complete copies").register(metrics);
         this.compared = MultiGauge.builder("apidrive.compared.servers")
-                .description("Servers by what came of the last comparison").register(metrics);
-        Gauge.builder("apidrive.replication.status.age", this, shown -> shown.newest == null ? Double.NaN
-                        : Duration.between(shown.newest.at(), clock.instant()).toMillis() / MILLIS)
-                .baseUnit("seconds").description("Since the figures of copies, risk and parts were true").register(metrics);
+                .description("Servers by the outcome of the last sync").register(metrics);
+        Gauge.builder("apidrive.replication.status.age", this, self -> self.newest == null ? Double.NaN
+                        : Duration.between(self.newest.at(), clock.instant()).toMillis() / MILLIS)
+                .baseUnit("seconds").description("Age of the metrics on copies, risk and partitions").register(metrics);
     }
 
-    void show(ReplicationStatus replicationStatus) {
-        newest = replicationStatus;
-        copies.register(replicationStatus.copies().entrySet().stream().<Row<?>>map(some -> Row.of(Tags.of(
-                "wanted", some.getKey().wanted().map(Object::toString).orElse("unknown"),
-                "known", Integer.toString(some.getKey().known())), some.getValue())).toList(), true);
-        risk.register(replicationStatus.only().entrySet().stream().sorted(Map.Entry.comparingByValue((one, other) -> Long.compare(other, one)))
-                .limit(SERVERS).<Row<?>>map(server -> Row.of(Tags.of("server", server.getKey().toString()), server.getValue())).toList(), true);
-        parts.register(replicationStatus.parts().entrySet().stream().<Row<?>>map(some ->
-                Row.of(Tags.of("whole", some.getKey().toString()), some.getValue().parts())).toList(), true);
+    void update(ReplicationStatus status) {
+        newest = status;
+        copies.register(status.copies().entrySet().stream().<Row<?>>map(entry -> Row.of(Tags.of(
+                "wanted", entry.getKey().wanted().map(Object::toString).orElse("unknown"),
+                "known", Integer.toString(entry.getKey().known())), entry.getValue())).toList(), true);
+        risk.register(status.only().entrySet().stream().sorted(Map.Entry.comparingByValue((one, other) -> Long.compare(other, one)))
+                .limit(MAX_SERVERS).<Row<?>>map(server -> Row.of(Tags.of("server", server.getKey().toString()), server.getValue())).toList(), true);
+        parts.register(status.parts().entrySet().stream().<Row<?>>map(entry ->
+                Row.of(Tags.of("whole", entry.getKey().toString()), entry.getValue().parts())).toList(), true);
         compared.register(List.of(
-                outcome("same", replicationStatus, one -> one.error().isEmpty() && one.different().isEmpty()),
-                outcome("different", replicationStatus, one -> one.error().isEmpty() && !one.different().isEmpty()),
-                outcome("failed", replicationStatus, one -> one.error().isPresent())), true);
+                outcome("same", status, one -> one.error().isEmpty() && one.different().isEmpty()),
+                outcome("different", status, one -> one.error().isEmpty() && !one.different().isEmpty()),
+                outcome("failed", status, one -> one.error().isPresent())), true);
     }
 
-    private static Row<?> outcome(String name, ReplicationStatus replicationStatus, Predicate<SyncJob.Compared> is) {
-        return Row.of(Tags.of("outcome", name), replicationStatus.comparisons().values().stream().filter(is).count());
+    private static Row<?> outcome(String name, ReplicationStatus status, Predicate<SyncJob.Compared> matches) {
+        return Row.of(Tags.of("outcome", name), status.comparisons().values().stream().filter(matches).count());
     }
 }

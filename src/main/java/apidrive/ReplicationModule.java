@@ -53,62 +53,62 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 
-/** The part of a node that keeps the network's copies: stores that spread, reads that fetch, and what mends the rest. */
+/** The part of a node that replicates chunks: quorum writes, reads from peers, and the repair jobs. */
 final class ReplicationModule implements AutoCloseable {
-    private static final int CALLS = 256;  // to other nodes under way at once; each waits on a thread
+    private static final int MAX_CALLS = 256;  // concurrent calls to peers; each blocks a thread
     private static final Duration IDLE = Duration.ofSeconds(30);
     private static final double MEDIAN = 0.5;
-    private static final int PART_FETCHED = 4;  // of the cache, for chunks of other nodes
-    private static final int PART_FREE = 20;  // with fewer slots free, deleted files make room at once
+    private static final int PEER_CACHE_DIVISOR = 4;  // a quarter of the cache is for chunks from peers
+    private static final int LOW_SPACE_DIVISOR = 20;  // below 1/20 free slots, deleted files are released immediately
 
     private final ExecutorService calls = threads();
-    private final DelayedTasks leisures = new DelayedTasks(ReplicatedWriter.LEISURE);
-    private final DelayedTasks hurries = new DelayedTasks(ReplicatedWriter.HURRY);
-    private final DelayedTasks hedges = new DelayedTasks(HedgedReader.HEDGE);
+    private final DelayedTasks delayedCopies = new DelayedTasks(ReplicatedWriter.LEISURE);
+    private final DelayedTasks hedgedWrites = new DelayedTasks(ReplicatedWriter.HURRY);
+    private final DelayedTasks hedgedReads = new DelayedTasks(HedgedReader.HEDGE);
     private final ReplicatedChunks chunks;
     private final RepairJobs repair;
-    private final ReplicatedWriter spreading;
+    private final ReplicatedWriter writer;
     private final LocalReplicaStore replicaStore;
-    private final PinReleaseJob releasing;
+    private final PinReleaseJob releaseJob;
     private final PinCollectorJob collector;
     private final ReplicationStatusCollector statusCollector;
-    private final ReplicaLocator whereabouts;
-    private final RepairRequests orders;
-    private final ChunkBlocker blocking;
-    private final ReplicationStatusTable book;
-    private final ReplicationMetrics surveyed;
+    private final ReplicaLocator locator;
+    private final RepairRequests repairRequests;
+    private final ChunkBlocker blocker;
+    private final ReplicationStatusTable statusTable;
+    private final ReplicationMetrics statusMetrics;
     private final LeaseClock clock;
 
     /** {@code beforeRelease} runs before releases are sent to a peer, and throws if this node may not release. */
-    ReplicationModule(NodeConfig config, Database database, PostgresChunkStore store, ChunkService own, Lease lease,
+    ReplicationModule(NodeConfig config, Database database, PostgresChunkStore store, ChunkService localChunks, Lease lease,
             LeaseClock clock, InstantSource realTime, MemberClusterView network, PeerClient client,
             Consumer<NodeId> beforeRelease, MeterRegistry metrics) {
         RemoteReplicaStores peers = new RemoteReplicaStores(client, network);
         NodeConfig.Network settings = config.network();
         PostgresHealQueue queue = new PostgresHealQueue(database, network.self());
-        this.spreading = new ReplicatedWriter(network, own, peers, queue, lease, clock, Runnable::run, leisures, hurries);
-        HedgedReader fetching = new HedgedReader(network, peers, settings.copies(), Runnable::run, hedges, new Random());
-        this.chunks = new ReplicatedChunks(own, network, peers, spreading, fetching, queue, clock,
-                new WriteConcern(settings.copies(), settings.ack()), config.cacheBytes() / PART_FETCHED);
-        this.repair = new RepairJobs(network, peers, own, queue, lease, store::get, new ScrubCursor(database), settings.repairRate(),
+        this.writer = new ReplicatedWriter(network, localChunks, peers, queue, lease, clock, Runnable::run, delayedCopies, hedgedWrites);
+        HedgedReader reader = new HedgedReader(network, peers, settings.copies(), Runnable::run, hedgedReads, new Random());
+        this.chunks = new ReplicatedChunks(localChunks, network, peers, writer, reader, queue, clock,
+                new WriteConcern(settings.copies(), settings.ack()), config.cacheBytes() / PEER_CACHE_DIVISOR);
+        this.repair = new RepairJobs(network, peers, localChunks, queue, lease, store::get, new ScrubCursor(database), settings.repairRate(),
                 latency(metrics));
         PostgresReleases releases = new PostgresReleases(database);
         ReplicaStores receivers = peer -> {
             beforeRelease.accept(peer);
             return peers.replicaStore(peer);
         };
-        this.releasing = new PinReleaseJob(releases, network, receivers, own::forget, () -> isFull(own.slots()), realTime,
+        this.releaseJob = new PinReleaseJob(releases, network, receivers, localChunks::forget, () -> isFull(localChunks.slots()), realTime,
                 clock, calls);
-        this.collector = new PinCollectorJob(network, peers, new PostgresPins(database), releasing,
+        this.collector = new PinCollectorJob(network, peers, new PostgresPins(database), releaseJob,
                 repair.heal()::takeMissedRelease);
-        this.replicaStore = new LocalReplicaStore(own, network, queue, releasing, lease, clock);
-        this.whereabouts = new ReplicaLocator(network, peers, replicaStore, calls);
-        this.orders = new RepairRequests(network, queue, clock);
-        this.blocking = new ChunkBlocker(network, peers, own.blocks(), clock);
+        this.replicaStore = new LocalReplicaStore(localChunks, network, queue, releaseJob, lease, clock);
+        this.locator = new ReplicaLocator(network, peers, replicaStore, calls);
+        this.repairRequests = new RepairRequests(network, queue, clock);
+        this.blocker = new ChunkBlocker(network, peers, localChunks.blocks(), clock);
         this.statusCollector = new ReplicationStatusCollector(network, new ChunkCounts(database, network.self()), repair.sync(),
                 settings.copies());
-        this.book = new ReplicationStatusTable(database, clock::real);
-        this.surveyed = new ReplicationMetrics(metrics, clock);
+        this.statusTable = new ReplicationStatusTable(database, clock::real);
+        this.statusMetrics = new ReplicationMetrics(metrics, clock);
         this.clock = clock;
         measure(metrics);
     }
@@ -125,46 +125,46 @@ final class ReplicationModule implements AutoCloseable {
         return statusCollector;
     }
 
-    ReplicaLocator whereabouts() {
-        return whereabouts;
+    ReplicaLocator locator() {
+        return locator;
     }
 
-    RepairRequests orders() {
-        return orders;
+    RepairRequests repairRequests() {
+        return repairRequests;
     }
 
-    ChunkBlocker blocking() {
-        return blocking;
+    ChunkBlocker blocker() {
+        return blocker;
     }
 
-    /** What peers may ask of this node's chunks. */
+    /** The routes through which peers read and write this node's chunks. */
     List<PeerRoute> routes() {
         return Stream.of(ReplicaRpc.values()).map(route -> route.to(replicaStore)).toList();
     }
 
     void start(JobRunner jobs) {
-        jobs.start(spreading.receipts(), clock);
-        jobs.start(releasing);
+        jobs.start(writer.receipts(), clock);
+        jobs.start(releaseJob);
         jobs.start(collector, clock);
         repair.jobs().forEach(job -> jobs.start(job, clock));
-        jobs.start(new ReplicationStatusJob(statusCollector, this::tell), clock);
+        jobs.start(new ReplicationStatusJob(statusCollector, this::publish), clock);
     }
 
     @Override
     public void close() {
-        leisures.close();
-        hurries.close();
-        hedges.close();
+        delayedCopies.close();
+        hedgedWrites.close();
+        hedgedReads.close();
         calls.shutdownNow();
     }
 
     private static boolean isFull(Slots slots) {
-        return slots.free() * PART_FREE < slots.total();
+        return slots.free() * LOW_SPACE_DIVISOR < slots.total();
     }
 
-    private void tell(ReplicationStatus replicationStatus) {
-        surveyed.show(replicationStatus);
-        book.write(replicationStatus);
+    private void publish(ReplicationStatus replicationStatus) {
+        statusMetrics.update(replicationStatus);
+        statusTable.write(replicationStatus);
     }
 
     private void measure(MeterRegistry metrics) {
@@ -178,11 +178,11 @@ final class ReplicationModule implements AutoCloseable {
                 .description("Chunks that the scrub has read").register(metrics);
         FunctionCounter.builder("apidrive.scrub.damaged", repair, all -> all.scrub().damaged())
                 .description("Chunks that the scrub found damaged").register(metrics);
-        Gauge.builder("apidrive.replication.queue", spreading, ReplicatedWriter::waiting)
+        Gauge.builder("apidrive.replication.queue", writer, ReplicatedWriter::waiting)
                 .description("Chunks that wait to be sent to other servers").register(metrics);
     }
 
-    /** What users wait at present: half of the recent retrievals and stores take less. */
+    /** Returns the latency that clients see now: the median of recent stores or retrievals, whichever is higher. */
     private static DoubleSupplier latency(MeterRegistry metrics) {
         return () -> Stream.of("apidrive.store", "apidrive.retrieve").map(name -> metrics.find(name).timer())
                 .mapToDouble(timer -> timer == null ? Double.NaN : median(timer)).filter(millis -> millis > 0).max().orElse(Double.NaN);
@@ -193,9 +193,9 @@ final class ReplicationModule implements AutoCloseable {
                 .mapToDouble(value -> value.value(TimeUnit.MILLISECONDS)).findFirst().orElse(Double.NaN);
     }
 
-    /** Threads come and go with the calls; when all are taken whoever wants to call does it on his own. */
+    /** Returns a pool that starts threads on demand. If all are busy, the calling thread runs the task. */
     private static ExecutorService threads() {
-        return new ThreadPoolExecutor(0, CALLS, IDLE.toSeconds(), TimeUnit.SECONDS, new SynchronousQueue<>(), task -> {
+        return new ThreadPoolExecutor(0, MAX_CALLS, IDLE.toSeconds(), TimeUnit.SECONDS, new SynchronousQueue<>(), task -> {
             Thread thread = new Thread(task, "apidrive-peer-call");
             thread.setDaemon(true);
             return thread;

@@ -47,10 +47,11 @@ class AbsenceTest {
         }
     }
 
-    /** All that the node wrote down, it wrote a year earlier. */
+    /** Moves the timestamps that the node recorded back by a year. */
     private static void letYearPass(TestDatabase database) {
         database.execute("""
-                UPDATE apidrive.running_period SET real_start = real_start - interval '365 days', seen_at = seen_at - interval '365 days';
+                UPDATE apidrive.running_period SET real_start = real_start - interval '365 days',
+                    seen_at = seen_at - interval '365 days';
                 UPDATE apidrive.content SET stored_at = stored_at - interval '365 days'""");
     }
 

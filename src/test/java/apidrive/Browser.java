@@ -30,14 +30,14 @@ import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
 import org.openqa.selenium.support.ui.WebDriverWait;
 
-/** A headless Chromium; a test of it is skipped where there is none. */
+/** A headless Chromium. Tests that use it are skipped if Chromium is not installed. */
 public class Browser implements AutoCloseable {
     private static final File CHROMIUM = new File("/usr/bin/chromium");
     private static final File DRIVER = new File("/usr/bin/chromedriver");
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-    private static final Duration LOOK = Duration.ofMillis(100);  // each makes driver, browser and page work for some milliseconds
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);  // each poll costs milliseconds of CPU time
     private static final Path SCREENSHOTS = Path.of("target", "screenshots");
-    /** Without this the browser would open a dialogue of its own, which nobody answers. */
+    /** Prevents the native save dialog, which a test cannot operate. */
     private static final String NO_PICKER = "delete window.showSaveFilePicker";
     private static final String AXE = rules();
 
@@ -59,7 +59,7 @@ public class Browser implements AutoCloseable {
         options.addArguments("--headless=new", "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run",
                 "--disable-background-networking", "--disable-component-update", "--disable-sync", "--hide-scrollbars",
                 "--disable-dev-shm-usage", "--force-prefers-reduced-motion", "--host-resolver-rules=MAP drive.test 127.0.0.1",
-                "--disable-features=BackForwardCache",  // a page that is left is gone, with its exchanges
+                "--disable-features=BackForwardCache",  // leaving a page ends its requests
                 "--user-data-dir=" + downloads.resolve("profile").toAbsolutePath());
         driver = new ChromeDriver(new ChromeDriverService.Builder().usingDriverExecutable(DRIVER).build(), options);
         driver.executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", NO_PICKER));
@@ -70,7 +70,7 @@ public class Browser implements AutoCloseable {
         await("the page is ready", () -> find("html").getDomAttribute("data-ready") != null);
     }
 
-    /** As {@link #open}, forgetting what was asked for before. */
+    /** Clears the console and network logs, then opens the page. */
     public void openAnew(URI page) {
         driver.get("about:blank");
         driver.manage().logs().get(LogType.BROWSER);
@@ -87,17 +87,17 @@ public class Browser implements AutoCloseable {
     }
 
     public void await(Supplier<String> what, BooleanSupplier condition) {
-        new WebDriverWait(driver, PATIENCE, LOOK).withMessage(what)
-                .ignoring(StaleElementReferenceException.class)  // the page was drawn anew between finding and reading
+        new WebDriverWait(driver, TIMEOUT, POLL_INTERVAL).withMessage(what)
+                .ignoring(StaleElementReferenceException.class)  // the page was redrawn between finding and reading
                 .until(any -> condition.getAsBoolean());
     }
 
     public void screenshot(String name) {
-        Map<String, Object> taken = driver.executeCdpCommand("Page.captureScreenshot",
+        Map<String, Object> capture = driver.executeCdpCommand("Page.captureScreenshot",
                 Map.of("captureBeyondViewport", true, "optimizeForSpeed", true));  // the same pixels, less compressed
         try {
             Files.createDirectories(SCREENSHOTS);
-            Files.write(SCREENSHOTS.resolve(name + ".png"), Base64.getDecoder().decode((String) taken.get("data")));
+            Files.write(SCREENSHOTS.resolve(name + ".png"), Base64.getDecoder().decode((String) capture.get("data")));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -108,30 +108,31 @@ public class Browser implements AutoCloseable {
                 Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", width < 600));
     }
 
-    /** light or dark, as the system would ask for. */
+    /** Emulates the system's colour scheme: light or dark. */
     public void colours(String scheme) {
         driver.executeCdpCommand("Emulation.setEmulatedMedia",
                 Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
     }
 
-    /** What the browser complained of since this was asked last. */
+    /** Returns the console warnings and errors since the last call. */
     public List<String> complaints() {
         return driver.manage().logs().get(LogType.BROWSER).getAll().stream()
                 .filter(entry -> entry.getLevel().intValue() >= Level.WARNING.intValue()).map(LogEntry::getMessage)
-                .filter(message -> !message.contains("'beforeunload'")).toList();  // of a page that a test left midway
+                .filter(message -> !message.contains("'beforeunload'")).toList();  // a test left a busy page
     }
 
-    /** What axe-core finds against WCAG 2.2 A and AA, which include contrast, and against best practice. */
+    /** Returns axe-core's violations of WCAG 2.2 A and AA (including contrast) and of best practices. */
     public List<?> violations() {
-        if (!(Boolean) driver.executeScript("return 'axe' in window")) {  // once a page: it is half a megabyte
+        if (!(Boolean) driver.executeScript("return 'axe' in window")) {  // once per page: it is half a megabyte
             driver.executeScript(AXE);
         }
         return (List<?>) driver.executeAsyncScript("const end = arguments[0]; axe.run({runOnly: ['wcag2a', 'wcag2aa', 'wcag21a',"
-                + " 'wcag21aa', 'wcag22aa', 'best-practice']}).then((all) => end(all.violations.map((one) => one.id + ': '"
+                + " 'wcag21aa', 'wcag22aa', 'best-practice']})"
+                + ".then((all) => end(all.violations.map((one) => one.id + ': '"
                 + " + one.nodes.map((node) => node.html + node.failureSummary).join(' | '))))");
     }
 
-    /** Fails if a request went anywhere but to this origin since this was asked last. */
+    /** Fails if the browser sent a request to another origin since the last call. */
     public void assertAsksOnly(String origin) {
         List<String> urls = driver.manage().logs().get(LogType.PERFORMANCE).getAll().stream().map(LogEntry::getMessage)
                 .filter(message -> message.contains("\"Network.requestWillBeSent\""))

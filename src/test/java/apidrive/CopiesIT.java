@@ -24,13 +24,13 @@ import apidrive.wire.Chunk;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 
-/** Real nodes on loopback, each with a database of its own, that keep every chunk on three of them. */
+/** Replication with three copies per chunk, on real nodes that each have their own database. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class CopiesIT {
     private static final int CHUNKS = 60;
     private static final String COUNT = "SELECT count(*) FROM apidrive.chunk";
-    /** Stored a minute ago, and so told by the first comparison; where a new server takes its share they are fresh. */
-    private static final String SETTLE = "UPDATE apidrive.chunk SET stored_at = stored_at - interval '1 minute'";
+    /** Backdates chunks by a minute, so that the first sync includes them. The rebalancing test uses fresh chunks. */
+    private static final String BACKDATE = "UPDATE apidrive.chunk SET stored_at = stored_at - interval '1 minute'";
     private static final String HEAL = "SELECT count(*) FROM apidrive.heal";
 
     private final HttpClient http = HttpClient.newHttpClient();
@@ -44,12 +44,12 @@ class CopiesIT {
     }
 
     @Test
-    void what_any_of_five_stores_three_keep_and_all_return() throws Exception {
+    void three_of_five_nodes_store_a_chunk_and_all_return_it() throws Exception {
         network(5);
         List<Chunk> chunks = storeAll();
 
         soon().untilAsserted(() -> assertThat(sum(COUNT)).isEqualTo(3 * CHUNKS));
-        soon().untilAsserted(() -> assertThat(sum(HEAL)).as("confirmed copies are struck off").isZero());
+        soon().untilAsserted(() -> assertThat(sum(HEAL)).as("confirmed copies leave the heal queue").isZero());
         for (Chunk chunk : chunks) {
             for (TestNode node : nodes) {
                 assertThat(get(node, chunk)).isEqualTo(chunk.data());
@@ -58,22 +58,22 @@ class CopiesIT {
     }
 
     @Test
-    void an_answer_names_two_servers_at_least_that_keep_the_chunk() throws Exception {
+    void a_store_response_names_at_least_two_replicas() throws Exception {
         network(4);
         for (int i = 0; i < 20; i++) {
             Chunk chunk = chunk(i);
-            String holders = put(nodes.get(i % 4), chunk, "").headers().firstValue("Chunk-Holders").orElseThrow();
-            List<String> urls = List.of(holders.split(", "));
+            String replicas = put(nodes.get(i % 4), chunk, "").headers().firstValue("Chunk-Holders").orElseThrow();
+            List<String> urls = List.of(replicas.split(", "));
             assertThat(urls).hasSizeGreaterThanOrEqualTo(2);
             for (String url : urls) {
-                TestNode holder = nodes.stream().filter(node -> node.uri("").toString().equals(url)).findFirst().orElseThrow();
-                assertThat(holder.database().number("SELECT count(*) FROM apidrive.chunk WHERE id = '" + chunk.id() + "'")).isOne();
+                TestNode replica = nodes.stream().filter(node -> node.uri("").toString().equals(url)).findFirst().orElseThrow();
+                assertThat(replica.database().number("SELECT count(*) FROM apidrive.chunk WHERE id = '" + chunk.id() + "'")).isOne();
             }
         }
     }
 
     @Test
-    void copies_and_acknowledgement_are_as_many_as_write_concerned_for() throws Exception {
+    void the_write_concern_sets_copies_and_acknowledgements() throws Exception {
         network(5);
         Chunk five = chunk(1);
         assertThat(put(nodes.get(0), five, "?copies=5&ack=all").headers().firstValue("Chunk-Holders").orElseThrow().split(", "))
@@ -86,11 +86,11 @@ class CopiesIT {
     }
 
     @Test
-    void what_two_that_die_kept_is_copied_anew_and_not_lost() throws Exception {
+    void heals_all_chunks_after_two_nodes_die() throws Exception {
         network(5);
         List<Chunk> chunks = storeAll();
         soon().untilAsserted(() -> assertThat(sum(COUNT)).isEqualTo(3 * CHUNKS));
-        nodes.forEach(node -> node.database().execute(SETTLE));
+        nodes.forEach(node -> node.database().execute(BACKDATE));
 
         nodes.remove(4).close();
         nodes.remove(3).close();
@@ -104,7 +104,7 @@ class CopiesIT {
     }
 
     @Test
-    void a_new_server_takes_its_share_and_the_others_let_go_of_it() throws Exception {
+    void moves_a_share_of_the_chunks_to_a_new_server() throws Exception {
         network(3);
         storeAll();
         soon().untilAsserted(() -> assertThat(sum(COUNT)).isEqualTo(3 * CHUNKS));
@@ -115,7 +115,7 @@ class CopiesIT {
     }
 
     @Test
-    void with_one_of_two_servers_a_store_is_refused_within_seconds_and_says_what_to_do() throws Exception {
+    void a_store_without_a_quorum_fails_quickly_with_advice() throws Exception {
         try (TestNetwork two = TestNetwork.start(2, Map.of("allow-private-peers", "true", "gossip-period", "PT0.1S", "heal-delay", "PT1H"))) {
             two.stop(1);
             long begin = System.nanoTime();
@@ -140,8 +140,7 @@ class CopiesIT {
     }
 
     @Test
-    void an_unknown_chunk_is_unknown_everywhere_and_one_that_may_be_on_a_server_that_is_away_is_not_called_unknown()
-            throws Exception {
+    void a_missing_chunk_gives_404_or_503_if_a_replica_is_down() throws Exception {
         network(3);
         assertThat(http.send(request(nodes.get(0), chunk(1), "").build(), HttpResponse.BodyHandlers.discarding()).statusCode())
                 .isEqualTo(404);

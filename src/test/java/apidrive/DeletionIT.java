@@ -87,7 +87,7 @@ class DeletionIT {
     }
 
     @Test
-    void a_blocked_object_is_served_by_no_node_until_it_is_unblocked_on_any() throws Exception {
+    void blocking_and_unblocking_an_object_applies_to_all_nodes() throws Exception {
         byte[] bytes = Web.random(1_000);
         String root = store(0, bytes);
         assertThat(admin(0).send("PUT", "blocks/" + root, null).statusCode()).isEqualTo(204);
@@ -104,7 +104,7 @@ class DeletionIT {
     }
 
     @Test
-    void an_object_with_a_lifetime_is_deleted_after_it_unless_another_client_keeps_it() throws Exception {
+    void an_object_expires_unless_another_client_also_stored_it() throws Exception {
         byte[] kept = Web.random(2_000);
         String root = store(1, kept);
         assertThat(web(0).call("PUT", OBJECT + "?lifetime=1", kept).statusCode()).isEqualTo(201);
@@ -121,7 +121,7 @@ class DeletionIT {
     }
 
     @Test
-    void a_node_that_was_away_deletes_what_was_deleted_meanwhile_and_keeps_what_was_stored_again() {
+    void a_returning_node_applies_missed_deletes_but_keeps_reuploaded_objects() {
         byte[] again = Web.random(150_000);
         String deleted = store(0, Web.random(100_000));
         String stored = store(0, again);
@@ -146,7 +146,7 @@ class DeletionIT {
     }
 
     @Test
-    void an_upload_that_breaks_off_or_is_refused_leaves_nothing() throws Exception {
+    void an_aborted_or_refused_upload_leaves_no_chunks() throws Exception {
         try (Socket socket = beginUpload(Web.random(700_000))) {
             Awaitility.await().atMost(SOON).untilAsserted(() -> assertThat(chunks(0)).isGreaterThan(before));
         }
@@ -159,7 +159,7 @@ class DeletionIT {
         awaitChunks(0);
     }
 
-    /** Begins to upload an object that is longer than these bytes; closing the socket breaks it off. */
+    /** Begins to upload an object that is longer than these bytes; closing the socket aborts the upload. */
     private static Socket beginUpload(byte[] bytes) throws IOException {
         Socket socket = new Socket("127.0.0.1", network.node(0).uri("").getPort());
         OutputStream out = socket.getOutputStream();
@@ -193,7 +193,7 @@ class DeletionIT {
         return new AdminCaller(network.node(node)).signedIn();
     }
 
-    /** Waits until every node has so many more chunks than at the start of the test. */
+    /** Waits until every node has {@code more} chunks more than at the start of the test. */
     private void awaitChunks(int more) {
         Awaitility.await().atMost(SOON).pollInterval(Duration.ofMillis(100)).untilAsserted(() -> {
             for (int node = 0; node < NODES; node++) {

@@ -81,7 +81,7 @@ class DirectoryRestoreIT {
     }
 
     @Test
-    void every_file_of_a_dump_under_load_opens_also_after_a_second_loss() throws Exception {
+    void restores_a_dump_taken_under_load_and_survives_a_second_loss() throws Exception {
         Path key = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share");
         try (TestNetwork network = TestNetwork.start(2, withWindow(key));
                 TestDatabase second = TestDatabase.migrated(); TestDatabase third = TestDatabase.migrated()) {

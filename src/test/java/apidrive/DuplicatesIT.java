@@ -23,7 +23,7 @@ import apidrive.admin.AdminCaller;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 
-/** Real nodes on loopback: one runs on a database, another on a copy of it, and a third knows them as one server. */
+/** Two nodes with the same identity, because one runs on a copy of the other's database. A third node observes them. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DuplicatesIT {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -53,7 +53,7 @@ class DuplicatesIT {
     }
 
     @Test
-    void a_copy_that_starts_beside_the_original_stops_talking_and_takes_over_once_the_original_has_ended() throws Exception {
+    void a_copy_is_fenced_until_the_original_has_stopped() throws Exception {
         TestNode original = node(database, Map.of("port", Integer.toString(port)));
         TestNode duplicate = node(copy, Map.of());
 
@@ -78,7 +78,7 @@ class DuplicatesIT {
     }
 
     @Test
-    void a_copy_that_took_over_the_url_is_told_by_the_original() throws Exception {
+    void the_original_fences_a_copy_that_took_its_url() throws Exception {
         TestNode original = node(database, Map.of("url", "http://127.0.0.1:" + port));
         TestNode duplicate = node(copy, Map.of("port", Integer.toString(port)));
 
@@ -108,7 +108,7 @@ class DuplicatesIT {
         return all;
     }
 
-    /** Where the third node reaches the server on the database or its copy. */
+    /** Returns the URLs that the third node lists for the duplicated identity. */
     private List<String> urls() throws Exception {
         HttpResponse<byte[]> servers = HTTP.send(HttpRequest.newBuilder(third.uri("/api/drive/servers")).build(),
                 BodyHandlers.ofByteArray());

@@ -8,7 +8,7 @@ import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
-/** Keeps what is logged until it is closed. */
+/** Records all log messages until it is closed. */
 public final class LogRecorder extends Handler implements AutoCloseable {
     private static final Logger ROOT = Logger.getLogger("");
 

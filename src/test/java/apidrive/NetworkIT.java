@@ -28,7 +28,7 @@ import apidrive.admin.AdminCaller;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 
-/** Real nodes on loopback, each with a database of its own, that find and lose each other. */
+/** Joining and failure detection, on real nodes that each have their own database. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class NetworkIT {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -46,7 +46,7 @@ class NetworkIT {
     }
 
     @Test
-    void three_join_by_one_url_see_each_other_and_see_one_die_and_come_back() throws Exception {
+    void three_nodes_join_and_detect_a_failure_and_a_return() throws Exception {
         TestNode one = node(Map.of("zone", "a"));
         TestDatabase kept = database();
         Map<String, String> settings = Map.of("zone", "b", "join", one.uri("").toString());
@@ -54,7 +54,7 @@ class NetworkIT {
         TestNode three = node(Map.of("zone", "c", "join", one.uri("").toString()));
         soon().untilAsserted(this::assertAllSeeAllThreeActive);
         String id = server(one, "b").text("Id").orElseThrow();
-        soon().untilAsserted(() -> assertThat(server(one, "c").get("Load")).as("what a peer tells of itself").isPresent());
+        soon().untilAsserted(() -> assertThat(server(one, "c").get("Load")).as("the peer's load report").isPresent());
 
         int port = two.uri("").getPort();
         stop(two);
@@ -67,12 +67,12 @@ class NetworkIT {
 
         TestNode again = node(kept, settings("zone", "b", "port", Integer.toString(port)));
         soon().untilAsserted(this::assertAllSeeAllThreeActive);
-        assertThat(server(again, "b").text("Id")).as("its key is in its database, its list too: it needs no one to join by")
+        assertThat(server(again, "b").text("Id")).as("needs no seed: its key and member list are in its database")
                 .contains(id);
     }
 
     @Test
-    void one_that_starts_alone_keeps_trying_and_takes_servers_from_a_file_that_changes() throws Exception {
+    void a_single_node_joins_when_its_join_file_changes() throws Exception {
         Path file = folder.resolve("servers.conf");
         TestNode one = node(Map.of("zone", "a", "join-file", file.toString()));
         TestNode two = node(Map.of("zone", "b"));
@@ -112,7 +112,7 @@ class NetworkIT {
     }
 
     @Test
-    void a_node_that_places_chunks_in_other_parts_is_refused_and_both_say_why() throws Exception {
+    void refuses_another_partition_count_and_both_nodes_report_it() throws Exception {
         TestNode one = node(Map.of("zone", "a"));
         TestNode two = node(Map.of("zone", "b", "partitions", "2048", "join", one.uri("").toString()));
 
@@ -126,7 +126,7 @@ class NetworkIT {
     }
 
     @Test
-    void a_node_whose_url_nobody_could_call_stays_alone_and_is_taken_by_nobody() throws Exception {
+    void a_node_with_an_unreachable_url_cannot_join() throws Exception {
         TestNode one = node(Map.of("zone", "a"));
         TestNode hidden = TestNode.start(Map.of("zone", "h", "gossip-period", "PT0.2S", "join", one.uri("").toString()));
         nodes.add(hidden);

@@ -22,22 +22,21 @@ import apidrive.config.Settings;
 
 /** The connections of a node, to a real database. */
 class NodeDatabaseTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @ParameterizedTest
     @ValueSource(strings = {TestDatabase.OWNER, TestDatabase.RUNNER})
-    void a_migration_takes_as_long_as_it_needs_and_a_statement_of_the_node_a_minute_also_where_one_role_does_both(String owner)
-            throws SQLException {
-        try (TestDatabase database = TestDatabase.migrated(); NodeDatabase opened = NodeDatabase.open(config(database, owner), PATIENCE)) {
+    void statements_time_out_after_a_minute_except_in_migrations(String owner) throws SQLException {
+        try (TestDatabase database = TestDatabase.migrated(); NodeDatabase opened = NodeDatabase.open(config(database, owner), TIMEOUT)) {
             assertThat(setting(opened.owner(), "statement_timeout")).isEqualTo("0");
-            assertThat(setting(opened.owner(), "lock_timeout")).as("who waits for a lock has others wait behind").isEqualTo("1min");
+            assertThat(setting(opened.owner(), "lock_timeout")).as("a lock wait blocks others").isEqualTo("1min");
             assertThat(setting(opened.runner(), "statement_timeout")).isEqualTo("1min");
         }
     }
 
     @Test
     void the_connections_of_the_owner_are_closed_before_the_node_serves() throws SQLException {
-        try (TestDatabase database = TestDatabase.migrated(); NodeDatabase opened = NodeDatabase.open(config(database, TestDatabase.OWNER), PATIENCE)) {
+        try (TestDatabase database = TestDatabase.migrated(); NodeDatabase opened = NodeDatabase.open(config(database, TestDatabase.OWNER), TIMEOUT)) {
             opened.closeOwner();
             assertThat(database.number("SELECT count(*) FROM pg_stat_activity WHERE usename = '" + TestDatabase.OWNER
                     + "' AND datname = current_database()")).isZero();

@@ -12,13 +12,13 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A node in a container, while its database is away, cannot be used, or does not answer. */
+/** A node in a container, while its database is down, cannot be used, or hangs. */
 @Timeout(60)
 class NodeListenerTest {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     @Test
-    void a_node_answers_503_until_its_database_is_there_and_then_starts_by_itself() throws Exception {
+    void answers_503_until_the_database_is_up_then_starts() throws Exception {
         try (TestDatabase database = TestDatabase.opened()) {
             database.executeOutside("ALTER DATABASE " + database.name() + " RENAME TO away");
             try (TestNode node = TestNode.startLater(database)) {
@@ -37,7 +37,7 @@ class NodeListenerTest {
     }
 
     @Test
-    void a_node_tries_again_when_its_database_takes_no_writes_yet() throws Exception {
+    void retries_the_start_while_the_database_is_read_only() throws Exception {
         try (TestDatabase database = TestDatabase.migrated()) {
             database.executeOutside("ALTER DATABASE " + database.name() + " SET default_transaction_read_only = on");
             try (TestNode node = TestNode.startLater(database)) {
@@ -70,7 +70,7 @@ class NodeListenerTest {
     }
 
     @Test
-    void health_and_metrics_answer_within_three_seconds_while_the_database_is_silent() throws Exception {
+    void health_and_metrics_answer_quickly_while_the_database_hangs() throws Exception {
         try (TestNode node = TestNode.start(); var connection = node.database().superuser().getConnection()) {
             connection.setAutoCommit(false);
             connection.createStatement().execute("LOCK apidrive.node, apidrive.slot_shard, apidrive.heal IN ACCESS EXCLUSIVE MODE");

@@ -24,7 +24,7 @@ class ObjectsTest {
     private final HttpClient http = HttpClient.newHttpClient();
 
     @Test
-    void what_one_node_took_in_every_node_gives_out_whole_and_in_part_also_when_one_has_died() throws Exception {
+    void every_node_serves_an_object_even_after_one_dies() throws Exception {
         byte[] data = new byte[5_000_000];
         new Random(1).nextBytes(data);
         try (TestNetwork network = TestNetwork.start(4, Map.of("gossip-period", "PT0.2S", "allow-private-peers", "true"))) {

@@ -24,17 +24,16 @@ import com.networknt.schema.dialect.Dialects;
 import com.networknt.schema.keyword.NonValidationKeyword;
 
 /**
- * The OpenAPI document that a node serves, as the measure of its answers. It leaves objects open, so that a later node may
- * say more; here they are closed, so that a member that it does not list is a fault.
+ * Validates responses against the node's OpenAPI document. The document allows additional properties, so that later versions can add members. This class forbids them, so that an undocumented member fails the test.
  */
 public final class OpenApi {
     private static final Set<String> JSON_TYPES = Set.of("application/json", "text/json", "application/problem+json");
     private static final ObjectMapper JSON = new ObjectMapper();
-    /** Beside a schema stands what it refers to, under the name that the document gives it. */
+    /** The document's components are copied into each schema under this key, so that references resolve. */
     private static final String COMPONENTS = "components";
     private static final SchemaRegistry SCHEMAS = SchemaRegistry.withDefaultDialect(
             Dialect.builder(Dialects.getDraft202012()).keyword(new NonValidationKeyword(COMPONENTS)).build());
-    private static final JsonNode DOCUMENT = closed(read());
+    private static final JsonNode DOCUMENT = forbidAdditionalProperties(read());
 
     private OpenApi() {
     }
@@ -61,16 +60,16 @@ public final class OpenApi {
 
     /** The id of the operation that was called. */
     public static String operation(HttpResponse<?> answer) {
-        return described(answer).path("operationId").asText();
+        return findOperation(answer).path("operationId").asText();
     }
 
-    /** Fails unless the document says that the operation may be answered so: status, header fields, type, body where it is JSON. */
+    /** Fails unless the status, headers, media type and JSON body of the response match the document. */
     public static void check(HttpResponse<byte[]> answer) {
         String what = answer + " in the document";
-        JsonNode response = resolved(described(answer).path("responses").path(Integer.toString(answer.statusCode())));
+        JsonNode response = resolve(findOperation(answer).path("responses").path(Integer.toString(answer.statusCode())));
         assertThat(response.isObject()).as(what).isTrue();
         for (Map.Entry<String, JsonNode> header : response.path("headers").properties()) {
-            if (resolved(header.getValue()).path("required").asBoolean()) {
+            if (resolve(header.getValue()).path("required").asBoolean()) {
                 assertThat(answer.headers().firstValue(header.getKey())).as(what).isPresent();
             }
         }
@@ -86,15 +85,15 @@ public final class OpenApi {
         }
     }
 
-    /** What is wrong with a JSON text as an instance of one of the document's schemas. */
+    /** Validates a JSON text against the named schema of the document; returns the errors. */
     public static List<Error> faults(String schema, String json) {
         return faults(DOCUMENT.at("/components/schemas/" + schema), tree(json.getBytes(UTF_8)));
     }
 
-    /** Examples, of whatever has a schema beside it, that the schema refuses, and why. */
+    /** Returns the examples that do not match their schema, each with its error. */
     public static Stream<String> wrongExamples() {
         return DOCUMENT.findParents("example").stream().filter(parent -> parent.has("schema")).flatMap(parent ->
-                faults(parent.path("schema"), parent.path("example")).stream().map(fault -> parent.path("example") + ": " + fault));
+                faults(parent.path("schema"), parent.path("example")).stream().map(error -> parent.path("example") + ": " + error));
     }
 
     private static List<Error> faults(JsonNode schema, JsonNode value) {
@@ -104,26 +103,26 @@ public final class OpenApi {
                 context -> context.executionConfig(config -> config.formatAssertionsEnabled(true)));
     }
 
-    private static JsonNode described(HttpResponse<?> answer) {
+    private static JsonNode findOperation(HttpResponse<?> answer) {
         String path = answer.request().uri().getPath();
-        String verb = answer.request().method().toLowerCase(Locale.ROOT);
+        String method = answer.request().method().toLowerCase(Locale.ROOT);
         for (Map.Entry<String, JsonNode> route : DOCUMENT.path("paths").properties()) {
             if (path.matches(route.getKey().replace("{path}", ".*").replaceAll("\\{\\w+}", "[^/]+"))) {
-                return route.getValue().path(verb);
+                return route.getValue().path(method);
             }
         }
         throw new AssertionError(path + " is not in the document");
     }
 
-    private static JsonNode resolved(JsonNode node) {
+    private static JsonNode resolve(JsonNode node) {
         return node.has("$ref") ? DOCUMENT.at(node.path("$ref").asText().substring(1)) : node;
     }
 
-    private static JsonNode closed(JsonNode node) {
+    private static JsonNode forbidAdditionalProperties(JsonNode node) {
         if (node instanceof ObjectNode object && object.has("properties") && !object.has("additionalProperties")) {
             object.put("additionalProperties", false);
         }
-        node.forEach(OpenApi::closed);
+        node.forEach(OpenApi::forbidAdditionalProperties);
         return node;
     }
 

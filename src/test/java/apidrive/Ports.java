@@ -10,24 +10,22 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Ports of 127.0.0.1 for servers whose address is to be known before they start, or kept while they are stopped. Each is bound by a
- * socket that does not listen, until this JVM ends: Linux then gives it to nobody who connects or asks for any port, in whatever
- * process, while one who names it may listen on it with SO_REUSEADDR, as servers do, as often as it likes (socket(7), ip(7)).
+ * Reserves ports of 127.0.0.1 for servers that need their address before they start, or across a restart. A socket that does not listen stays bound to each port until the JVM exits. Linux then never assigns it as an ephemeral port, but a server can still bind it explicitly with SO_REUSEADDR, any number of times (socket(7), ip(7)).
  */
 public final class Ports {
-    private static final List<Socket> KEPT = Collections.synchronizedList(new ArrayList<>());
+    private static final List<Socket> RESERVED = Collections.synchronizedList(new ArrayList<>());
 
     private Ports() {
     }
 
-    /** One that was given to nobody else, and that nobody listens on. */
+    /** Reserves and returns an unused port. */
     public static int next() {
         try {
-            Socket kept = new Socket();
-            kept.setReuseAddress(true);
-            kept.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-            KEPT.add(kept);
-            return kept.getLocalPort();
+            Socket socket = new Socket();
+            socket.setReuseAddress(true);
+            socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            RESERVED.add(socket);
+            return socket.getLocalPort();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

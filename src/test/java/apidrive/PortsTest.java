@@ -17,16 +17,16 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class PortsTest {
-    private static final int KEPT = 200;
-    private static final int OTHERS = 2_000;  // of some 28,000: of ports that were not kept, most likely fourteen
+    private static final int RESERVED = 200;
+    private static final int OTHERS = 2_000;  // of about 28,000 ports: without reservation, about 14 would collide
 
     @Test
-    void a_port_is_given_to_nobody_by_chance() throws IOException {
-        Set<Integer> kept = new HashSet<>();
-        for (int i = 0; i < KEPT; i++) {
-            kept.add(Ports.next());
+    void a_reserved_port_is_never_assigned_to_another_socket() throws IOException {
+        Set<Integer> reserved = new HashSet<>();
+        for (int i = 0; i < RESERVED; i++) {
+            reserved.add(Ports.next());
         }
-        assertThat(kept).hasSize(KEPT);
+        assertThat(reserved).hasSize(RESERVED);
 
         List<Socket> others = new ArrayList<>();
         try {
@@ -36,7 +36,7 @@ class PortsTest {
                 other.setReuseAddress(true);
                 other.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             }
-            assertThat(others).extracting(Socket::getLocalPort).doesNotContainAnyElementsOf(kept);
+            assertThat(others).extracting(Socket::getLocalPort).doesNotContainAnyElementsOf(reserved);
         } finally {
             for (Socket other : others) {
                 other.close();
@@ -45,7 +45,7 @@ class PortsTest {
     }
 
     @Test
-    void a_server_listens_on_its_port_again_and_again_and_meanwhile_nobody_answers_there() throws IOException {
+    void a_reserved_port_accepts_connections_only_while_a_server_listens() throws IOException {
         int port = Ports.next();
         for (int i = 0; i < 2; i++) {
             try (ServerSocket server = new ServerSocket(port, 1, InetAddress.getLoopbackAddress());

@@ -33,7 +33,7 @@ class SeveralNodesTest {
     }
 
     @Test
-    void what_one_stores_another_returns() throws Exception {
+    void one_war_returns_the_chunk_that_another_stored() throws Exception {
         try (TestNode one = TestNode.start(database, Map.of()); TestNode other = TestNode.start(database, Map.of())) {
             Chunk chunk = Chunk.of("shared".getBytes(StandardCharsets.UTF_8));
             assertThat(put(one, chunk)).isEqualTo(200);
@@ -43,7 +43,7 @@ class SeveralNodesTest {
     }
 
     @Test
-    void of_concurrent_conditional_writes_one_succeeds_and_of_unconditional_ones_all() {
+    void only_one_concurrent_write_succeeds_if_they_are_conditional() {
         try (TestNode one = TestNode.start(database, Map.of()); TestNode other = TestNode.start(database, Map.of())) {
             assertThat(race(one, other, "If-None-Match", "*")).containsOnly(201, 412).containsOnlyOnce(201);
             String tag = Web.header(new Web(other).call("HEAD", FILE, null), "ETag");
@@ -55,7 +55,7 @@ class SeveralNodesTest {
     }
 
     @Test
-    void they_share_their_slots_and_their_identity() throws Exception {
+    void wars_share_their_slots_and_their_identity() throws Exception {
         try (TestNode one = TestNode.start(database, THREE_SLOTS); TestNode other = TestNode.start(database, THREE_SLOTS)) {
             int[] statuses = new int[4];
             for (int i = 0; i < statuses.length; i++) {
@@ -69,7 +69,7 @@ class SeveralNodesTest {
     }
 
     @Test
-    void one_that_ends_leaves_the_other_at_work() throws Exception {
+    void one_war_keeps_working_when_another_stops() throws Exception {
         try (TestNode stays = TestNode.start(database, Map.of())) {
             Chunk chunk = Chunk.of("left behind".getBytes(StandardCharsets.UTF_8));
             try (TestNode ends = TestNode.start(database, Map.of())) {
@@ -89,7 +89,7 @@ class SeveralNodesTest {
     }
 
     @Test
-    void on_an_empty_database_a_node_without_an_owner_does_not_start_and_says_what_it_needs() {
+    void on_an_empty_database_a_node_requires_an_owner() {
         database.close();
         database = TestDatabase.empty();
 
@@ -124,7 +124,7 @@ class SeveralNodesTest {
                 HttpResponse.BodyHandlers.ofString()).body();
     }
 
-    /** The node's id as its list of servers tells it. */
+    /** Returns the node's id from its server list. */
     private String id(TestNode node) throws IOException, InterruptedException {
         String servers = text(node, "/api/drive/servers");
         return servers.substring(servers.indexOf("\"Id\""), servers.indexOf(',', servers.indexOf("\"Id\"")));

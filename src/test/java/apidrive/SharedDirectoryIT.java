@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Three nodes of a closed network with the files and folders of the first: the second uses its database, and the third,
- * which joined by a token, forwards requests to it.
+ * which joined with a token, forwards requests to it.
  */
 class SharedDirectoryIT {
     private static final String PATH = "/api/drive/files/public/";
@@ -86,18 +86,18 @@ class SharedDirectoryIT {
 
     @Test
     void a_node_without_the_directory_answers_like_the_one_that_has_it() {
-        Web near = new Web(first);
-        Web far = new Web(third);
+        Web direct = new Web(first);
+        Web forwarding = new Web(third);
         String name = PATH + "Caf%C3%A9%20100%25;%20%23/x%2By";
-        HttpResponse<byte[]> put = far.call("PUT", name, Web.random(90_000), "Content-Type", "image/png",
+        HttpResponse<byte[]> put = forwarding.call("PUT", name, Web.random(90_000), "Content-Type", "image/png",
                 "Apidrive-Meta-Owner", "J%C3%BCrgen");
         assertThat(put.statusCode()).as(Web.text(put)).isEqualTo(201);
         String secret = Web.document(put).text("Secret").orElseThrow();
         String location = Web.header(put, "Location");
         for (String[] headers : List.of(new String[] {"Range", "bytes=70000-70009"},
                 new String[] {"If-None-Match", Web.header(put, "ETag")}, new String[] {"Range", "bytes=90000-"})) {
-            HttpResponse<byte[]> one = near.call("GET", location, null, headers);
-            HttpResponse<byte[]> other = far.call("GET", location, null, headers);
+            HttpResponse<byte[]> one = direct.call("GET", location, null, headers);
+            HttpResponse<byte[]> other = forwarding.call("GET", location, null, headers);
             assertThat(other.statusCode()).isEqualTo(one.statusCode());
             assertThat(other.body()).isEqualTo(one.body());
             for (String field : List.of("Content-Type", "ETag", "Last-Modified", "Apidrive-Meta-Owner", "Apidrive-Version",
@@ -105,15 +105,15 @@ class SharedDirectoryIT {
                 assertThat(Web.header(other, field)).as(field).isEqualTo(Web.header(one, field));
             }
         }
-        assertThat(far.call("PUT", name, new byte[1]).statusCode()).as("of another client").isEqualTo(403);
-        assertThat(far.call("PUT", name, Web.random(200_000)).statusCode()).as("before all bytes are sent").isEqualTo(403);
-        assertThat(far.call("POST", name + "?move=moved%20%2B", null, "Apidrive-Secret", secret).statusCode()).isEqualTo(200);
-        assertThat(far.call("GET", location, null).statusCode()).isEqualTo(404);
-        assertThat(near.call("GET", PATH + "moved%20%2B", null).body()).isEqualTo(Web.random(90_000));
+        assertThat(forwarding.call("PUT", name, new byte[1]).statusCode()).as("of another client").isEqualTo(403);
+        assertThat(forwarding.call("PUT", name, Web.random(200_000)).statusCode()).as("before all bytes are sent").isEqualTo(403);
+        assertThat(forwarding.call("POST", name + "?move=moved%20%2B", null, "Apidrive-Secret", secret).statusCode()).isEqualTo(200);
+        assertThat(forwarding.call("GET", location, null).statusCode()).isEqualTo(404);
+        assertThat(direct.call("GET", PATH + "moved%20%2B", null).body()).isEqualTo(Web.random(90_000));
     }
 
     @Test
-    void of_many_clients_of_all_that_create_one_file_exactly_one_succeeds() throws Exception {
+    void exactly_one_concurrent_create_succeeds_across_all_nodes() throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(16);
         List<CompletableFuture<Integer>> answers = new ArrayList<>();
         for (int client = 0; client < 16; client++) {
@@ -128,7 +128,7 @@ class SharedDirectoryIT {
     }
 
     @Test
-    void an_account_and_its_links_are_the_same_on_all() {
+    void all_nodes_share_accounts_and_links() {
         Person admin = Person.administrator(third);
         Person ada = admin.invite("ada");
         admin.ok("PUT", "/api/admin/accounts/ada", "IsAdministrator", true);
@@ -158,7 +158,7 @@ class SharedDirectoryIT {
     }
 
     @Test
-    void a_forwarded_upload_that_breaks_off_stores_no_file() throws Exception {
+    void an_aborted_forwarded_upload_stores_no_file() throws Exception {
         try (Socket socket = new Socket("127.0.0.1", third.uri("").getPort())) {
             socket.getOutputStream().write(("PUT " + PATH + "half HTTP/1.1\r\nHost: localhost\r\n"
                     + "Transfer-Encoding: chunked\r\n\r\n4\r\nhalf\r\n").getBytes(UTF_8));

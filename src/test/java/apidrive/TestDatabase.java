@@ -29,15 +29,14 @@ import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
- * A real PostgreSQL for the tests of this JVM: each asks for a database of its own, migrated, with an owner and a runner
- * as in production. The server's time zone is another than the JVM's.
+ * A database for one test, on a real PostgreSQL that all tests of this JVM share. It has an owner role and a runner role, as in production. The server's time zone deliberately differs from the JVM's.
  */
 public final class TestDatabase implements AutoCloseable {
     public static final String OWNER = "test_owner";
     public static final String RUNNER = "test_runner";
-    /** Files in memory: each database is some hundreds, made and deleted again for one test. */
+    /** A RAM disk, because each test creates and deletes a database of several hundred files. */
     private static final Path MEMORY = Path.of("/dev/shm");
-    private static final long ROOM = 4L << 30;  // bytes free there; two servers at most a quarter of that
+    private static final long MIN_FREE_BYTES = 4L << 30;  // two servers use at most a quarter of this
     private static final Logger QUIET = Logger.getLogger("io.zonky");
     private static final AtomicInteger COUNT = new AtomicInteger();
     private static final String MIGRATED = "apidrive_template";
@@ -58,12 +57,12 @@ public final class TestDatabase implements AutoCloseable {
         return copyOf(MIGRATED);
     }
 
-    /** As a node of the default lifetime leaves it that has just started: to make its partitions takes longer than all the rest. */
+    /** A migrated database that already has the expiry partitions for the default lifetime, which are slow to create. */
     public static TestDatabase opened() {
         return opened(BEGIN);
     }
 
-    /** As a node leaves it that starts at {@code now}. */
+    /** A migrated database with the expiry partitions that a node creates when it starts at {@code now}. */
     public static synchronized TestDatabase opened(Instant now) {
         return copyOf(OPENED.computeIfAbsent(now, TestDatabase::open));
     }
@@ -73,7 +72,7 @@ public final class TestDatabase implements AutoCloseable {
         return copyOf("template0");
     }
 
-    /** A copy as a restored backup is one. Nothing may be connected to this database meanwhile. */
+    /** Copies this database, like a restored backup. It must have no open connections. */
     public TestDatabase copy() {
         return copyOf(name);
     }
@@ -93,7 +92,7 @@ public final class TestDatabase implements AutoCloseable {
             config.setJdbcUrl(jdbcUrl());
             config.setUsername(RUNNER);
             config.setMaximumPoolSize(12);
-            config.setMinimumIdle(1);  // each costs a process, and most tests need no other
+            config.setMinimumIdle(1);  // each connection costs a process, and most tests need only one
             config.addDataSourceProperty("prepareThreshold", "1");
             runner = new HikariDataSource(config);
         }
@@ -104,7 +103,7 @@ public final class TestDatabase implements AutoCloseable {
         return source(OWNER);
     }
 
-    /** For what a test does behind the node's back. */
+    /** Superuser connections, for changes that bypass the node. */
     public DataSource superuser() {
         return source("postgres");
     }
@@ -114,9 +113,10 @@ public final class TestDatabase implements AutoCloseable {
         execute(superuser(), sql);
     }
 
-    /** Loses a chunk with its pins, as only a fault can. */
+    /** Simulates data loss: deletes a chunk and its pins. */
     public void loseChunk(ChunkId id) {
-        execute("DELETE FROM apidrive.pin WHERE chunk = '%1$s'; DELETE FROM apidrive.chunk WHERE id = '%1$s'".formatted(id));
+        execute("DELETE FROM apidrive.pin WHERE chunk = '%1$s'; DELETE FROM apidrive.chunk WHERE id = '%1$s'"
+                .formatted(id));
     }
 
     /** Runs one statement as superuser of the server, outside of this database. */
@@ -167,7 +167,7 @@ public final class TestDatabase implements AutoCloseable {
     private static synchronized TestDatabase copyOf(String template) {
         TestDatabase database = new TestDatabase("test_" + COUNT.incrementAndGet());
         execute(SERVER.getPostgresDatabase(), "CREATE DATABASE " + database.name + " TEMPLATE " + template + " STRATEGY file_copy"
-                + " OWNER " + OWNER);  // a copy that is not logged as well
+                + " OWNER " + OWNER);  // file_copy bypasses the write-ahead log
         return database;
     }
 
@@ -199,12 +199,12 @@ public final class TestDatabase implements AutoCloseable {
         }
     }
 
-    /** What a crash would lose is not needed: nothing here is flushed, nor are pages logged whole. */
+    /** Starts PostgreSQL without fsync and full page writes, because tests need no crash safety. */
     private static EmbeddedPostgres server() throws IOException {
         EmbeddedPostgres.Builder builder = EmbeddedPostgres.builder().setPort(Ports.next())
                 .setServerConfig("timezone", "America/St_Johns").setServerConfig("full_page_writes", "off")
                 .setServerConfig("max_wal_size", "128MB");
-        if (Files.isDirectory(MEMORY) && MEMORY.toFile().getUsableSpace() >= ROOM) {
+        if (Files.isDirectory(MEMORY) && MEMORY.toFile().getUsableSpace() >= MIN_FREE_BYTES) {
             builder.setDataDirectory(Files.createTempDirectory(MEMORY, "apidrive-test-"));
         }
         return builder.start();

@@ -19,20 +19,20 @@ import org.awaitility.Awaitility;
 
 import apidrive.wire.Format;
 
-/** Some whole nodes in this JVM that are one network, each on a database of its own, each in a zone of its own. */
+/** A network of real nodes in this JVM, each with its own database and zone. */
 public final class TestNetwork implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final List<TestDatabase> databases = new ArrayList<>();
     private final List<Map<String, String>> settings = new ArrayList<>();
     private final List<TestNode> nodes = new ArrayList<>();
 
-    /** Starts {@code size} nodes that have {@code common} settings, by key; returns when each knows each. */
+    /** Starts {@code size} nodes with the {@code common} settings; returns when all know each other. */
     public static TestNetwork start(int size, Map<String, String> common) {
         TestNetwork network = new TestNetwork();
         try {
-            network.begin(size, common, false);
+            network.startNodes(size, common, false);
             return network;
         } catch (RuntimeException | Error e) {
             network.close();
@@ -44,7 +44,7 @@ public final class TestNetwork implements AutoCloseable {
     public static TestNetwork startWithDirectory(int size, Path keyFile) {
         TestNetwork network = new TestNetwork();
         try {
-            network.begin(size, closed(keyFile), true);
+            network.startNodes(size, closed(keyFile), true);
             return network;
         } catch (RuntimeException | Error e) {
             network.close();
@@ -65,12 +65,12 @@ public final class TestNetwork implements AutoCloseable {
         return nodes.get(number);
     }
 
-    /** Ends a node; its database stays. */
+    /** Stops a node and keeps its database. */
     public void stop(int number) {
         nodes.get(number).close();
     }
 
-    /** Starts it again, on its database and at its address; returns when it serves, whomever it knows. */
+    /** Restarts a node with the same database and address. Does not wait until it has found its peers. */
     public void startAgain(int number) {
         nodes.set(number, TestNode.start(databases.get(number), settings.get(number)));
     }
@@ -78,7 +78,7 @@ public final class TestNetwork implements AutoCloseable {
     /** Returns when every node lists every other as active. */
     public void awaitWhole() {
         for (TestNode node : nodes) {
-            Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofMillis(50))
+            Awaitility.await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(50))
                     .untilAsserted(() -> assertThat(active(node)).as("servers that %s knows", node.uri("")).isEqualTo(nodes.size()));
         }
     }
@@ -89,7 +89,7 @@ public final class TestNetwork implements AutoCloseable {
         databases.forEach(TestDatabase::close);
     }
 
-    private void begin(int size, Map<String, String> common, boolean hasDirectory) {
+    private void startNodes(int size, Map<String, String> common, boolean hasDirectory) {
         List<Integer> ports = IntStream.range(0, size).map(number -> Ports.next()).boxed().toList();
         List<String> urls = ports.stream().map(port -> "http://127.0.0.1:" + port).toList();
         for (int number = 0; number < size; number++) {

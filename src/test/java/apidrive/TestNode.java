@@ -28,25 +28,24 @@ public final class TestNode implements AutoCloseable {
     private final NodeFilter filter;
     private final Map<String, LongAdder> requests = new ConcurrentHashMap<>();
 
-    /** On a database of its own, with default settings. */
+    /** Starts a node with its own database and default settings. */
     public static TestNode start() {
         return start(Map.of());
     }
 
     /**
-     * On a database of its own; {@code settings} by key, for example {@code Map.of("slots", "10")}. It listens on any free
-     * port, unless {@code port} is set; with {@code allow-private-peers} its URL is where it really is.
+     * Starts a node with its own database and settings such as {@code Map.of("slots", "10")}. It listens on a free port unless {@code port} is set. With {@code allow-private-peers}, it announces its real URL.
      */
     public static TestNode start(Map<String, String> settings) {
         return new TestNode(settings.containsKey("lifetime") ? TestDatabase.migrated() : TestDatabase.opened(), true, settings, true);
     }
 
-    /** On a database that others may use as well, and that stays when the node is closed. */
+    /** Starts a node on a database that other nodes may share. Closing the node does not drop it. */
     public static TestNode start(TestDatabase database, Map<String, String> settings) {
         return new TestNode(database, false, settings, true);
     }
 
-    /** As in a container that serves other applications as well: returns although the node has not started, or cannot. */
+    /** Deploys a node like a shared container does: returns even if the node has not started yet, or cannot. */
     static TestNode startLater(TestDatabase database) {
         return new TestNode(database, false, Map.of(), false);
     }
@@ -62,14 +61,14 @@ public final class TestNode implements AutoCloseable {
         environment.put("APIDRIVE_RESTORE_WINDOW", "PT0S");
         server = new Server();
         int port = settings.containsKey("port") ? Integer.parseInt(settings.get("port")) : Ports.next();
-        listening(port);
+        addConnector(port);
         if (settings.containsKey("allow-private-peers")) {
             environment.put("APIDRIVE_URL", "http://127.0.0.1:" + port);
         }
         settings.forEach((key, value) -> environment.put(  // a key in upper case is the name of a variable
                 key.matches("[A-Z_]+") ? key : "APIDRIVE_" + key.toUpperCase().replace('-', '_'), value));
         NodeConfig config = NodeConfig.of(Settings.of(new Properties(), environment));
-        config.protocols().ports().keySet().forEach(this::listening);
+        config.protocols().ports().keySet().forEach(this::addConnector);
 
         ServletContextHandler context = new ServletContextHandler();
         context.setContextPath("/");
@@ -90,7 +89,7 @@ public final class TestNode implements AutoCloseable {
         }
     }
 
-    private void listening(int port) {
+    private void addConnector(int port) {
         HttpConfiguration http = new HttpConfiguration();
         http.setUriCompliance(UriCompliance.from("DEFAULT,AMBIGUOUS_PATH_ENCODING,AMBIGUOUS_PATH_SEPARATOR,AMBIGUOUS_EMPTY_SEGMENT"));
         ServerConnector connector = new ServerConnector(server, new HttpConnectionFactory(http));
@@ -109,7 +108,7 @@ public final class TestNode implements AutoCloseable {
         return filter.parts();
     }
 
-    /** How often it answered a request for this path since it started. */
+    /** Returns the number of requests for this path that the node has answered. */
     public long requests(String path) {
         return requests.getOrDefault(path, new LongAdder()).sum();
     }

@@ -5,13 +5,13 @@ import static apidrive.problem.Problem.RATE_LIMITED;
 import java.time.Duration;
 
 /**
- * What a client may store in the present period.
+ * The result of a rate limit check: how much a client may still store in the current period.
  *
- * @param granted   whether the chunks just asked for may be stored; only then were they counted
- * @param limit     chunks a period
- * @param remaining chunks left
+ * @param granted   whether the requested chunks may be stored; refused chunks are not counted
+ * @param limit     chunks per period
+ * @param remaining chunks left in this period
  * @param period    length of the period
- * @param reset     until it ends
+ * @param reset     time until the period ends
  */
 public record Allowance(boolean granted, long limit, long remaining, Duration period, Duration reset) {
     /** Seconds until the period ends, at least 1: the value of Retry-After. */
@@ -19,7 +19,7 @@ public record Allowance(boolean granted, long limit, long remaining, Duration pe
         return Math.max(1, reset.plusMillis(999).toSeconds());
     }
 
-    /** Throws RATE_LIMITED where nothing was granted. */
+    /** Throws RATE_LIMITED unless the request was granted. */
     public void require() {
         if (!granted) {
             throw RATE_LIMITED.because("this address may store " + limit + " chunks in " + period

@@ -12,24 +12,23 @@ import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.params.Argon2Parameters;
 
 /**
- * Argon2id (RFC 9106) in PHC string format, {@code $argon2id$v=19$m=19456,t=2,p=1$salt$hash}. A hash takes 19 MiB and some
- * 40 ms; at most two are made at once.
+ * Argon2id (RFC 9106) in PHC string format, {@code $argon2id$v=19$m=19456,t=2,p=1$salt$hash}. A hash takes 19 MiB and about 40 ms; at most two are computed concurrently.
  */
 public final class Argon2Hash {
-    private static final int MEMORY_KIB = 19_456;  // OWASP's least for t = 2, p = 1
+    private static final int MEMORY_KIB = 19_456;  // OWASP's minimum for t = 2, p = 1
     private static final int ITERATIONS = 2;
     private static final int LANES = 1;
     private static final int SALT_BYTES = 16;
     private static final int HASH_BYTES = 32;
     private static final Pattern PHC = Pattern.compile(
             "\\$argon2id\\$v=19\\$m=(\\d{1,7}),t=(\\d{1,3}),p=(\\d{1,2})\\$([A-Za-z0-9+/]+)\\$([A-Za-z0-9+/]+)");
-    private static final Semaphore AT_ONCE = new Semaphore(2, true);
+    private static final Semaphore PERMITS = new Semaphore(2, true);
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private Argon2Hash() {
     }
 
-    /** A hash of {@code secret} with a fresh salt. */
+    /** Hashes {@code secret} with a random salt. */
     public static String of(String secret) {
         byte[] salt = new byte[SALT_BYTES];
         RANDOM.nextBytes(salt);
@@ -39,7 +38,7 @@ public final class Argon2Hash {
                 + base64.encodeToString(hash(secret, salt, MEMORY_KIB, ITERATIONS, LANES, HASH_BYTES));
     }
 
-    /** Whether {@code phc} is a hash of {@code secret}; false also when it is none of Argon2id. */
+    /** Returns whether {@code phc} is an Argon2id hash of {@code secret}. */
     public static boolean matches(String phc, String secret) {
         Matcher parts = PHC.matcher(phc);
         if (!parts.matches()) {
@@ -57,11 +56,11 @@ public final class Argon2Hash {
                 .withVersion(Argon2Parameters.ARGON2_VERSION_13).withMemoryAsKB(memory).withIterations(iterations)
                 .withParallelism(lanes).withSalt(salt).build());
         byte[] hash = new byte[length];
-        AT_ONCE.acquireUninterruptibly();
+        PERMITS.acquireUninterruptibly();
         try {
             generator.generateBytes(secret.getBytes(StandardCharsets.UTF_8), hash);
         } finally {
-            AT_ONCE.release();
+            PERMITS.release();
         }
         return hash;
     }

@@ -10,11 +10,11 @@ import apidrive.sql.Database;
 import apidrive.sql.Instants;
 import apidrive.sql.Sql;
 
-/** The append-only table of sign-ins, changes of accounts, and actions of administrators. Threads may share it. */
+/** The append-only table of sign-ins, account changes, and administrators' actions. Thread-safe. */
 public final class Audit {
-    /** The outcome of what was done as asked. */
+    /** The outcome of a successful action. */
     public static final String DONE = "done";
-    private static final int LONGEST = 500;  // characters of a subject or an outcome
+    private static final int MAX_LENGTH = 500;  // characters of a subject or an outcome
 
     private static final String INSERT = """
             INSERT INTO apidrive.audit (actor, client, action, subject, outcome) VALUES (?, ?::cidr, ?, ?, ?)""";
@@ -22,11 +22,11 @@ public final class Audit {
             SELECT number, at, actor, client::text, action, subject, outcome
               FROM apidrive.audit WHERE number < ? ORDER BY number DESC LIMIT ?""";
 
-    /** Who did it: the name of the token, and the address it came from, null for the command line. */
+    /** The source of an action: the token's name, and the client's address (null for the command line). */
     public record Actor(String name, String client) {
     }
 
-    /** One row. */
+    /** A row of the audit table. */
     public record Entry(long number, Instant at, String actor, Optional<String> client, String action, String subject,
             String outcome) {
     }
@@ -37,12 +37,12 @@ public final class Audit {
         this.database = database;
     }
 
-    /** Adds a row in the transaction that did {@code action}, so that neither is there without the other. */
+    /** Records a successful action in the transaction that performs it, so that both commit or neither does. */
     public static void done(Connection connection, Actor actor, String action, String subject) throws SQLException {
         add(connection, actor, action, subject, DONE);
     }
 
-    /** Adds a row for what is no transaction of ours, or what was refused. */
+    /** Records an action that was refused, or that does not run in a single transaction. */
     public void add(Actor actor, String action, String subject, String outcome) {
         database.autocommit(connection -> {
             add(connection, actor, action, subject, outcome);
@@ -50,12 +50,11 @@ public final class Audit {
         });
     }
 
-    /** Whether nothing was ever done here. */
     public boolean isEmpty() {
         return page(Long.MAX_VALUE, 1).isEmpty();
     }
 
-    /** At most {@code limit} rows with a number below {@code before}, the latest first. */
+    /** Returns at most {@code limit} rows with a number below {@code before}, newest first. */
     public List<Entry> page(long before, int limit) {
         return database.autocommit(connection -> Sql.rows(connection, PAGE, row ->
                 new Entry(row.getLong(1), Instants.instant(row, 2), row.getString(3),
@@ -65,10 +64,10 @@ public final class Audit {
 
     private static void add(Connection connection, Actor actor, String action, String subject, String outcome)
             throws SQLException {
-        Sql.run(connection, INSERT, actor.name(), actor.client(), action, shortened(subject), shortened(outcome));
+        Sql.run(connection, INSERT, actor.name(), actor.client(), action, truncate(subject), truncate(outcome));
     }
 
-    private static String shortened(String text) {
-        return text.length() > LONGEST ? text.substring(0, LONGEST) : text;
+    private static String truncate(String text) {
+        return text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) : text;
     }
 }

@@ -8,10 +8,10 @@ import java.util.Optional;
 
 import apidrive.config.AddressRange;
 
-/** Finds whose request it is: the nearest address that is not a trusted proxy. */
+/** Finds the client of a request: the nearest address that is not a trusted proxy. */
 public final class ClientAddresses {
     private static final int IPV6_NETWORK_GROUPS = 4;  // of 16 bits: a /64 is one subscriber (RFC 6177)
-    private static final int FORWARDED_MOST = 32;  // addresses looked at, from the nearest
+    private static final int MAX_HOPS = 32;  // addresses to examine, starting with the nearest
 
     private final List<AddressRange> trusted;
 
@@ -20,7 +20,7 @@ public final class ClientAddresses {
     }
 
     /**
-     * The client in CIDR form as PostgreSQL writes it: an IPv4 address with /32, or the /64 of an IPv6 address.
+     * Returns the client in PostgreSQL's CIDR form: an IPv4 address with /32, or the /64 of an IPv6 address.
      *
      * @param remote       the address at the other end of the connection, a literal
      * @param forwardedFor the values of X-Forwarded-For in order; each may list several addresses, the nearest last
@@ -28,7 +28,7 @@ public final class ClientAddresses {
     public String client(String remote, List<String> forwardedFor) {
         InetAddress nearest = AddressRange.address(withoutScope(remote)).orElse(InetAddress.getLoopbackAddress());
         List<String> hops = hops(forwardedFor);
-        for (int i = hops.size() - 1; i >= Math.max(0, hops.size() - FORWARDED_MOST) && isTrusted(nearest); i--) {
+        for (int i = hops.size() - 1; i >= Math.max(0, hops.size() - MAX_HOPS) && isTrusted(nearest); i--) {
             Optional<InetAddress> before = AddressRange.address(hops.get(i));
             if (before.isEmpty()) {
                 break;
@@ -38,12 +38,12 @@ public final class ClientAddresses {
         return network(nearest);
     }
 
-    /** Whether what forwards from this address, a literal, is believed. */
+    /** Returns whether this literal address is a trusted proxy. */
     public boolean isProxy(String remote) {
         return AddressRange.address(withoutScope(remote)).filter(this::isTrusted).isPresent();
     }
 
-    /** An address or range, as somebody wrote it, in the form of {@link #client}; empty when it is none. */
+    /** Converts an address or range to the form that {@link #client} returns; empty if the text is invalid. */
     public static Optional<String> canonical(String text) {
         return AddressRange.address(text.strip().split("/", 2)[0]).map(ClientAddresses::network);
     }
@@ -69,11 +69,11 @@ public final class ClientAddresses {
 
     private static String network(InetAddress address) {
         byte[] bytes = address.getAddress();
-        return bytes.length == 4 ? address.getHostAddress() + "/32" : subscriber(ByteBuffer.wrap(bytes)) + "/64";
+        return bytes.length == 4 ? address.getHostAddress() + "/32" : ipv6Prefix(ByteBuffer.wrap(bytes)) + "/64";
     }
 
-    /** The first half of an IPv6 address as RFC 5952 §4 writes it: the half that is zero is its longest run of zeros. */
-    private static String subscriber(ByteBuffer address) {
+    /** Formats the /64 prefix of an IPv6 address (RFC 5952 §4). The zeroed half is always the longest run of zeros. */
+    private static String ipv6Prefix(ByteBuffer address) {
         List<String> groups = new ArrayList<>();
         for (int i = 0; i < IPV6_NETWORK_GROUPS; i++) {
             groups.add(Integer.toHexString(Short.toUnsignedInt(address.getShort())));

@@ -10,11 +10,10 @@ import apidrive.sql.Database;
 import apidrive.sql.Sql;
 
 /**
- * Chunks that each address may store in a period: what an administrator set for it, else the same for all. Read from the
- * database by {@link #refresh}, so that what is set on one WAR counts on all. Threads may share it.
+ * The number of chunks that each address may store per period: an administrator's override, or else the default. {@link #refresh} reads the overrides from the database, so they apply to all WARs. Thread-safe.
  */
 public final class ClientLimits {
-    private static final int MOST = 100_000;  // addresses with a limit of their own
+    private static final int MAX_OVERRIDES = 100_000;
 
     private static final String SELECT = "SELECT client::text, chunks FROM apidrive.client_limit LIMIT ?";
     private static final String SET = """
@@ -23,44 +22,44 @@ public final class ClientLimits {
     private static final String DELETE = "DELETE FROM apidrive.client_limit WHERE client = ?::cidr";
 
     private final Database database;
-    private final OptionalLong forAll;
-    private volatile Map<String, OptionalLong> own = Map.of();
+    private final OptionalLong defaultLimit;
+    private volatile Map<String, OptionalLong> overrides = Map.of();
 
-    /** {@code forAll} is 0 for no limit. */
-    public ClientLimits(Database database, long forAll) {
+    /** {@code defaultLimit} is 0 for no limit. */
+    public ClientLimits(Database database, long defaultLimit) {
         this.database = database;
-        this.forAll = forAll == 0 ? OptionalLong.empty() : OptionalLong.of(forAll);
+        this.defaultLimit = defaultLimit == 0 ? OptionalLong.empty() : OptionalLong.of(defaultLimit);
     }
 
-    /** Chunks that the client may store in a period, 0 or more; empty where it is not limited. */
+    /** Returns the chunks that the client may store per period, 0 or more; empty if it has no limit. */
     public OptionalLong of(String client) {
-        return own.getOrDefault(client, forAll);
+        return overrides.getOrDefault(client, defaultLimit);
     }
 
-    /** What holds for addresses without a limit of their own. */
-    public OptionalLong forAll() {
-        return forAll;
+    /** Returns the limit of addresses without an override. */
+    public OptionalLong defaultLimit() {
+        return defaultLimit;
     }
 
-    /** Gives the client a limit of its own within the caller's transaction; empty for none at all. */
+    /** Sets an override in the caller's transaction. Empty {@code chunks} means no limit. */
     public void set(Connection connection, String client, OptionalLong chunks) throws SQLException {
         Sql.run(connection, SET, client, chunks.isPresent() ? chunks.getAsLong() : null);
     }
 
-    /** From now on what holds for all holds for the client; whether it had a limit of its own. */
+    /** Removes the client's override; returns whether it had one. */
     public boolean clear(Connection connection, String client) throws SQLException {
         return Sql.run(connection, DELETE, client) == 1;
     }
 
-    /** Learns what was set, here or on another WAR. */
+    /** Reloads the overrides, including those set through other WARs. */
     public void refresh() {
-        own = database.autocommit(connection -> {
+        overrides = database.autocommit(connection -> {
             Map<String, OptionalLong> limits = new HashMap<>();
             Sql.each(connection, SELECT, row -> {
                 Long chunks = row.getObject(2, Long.class);
                 limits.put(ClientAddresses.canonical(row.getString(1)).orElseThrow(),
                         chunks == null ? OptionalLong.empty() : OptionalLong.of(chunks));
-            }, MOST);
+            }, MAX_OVERRIDES);
             return limits;
         });
     }

@@ -7,7 +7,7 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
 
-/** 256 random bits that prove who somebody is, as text of 43 URL-safe characters (RFC 4648 §5). */
+/** Creates, hashes and compares secrets: 256 random bits, written as 43 URL-safe characters (RFC 4648 §5). */
 public final class Secret {
     private static final int BYTES = 32;
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -15,19 +15,18 @@ public final class Secret {
     private Secret() {
     }
 
-    /** A fresh one. */
     public static String random() {
         byte[] bytes = new byte[BYTES];
         RANDOM.nextBytes(bytes);
         return text(bytes);
     }
 
-    /** SHA-256 of the text; enough to keep a secret of 256 random bits by, which nobody can guess. */
+    /** Returns the SHA-256 of the text. A fast hash is safe for secrets, because 256 random bits cannot be guessed. */
     public static byte[] sha256(String text) {
         try {
             return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("Java lacks SHA-256", e);
         }
     }
 
@@ -36,12 +35,12 @@ public final class Secret {
         return HexFormat.of().formatHex(sha256(text));
     }
 
-    /** A secret that follows from {@code secret} for one {@code purpose}, and from which it cannot be found. */
+    /** Derives a secret for one {@code purpose}. The result does not reveal {@code secret}. */
     public static String derived(String secret, String purpose) {
         return text(sha256(purpose + ":" + secret));
     }
 
-    /** Whether they are equal, in a time that does not tell how far. */
+    /** Compares two secrets in constant time. */
     public static boolean areEqual(String one, String other) {
         return MessageDigest.isEqual(one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
     }

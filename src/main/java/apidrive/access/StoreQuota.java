@@ -15,12 +15,11 @@ import apidrive.sql.Database;
 import apidrive.sql.Sql;
 
 /**
- * How many chunks each client has stored in the present period, and whether it may store more. Periods begin at whole
- * multiples since 1970. As a job it adds its counts to the database and learns those of other WARs. Threads may share it.
+ * Counts the chunks that each client stores in the current period, and decides whether it may store more. Periods are aligned to the Unix epoch. As a job, it adds its counts to the database and reads those of other WARs. Thread-safe.
  */
 public final class StoreQuota implements Job {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
-    private static final int BATCH = 1_000;  // clients a transaction
+    private static final int BATCH = 1_000;  // clients per step
     private static final int KEPT_PERIODS = 2;
 
     private static final String SELECT = """
@@ -35,12 +34,12 @@ public final class StoreQuota implements Job {
     private record Key(String client, Instant period) {
     }
 
-    /** What is known of it; guarded by itself. */
+    /** The usage of one client in one period. Guarded by its own monitor. */
     private static final class Count {
         private long saved;  // as of the last exchange with the database
         private long unsaved;
         private boolean touched = true;  // since the last exchange
-        private boolean forgotten;
+        private boolean evicted;
     }
 
     private final Database database;
@@ -49,7 +48,6 @@ public final class StoreQuota implements Job {
     private final Duration period;
     private final Map<Key, Count> counts = new ConcurrentHashMap<>();
 
-    /** At most what {@code limits} say for a client in a {@code period}. */
     public StoreQuota(Database database, InstantSource clock, ClientLimits limits, Duration period) {
         this.database = database;
         this.clock = clock;
@@ -57,7 +55,7 @@ public final class StoreQuota implements Job {
         this.period = period;
     }
 
-    /** Counts {@code chunks} that the client wants to store, if it may; empty where it is not limited. */
+    /** Counts {@code chunks} against the client's limit if they fit. Returns empty if the client has no limit. */
     public Optional<Allowance> take(String client, int chunks) {
         OptionalLong limit = limits.of(client);
         Instant now = clock.instant();
@@ -65,7 +63,7 @@ public final class StoreQuota implements Job {
         while (true) {
             Count count = count(key);
             synchronized (count) {
-                if (!count.forgotten) {
+                if (!count.evicted) {
                     Allowance allowance = take(count, chunks, limit.orElse(Long.MAX_VALUE),
                             Duration.between(now, key.period().plus(period)));
                     return limit.isPresent() ? Optional.of(allowance) : Optional.empty();
@@ -78,7 +76,7 @@ public final class StoreQuota implements Job {
         return period;
     }
 
-    /** When the period in which {@code now} falls began. */
+    /** Returns the start of the period that contains {@code now}. */
     public Instant periodOf(Instant now) {
         long length = period.toMillis();
         return Instant.ofEpochMilli(Math.floorDiv(now.toEpochMilli(), length) * length);
@@ -91,10 +89,10 @@ public final class StoreQuota implements Job {
 
     @Override
     public String description() {
-        return "Saves what each address stored, and learns what was set for it";
+        return "Saves how much each address has stored, and reloads the limits";
     }
 
-    /** Saves at most a batch of counts, forgets idle ones, deletes the rows of periods long over, learns limits. */
+    /** Reloads the limits, evicts idle counts, saves one batch of counts, and deletes the rows of old periods. */
     @Override
     public Duration step(Instant now) {
         limits.refresh();
@@ -104,7 +102,7 @@ public final class StoreQuota implements Job {
                 if (entry.getValue().unsaved > 0) {
                     unsaved.add(entry);
                 } else if (!entry.getValue().touched) {
-                    entry.getValue().forgotten = true;
+                    entry.getValue().evicted = true;
                     counts.remove(entry.getKey());
                 } else {
                     entry.getValue().touched = false;
@@ -121,16 +119,16 @@ public final class StoreQuota implements Job {
     private void save(List<Map.Entry<Key, Count>> entries, Instant now) {
         for (Map.Entry<Key, Count> entry : entries) {
             Count count = entry.getValue();
-            long adding;
+            long delta;
             synchronized (count) {
-                adding = count.unsaved;
+                delta = count.unsaved;
             }
             Key key = entry.getKey();
             long total = database.inTransaction(connection -> Sql.first(connection, ADD, row -> row.getLong(1),
-                    key.client(), key.period(), adding).orElseThrow());
+                    key.client(), key.period(), delta).orElseThrow());
             synchronized (count) {
                 count.saved = total;
-                count.unsaved -= adding;
+                count.unsaved -= delta;
             }
         }
         Instant oldest = periodOf(now).minus(period.multipliedBy(KEPT_PERIODS));

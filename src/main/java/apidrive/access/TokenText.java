@@ -6,31 +6,30 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A token as its bearer knows it: {@code apidrive_}, its id in 32 hexadecimal digits, an underscore and its secret.
+ * A token as the client sends it: {@code apidrive_}, its id in 32 hexadecimal digits, an underscore and its secret.
  *
- * @param secret as {@link Secret#random} makes it; nothing else can prove who has it
+ * @param secret a value from {@link Secret#random}; only this part authenticates the client
  */
 public record TokenText(UUID id, String secret) {
-    private static final String BEGINNING = "apidrive_";
-    private static final Pattern TEXT = Pattern.compile(BEGINNING + "([0-9a-f]{32})_([A-Za-z0-9_-]{43})");
+    private static final String PREFIX = "apidrive_";
+    private static final Pattern TEXT = Pattern.compile(PREFIX + "([0-9a-f]{32})_([A-Za-z0-9_-]{43})");
 
-    /** A fresh one. */
     public static TokenText random() {
         return new TokenText(UUID.randomUUID(), Secret.random());
     }
 
-    /** Empty for what is no token. */
+    /** Parses a token; empty if the text is malformed. */
     public static Optional<TokenText> parse(String text) {
         Matcher parts = TEXT.matcher(text);
         return parts.matches() ? Optional.of(new TokenText(uuid(parts.group(1)), parts.group(2))) : Optional.empty();
     }
 
-    /** The whole text, as {@link #parse} reads it. */
+    /** Returns the complete token, in the format of {@link #parse}. */
     public String text() {
-        return BEGINNING + id.toString().replace("-", "") + "_" + secret;
+        return PREFIX + id.toString().replace("-", "") + "_" + secret;
     }
 
-    /** What the database stores in place of the secret. */
+    /** Returns the hash that the database stores in place of the secret. */
     public String hash() {
         return Secret.hash(secret);
     }
@@ -40,7 +39,7 @@ public record TokenText(UUID id, String secret) {
         return Secret.areEqual(hash(), hash);
     }
 
-    /** Without the secret. */
+    /** Returns only the id, so that the secret is never logged. */
     @Override
     public String toString() {
         return id.toString();

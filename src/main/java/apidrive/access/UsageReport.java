@@ -7,7 +7,7 @@ import java.util.OptionalLong;
 import apidrive.sql.Database;
 import apidrive.sql.Sql;
 
-/** Who stored how much in a period of the quota, as the database knows it a few seconds later. */
+/** Reports how many chunks each client stored in a period. The numbers lag by a few seconds. */
 public final class UsageReport {
     private static final String LARGEST = """
             SELECT client::text, COALESCE(usage.chunks, 0), own.client IS NOT NULL, own.chunks
@@ -18,11 +18,11 @@ public final class UsageReport {
              ORDER BY 2 DESC, client""";
 
     /**
-     * An address.
+     * The usage of one address.
      *
      * @param chunks   stored in the period
      * @param hasOwn   whether an administrator set a limit for it
-     * @param ownLimit that limit; empty for none at all, and where there is none of its own
+     * @param ownLimit that limit; empty if it is unlimited or not set
      */
     public record Consumer(String client, long chunks, boolean hasOwn, OptionalLong ownLimit) {
     }
@@ -33,12 +33,12 @@ public final class UsageReport {
         this.database = database;
     }
 
-    /** The {@code most} largest of the period that began then, and all that have a limit of their own. */
-    public List<Consumer> largest(Instant periodStart, int most) {
+    /** Returns the top {@code limit} clients of the period, and all clients that have their own limit. */
+    public List<Consumer> largest(Instant periodStart, int limit) {
         return database.autocommit(connection -> Sql.rows(connection, LARGEST, row -> {
             Long own = row.getObject(4, Long.class);
             return new Consumer(row.getString(1), row.getLong(2), row.getBoolean(3),
                     own == null ? OptionalLong.empty() : OptionalLong.of(own));
-        }, periodStart, most));
+        }, periodStart, limit));
     }
 }

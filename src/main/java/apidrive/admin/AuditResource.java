@@ -12,7 +12,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 
-/** What administrators did. */
+/** Lists the audit log. */
 @Path("/api/admin/audit")
 @Produces(Format.JSON_TYPE)
 @AdminOnly
@@ -23,7 +23,7 @@ public final class AuditResource {
         this.audit = audit;
     }
 
-    /** At most {@code limit} rows, 1 to 1,000, with a number below {@code before}, the latest first. */
+    /** Returns at most {@code limit} rows (1 to 1,000) with a number below {@code before}, newest first. */
     @GET
     public List<Document> page(@QueryParam("before") @DefaultValue("9223372036854775807") String before,
             @QueryParam("limit") @DefaultValue("50") String limit) {

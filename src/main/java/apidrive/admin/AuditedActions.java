@@ -4,7 +4,7 @@ import java.util.function.Supplier;
 
 import apidrive.access.Audit;
 
-/** Does what no transaction of ours covers, with a row in the audit table before and one after. */
+/** Audits actions that do not run in a single transaction: adds one row before the action and one after it. */
 final class AuditedActions {
     private static final String BEGUN = "begun";
 
@@ -14,11 +14,11 @@ final class AuditedActions {
         this.audit = audit;
     }
 
-    /** Returns what {@code deed} returns, and throws what it throws. */
-    <T> T audited(Audit.Actor actor, String action, String subject, Supplier<T> deed) {
+    /** Runs {@code work} and returns its result. Records and rethrows its exception. */
+    <T> T run(Audit.Actor actor, String action, String subject, Supplier<T> work) {
         audit.add(actor, action, subject, BEGUN);
         try {
-            T result = deed.get();
+            T result = work.get();
             audit.add(actor, action, subject, Audit.DONE);
             return result;
         } catch (RuntimeException failure) {

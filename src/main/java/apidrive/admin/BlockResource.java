@@ -26,24 +26,24 @@ import jakarta.ws.rs.core.Context;
 @AdminOnly
 public final class BlockResource {
     private final ChunkTable table;
-    private final ChunkBlocker blocking;
-    private final AuditedActions deeds;
+    private final ChunkBlocker blocker;
+    private final AuditedActions actions;
 
-    public BlockResource(ChunkTable table, ChunkBlocker blocking, Audit audit) {
+    public BlockResource(ChunkTable table, ChunkBlocker blocker, Audit audit) {
         this.table = table;
-        this.blocking = blocking;
-        this.deeds = new AuditedActions(audit);
+        this.blocker = blocker;
+        this.actions = new AuditedActions(audit);
     }
 
-    /** At most {@code limit} blocked chunks with ids above {@code after}, ascending; {@code Next} as for chunks. */
+    /** Returns at most {@code limit} blocked chunks with ids above {@code after}, ascending. {@code Next} is the {@code after} of the next page, null on the last page. */
     @GET
     public Document page(@QueryParam("after") @DefaultValue("") String after,
             @QueryParam("limit") @DefaultValue("50") String limit) {
-        int most = QueryParameters.limit(limit);
-        List<ChunkTable.Block> blocks = table.blocks(after.isEmpty() ? ChunkId.LOWEST : QueryParameters.chunk(after), most);
+        int pageSize = QueryParameters.limit(limit);
+        List<ChunkTable.Block> blocks = table.blocks(after.isEmpty() ? ChunkId.LOWEST : QueryParameters.chunk(after), pageSize);
         return new Document().with("Blocks", blocks.stream().map(block -> new Document().with("Id", block.id())
                         .with("Since", block.since()).with("HasBytes", block.hasBytes())).toList())
-                .with("Next", blocks.size() == most ? blocks.get(most - 1).id() : null);
+                .with("Next", blocks.size() == pageSize ? blocks.get(pageSize - 1).id() : null);
     }
 
     /** Blocks a chunk, whether or not any node has it. */
@@ -61,8 +61,8 @@ public final class BlockResource {
     }
 
     private void change(String action, ChunkId id, boolean isBlocked, HttpServletRequest request) {
-        deeds.audited(AdminAuthFilter.actor(request), action, id.toString(), () -> {
-            blocking.change(id, isBlocked);
+        actions.run(AdminAuthFilter.actor(request), action, id.toString(), () -> {
+            blocker.change(id, isBlocked);
             return id;
         });
     }

@@ -3,11 +3,10 @@ package apidrive.admin;
 import java.util.function.Supplier;
 
 /**
- * A query whose duration grows with the database. Its result is used again for 100 times as long as the query took, so
- * the query runs at most 1 % of the time, however often pages ask. Thread-safe.
+ * Caches the result of a query that gets slower as the database grows. The result is reused for 100 times the query's duration, so the query runs at most 1 % of the time. Thread-safe.
  */
 final class CachedQuery<T> {
-    private static final int TIMES = 100;
+    private static final int REUSE_FACTOR = 100;
 
     private final Supplier<T> query;
     private T result;
@@ -22,7 +21,7 @@ final class CachedQuery<T> {
         if (result == null || begun - validUntil >= 0) {
             result = query.get();
             long ended = System.nanoTime();
-            validUntil = ended + TIMES * (ended - begun);
+            validUntil = ended + REUSE_FACTOR * (ended - begun);
         }
         return result;
     }

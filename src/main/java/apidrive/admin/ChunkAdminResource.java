@@ -33,27 +33,27 @@ import jakarta.ws.rs.core.Context;
 public final class ChunkAdminResource {
     private final ChunkTable table;
     private final ReplicatedChunks chunks;
-    private final AuditedActions deeds;
+    private final AuditedActions actions;
 
     public ChunkAdminResource(ChunkTable table, ReplicatedChunks chunks, Audit audit) {
         this.table = table;
         this.chunks = chunks;
-        this.deeds = new AuditedActions(audit);
+        this.actions = new AuditedActions(audit);
     }
 
     /**
-     * At most {@code limit} chunks, 1 to 1,000, whose id begins with {@code id} and is above {@code after}, ascending;
-     * {@code Next} is what to send as {@code after} for the next page, null on the last.
+     * Returns at most {@code limit} chunks (1 to 1,000) whose id starts with {@code id} and is above {@code after}, ascending. {@code Next} is the {@code after} of the next page, null on the last page.
      */
     @GET
     public Document page(@QueryParam("id") @DefaultValue("") String id, @QueryParam("after") @DefaultValue("") String after,
             @QueryParam("limit") @DefaultValue("50") String limit) {
-        IdPrefixRange wanted = IdPrefixRange.of(id).orElseThrow(() -> MALFORMED.because("id is not the beginning of a chunk's id"));
+        IdPrefixRange wanted = IdPrefixRange.of(id)
+                .orElseThrow(() -> MALFORMED.because("id must be a prefix of a chunk id"));
         IdPrefixRange range = after.isEmpty() ? wanted : wanted.from(QueryParameters.chunk(after).uuid());
-        int most = QueryParameters.limit(limit);
-        List<ChunkTable.Row> rows = table.page(range.after(), range.last(), most);
-        UUID next = rows.size() == most ? rows.get(most - 1).id().uuid() : null;
-        return new Document().with("Chunks", rows.stream().map(ChunkAdminResource::described).toList())
+        int pageSize = QueryParameters.limit(limit);
+        List<ChunkTable.Row> rows = table.page(range.after(), range.last(), pageSize);
+        UUID next = rows.size() == pageSize ? rows.get(pageSize - 1).id().uuid() : null;
+        return new Document().with("Chunks", rows.stream().map(ChunkAdminResource::describe).toList())
                 .with("Next", next == null ? null : next.toString());
     }
 
@@ -62,7 +62,7 @@ public final class ChunkAdminResource {
     @Path("{id}/renew")
     public Document renew(@PathParam("id") String id, @Context HttpServletRequest request) {
         ChunkId chunk = QueryParameters.chunk(id);
-        Map<ChunkId, Instant> renewed = deeds.audited(AdminAuthFilter.actor(request), "renew-chunk", chunk.toString(),
+        Map<ChunkId, Instant> renewed = actions.run(AdminAuthFilter.actor(request), "renew-chunk", chunk.toString(),
                 () -> chunks.renew(List.of(chunk)));
         if (!renewed.containsKey(chunk)) {
             throw ChunkProblems.of(CHUNK_NOT_FOUND, chunk);
@@ -70,7 +70,7 @@ public final class ChunkAdminResource {
         return new Document().with("Id", chunk).with("ExpiresAt", renewed.get(chunk));
     }
 
-    private static Document described(ChunkTable.Row row) {
+    private static Document describe(ChunkTable.Row row) {
         return new Document().with("Id", row.id()).with("Size", row.size()).with("Sha256", row.digest().toString())
                 .with("StoredAt", row.storedAt()).with("LeasedUntil", row.leasedUntil().orElse(null))
                 .with("CheckedAt", row.checkedAt().orElse(null)).with("DamagedAt", row.damagedAt().orElse(null))

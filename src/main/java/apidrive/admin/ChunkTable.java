@@ -14,7 +14,7 @@ import apidrive.sql.Sql;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Digest;
 
-/** The chunks of this node as rows: by pages of their key, and by the day they fall due. */
+/** Queries this node's chunks for the admin page: in pages by id, and grouped by expiry day. */
 public final class ChunkTable {
     private static final String PAGE = """
             SELECT id, size, sha256, stored_at, CASE WHEN leased_until > now() THEN leased_until END,
@@ -29,9 +29,9 @@ public final class ChunkTable {
      * One chunk.
      *
      * @param leasedUntil end of its lease; empty if it has none, or it has ended
-     * @param damagedAt   when its bytes failed their digest; empty while they are good
-     * @param checkedAt   when they last matched it; empty until they were read for the first time
-     * @param expiryPartition       the partition that holds them
+     * @param damagedAt   when its bytes failed verification; empty if they are intact
+     * @param checkedAt   when its bytes last passed verification; empty until they are first read
+     * @param expiryPartition the expiry partition that contains its bytes
      * @param isPinned    whether objects contain it
      * @param isBlocked   whether an administrator blocked it
      */
@@ -39,11 +39,11 @@ public final class ChunkTable {
             Optional<Instant> damagedAt, Optional<Instant> checkedAt, int expiryPartition, boolean isPinned, boolean isBlocked) {
     }
 
-    /** A chunk that is blocked since then; {@code hasBytes}: its bytes are not deleted yet. */
+    /** A blocked chunk. {@code hasBytes} is true until its bytes are deleted. */
     public record Block(ChunkId id, Instant since, boolean hasBytes) {
     }
 
-    /** What falls due on a day, UTC. */
+    /** The chunks that expire on one day (UTC). */
     public record Day(LocalDate day, long chunks, long bytes) {
     }
 
@@ -53,7 +53,7 @@ public final class ChunkTable {
         this.database = database;
     }
 
-    /** At most {@code limit} chunks with an id above {@code after} and up to {@code last}, ascending. */
+    /** Returns at most {@code limit} chunks with an id above {@code after} and up to {@code last}, ascending. */
     public List<Row> page(UUID after, UUID last, int limit) {
         return database.autocommit(connection -> Sql.rows(connection, PAGE, ChunkTable::row, after, last, limit));
     }
@@ -65,7 +65,7 @@ public final class ChunkTable {
                 after.uuid(), limit));
     }
 
-    /** Days on which leases end, in order. Reads every row: some 300 ms for a million. */
+    /** Returns the days on which leases end, in order. Reads every row, which takes about 300 ms per million. */
     public List<Day> calendar() {
         return database.autocommit(connection -> Sql.rows(connection, CALENDAR,
                 row -> new Day(row.getObject(1, LocalDate.class), row.getLong(2), row.getLong(3))));

@@ -27,17 +27,17 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 
-/** Who stores how much, and what each may. */
+/** Shows how much each client stores, and changes the limits of clients. */
 @Path("/api/admin")
 @Produces(Format.JSON_TYPE)
 @AdminOnly
 public final class ClientResource {
-    private static final int MOST_ROWS = 100;
+    private static final int MAX_ROWS = 100;
 
     private final Database database;
     private final StoreQuota quota;
     private final ClientLimits limits;
-    private final UsageReport consumers;
+    private final UsageReport usage;
     private final Audit audit;
     private final InstantSource clock;
 
@@ -45,35 +45,36 @@ public final class ClientResource {
         this.database = database;
         this.quota = quota;
         this.limits = limits;
-        this.consumers = new UsageReport(database);
+        this.usage = new UsageReport(database);
         this.audit = audit;
         this.clock = clock;
     }
 
-    /** The largest of the present period, and those with a limit of their own; a null limit is none. */
+    /** Lists the top clients of the current period, and those with their own limit. A null limit means unlimited. */
     @GET
     @Path("clients")
     public Document largest() {
         Instant period = quota.periodOf(clock.instant());
         return new Document().with("PeriodStart", period).with("PeriodSeconds", quota.period().toSeconds())
-                .with("LimitForAll", value(limits.forAll()))
-                .with("Clients", consumers.largest(period, MOST_ROWS).stream().map(consumer -> new Document()
+                .with("LimitForAll", value(limits.defaultLimit()))
+                .with("Clients", usage.largest(period, MAX_ROWS).stream().map(consumer -> new Document()
                         .with("Client", consumer.client()).with("Chunks", consumer.chunks())
                         .with("HasOwnLimit", consumer.hasOwn())
-                        .with("Limit", value(consumer.hasOwn() ? consumer.ownLimit() : limits.forAll()))).toList());
+                        .with("Limit", value(consumer.hasOwn() ? consumer.ownLimit() : limits.defaultLimit()))).toList());
     }
 
-    /** Lets {@code Client}, an address, store {@code Chunks} in a period: 0 nothing, null as much as it likes. */
+    /** Sets how many {@code Chunks} the address {@code Client} may store per period; null means unlimited. */
     @PUT
     @Path("limits")
     @Consumes(Format.JSON_TYPE)
-    public Document set(Document wanted, @Context HttpServletRequest request) {
-        String client = client(wanted.text("Client").orElse(""));
-        if (wanted.members().keySet().stream().noneMatch("Chunks"::equalsIgnoreCase)) {
-            throw MALFORMED.because("Chunks is missing; null is for no limit");
+    public Document set(Document body, @Context HttpServletRequest request) {
+        String client = client(body.text("Client").orElse(""));
+        if (body.members().keySet().stream().noneMatch("Chunks"::equalsIgnoreCase)) {
+            throw MALFORMED.because("Chunks is missing; send null for no limit");
         }
-        OptionalLong chunks = wanted.number("Chunks");
-        if (chunks.isEmpty() && wanted.get("Chunks").isPresent() || chunks.isPresent() && chunks.getAsLong() < 0) {
+        OptionalLong chunks = body.number("Chunks");
+        boolean isNotANumber = chunks.isEmpty() && body.get("Chunks").isPresent();
+        if (isNotANumber || chunks.orElse(0) < 0) {
             throw MALFORMED.because("Chunks must be a whole number of at least 0, or null for no limit");
         }
         database.inTransaction(connection -> {
@@ -86,7 +87,7 @@ public final class ClientResource {
         return new Document().with("Client", client).with("Limit", value(chunks));
     }
 
-    /** From now on what holds for all holds for {@code client}. */
+    /** Removes the client's own limit, so that the default applies again. */
     @DELETE
     @Path("limits")
     public void clear(@QueryParam("client") String address, @Context HttpServletRequest request) {

@@ -8,35 +8,35 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 
-/** The database as its administrator sees it. */
+/** Shows the statistics of the node's database. */
 @Path("/api/admin/database")
 @Produces(Format.JSON_TYPE)
 @AdminOnly
 public final class DatabaseResource {
-    private final DatabaseStatistics facts;
+    private final DatabaseStatistics statistics;
 
     public DatabaseResource(Database database) {
-        this.facts = new DatabaseStatistics(database);
+        this.statistics = new DatabaseStatistics(database);
     }
 
-    /** {@code Slowest} is null where the extension pg_stat_statements is missing or may not be read. */
+    /** Returns the statistics. {@code Slowest} is null if pg_stat_statements is missing or not readable. */
     @GET
     public Document get() {
-        DatabaseStatistics.Server server = facts.server();
+        DatabaseStatistics.Server server = statistics.server();
         return new Document().with("Version", server.version()).with("Bytes", server.bytes())
                 .with("StartedAt", server.startedAt()).with("Standby", server.isStandby())
                 .with("SynchronousCommit", server.synchronousCommit()).with("Fsync", server.fsync())
                 .with("MaxConnections", server.maxConnections())
-                .with("Connections", facts.connections().stream().map(group -> new Document()
+                .with("Connections", statistics.connections().stream().map(group -> new Document()
                         .with("Program", group.program()).with("State", group.state()).with("Count", group.count()))
                         .toList())
-                .with("Partitions", facts.partitions().stream().map(partition -> new Document()
+                .with("Partitions", statistics.partitions().stream().map(partition -> new Document()
                         .with("Name", partition.name()).with("StartsAt", partition.startsAt().orElse(null))
                         .with("EndsAt", partition.endsAt().orElse(null)).with("Bytes", partition.bytes())
                         .with("Rows", partition.rows())).toList())
-                .with("Running", facts.running().stream().map(statement -> new Document().with("Sql", statement.sql())
+                .with("Running", statistics.running().stream().map(statement -> new Document().with("Sql", statement.sql())
                         .with("Ms", statement.millis()).with("WaitsFor", statement.waitsFor())).toList())
-                .with("Slowest", facts.slowest().map(slow -> slow.stream().map(statement -> new Document()
+                .with("Slowest", statistics.slowest().map(slow -> slow.stream().map(statement -> new Document()
                         .with("Sql", statement.sql()).with("Calls", statement.calls())
                         .with("MeanMs", statement.meanMillis()).with("MaxMs", statement.maxMillis())).toList())
                         .orElse(null));

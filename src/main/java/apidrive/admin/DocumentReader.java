@@ -15,11 +15,10 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.ext.MessageBodyReader;
 
 /**
- * Reads the small JSON documents that administrators send; no body is an empty document. It takes any type, since JAX-RS
- * asks no reader for JSON where none is told, and hands null to the resource.
+ * Reads the small JSON bodies of admin requests; a missing body is an empty document. It is registered for all media types, because without a Content-Type JAX-RS would skip a JSON reader and pass null to the resource.
  */
 public final class DocumentReader implements MessageBodyReader<Document> {
-    private static final int MOST_BYTES = 16 * 1024;
+    private static final int MAX_BYTES = 16 * 1024;
 
     @Override
     public boolean isReadable(Class<?> type, Type generic, Annotation[] annotations, MediaType mediaType) {
@@ -29,9 +28,9 @@ public final class DocumentReader implements MessageBodyReader<Document> {
     @Override
     public Document readFrom(Class<Document> type, Type generic, Annotation[] annotations, MediaType mediaType,
             MultivaluedMap<String, String> headers, InputStream body) throws IOException {
-        byte[] bytes = body.readNBytes(MOST_BYTES + 1);
-        if (bytes.length > MOST_BYTES) {
-            throw TOO_LARGE.because("the body has more than " + MOST_BYTES + " bytes");
+        byte[] bytes = body.readNBytes(MAX_BYTES + 1);
+        if (bytes.length > MAX_BYTES) {
+            throw TOO_LARGE.because("the body has more than " + MAX_BYTES + " bytes");
         }
         if (bytes.length > 0 && !MediaType.APPLICATION_JSON_TYPE.isCompatible(mediaType)) {
             throw UNSUPPORTED_MEDIA_TYPE.because("the body is not " + Format.JSON_TYPE);

@@ -21,37 +21,37 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 
-/** Takes from the dtfc protocol what nobody tracks any more. */
+/** Deletes dtfc files that no application tracks any more. */
 @Path("/api/admin/dtfc/purge")
 @Produces(Format.JSON_TYPE)
 @AdminOnly
 public final class DtfcPurgeResource {
-    private static final String USUAL_AGE = "P7D";
+    private static final String DEFAULT_AGE = "P7D";
 
     private final Purge purge;
-    private final AuditedActions deeds;
+    private final AuditedActions actions;
 
     public DtfcPurgeResource(Purge purge, Audit audit) {
         this.purge = purge;
-        this.deeds = new AuditedActions(audit);
+        this.actions = new AuditedActions(audit);
     }
 
     /**
-     * The body has the hashes that are tracked, in ascending order. Without {@code most} nothing is removed: the answer tells what would
-     * be, of what was stored longer than {@code age} ago.
+     * Deletes untracked files that are older than {@code age}. The body lists the tracked hashes in ascending order. Without {@code most} this is a dry run, which only reports what would be deleted.
      */
     @POST
-    public Document purge(InputStream tracked, @QueryParam("age") String age, @QueryParam("most") String most,
+    public Document purge(InputStream tracked, @QueryParam("age") String age, @QueryParam("most") String limit,
             @Context HttpServletRequest request) throws IOException {
-        Duration least = age(age == null ? USUAL_AGE : age);
-        if (most == null) {
-            return described(purge.run(tracked, least, 0, AdminAuthFilter.caller(request)));
+        Duration minAge = age(age == null ? DEFAULT_AGE : age);
+        if (limit == null) {
+            return describe(purge.run(tracked, minAge, 0, AdminAuthFilter.caller(request)));
         }
-        int number = most(most);
+        int number = parseLimit(limit);
         try {
-            return deeds.audited(AdminAuthFilter.actor(request), "purge-dtfc", "at most " + number + " older than " + least, () -> {
+            String subject = "at most " + number + " older than " + minAge;
+            return actions.run(AdminAuthFilter.actor(request), "purge-dtfc", subject, () -> {
                 try {
-                    return described(purge.run(tracked, least, number, AdminAuthFilter.caller(request)));
+                    return describe(purge.run(tracked, minAge, number, AdminAuthFilter.caller(request)));
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }
@@ -61,7 +61,7 @@ public final class DtfcPurgeResource {
         }
     }
 
-    private static Document described(Purge.Outcome outcome) {
+    private static Document describe(Purge.Outcome outcome) {
         return new Document().with("Tracked", outcome.tracked()).with("Untracked", outcome.untracked()).with("Removed", outcome.removed())
                 .with("First", outcome.first());
     }
@@ -73,14 +73,14 @@ public final class DtfcPurgeResource {
                 return age;
             }
         } catch (DateTimeParseException e) {
-            throw MALFORMED.because("age is an ISO-8601 duration such as P7D", e);
+            throw MALFORMED.because("age must be an ISO-8601 duration such as P7D", e);
         }
-        throw MALFORMED.because("age is not negative");
+        throw MALFORMED.because("age must not be negative");
     }
 
-    private static int most(String text) {
+    private static int parseLimit(String text) {
         if (!text.matches("\\d{1,6}")) {
-            throw MALFORMED.because("most is a whole number up to " + Purge.MOST);
+            throw MALFORMED.because("most must be a whole number up to " + Purge.MOST);
         }
         return Integer.parseInt(text);
     }

@@ -27,7 +27,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 
-/** What may be done at the dtfc protocol: verbs that are off on this node, and hashes that are marked on all. */
+/** Controls the dtfc protocol: disables HTTP methods on this node, and sets tombstones for all nodes. */
 @Path("/api/admin/dtfc")
 @Produces(Format.JSON_TYPE)
 @AdminOnly
@@ -36,79 +36,81 @@ public final class DtfcResource {
 
     private final Database database;
     private final MethodSwitches switches;
-    private final Tombstones marks;
+    private final Tombstones tombstones;
     private final Audit audit;
-    private final AuditedActions deeds;
+    private final AuditedActions actions;
 
-    public DtfcResource(Database database, MethodSwitches switches, Tombstones marks, Audit audit) {
+    public DtfcResource(Database database, MethodSwitches switches, Tombstones tombstones, Audit audit) {
         this.database = database;
         this.switches = switches;
-        this.marks = marks;
+        this.tombstones = tombstones;
         this.audit = audit;
-        this.deeds = new AuditedActions(audit);
+        this.actions = new AuditedActions(audit);
     }
 
     @GET
     @Path("verbs")
-    public Document verbs() {
+    public Document disabledMethods() {
         return new Document().with("Off", switches.refresh().stream().map(DtfcMethod::text).toList());
     }
 
-    /** Switches a verb {@code Off}, or on again. */
+    /** Disables or enables an HTTP method, depending on {@code Off}. */
     @PUT
     @Path("verbs/{verb}")
     @Consumes(Format.JSON_TYPE)
-    public Document set(@PathParam("verb") String name, Document wanted, @Context HttpServletRequest request) {
-        DtfcMethod verb = DtfcMethod.ofText(name).orElseThrow(() -> NOT_FOUND.because("the verbs are put, get, head and delete"));
-        boolean isOff = wanted.get("Off", Boolean.class).orElseThrow(() -> MALFORMED.because("Off is true or false"));
+    public Document set(@PathParam("verb") String name, Document body, @Context HttpServletRequest request) {
+        DtfcMethod method = DtfcMethod.ofText(name)
+                .orElseThrow(() -> NOT_FOUND.because("the HTTP method must be put, get, head or delete"));
+        boolean isOff = body.get("Off", Boolean.class)
+                .orElseThrow(() -> MALFORMED.because("Off must be true or false"));
         database.inTransaction(connection -> {
-            switches.set(connection, verb, isOff);
-            Audit.done(connection, AdminAuthFilter.actor(request), "switch-dtfc", verb.text() + (isOff ? " off" : " on"));
+            switches.set(connection, method, isOff);
+            Audit.done(connection, AdminAuthFilter.actor(request), "switch-dtfc", method.text() + (isOff ? " off" : " on"));
             return null;
         });
-        return verbs();
+        return disabledMethods();
     }
 
-    /** The mark on a hash; null for none. */
+    /** Returns the tombstone of a hash. {@code Status} is null if there is none. */
     @GET
     @Path("tombstones/{sha512}")
-    public Document mark(@PathParam("sha512") String text) {
+    public Document tombstone(@PathParam("sha512") String text) {
         String sha512 = sha512(text);
-        return described(sha512, marks.find(sha512));
+        return describe(sha512, tombstones.find(sha512));
     }
 
-    /** From now on everybody who asks for what has this hash is answered {@code Status}, 403 or 404, whether or not it is kept. */
+    /** Makes all requests for this hash fail with {@code Status}, 403 or 404, whether or not the file exists. */
     @PUT
     @Path("tombstones/{sha512}")
     @Consumes(Format.JSON_TYPE)
-    public Document mark(@PathParam("sha512") String text, Document wanted, @Context HttpServletRequest request) {
+    public Document setTombstone(@PathParam("sha512") String text, Document body, @Context HttpServletRequest request) {
         String sha512 = sha512(text);
-        Tombstone mark = wanted.number("Status").stream().boxed().findFirst().flatMap(Tombstone::of)
+        Tombstone tombstone = body.number("Status").stream().boxed().findFirst().flatMap(Tombstone::of)
                 .filter(one -> one != Tombstone.DELETED)
-                .orElseThrow(() -> MALFORMED.because("Status is 403 or 404"));
-        return deeds.audited(AdminAuthFilter.actor(request), "mark-dtfc", sha512 + " " + mark.status(), () -> {
-            marks.set(sha512, mark);
-            return described(sha512, Optional.of(mark));
+                .orElseThrow(() -> MALFORMED.because("Status must be 403 or 404"));
+        return actions.run(AdminAuthFilter.actor(request), "mark-dtfc", sha512 + " " + tombstone.status(), () -> {
+            tombstones.set(sha512, tombstone);
+            return describe(sha512, Optional.of(tombstone));
         });
     }
 
     @DELETE
     @Path("tombstones/{sha512}")
-    public void unmark(@PathParam("sha512") String text, @Context HttpServletRequest request) {
+    public void removeTombstone(@PathParam("sha512") String text, @Context HttpServletRequest request) {
         String sha512 = sha512(text);
-        deeds.audited(AdminAuthFilter.actor(request), "unmark-dtfc", sha512, () -> {
-            marks.remove(sha512);
+        actions.run(AdminAuthFilter.actor(request), "unmark-dtfc", sha512, () -> {
+            tombstones.remove(sha512);
             return null;
         });
     }
 
-    private static Document described(String sha512, Optional<Tombstone> mark) {
-        return new Document().with("Sha512", sha512).with("Status", mark.map(Tombstone::status).orElse(null));
+    private static Document describe(String sha512, Optional<Tombstone> tombstone) {
+        return new Document().with("Sha512", sha512).with("Status", tombstone.map(Tombstone::status).orElse(null));
     }
 
     private String sha512(String text) {
         if (!SHA512.matcher(text).matches()) {
-            throw MALFORMED.because("'" + text + "' is no SHA-512 of 128 hexadecimal digits");
+            throw MALFORMED.because("'" + text + "' is not a SHA-512 of 128 hexadecimal digits");
         }
         return text.toLowerCase(Locale.ROOT);
     }

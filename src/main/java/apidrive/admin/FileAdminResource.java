@@ -36,7 +36,7 @@ public final class FileAdminResource {
     private final Directory directory;
     private final Listing listing;
     private final CachedQuery<List<Document>> usage;
-    private final AuditedActions deeds;
+    private final AuditedActions actions;
 
     /** {@code database} has the directory. */
     public FileAdminResource(Database database, Directory directory, Listing listing,
@@ -45,7 +45,7 @@ public final class FileAdminResource {
         this.directory = directory;
         this.listing = listing;
         this.usage = new CachedQuery<>(this::countFiles);
-        this.deeds = new AuditedActions(audit);
+        this.actions = new AuditedActions(audit);
     }
 
     /** Returns the names of the spaces. */
@@ -81,7 +81,7 @@ public final class FileAdminResource {
     @Path("files/{space}")
     public void delete(@PathParam("space") String space, @QueryParam("path") @DefaultValue("") String path,
             @Context HttpServletRequest request) {
-        deeds.audited(AdminAuthFilter.actor(request), "delete-file", space + "/" + path, () -> {
+        actions.run(AdminAuthFilter.actor(request), "delete-file", space + "/" + path, () -> {
             directory.delete(FilePath.parse(space, path), AdminAuthFilter.caller(request), Precondition.NONE, true);
             return null;
         });

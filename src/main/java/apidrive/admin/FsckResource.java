@@ -22,20 +22,20 @@ import jakarta.ws.rs.core.Context;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Checks files, objects, chunks and slots, one page a call, and repairs what it can. */
+/** Checks files, objects, chunks and slots, one page per call, and repairs what it can. */
 @Path("/api/admin/fsck")
 @Produces(Format.JSON_TYPE)
 @AdminOnly
 public final class FsckResource {
     private static final Logger LOG = LoggerFactory.getLogger(FsckResource.class);
 
-    private final Map<String, Check> parts;
-    private final AuditedActions deeds;
+    private final Map<String, Check> checks;
+    private final AuditedActions actions;
 
-    /** {@code parts} are the checks by name. */
-    public FsckResource(Map<String, Check> parts, Audit audit) {
-        this.parts = parts;
-        this.deeds = new AuditedActions(audit);
+    /** {@code checks} maps each value of {@code Part} to its check. */
+    public FsckResource(Map<String, Check> checks, Audit audit) {
+        this.checks = checks;
+        this.actions = new AuditedActions(audit);
     }
 
     /**
@@ -45,25 +45,25 @@ public final class FsckResource {
     @POST
     public Document check(Document body, @Context HttpServletRequest request) {
         String part = body.text("Part").orElse("");
-        Check check = parts.get(part);
+        Check check = checks.get(part);
         if (check == null) {
-            throw MALFORMED.because("Part is one of " + parts.keySet().stream().sorted().toList());
+            throw MALFORMED.because("Part must be one of " + checks.keySet().stream().sorted().toList());
         }
-        boolean repairs = body.get("Repair", Boolean.class).orElse(false);
+        boolean shouldRepair = body.get("Repair", Boolean.class).orElse(false);
         Check.Page page = check.look(body.text("After").orElse(""));
         List<Document> findings = page.findings().stream()
-                .map(finding -> described(finding).with("Repaired", repairs && isRepaired(finding, AdminAuthFilter.actor(request)))).toList();
+                .map(finding -> describe(finding).with("Repaired", shouldRepair && tryRepair(finding, AdminAuthFilter.actor(request)))).toList();
         return new Document().with("Part", part).with("Checked", page.checked()).with("Unknown", page.unknown())
                 .with("Findings", findings).with("Next", page.next().orElse(null))
                 .with("Silent", page.silent().stream().map(NodeId::toString).sorted().toList());
     }
 
-    private boolean isRepaired(Finding finding, Audit.Actor actor) {
+    private boolean tryRepair(Finding finding, Audit.Actor actor) {
         if (finding.repair().isEmpty()) {
             return false;
         }
         try {
-            return deeds.audited(actor, "repair-" + finding.kind().text(), finding.subject(), () -> {
+            return actions.run(actor, "repair-" + finding.kind().text(), finding.subject(), () -> {
                 finding.repair().get().run();
                 return true;
             });
@@ -73,7 +73,7 @@ public final class FsckResource {
         }
     }
 
-    private static Document described(Finding finding) {
+    private static Document describe(Finding finding) {
         return new Document().with("Kind", finding.kind().text()).with("Subject", finding.subject()).with("Detail", finding.detail());
     }
 }

@@ -11,7 +11,7 @@ import apidrive.sql.Sql;
 import apidrive.wire.ChunkId;
 import apidrive.wire.NodeId;
 
-/** The copies that are still to be made as rows, by pages of their key. */
+/** Reads the heal queue in pages, for the admin page. */
 public final class HealTable {
     private static final String PAGE = """
             SELECT chunk, node, copies_known, attempts, created_at, due_at, last_error
@@ -19,14 +19,14 @@ public final class HealTable {
              WHERE (chunk, node) > (?, ?) AND (last_error IS NOT NULL OR NOT ?)
              ORDER BY chunk, node LIMIT ?""";
     /**
-     * A copy that is to be made.
+     * A missing copy.
      *
-     * @param node      who needs it
-     * @param known     copies that the queue knows of
-     * @param attempts  how often somebody set out to make it
-     * @param lastError why the last attempt that failed did; empty where none has
+     * @param node      the node that needs the copy
+     * @param known     the number of copies that the queue knows of
+     * @param attempts  the number of attempts to create the copy
+     * @param lastError the error of the last failed attempt; empty if none has failed
      */
-    public record Row(ChunkId chunk, NodeId node, int known, int attempts, Instant madeAt, Instant dueAt, Optional<String> lastError) {
+    public record Row(ChunkId chunk, NodeId node, int known, int attempts, Instant createdAt, Instant dueAt, Optional<String> lastError) {
     }
 
     private final Database database;
@@ -35,7 +35,7 @@ public final class HealTable {
         this.database = database;
     }
 
-    /** At most {@code limit} copies after that one, ascending by chunk and node; if {@code failing} those alone with an error. */
+    /** Returns at most {@code limit} rows after the given key, sorted by chunk and node. With {@code failing}, returns only rows with an error. */
     public List<Row> page(ChunkId afterChunk, NodeId afterNode, boolean failing, int limit) {
         return database.autocommit(connection -> Sql.rows(connection, PAGE, row -> new Row(
                 new ChunkId(row.getObject(1, UUID.class)), new NodeId(row.getObject(2, UUID.class)), row.getInt(3),

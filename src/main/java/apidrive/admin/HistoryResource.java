@@ -24,20 +24,20 @@ import jakarta.ws.rs.core.StreamingOutput;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The last hour, and what is added to it while one looks. */
+/** Serves the metric samples of the last hour, and streams new ones. */
 @Path("/api/admin")
 @AdminOnly
 public final class HistoryResource {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryResource.class);
-    private static final int MOST_STREAMS = 16;  // each holds a thread of the container
-    private static final Duration LONGEST = Duration.ofMinutes(5);  // then a browser comes again, and is let in again
+    private static final int MAX_STREAMS = 16;  // each holds a thread of the container
+    private static final Duration MAX_DURATION = Duration.ofMinutes(5);  // then the browser must authenticate again
     private static final Duration HEARTBEAT = Duration.ofSeconds(15);
 
-    /** Tells nginx to pass on what comes at once. */
+    /** The header that turns off response buffering in nginx. */
     private static final String UNBUFFERED = "X-Accel-Buffering";
 
     private final MetricHistory history;
-    private final Semaphore streams = new Semaphore(MOST_STREAMS);
+    private final Semaphore streams = new Semaphore(MAX_STREAMS);
 
     public HistoryResource(MetricHistory history) {
         this.history = history;
@@ -47,16 +47,16 @@ public final class HistoryResource {
     @Path("history")
     @Produces(Format.JSON_TYPE)
     public List<Document> history() {
-        return history.all().stream().map(HistoryResource::described).toList();
+        return history.all().stream().map(HistoryResource::describe).toList();
     }
 
-    /** Each new sample as a server-sent event (HTML standard §9.2), for five minutes. */
+    /** Sends each new sample as a server-sent event (HTML standard §9.2), for five minutes. */
     @GET
     @Path("events")
     @Produces(MediaType.SERVER_SENT_EVENTS)
     public Response events() {
         if (!streams.tryAcquire()) {
-            throw BUSY.because("at most " + MOST_STREAMS + " browsers may look at once", HEARTBEAT);
+            throw BUSY.because("at most " + MAX_STREAMS + " event streams can be open at the same time", HEARTBEAT);
         }
         StreamingOutput stream = out -> {
             try {
@@ -64,7 +64,7 @@ public final class HistoryResource {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (IOException e) {
-                LOG.debug("a browser stopped looking", e);
+                LOG.debug("client closed the event stream", e);
             } finally {
                 streams.release();
             }
@@ -72,7 +72,7 @@ public final class HistoryResource {
         return Response.ok(stream).header(UNBUFFERED, "no").build();
     }
 
-    /** As GET would answer; left to JAX-RS it would run the stream, for nobody. */
+    /** Returns the headers of the event stream. The default HEAD handling of JAX-RS would run the whole stream. */
     @HEAD
     @Path("events")
     public Response eventsHead() {
@@ -80,16 +80,16 @@ public final class HistoryResource {
     }
 
     private void send(OutputStream out) throws IOException, InterruptedException {
-        long end = System.nanoTime() + LONGEST.toNanos();
+        long end = System.nanoTime() + MAX_DURATION.toNanos();
         Instant seen = Instant.EPOCH;
         write(out, "retry: 2000\n\n");
         while (System.nanoTime() < end && !history.isClosed()) {
             Optional<MetricHistory.Sample> next = history.await(seen, HEARTBEAT);
             if (next.isPresent()) {
                 seen = next.get().at();
-                write(out, "data: " + new String(Format.JSON.write(described(next.get())), StandardCharsets.UTF_8) + "\n\n");
+                write(out, "data: " + new String(Format.JSON.write(describe(next.get())), StandardCharsets.UTF_8) + "\n\n");
             } else {
-                write(out, ":\n\n");  // so that a browser that is gone is noticed
+                write(out, ":\n\n");  // a heartbeat, to detect closed connections
             }
         }
     }
@@ -99,15 +99,15 @@ public final class HistoryResource {
         out.flush();
     }
 
-    private static Document described(MetricHistory.Sample sample) {
+    private static Document describe(MetricHistory.Sample sample) {
         return new Document().with("At", sample.at()).with("Stores", sample.stores())
-                .with("Retrieves", sample.retrieves()).with("StoreMs", described(sample.storeMs()))
-                .with("RetrieveMs", described(sample.retrieveMs())).with("Queue", sample.queue())
+                .with("Retrieves", sample.retrieves()).with("StoreMs", describe(sample.storeMs()))
+                .with("RetrieveMs", describe(sample.retrieveMs())).with("Queue", sample.queue())
                 .with("InFlight", sample.inFlight()).with("Refusals", sample.refusals())
                 .with("Failures", sample.failures());
     }
 
-    private static Document described(MetricHistory.Latency latency) {
+    private static Document describe(MetricHistory.Latency latency) {
         return new Document().with("P50", latency.p50()).with("P99", latency.p99());
     }
 }

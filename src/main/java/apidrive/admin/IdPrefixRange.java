@@ -5,12 +5,12 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
-/** The ids that begin with some hexadecimal digits: those above {@code after}, up to {@code last}, in PostgreSQL's order. */
+/** The ids with a common hexadecimal prefix: above {@code after} and up to {@code last}, in PostgreSQL's order. */
 record IdPrefixRange(UUID after, UUID last) {
     private static final int DIGITS = 32;
     private static final Pattern PREFIX = Pattern.compile("[0-9a-f]{0," + DIGITS + "}");
 
-    /** Of a whole id or its beginning, with hyphens or without, in any case; empty for text that begins no id. */
+    /** Parses an id or a prefix of one, ignoring hyphens, braces and case; empty if the text is neither. */
     static Optional<IdPrefixRange> of(String prefix) {
         String digits = prefix.strip().replace("-", "").replace("{", "").replace("}", "").toLowerCase(Locale.ROOT);
         if (!PREFIX.matcher(digits).matches()) {
@@ -20,16 +20,19 @@ record IdPrefixRange(UUID after, UUID last) {
                 uuid(digits + "f".repeat(DIGITS - digits.length()))));
     }
 
-    /** The same, from after {@code id} on. */
+    /** Returns the rest of this range after {@code id}. */
     IdPrefixRange from(UUID id) {
         return new IdPrefixRange(id, last);
     }
 
-    /** The id before this one; that of zeros alone, which no chunk has, is before itself. */
+    /** Returns the preceding id. The all-zero id, which no chunk has, is returned unchanged. */
     private static UUID before(UUID id) {
         long low = id.getLeastSignificantBits();
         long high = id.getMostSignificantBits();
-        return low != 0 ? new UUID(high, low - 1) : high != 0 ? new UUID(high - 1, -1) : id;
+        if (low != 0) {
+            return new UUID(high, low - 1);
+        }
+        return high != 0 ? new UUID(high - 1, -1) : id;
     }
 
     private static UUID uuid(String digits) {

@@ -20,7 +20,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 
-/** What the node does by itself, on this WAR. */
+/** Lists and triggers the background jobs of this WAR. */
 @Path("/api/admin/jobs")
 @Produces(Format.JSON_TYPE)
 @AdminOnly
@@ -40,10 +40,10 @@ public final class JobResource {
                 .with("Steps", job.steps()).with("Failures", job.failures()).with("LastRun", job.lastRun().orElse(null))
                 .with("LastMs", job.lastTook().map(Duration::toMillis).orElse(null))
                 .with("NextRun", job.nextRun().orElse(null)).with("LastError", job.lastError().orElse(null))
-                .with("Progress", job.progress().map(JobResource::described).orElse(null))).toList();
+                .with("Progress", job.progress().map(JobResource::describe).orElse(null))).toList();
     }
 
-    /** Makes the job's next step due now. */
+    /** Schedules the job's next step to run now. */
     @POST
     @Path("{name}/run")
     public void run(@PathParam("name") String name, @Context HttpServletRequest request) {
@@ -53,7 +53,7 @@ public final class JobResource {
         audit.add(AdminAuthFilter.actor(request), "run-job", name, Audit.DONE);
     }
 
-    private static Document described(Progress progress) {
+    private static Document describe(Progress progress) {
         return new Document().with("Done", progress.done()).with("All", progress.all()).with("Units", progress.units());
     }
 }

@@ -14,34 +14,34 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.distribution.ValueAtPercentile;
 
-/** What this WAR did in the last hour, by samples five seconds apart, from its own metrics. Threads may share it. */
+/** Samples this WAR's metrics every five seconds, and keeps the last hour in memory. Thread-safe. */
 public final class MetricHistory implements Job, AutoCloseable {
     static final Duration INTERVAL = Duration.ofSeconds(5);
-    static final int KEPT = 720;  // an hour
+    static final int MAX_SAMPLES = 720;  // an hour
     private static final double NONE = 0;
 
     /**
-     * Five seconds.
+     * The activity during one interval.
      *
-     * @param at          their end
-     * @param stores      chunks stored a second
-     * @param retrieves   chunks retrieved a second
-     * @param storeMs     what half, and 99 of a hundred, of the stores of the last minutes took at most
-     * @param retrieveMs  the same of retrievals
-     * @param queue       chunks and retrievals that wait for the database
-     * @param inFlight    requests under way
-     * @param refusals    requests a second that were answered 4xx
-     * @param failures    requests a second that were answered 5xx
+     * @param at          end of the interval
+     * @param stores      chunks stored per second
+     * @param retrieves   chunks retrieved per second
+     * @param storeMs     store latency over the last few minutes
+     * @param retrieveMs  retrieval latency over the last few minutes
+     * @param queue       stores and retrievals waiting for the database
+     * @param inFlight    requests in progress
+     * @param refusals    4xx responses per second
+     * @param failures    5xx responses per second
      */
     public record Sample(Instant at, double stores, double retrieves, Latency storeMs, Latency retrieveMs, long queue,
             long inFlight, double refusals, double failures) {
     }
 
-    /** Milliseconds. */
+    /** The median and the 99th percentile, in milliseconds. */
     public record Latency(double p50, double p99) {
     }
 
-    /** Counters as they stood at a moment. */
+    /** A snapshot of the counters. */
     private record Totals(Instant at, long stores, long retrieves, long refusals, long failures) {
     }
 
@@ -61,13 +61,13 @@ public final class MetricHistory implements Job, AutoCloseable {
 
     @Override
     public String description() {
-        return "Takes the samples of the last hour's charts";
+        return "Samples metrics for the charts of the last hour";
     }
 
     @Override
     public synchronized Duration step(Instant now) {
         Totals totals = new Totals(now, timer("apidrive.store").count(), timer("apidrive.retrieve").count(),
-                answered(status -> status.startsWith("4")), answered(status -> status.startsWith("5")));
+                countResponses(status -> status.startsWith("4")), countResponses(status -> status.startsWith("5")));
         double seconds = last == null ? NONE : Duration.between(last.at(), now).toNanos() / 1e9;
         if (seconds > 0) {
             samples.addLast(new Sample(now, (totals.stores() - last.stores()) / seconds,
@@ -75,7 +75,7 @@ public final class MetricHistory implements Job, AutoCloseable {
                     latency("apidrive.retrieve"), gauge("apidrive.store.queue") + gauge("apidrive.retrieve.queue"),
                     gauge("apidrive.http.requests.active"), (totals.refusals() - last.refusals()) / seconds,
                     (totals.failures() - last.failures()) / seconds));
-            if (samples.size() > KEPT) {
+            if (samples.size() > MAX_SAMPLES) {
                 samples.removeFirst();
             }
             notifyAll();
@@ -89,9 +89,9 @@ public final class MetricHistory implements Job, AutoCloseable {
         return List.copyOf(samples);
     }
 
-    /** Waits for a sample taken after {@code after}, at most so long; empty when none came, or the node is stopping. */
-    public synchronized Optional<Sample> await(Instant after, Duration patience) throws InterruptedException {
-        long until = System.nanoTime() + patience.toNanos();
+    /** Waits for a sample newer than {@code after}; empty on timeout, or if the node is stopping. */
+    public synchronized Optional<Sample> await(Instant after, Duration timeout) throws InterruptedException {
+        long until = System.nanoTime() + timeout.toNanos();
         while (!isClosed && (samples.isEmpty() || !samples.peekLast().at().isAfter(after))) {
             long left = TimeUnit.NANOSECONDS.toMillis(until - System.nanoTime());
             if (left <= 0) {
@@ -102,12 +102,12 @@ public final class MetricHistory implements Job, AutoCloseable {
         return isClosed ? Optional.empty() : Optional.of(samples.peekLast());
     }
 
-    /** Whether {@link #await} will bring nothing more. */
+    /** Whether {@link #await} will return no more samples. */
     public synchronized boolean isClosed() {
         return isClosed;
     }
 
-    /** Ends every {@link #await}. */
+    /** Wakes up all threads that are blocked in {@link #await}. */
     @Override
     public synchronized void close() {
         isClosed = true;
@@ -122,7 +122,7 @@ public final class MetricHistory implements Job, AutoCloseable {
         return (long) metrics.get(name).gauge().value();
     }
 
-    private long answered(Predicate<String> status) {
+    private long countResponses(Predicate<String> status) {
         return metrics.find("apidrive.http.requests").timers().stream()
                 .filter(timer -> status.test(timer.getId().getTag("status"))).mapToLong(Timer::count).sum();
     }

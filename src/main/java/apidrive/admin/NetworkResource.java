@@ -31,22 +31,23 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 
-/** This node's place in the network. */
+/** Shows and changes this node's membership in the network. */
 @Path("/api/admin/network")
 @Produces(Format.JSON_TYPE)
 @AdminOnly
 public final class NetworkResource {
-    private static final int MOST_URLS = 16;  // each may take as long as an exchange does
+    private static final int MAX_URLS = 16;  // each URL can take as long as a full member list exchange
 
     private final String name;
     private final boolean isClosed;
     private final Membership membership;
     private final BooleanSupplier hasFiles;
-    private final AuditedActions deeds;
+    private final AuditedActions actions;
 
     /**
-     * {@code name} is the network's; {@code isClosed}: whether its nodes share a key; {@code hasFiles}: whether this
-     * node has the directory, and files are in it.
+     * @param name     the name of the network
+     * @param isClosed whether its nodes share a key
+     * @param hasFiles whether this node has the directory, and the directory contains files
      */
     public NetworkResource(String name, boolean isClosed, Membership membership, BooleanSupplier hasFiles,
             Audit audit) {
@@ -54,19 +55,19 @@ public final class NetworkResource {
         this.isClosed = isClosed;
         this.membership = membership;
         this.hasFiles = hasFiles;
-        this.deeds = new AuditedActions(audit);
+        this.actions = new AuditedActions(audit);
     }
 
-    /** What the node knows and refused since its start. */
+    /** Returns the node's state, the number of members, and the peer messages refused since the start. */
     @GET
     public Document network() {
         Document members = new Document();
         for (ObservedState observed : List.of(ObservedState.ALIVE, ObservedState.SUSPECT, ObservedState.DEAD)) {
-            members.with(camel(observed.name()), membership.table().count(observed));
+            members.with(toPascalCase(observed.name()), membership.table().count(observed));
         }
         Document refused = new Document();
         for (RejectionReason reason : RejectionReason.values()) {
-            refused.with(camel(reason.name()), membership.refusals().of(reason));
+            refused.with(toPascalCase(reason.name()), membership.refusals().of(reason));
         }
         return new Document().with("Name", name).with("Closed", isClosed).with("Id", membership.id().toString())
                 .with("State", ServerState.of(membership.self().profile().declared()).text())
@@ -75,13 +76,13 @@ public final class NetworkResource {
                 .with("Misfit", membership.refusals().misfit().orElse(null));
     }
 
-    /** Joins by {@code Urls}, 1 to 16, and tells of each who answered or why nobody did. */
+    /** Joins the network through 1 to 16 {@code Urls}. Returns the server's id or the error for each. */
     @POST
     @Path("join")
     @Consumes(Format.JSON_TYPE)
-    public Document join(Document wanted, @Context HttpServletRequest request) {
-        List<String> urls = urls(wanted);
-        List<Membership.Joined> joined = deeds.audited(AdminAuthFilter.actor(request), "join-network", String.join(" ", urls),
+    public Document join(Document body, @Context HttpServletRequest request) {
+        List<String> urls = urls(body);
+        List<Membership.Joined> joined = actions.run(AdminAuthFilter.actor(request), "join-network", String.join(" ", urls),
                 () -> membership.join(urls));
         return new Document().with("Servers", joined.stream().map(one -> new Document().with("Url", one.url().toString())
                 .with("Id", one.id().map(NodeId::toString).orElse(null)).with("Failure", one.failure().orElse(null)))
@@ -89,49 +90,51 @@ public final class NetworkResource {
     }
 
     /**
-     * Tells the network what this node is willing to do: {@code State} active, read-only, draining or left. A node that
+     * Announces this node's {@code State} to the network: active, read-only, draining or left. A node that
      * has the directory cannot leave while files are in it.
      */
     @PUT
     @Path("state")
     @Consumes(Format.JSON_TYPE)
-    public Document declare(Document wanted, @Context HttpServletRequest request) {
-        AnnouncedState declared = wanted.text("State").flatMap(ServerState::parse).flatMap(ServerState::declared).orElseThrow(
+    public Document declare(Document body, @Context HttpServletRequest request) {
+        AnnouncedState declared = body.text("State").flatMap(ServerState::parse).flatMap(ServerState::declared).orElseThrow(
                 () -> MALFORMED.because("State must be active, read-only, draining or left"));
         String state = ServerState.of(declared).text();
-        if ((declared == AnnouncedState.DRAINING || declared == AnnouncedState.LEFT) && hasFiles.getAsBoolean()) {
+        boolean isLeaving = declared == AnnouncedState.DRAINING || declared == AnnouncedState.LEFT;
+        if (isLeaving && hasFiles.getAsBoolean()) {
             throw FORBIDDEN.because("this server has the directory of all files, which other servers cannot take over "
                     + "while it runs."
                     + " To replace it, stop it and run 'apidrive directory restore' on the new server");
         }
-        deeds.audited(AdminAuthFilter.actor(request), "set-state", state, () -> {
+        actions.run(AdminAuthFilter.actor(request), "set-state", state, () -> {
             membership.declare(declared);
             return null;
         });
         return new Document().with("State", state);
     }
 
-    /** Forgets a server that is dead or has left. It is listed again when it announces itself anew. */
+    /** Removes a server that is dead or has left. It reappears if it sends a new announcement. */
     @DELETE
     @Path("servers/{id}")
     public void forget(@PathParam("id") String text, @Context HttpServletRequest request) {
         NodeId id = NodeId.parse(text).orElseThrow(() -> MALFORMED.because("'" + text + "' is not a server's id"));
-        boolean isForgotten = deeds.audited(AdminAuthFilter.actor(request), "forget-server", id.toString(), () -> membership.forget(id));
+        boolean isForgotten = actions.run(AdminAuthFilter.actor(request), "forget-server", id.toString(), () -> membership.forget(id));
         if (!isForgotten) {
             throw NOT_FOUND.because("there is no server " + id + " that is dead or has left");
         }
     }
 
-    private static List<String> urls(Document wanted) {
-        List<?> urls = wanted.get("Urls", List.class).orElseThrow(() -> MALFORMED.because("Urls is missing, a list of URLs"));
-        if (urls.isEmpty() || urls.size() > MOST_URLS || !urls.stream().allMatch(String.class::isInstance)) {
-            throw MALFORMED.because("Urls must be 1 to " + MOST_URLS + " strings");
+    private static List<String> urls(Document body) {
+        List<?> urls = body.get("Urls", List.class)
+                .orElseThrow(() -> MALFORMED.because("Urls must be a list of URLs"));
+        if (urls.isEmpty() || urls.size() > MAX_URLS || !urls.stream().allMatch(String.class::isInstance)) {
+            throw MALFORMED.because("Urls must be 1 to " + MAX_URLS + " strings");
         }
         return urls.stream().map(String.class::cast).toList();
     }
 
-    /** WRONG_KEY as WrongKey. */
-    private static String camel(String constant) {
+    /** Converts WRONG_KEY to WrongKey. */
+    private static String toPascalCase(String constant) {
         return Arrays.stream(constant.split("_")).map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
                 .reduce("", String::concat);
     }

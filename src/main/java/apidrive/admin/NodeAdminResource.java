@@ -19,7 +19,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 
-/** What the node is: itself, its room and when that falls due, its settings and where each came from. */
+/** Describes this node: its identity, its slots and their expiry, and its settings with their origins. */
 @Path("/api/admin")
 @Produces(Format.JSON_TYPE)
 @AdminOnly
@@ -53,9 +53,7 @@ public final class NodeAdminResource {
                         + Runtime.getRuntime().availableProcessors() + " processors");
     }
 
-    /**
-     * The slots, and the chunks and bytes by the day (UTC) on which their lease ends unless somebody retrieves them.
-     */
+    /** Returns the slot counts, and the chunks and bytes that expire on each day (UTC) unless they are retrieved. */
     @GET
     @Path("slots")
     public Document slots() {

@@ -41,22 +41,22 @@ import jakarta.ws.rs.core.Context;
 @Produces(Format.JSON_TYPE)
 @AdminOnly
 public final class ObjectAdminResource {
-    private static final int LEAVES = 1_024;  // whose copies one answer counts: 64 MiB of the object
+    private static final int LEAVES_PER_PAGE = 1_024;  // 64 MiB of the object
 
     private final ObjectReader reader;
     private final ObjectPeers peers;
-    private final ReplicaLocator whereabouts;
+    private final ReplicaLocator locator;
     private final int copies;
-    private final AuditedActions deeds;
+    private final AuditedActions actions;
 
-    /** Of a chunk there are usually to be {@code copies}. */
-    public ObjectAdminResource(ObjectReader reader, ObjectPeers peers, ReplicaLocator whereabouts, int copies,
+    /** {@code copies} is the default number of copies per chunk. */
+    public ObjectAdminResource(ObjectReader reader, ObjectPeers peers, ReplicaLocator locator, int copies,
             Audit audit) {
         this.reader = reader;
         this.peers = peers;
-        this.whereabouts = whereabouts;
+        this.locator = locator;
         this.copies = copies;
-        this.deeds = new AuditedActions(audit);
+        this.actions = new AuditedActions(audit);
     }
 
     /** Shows the object with this root, SHA-1, SHA-256 or SHA-512. */
@@ -68,8 +68,7 @@ public final class ObjectAdminResource {
     }
 
     /**
-     * How many servers keep its chunks, the root and then the leaves, the inner nodes of its tree left out: of at most 1,024 leaves from
-     * the one with the number {@code from} on. {@code Next} is where to go on, null at the end.
+     * Counts the copies of up to 1,024 leaves, starting at leaf number {@code from}. The first page includes the root; inner tree nodes are not counted. {@code Next} is the {@code from} of the next page, null on the last page.
      */
     @GET
     @Path("{id}/copies")
@@ -80,24 +79,24 @@ public final class ObjectAdminResource {
         if (first < 0 || first > leaves) {
             throw MALFORMED.because("the object has " + leaves + " leaves");
         }
-        long end = Math.min(leaves, first + LEAVES);
+        long end = Math.min(leaves, first + LEAVES_PER_PAGE);
         Set<ChunkId> chunks = new LinkedHashSet<>(first == 0 ? List.of(object.object().id()) : List.of());
         Iterator<TreeWalk.Leaf> walk = object.leaves(first * Chunk.MAX_BYTES, Math.min(object.object().size(), end * Chunk.MAX_BYTES));
         walk.forEachRemaining(leaf -> chunks.add(ChunkId.of(leaf.digest())));
-        ReplicaLocator.Answer answer = whereabouts.of(chunks);
+        ReplicaLocator.Answer answer = locator.of(chunks);
         Map<Integer, Integer> byCopies = new TreeMap<>();
         Map<NodeId, Integer> byServer = new HashMap<>();
         for (ChunkId chunk : chunks) {
-            Set<NodeId> keepers = answer.keepers().get(chunk);
-            byCopies.merge(keepers.size(), 1, Integer::sum);
-            keepers.forEach(server -> byServer.merge(server, 1, Integer::sum));
+            Set<NodeId> replicas = answer.keepers().get(chunk);
+            byCopies.merge(replicas.size(), 1, Integer::sum);
+            replicas.forEach(server -> byServer.merge(server, 1, Integer::sum));
         }
         return new Document().with("Counted", chunks.size()).with("Next", end < leaves ? end : null)
                 .with("Copies", byCopies.entrySet().stream()
                         .map(entry -> new Document().with("Copies", entry.getKey()).with("Chunks", entry.getValue())).toList())
                 .with("Servers", byServer.entrySet().stream().sorted(Map.Entry.comparingByKey())
                         .map(entry -> new Document().with("Id", entry.getKey().toString()).with("Chunks", entry.getValue())).toList())
-                .with("Silent", described(answer.silent()));
+                .with("Silent", describe(answer.silent()));
     }
 
     /** Deletes the object on all servers that answer. Files with the same bytes stay. */
@@ -105,18 +104,18 @@ public final class ObjectAdminResource {
     @Path("{id}")
     public void delete(@PathParam("id") String id, @Context HttpServletRequest request) {
         ChunkId root = reader.open(id).object().id();
-        deeds.audited(AdminAuthFilter.actor(request), "delete-object", root.toString(), () -> {
+        actions.run(AdminAuthFilter.actor(request), "delete-object", root.toString(), () -> {
             peers.delete(root, List.of(), true);
             return null;
         });
     }
 
-    /** Its leaves and its root. */
+    /** Returns the number of leaves, plus one for the root. */
     private static long chunks(StoredObject object) {
         return (object.size() + Chunk.MAX_BYTES - 1) / Chunk.MAX_BYTES + 1;
     }
 
-    private static List<String> described(Set<NodeId> servers) {
+    private static List<String> describe(Set<NodeId> servers) {
         return servers.stream().map(NodeId::toString).sorted().toList();
     }
 }

@@ -4,22 +4,19 @@ import static apidrive.problem.Problem.MALFORMED;
 
 import apidrive.wire.ChunkId;
 
-/**
- * Numbers, times and ids that stand in a URL. JAX-RS would read them itself, and answer for one that is none as if the
- * route were missing.
- */
+/** Parses numbers and ids in URLs. JAX-RS could convert them, but it answers 404 instead of 400 for invalid values. */
 final class QueryParameters {
-    private static final int MOST_ROWS = 1_000;
+    private static final int MAX_ROWS = 1_000;
 
     private QueryParameters() {
     }
 
-    /** The rows wanted of a page: what lies outside 1 to 1,000 counts as its nearest end. Throws MALFORMED. */
+    /** Parses a page size and clamps it to the range 1 to 1,000. Throws MALFORMED. */
     static int limit(String text) {
-        return (int) Math.max(1, Math.min(MOST_ROWS, number("limit", text)));
+        return (int) Math.max(1, Math.min(MAX_ROWS, number("limit", text)));
     }
 
-    /** A whole number; {@code name} is the parameter's. Throws MALFORMED. */
+    /** Parses the parameter {@code name} as a whole number. Throws MALFORMED. */
     static long number(String name, String text) {
         try {
             return Long.parseLong(text);
@@ -28,7 +25,7 @@ final class QueryParameters {
         }
     }
 
-    /** The id of a chunk. Throws MALFORMED. */
+    /** Parses a chunk id. Throws MALFORMED. */
     static ChunkId chunk(String text) {
         return ChunkId.parse(text).orElseThrow(() -> MALFORMED.because("'" + text + "' is not a chunk's id"));
     }

@@ -19,7 +19,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 
-/** Chunks of deleted files, and chunks of which this node cannot find out whether they are still needed. */
+/** Releases the chunks of deleted files early, and lists unreachable servers that have chunks pinned here. */
 @Path("/api/admin/network")
 @Produces(Format.JSON_TYPE)
 @AdminOnly
@@ -33,7 +33,7 @@ public final class ReleaseResource {
     private final Audit audit;
     private final CachedQuery<List<Document>> silent;
 
-    /** {@code database} is that of this node, {@code releases} are those of the database that has the directory. */
+    /** {@code database} is this node's database; {@code releases} come from the directory's database. */
     public ReleaseResource(Database database, Releases releases, InstantSource clock, Audit audit) {
         this.database = database;
         this.releases = releases;

@@ -37,12 +37,12 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 
-/** The network's copies as this node knows them: what is missing, how fast it is mended, which parts are whole. */
+/** Shows this node's view of replication: missing copies, repair progress, and complete copies per partition. */
 @Path("/api/admin/network")
 @Produces(Format.JSON_TYPE)
 @AdminOnly
 public final class RepairResource {
-    private static final int MOST_BITS = 10;  // of the rows that tell of parts
+    private static final int MAX_ROW_BITS = 10;  // the partition list has at most 2^10 rows
 
     private final MemberClusterView network;
     private final RepairJobs repair;
@@ -71,7 +71,7 @@ public final class RepairResource {
         this.copies = copies;
     }
 
-    /** The state of all copies, healing, drain, scrub, and how the comparison with each server went. */
+    /** Returns the state of the copies, heal, drain and scrub, and the result of the last sync with each server. */
     @GET
     @Path("repair")
     public Document repair() {
@@ -79,7 +79,7 @@ public final class RepairResource {
         HealQueue.Backlog backlog = repair.backlog(now);
         double pace = repair.heal().pace(now);
         boolean isDraining = network.isDraining();
-        HandoffJob.Drain drain = repair.handoff().drain();  // of the last look, which may have been before the state changed
+        HandoffJob.Drain drain = repair.handoff().drain();  // from the last pass, which may predate a state change
         return new Document()
                 .with("Copies", copies())
                 .with("Heal", new Document().with("Chunks", backlog.chunks()).with("Copies", backlog.needs())
@@ -98,9 +98,7 @@ public final class RepairResource {
     }
 
     /**
-     * {@code Lacking} chunks of the whole network have fewer copies than {@code Wanted}; {@code Most} is the highest
-     * value of that since it was 0. Both may be too low until {@code IsCounted}. {@code RepairInSeconds} is the time
-     * until the chunks of a dead server are copied to others, null if no dead server waits for that.
+     * Summarizes the copies of the whole network. {@code Lacking} chunks have fewer copies than {@code Wanted}; {@code Most} is the peak of {@code Lacking} since it was last 0. Both may be too low until {@code IsCounted}. {@code RepairInSeconds} is the time until a dead server's chunks are copied to others, null if there is no such server.
      */
     private Document copies() {
         ReplicationStatusCollector.Lacking lacking = statusCollector.lacking(clock.instant());
@@ -111,46 +109,45 @@ public final class RepairResource {
     }
 
     /**
-     * The parts of the placement in at most 1,024 rows, each of {@code Each} parts: the servers that are to keep them, as places
-     * in {@code Servers}, the chunks of them here, and how many copies are known to be whole of the part that has fewest: this
-     * node's, and those of servers that had the same when last compared. Of parts that are not this node's nothing is known:
-     * {@code Whole} is null. There are servers for {@code Possible} of {@code Copies} copies.
+     * Lists the partitions in at most 1,024 rows of {@code Each} partitions. A row has their replicas (as indexes into {@code Servers}) and their number of chunks on this node.
+     *
+     * <p>{@code Whole} is the lowest number of complete copies among the row's partitions. It counts this node and the servers that matched it in the last sync, and is null if this node replicates none of them. The network has enough servers for {@code Possible} of the wanted {@code Copies}.
      */
     @GET
     @Path("partitions")
     public Document partitions() {
         Instant now = clock.instant();
         Placement placement = network.placement();
-        Map<IdPrefix, Long> here = new HashMap<>();
+        Map<IdPrefix, Long> localChunks = new HashMap<>();
         for (Summary summary : inventory.summaries(List.of(IdPrefix.ALL), placement.bits(), now, now)) {
-            here.merge(summary.prefix(), summary.count(), Long::sum);
+            localChunks.merge(summary.prefix(), summary.count(), Long::sum);
         }
         CompleteReplicas known = new CompleteReplicas(network, repair.sync().comparisons(), copies);
-        Map<NodeId, Integer> places = new LinkedHashMap<>();
-        int bits = Math.min(placement.bits(), MOST_BITS);
-        int each = 1 << placement.bits() - bits;
+        Map<NodeId, Integer> indexes = new LinkedHashMap<>();
+        int bits = Math.min(placement.bits(), MAX_ROW_BITS);
+        int partitionsPerRow = 1 << placement.bits() - bits;
         List<Document> rows = new ArrayList<>();
         for (int row = 0; row < 1 << bits; row++) {
-            Set<NodeId> holders = new LinkedHashSet<>();
+            Set<NodeId> replicas = new LinkedHashSet<>();
             long chunks = 0;
-            Integer whole = null;
-            for (int value = row * each; value < (row + 1) * each; value++) {
-                IdPrefix part = new IdPrefix(placement.bits(), value);
-                holders.addAll(known.holders(part));
-                chunks += here.getOrDefault(part, 0L);
-                OptionalInt copiesOfPart = known.of(part);
-                if (copiesOfPart.isPresent()) {
-                    whole = Math.min(whole == null ? Integer.MAX_VALUE : whole, copiesOfPart.getAsInt());
+            Integer minComplete = null;
+            for (int value = row * partitionsPerRow; value < (row + 1) * partitionsPerRow; value++) {
+                IdPrefix partition = new IdPrefix(placement.bits(), value);
+                replicas.addAll(known.holders(partition));
+                chunks += localChunks.getOrDefault(partition, 0L);
+                OptionalInt completeCopies = known.of(partition);
+                if (completeCopies.isPresent()) {
+                    minComplete = Math.min(minComplete == null ? Integer.MAX_VALUE : minComplete, completeCopies.getAsInt());
                 }
             }
-            rows.add(new Document().with("Holders", holders.stream().map(id -> place(id, places)).toList())
-                    .with("Chunks", chunks).with("Whole", whole));
+            rows.add(new Document().with("Holders", replicas.stream().map(id -> indexOf(id, indexes)).toList())
+                    .with("Chunks", chunks).with("Whole", minComplete));
         }
-        return new Document().with("Copies", copies).with("Possible", Math.min(copies, placement.size())).with("Each", each)
-                .with("Servers", places.keySet().stream().map(NodeId::toString).toList()).with("Partitions", rows);
+        return new Document().with("Copies", copies).with("Possible", Math.min(copies, placement.size())).with("Each", partitionsPerRow)
+                .with("Servers", indexes.keySet().stream().map(NodeId::toString).toList()).with("Partitions", rows);
     }
 
-    /** Compares with every server now. */
+    /** Starts a sync with every server now. */
     @POST
     @Path("sync")
     public void sync(@Context HttpServletRequest request) {
@@ -159,7 +156,7 @@ public final class RepairResource {
         audit.add(AdminAuthFilter.actor(request), "sync-now", "network", Audit.DONE);
     }
 
-    /** Reads every chunk again, from the first. */
+    /** Restarts the scrub from the first chunk. */
     @POST
     @Path("scrub")
     public void scrub(@Context HttpServletRequest request) {
@@ -168,9 +165,9 @@ public final class RepairResource {
         audit.add(AdminAuthFilter.actor(request), "scrub-now", "network", Audit.DONE);
     }
 
-    private static int place(NodeId id, Map<NodeId, Integer> places) {
-        Integer next = places.size();
-        Integer known = places.putIfAbsent(id, next);
+    private static int indexOf(NodeId id, Map<NodeId, Integer> indexes) {
+        Integer next = indexes.size();
+        Integer known = indexes.putIfAbsent(id, next);
         return known == null ? next : known;
     }
 }

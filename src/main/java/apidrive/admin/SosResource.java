@@ -20,18 +20,18 @@ import jakarta.ws.rs.core.Context;
 @AdminOnly
 public final class SosResource {
     private final Blobs blobs;
-    private final AuditedActions deeds;
+    private final AuditedActions actions;
 
     public SosResource(Blobs blobs, Audit audit) {
         this.blobs = blobs;
-        this.deeds = new AuditedActions(audit);
+        this.actions = new AuditedActions(audit);
     }
 
     /** Deletes a blob on all nodes. Other files with the same bytes stay. */
     @DELETE
     @Path("{id}")
     public void delete(@PathParam("id") String id, @Context HttpServletRequest request) {
-        boolean isDeleted = deeds.audited(AdminAuthFilter.actor(request), "delete-blob", id,
+        boolean isDeleted = actions.run(AdminAuthFilter.actor(request), "delete-blob", id,
                 () -> blobs.delete(id, AdminAuthFilter.caller(request)));
         if (!isDeleted) {
             throw FILE_NOT_FOUND.because("there is no blob " + id);

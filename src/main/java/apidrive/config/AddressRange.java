@@ -7,10 +7,10 @@ import java.util.regex.Pattern;
 
 /** IP addresses that share their first {@code prefix} bits (CIDR, RFC 4632 §3.1 and RFC 4291 §2.3). */
 public record AddressRange(InetAddress network, int prefix) {
-    /** Only what can be a literal, so that no name is ever looked up. */
+    /** Matches only IP literals, so that parsing never causes a DNS lookup. */
     private static final Pattern LITERAL = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}|[0-9A-Fa-f]*:[0-9A-Fa-f:.]*");
 
-    /** A range such as {@code 10.0.0.0/8} or {@code fd00::/8}, or a single address; empty for anything else. */
+    /** Parses a range such as {@code 10.0.0.0/8} or {@code fd00::/8}, or a single address; empty if invalid. */
     public static Optional<AddressRange> parse(String text) {
         int slash = text.indexOf('/');
         Optional<InetAddress> address = address(slash < 0 ? text : text.substring(0, slash));
@@ -28,7 +28,7 @@ public record AddressRange(InetAddress network, int prefix) {
         return Optional.of(new AddressRange(address.get(), Integer.parseInt(prefix)));
     }
 
-    /** The address that a literal such as {@code 192.0.2.1} or {@code 2001:db8::1} names; nothing is looked up. */
+    /** Parses a literal such as {@code 192.0.2.1} or {@code 2001:db8::1}, without a DNS lookup. */
     public static Optional<InetAddress> address(String literal) {
         if (!LITERAL.matcher(literal).matches()) {
             return Optional.empty();

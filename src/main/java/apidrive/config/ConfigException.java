@@ -2,18 +2,18 @@ package apidrive.config;
 
 import java.util.List;
 
-/** The settings cannot be used; the message names every fault, one a line. */
+/** Thrown if the settings are invalid. The message lists all errors, one per line. */
 public final class ConfigException extends RuntimeException {
-    private final List<String> faults;
+    private final List<String> errors;
 
-    ConfigException(List<String> faults) {
-        super("The settings have " + (faults.size() == 1 ? "a fault" : faults.size() + " faults")
-                + ":\n  - " + String.join("\n  - ", faults));
-        this.faults = List.copyOf(faults);
+    ConfigException(List<String> errors) {
+        super("The settings have " + (errors.size() == 1 ? "an error" : errors.size() + " errors")
+                + ":\n  - " + String.join("\n  - ", errors));
+        this.errors = List.copyOf(errors);
     }
 
-    /** At least one sentence. */
-    public List<String> faults() {
-        return faults;
+    /** Returns one message per error; never empty. */
+    public List<String> errors() {
+        return errors;
     }
 }

@@ -24,46 +24,46 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Turns the text of the settings into a {@link NodeConfig}, gathering every fault before it gives up. */
+/** Parses and validates the settings into a {@link NodeConfig}. Collects all errors before it throws. */
 final class ConfigReader {
-    private static final int LEAST_READERS = 2;  // on one core too, one reads while the other waits
+    private static final int MIN_READERS = 2;  // even on one core: one reads while the other waits
     private static final Pattern SIZE = Pattern.compile("(\\d{1,15}) *(KiB|MiB|GiB)?");
     private static final Pattern PORT_PROTOCOL = Pattern.compile("(\\d{1,5}) *= *([a-z-]+)");
     private static final Pattern COPY_RULE = Pattern.compile("([^=\\s]+) *= *([1-9])");
     private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9._-]{1,64}");
     private static final Pattern ROLE_NAME = Pattern.compile("[A-Za-z0-9._@-]{1,63}");
     private static final String NONE = "none";
-    private static final int MOST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
     private static final int PASSWORD_FILE_MAX_BYTES = 4_096;
-    private static final int LEAST_KEY_BYTES = 16;
-    private static final int MOST_COPIES = 8;
-    private static final int LEAST_PARTITION_BITS = 4;
-    private static final int MOST_PARTITION_BITS = 20;
-    private static final long MOST_RATE = 1L << 36;
-    private static final long LEAST_OBJECT = 64 << 10;
-    private static final long MOST_OBJECT = 1L << 50;
+    private static final int MIN_KEY_BYTES = 16;
+    private static final int MAX_COPIES = 8;
+    private static final int MIN_PARTITION_BITS = 4;
+    private static final int MAX_PARTITION_BITS = 20;
+    private static final long MAX_RATE = 1L << 36;
+    private static final long MIN_OBJECT = 64 << 10;
+    private static final long MAX_OBJECT = 1L << 50;
     private static final long MAX_CACHE_GIB = 1_000_000;
-    private static final int MOST_TRANSFERS = 10_000;
-    private static final long MOST_SLOTS = 1_000_000_000_000L;
+    private static final int MAX_TRANSFERS = 10_000;
+    private static final long MAX_SLOTS = 1_000_000_000_000L;
 
     private final Settings settings;
-    private final List<String> faults;
+    private final List<String> errors;
 
     ConfigReader(Settings settings) {
         this.settings = settings;
-        this.faults = new ArrayList<>(settings.faults());
+        this.errors = new ArrayList<>(settings.errors());
     }
 
     NodeConfig read() {
         Path data = path(DATA).map(Path::toAbsolutePath).map(Path::normalize).orElse(null);
-        int port = (int) number(PORT, 0, MOST_PORT);
+        int port = (int) number(PORT, 0, MAX_PORT);
         int pool = (int) number(POOL, 4, 200);
         NodeConfig.Store store = new NodeConfig.Store((int) number(STORE_WRITERS, 1, 16),
                 (int) number(STORE_QUEUE, 64, 65_536), duration(STORE_WAIT, Duration.ofMillis(100), Duration.ofMinutes(5)));
         if (store.writers() > pool - 2) {
-            faults.add(name(STORE_WRITERS) + " must leave two connections of " + name(POOL) + " to retrievals");
+            errors.add(name(STORE_WRITERS) + " must leave two connections of " + name(POOL) + " to retrievals");
         }
-        long slots = number(SLOTS, 0, MOST_SLOTS);
+        long slots = number(SLOTS, 0, MAX_SLOTS);
         URI url = url(port);
         NodeConfig config = new NodeConfig(data, settings.text(HOST), port, optionalPath(ACCESS_LOG), url, label(ZONE),
                 jdbc(), directory(url), duration(DATABASE_WAIT, Duration.ZERO, Duration.ofHours(1)), pool,
@@ -72,22 +72,22 @@ final class ConfigReader {
                 hifadhi(url, port), access(), number(RATE_CHUNKS, 0, Long.MAX_VALUE),
                 duration(RATE_PERIOD, Duration.ofSeconds(1), Duration.ofDays(366)),
                 ranges(TRUSTED_PROXIES), network(slots), settings);
-        if (!faults.isEmpty()) {
-            throw new ConfigException(faults);
+        if (!errors.isEmpty()) {
+            throw new ConfigException(errors);
         }
         return config;
     }
 
-    /** {@code most} connections are left for readers. */
-    private NodeConfig.Read read(int most) {
+    /** Reads the retrieval limits. The pool has {@code max} connections left for readers. */
+    private NodeConfig.Read read(int max) {
         int queue = (int) number(READ_QUEUE, 1, 65_536);
         if (settings.text(READERS).isEmpty()) {
-            int processors = Math.max(LEAST_READERS, Runtime.getRuntime().availableProcessors());
-            return new NodeConfig.Read(Math.max(1, Math.min(most, processors)), queue);
+            int processors = Math.max(MIN_READERS, Runtime.getRuntime().availableProcessors());
+            return new NodeConfig.Read(Math.max(1, Math.min(max, processors)), queue);
         }
         int readers = (int) number(READERS, 1, 64);
-        if (readers > most) {
-            faults.add(name(READERS) + " and " + name(STORE_WRITERS) + " must leave one connection of " + name(POOL));
+        if (readers > max) {
+            errors.add(name(READERS) + " and " + name(STORE_WRITERS) + " must leave one connection of " + name(POOL));
         }
         return new NodeConfig.Read(readers, queue);
     }
@@ -95,10 +95,11 @@ final class ConfigReader {
     private NodeConfig.Access access() {
         PublicAccess access = Arrays.stream(PublicAccess.values())
                 .filter(one -> one.text().equals(settings.text(PUBLIC_ACCESS))).findFirst()
-                .orElseGet(() -> fault(PUBLIC_ACCESS, "must be write, read or none", PublicAccess.WRITE));
+                .orElseGet(() -> reject(PUBLIC_ACCESS, "must be write, read or none", PublicAccess.WRITE));
         boolean joins = !settings.text(JOIN).isEmpty() || !settings.text(JOIN_FILE).isEmpty();
-        if (access == PublicAccess.NONE && joins && settings.text(NETWORK_KEY_FILE).isEmpty() && token().isEmpty()) {
-            faults.add(name(PUBLIC_ACCESS) + "=none needs " + name(NETWORK_KEY_FILE)
+        boolean joinsOpenNetwork = joins && isOpenNetwork();
+        if (access == PublicAccess.NONE && joinsOpenNetwork) {
+            errors.add(name(PUBLIC_ACCESS) + "=none needs " + name(NETWORK_KEY_FILE)
                     + " to join a network: in an open network any node can read all chunks");
         }
         return new NodeConfig.Access(access, flag(REGISTRATION), optionalPath(MASTER_KEY_FILE), smtp());
@@ -109,7 +110,7 @@ final class ConfigReader {
             return Optional.empty();
         }
         if (!settings.text(SMTP_FROM).matches("[\\w.+-]+@[\\w.-]+")) {
-            fault(SMTP_FROM, "must be an e-mail address", null);
+            reject(SMTP_FROM, "must be an e-mail address", null);
         }
         try {
             URI url = new URI(settings.text(SMTP_URL));
@@ -119,46 +120,46 @@ final class ConfigReader {
         } catch (URISyntaxException e) {
             // reported below, without the value, which may contain a password
         }
-        faults.add(name(SMTP_URL) + " must be like smtps://USER@HOST:465, without a password; write @ in USER as %40");
+        errors.add(name(SMTP_URL) + " must be like smtps://USER@HOST:465, without a password; write @ in USER as %40");
         return Optional.empty();
     }
 
     private NodeConfig.Objects objects() {
-        int faultsBefore = faults.size();
-        long most = size(OBJECT_BYTES, MOST_OBJECT);
-        if (most < LEAST_OBJECT && faults.size() == faultsBefore) {
-            fault(OBJECT_BYTES, "must be at least " + LEAST_OBJECT + " bytes", null);
+        int errorsBefore = errors.size();
+        long max = size(OBJECT_BYTES, MAX_OBJECT);
+        if (max < MIN_OBJECT && errors.size() == errorsBefore) {
+            reject(OBJECT_BYTES, "must be at least " + MIN_OBJECT + " bytes", null);
         }
-        return new NodeConfig.Objects(most, (int) number(READ_AHEAD, 2, 256), (int) number(UPLOADS, 1, MOST_TRANSFERS),
-                (int) number(DOWNLOADS, 1, MOST_TRANSFERS),
+        return new NodeConfig.Objects(max, (int) number(READ_AHEAD, 2, 256), (int) number(UPLOADS, 1, MAX_TRANSFERS),
+                (int) number(DOWNLOADS, 1, MAX_TRANSFERS),
                 duration(UPLOAD_LIFETIME, Duration.ofSeconds(1), Duration.ofDays(366)));
     }
 
     private NodeConfig.Protocols protocols(int port) {
         Set<ProtocolName> open = EnumSet.noneOf(ProtocolName.class);
         if (!settings.text(PROTOCOLS).equals(NONE)) {
-            parts(PROTOCOLS).forEach(text -> open.addAll(named(PROTOCOLS, text)));
+            list(PROTOCOLS).forEach(text -> open.addAll(named(PROTOCOLS, text)));
         }
         Map<Integer, Set<ProtocolName>> ports = new TreeMap<>();
-        for (String text : parts(PORT_PROTOCOLS)) {
+        for (String text : list(PORT_PROTOCOLS)) {
             Matcher rule = PORT_PROTOCOL.matcher(text);
             int number = rule.matches() ? Integer.parseInt(rule.group(1)) : 0;
-            if (number < 1 || number > MOST_PORT) {
-                faults.add(name(PORT_PROTOCOLS) + ": " + text + " is no port and a way in, as 9991=sos-upload");
+            if (number < 1 || number > MAX_PORT) {
+                errors.add(name(PORT_PROTOCOLS) + ": " + text + " must be PORT=PROTOCOL, such as 9991=sos-upload");
             } else if (number == port) {
-                faults.add(name(PORT_PROTOCOLS) + " must not name " + name(PORT) + ", by which other nodes come");
+                errors.add(name(PORT_PROTOCOLS) + " must not name " + name(PORT) + ", which other nodes connect to");
             } else {
                 ports.computeIfAbsent(number, none -> EnumSet.noneOf(ProtocolName.class)).addAll(named(PORT_PROTOCOLS, rule.group(2)));
             }
         }
         return new NodeConfig.Protocols(open, ports, flag(SOS_STRICT), new NodeConfig.Dtfc(flag(DTFC_HTTPS), flag(DTFC_DELETED_STAYS),
-                (int) number(DTFC_TRANSFERS, 0, MOST_TRANSFERS), copyRules(), optionalPath(DTFC_PEER_FILE), couchdb()));
+                (int) number(DTFC_TRANSFERS, 0, MAX_TRANSFERS), copyRules(), optionalPath(DTFC_PEER_FILE), couchdb()));
     }
 
     private HifadhiConfig hifadhi(URI url, int port) {
         for (Setting setting : List.of(Setting.HIFADHI_PASSWORD, Setting.HIFADHI_GOSSIP_INSTANCE)) {
             if (!settings.text(setting).isEmpty() && settings.text(Setting.HIFADHI_SHARD_KEY).isEmpty()) {
-                faults.add(name(setting) + " needs " + name(Setting.HIFADHI_SHARD_KEY));
+                errors.add(name(setting) + " needs " + name(Setting.HIFADHI_SHARD_KEY));
             }
         }
         return new HifadhiConfig(
@@ -177,23 +178,23 @@ final class ConfigReader {
 
     private Optional<String> optionalText(Setting setting, Predicate<String> isValid, String rule) {
         Optional<String> text = Optional.of(settings.text(setting)).filter(value -> !value.isEmpty());
-        return text.isEmpty() || isValid.test(text.get()) ? text : fault(setting, rule, Optional.empty());
+        return text.isEmpty() || isValid.test(text.get()) ? text : reject(setting, rule, Optional.empty());
     }
 
     private Optional<URI> couchdb() {
-        Optional<URI> url = web(settings.text(DTFC_COUCHDB));
+        Optional<URI> url = httpUrl(settings.text(DTFC_COUCHDB));
         return url.isPresent() || settings.text(DTFC_COUCHDB).isEmpty() ? url
-                : fault(DTFC_COUCHDB, "must be an http or https URL with a host and no user, query or fragment", Optional.empty());
+                : reject(DTFC_COUCHDB, "must be an http or https URL with a host and no user, query or fragment", Optional.empty());
     }
 
     private List<NodeConfig.CopyRule> copyRules() {
         List<NodeConfig.CopyRule> rules = new ArrayList<>();
-        for (String text : parts(DTFC_COPIES)) {
+        for (String text : list(DTFC_COPIES)) {
             Matcher rule = COPY_RULE.matcher(text);
-            if (rule.matches() && Integer.parseInt(rule.group(2)) <= MOST_COPIES) {
+            if (rule.matches() && Integer.parseInt(rule.group(2)) <= MAX_COPIES) {
                 rules.add(new NodeConfig.CopyRule(rule.group(1), Integer.parseInt(rule.group(2))));
             } else {
-                faults.add(name(DTFC_COPIES) + ": " + text + " is no pattern and a number from 1 to " + MOST_COPIES + ", as *.log=1");
+                errors.add(name(DTFC_COPIES) + ": " + text + " must be a pattern and a number from 1 to " + MAX_COPIES + ", such as *.log=1");
             }
         }
         return List.copyOf(rules);
@@ -202,36 +203,37 @@ final class ConfigReader {
     private Set<ProtocolName> named(Setting setting, String text) {
         Set<ProtocolName> protocols = ProtocolName.named(text);
         if (protocols.isEmpty()) {
-            faults.add(name(setting) + ": there is no way in called " + text);
+            errors.add(name(setting) + ": there is no protocol called " + text);
         }
         return protocols;
     }
 
-    private List<String> parts(Setting setting) {
+    private List<String> list(Setting setting) {
         return Arrays.stream(settings.text(setting).split(",")).map(String::strip).filter(text -> !text.isEmpty()).toList();
     }
 
     private NodeConfig.Network network(long slots) {
         List<URI> join = new ArrayList<>();
-        for (String text : parts(JOIN)) {
-            JoinToken.parse(text).map(JoinToken::node).or(() -> web(text)).ifPresentOrElse(join::add, () -> faults.add(name(JOIN) + ": " + text + " is neither a token nor an http or https URL with"
-                    + " a host and without user, query or fragment"));
+        for (String text : list(JOIN)) {
+            Optional<URI> url = JoinToken.parse(text).map(JoinToken::node).or(() -> httpUrl(text));
+            url.ifPresentOrElse(join::add, () -> errors.add(name(JOIN) + ": " + text
+                    + " is neither a token nor an http or https URL with a host and without user, query or fragment"));
         }
-        long weight = settings.text(WEIGHT).isEmpty() ? slots : number(WEIGHT, 0, MOST_SLOTS);
+        long weight = settings.text(WEIGHT).isEmpty() ? slots : number(WEIGHT, 0, MAX_SLOTS);
         Optional<NodeConfig.Key> key = key();
         return new NodeConfig.Network(label(NETWORK), key, List.copyOf(join), optionalPath(JOIN_FILE),
                 settings.text(ALLOW_PRIVATE_PEERS).isEmpty() ? key.isPresent() : flag(ALLOW_PRIVATE_PEERS),
                 label(GROUP), weight, flag(PREFERRED),
                 duration(GOSSIP_PERIOD, Duration.ofMillis(50), Duration.ofMinutes(1)),
-                duration(HEAL_DELAY, Duration.ofSeconds(1), Duration.ofDays(7)), (int) number(COPIES, 1, MOST_COPIES),
-                settings.text(ACK).equals("all") ? MOST_COPIES : (int) number(ACK, 1, MOST_COPIES), partitionBits(),
-                size(REPAIR_RATE, MOST_RATE));
+                duration(HEAL_DELAY, Duration.ofSeconds(1), Duration.ofDays(7)), (int) number(COPIES, 1, MAX_COPIES),
+                settings.text(ACK).equals("all") ? MAX_COPIES : (int) number(ACK, 1, MAX_COPIES), partitionBits(),
+                size(REPAIR_RATE, MAX_RATE));
     }
 
     private int partitionBits() {
-        long partitions = number(PARTITIONS, 1 << LEAST_PARTITION_BITS, 1 << MOST_PARTITION_BITS);
+        long partitions = number(PARTITIONS, 1 << MIN_PARTITION_BITS, 1 << MAX_PARTITION_BITS);
         if (partitions != 0 && Long.bitCount(partitions) != 1) {
-            fault(PARTITIONS, "must be a power of two", null);
+            reject(PARTITIONS, "must be a power of two", null);
         }
         return Long.numberOfTrailingZeros(Math.max(1, partitions));
     }
@@ -240,27 +242,27 @@ final class ConfigReader {
         if (settings.text(NETWORK_KEY_FILE).isEmpty()) {
             return token().map(JoinToken::key);
         }
-        int faultsBefore = faults.size();
+        int errorsBefore = errors.size();
         byte[] key = password(NETWORK_KEY_FILE).getBytes(StandardCharsets.UTF_8);
-        if (key.length < LEAST_KEY_BYTES && faults.size() == faultsBefore) {
-            fault(NETWORK_KEY_FILE, "names a file of less than " + LEAST_KEY_BYTES + " bytes", null);
+        if (key.length < MIN_KEY_BYTES && errors.size() == errorsBefore) {
+            reject(NETWORK_KEY_FILE, "names a file of less than " + MIN_KEY_BYTES + " bytes", null);
         }
         return Optional.of(new NodeConfig.Key(key));
     }
 
-    private long number(Setting setting, long least, long most) {
+    private long number(Setting setting, long min, long max) {
         try {
             long number = Long.parseLong(settings.text(setting));
-            if (number >= least && number <= most) {
+            if (number >= min && number <= max) {
                 return number;
             }
         } catch (NumberFormatException e) {
-            // said below, with the range
+            // reported below, with the range
         }
-        return fault(setting, "must be a whole number from " + least + " to " + most, 0L);
+        return reject(setting, "must be a whole number from " + min + " to " + max, 0L);
     }
 
-    private long size(Setting setting, long most) {
+    private long size(Setting setting, long max) {
         Matcher matcher = SIZE.matcher(settings.text(setting));
         if (matcher.matches()) {
             int shift = matcher.group(2) == null ? 0 : switch (matcher.group(2)) {
@@ -269,27 +271,26 @@ final class ConfigReader {
                 default -> 30;
             };
             long number = Long.parseLong(matcher.group(1));
-            if (number <= most >> shift) {
+            if (number <= max >> shift) {
                 return number << shift;
             }
         }
-        return fault(setting, "must be bytes, or a number with KiB, MiB or GiB, up to " + most + " bytes", 0L);
+        return reject(setting, "must be bytes, or a number with KiB, MiB or GiB, up to " + max + " bytes", 0L);
     }
 
-    private Duration duration(Setting setting, Duration least, Duration most) {
+    private Duration duration(Setting setting, Duration min, Duration max) {
         try {
             Duration duration = Duration.parse(settings.text(setting));
-            if (duration.compareTo(least) >= 0 && duration.compareTo(most) <= 0) {
+            if (duration.compareTo(min) >= 0 && duration.compareTo(max) <= 0) {
                 return duration;
             }
         } catch (DateTimeParseException e) {
-            // said below, with the range
+            // reported below, with the range
         }
-        return fault(setting, "must be an ISO-8601 duration such as P30D or PT10S, from " + least + " to " + most,
+        return reject(setting, "must be an ISO-8601 duration such as P30D or PT10S, from " + min + " to " + max,
                 Duration.ZERO);
     }
 
-    /** Empty where nothing is set. */
     private Optional<Path> optionalPath(Setting setting) {
         return settings.text(setting).isEmpty() ? Optional.empty() : path(setting);
     }
@@ -300,35 +301,36 @@ final class ConfigReader {
                 return Optional.of(Settings.path(settings.text(setting)));
             }
         } catch (InvalidPathException e) {
-            // said below
+            // reported below
         }
-        return fault(setting, "must be a path", Optional.empty());
+        return reject(setting, "must be a path", Optional.empty());
     }
 
     private String label(Setting setting) {
         return LABEL.matcher(settings.text(setting)).matches() ? settings.text(setting)
-                : fault(setting, "must be 1 to 64 letters, digits, dots, underscores or hyphens", "");
+                : reject(setting, "must be 1 to 64 letters, digits, dots, underscores or hyphens", "");
     }
 
     private boolean flag(Setting setting) {
         return switch (settings.text(setting)) {
             case "true" -> true;
             case "false" -> false;
-            default -> fault(setting, "must be true or false", false);
+            default -> reject(setting, "must be true or false", false);
         };
     }
 
     private URI url(int port) {
-        return web(settings.text(URL).isEmpty() ? "http://localhost:" + port : settings.text(URL))
-                .orElseGet(() -> fault(URL, "must be an http or https URL with a host and no user, query or fragment", null));
+        return httpUrl(settings.text(URL).isEmpty() ? "http://localhost:" + port : settings.text(URL))
+                .orElseGet(() -> reject(URL, "must be an http or https URL with a host and no user, query or fragment", null));
     }
 
-    private static Optional<URI> web(String text) {
+    private static Optional<URI> httpUrl(String text) {
         try {
             URI url = new URI(text.endsWith("/") ? text.substring(0, text.length() - 1) : text);
-            boolean isWeb = "http".equals(url.getScheme()) || "https".equals(url.getScheme());
-            return isWeb && url.getHost() != null && url.getQuery() == null && url.getFragment() == null
-                    && url.getUserInfo() == null ? Optional.of(url) : Optional.empty();
+            boolean isHttp = "http".equals(url.getScheme()) || "https".equals(url.getScheme());
+            boolean hasExtras = url.getQuery() != null || url.getFragment() != null || url.getUserInfo() != null;
+            boolean isValid = isHttp && url.getHost() != null && !hasExtras;
+            return isValid ? Optional.of(url) : Optional.empty();
         } catch (URISyntaxException e) {
             return Optional.empty();
         }
@@ -339,7 +341,7 @@ final class ConfigReader {
         if (url.isEmpty()) {
             for (Setting setting : List.of(JDBC_PASSWORD_FILE, JDBC_OWNER, JDBC_OWNER_PASSWORD_FILE)) {
                 if (!settings.text(setting).isEmpty()) {
-                    faults.add(name(setting) + " has no use without " + name(JDBC_URL));
+                    errors.add(name(setting) + " has no effect without " + name(JDBC_URL));
                 }
             }
             return Optional.empty();
@@ -351,11 +353,11 @@ final class ConfigReader {
         return Optional.of(new NodeConfig.Jdbc(url, runner, owner));
     }
 
-    /** A join token may name this node itself, which is at {@code self}: it has the directory then. */
+    /** Finds the directory. If a join token names this node's own URL, {@code self}, the directory is local. */
     private NodeConfig.Directory directory(URI self) {
         Duration restoreWindow = duration(RESTORE_WINDOW, Duration.ZERO, Duration.ofDays(366));
         Optional<URI> node = settings.text(DIRECTORY_NODE).isEmpty() ? token().map(JoinToken::directory)
-                : web(settings.text(DIRECTORY_NODE)).or(() -> fault(DIRECTORY_NODE, "must be the http or https URL of a node",
+                : httpUrl(settings.text(DIRECTORY_NODE)).or(() -> reject(DIRECTORY_NODE, "must be the http or https URL of a node",
                         Optional.empty()));
         if (settings.text(DIRECTORY_JDBC_URL).isEmpty()) {
             requireClosed(DIRECTORY_NODE, !settings.text(DIRECTORY_NODE).isEmpty());
@@ -369,28 +371,32 @@ final class ConfigReader {
     }
 
     private void requireClosed(Setting setting, boolean isSet) {
-        if (isSet && settings.text(NETWORK_KEY_FILE).isEmpty() && token().isEmpty()) {
-            faults.add(name(setting) + " needs " + name(NETWORK_KEY_FILE)
+        if (isSet && isOpenNetwork()) {
+            errors.add(name(setting) + " needs " + name(NETWORK_KEY_FILE)
                     + ": in an open network each node has its own files and folders");
         }
     }
 
-    /** The token among the nodes to join by. */
+    private boolean isOpenNetwork() {
+        return settings.text(NETWORK_KEY_FILE).isEmpty() && token().isEmpty();
+    }
+
+    /** Returns the first join token in the JOIN setting. */
     private Optional<JoinToken> token() {
-        return parts(JOIN).stream().flatMap(text -> JoinToken.parse(text).stream()).findFirst();
+        return list(JOIN).stream().flatMap(text -> JoinToken.parse(text).stream()).findFirst();
     }
 
     private void checkUrl(Setting url, Setting passwordFile) {
         if (!settings.text(url).startsWith("jdbc:postgresql:")) {
-            fault(url, "must start with jdbc:postgresql:", null);
+            reject(url, "must start with jdbc:postgresql:", null);
         } else if (settings.text(url).contains("password=")) {
-            faults.add(name(url) + " must not hold a password: put it into the file that " + name(passwordFile) + " names");
+            errors.add(name(url) + " must not contain a password: put it in the file named by " + name(passwordFile));
         }
     }
 
     private String roleName(Setting setting) {
         return ROLE_NAME.matcher(settings.text(setting)).matches() ? settings.text(setting)
-                : fault(setting, "must be a role's name of letters, digits and . _ @ -", "");
+                : reject(setting, "must be a role name of letters, digits and . _ @ -", "");
     }
 
     private String password(Setting setting) {
@@ -403,23 +409,23 @@ final class ConfigReader {
                 return Files.readString(file.get()).strip();
             }
         } catch (IOException e) {
-            return fault(setting, "names a file that cannot be read (" + e.getClass().getSimpleName() + ")", "");
+            return reject(setting, "names a file that cannot be read (" + e.getClass().getSimpleName() + ")", "");
         }
-        return fault(setting, "names a file of more than " + PASSWORD_FILE_MAX_BYTES + " bytes", "");
+        return reject(setting, "names a file of more than " + PASSWORD_FILE_MAX_BYTES + " bytes", "");
     }
 
     private List<AddressRange> ranges(Setting setting) {
         List<AddressRange> ranges = new ArrayList<>();
-        for (String text : parts(setting)) {
-            AddressRange.parse(text).ifPresentOrElse(ranges::add, () -> faults.add(name(setting)
+        for (String text : list(setting)) {
+            AddressRange.parse(text).ifPresentOrElse(ranges::add, () -> errors.add(name(setting)
                     + ": " + text + " is neither an IP address nor a range such as 10.0.0.0/8"));
         }
         return List.copyOf(ranges);
     }
 
-    private <T> T fault(Setting setting, String rule, T instead) {
-        faults.add(name(setting) + " " + rule + "; it is '" + settings.shownText(setting) + "'");
-        return instead;
+    private <T> T reject(Setting setting, String rule, T fallback) {
+        errors.add(name(setting) + " " + rule + "; it is '" + settings.shownText(setting) + "'");
+        return fallback;
     }
 
     private static String name(Setting setting) {

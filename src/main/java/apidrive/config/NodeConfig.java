@@ -45,7 +45,7 @@ public record NodeConfig(
         HifadhiConfig hifadhi, Access access, long rateChunks, Duration ratePeriod, List<AddressRange> trustedProxies,
         Network network, Settings settings) {
 
-    /** An external database and the roles to reach it by; {@code owner} equals {@code runner} where only one is named. */
+    /** An external database and its roles. {@code owner} equals {@code runner} if only one role is set. */
     public record Jdbc(String url, Role runner, Role owner) {
     }
 
@@ -78,32 +78,32 @@ public record NodeConfig(
         }
     }
 
-    /** {@code writers} transactions at once; {@code queue} chunks may wait, each for at most {@code patience}. */
+    /** Limits of chunk writes: concurrent transactions, queued chunks, and the time that a chunk may wait. */
     public record Store(int writers, int queue, Duration patience) {
     }
 
-    /** {@code readers} statements at once; {@code queue} retrievals may wait. */
+    /** Limits of chunk reads: concurrent statements and queued retrievals. */
     public record Read(int readers, int queue) {
     }
 
     /**
-     * Objects of any size.
+     * Limits of objects.
      *
-     * @param most           bytes of one
-     * @param readAhead      chunks fetched before they are taken
-     * @param uploads        taken in at once
-     * @param downloads      given out at once
-     * @param uploadLifetime how long an upload is kept after it last went on
+     * @param most           maximum size of an object in bytes
+     * @param readAhead      chunks that a download prefetches
+     * @param uploads        maximum number of concurrent uploads
+     * @param downloads      maximum number of concurrent downloads
+     * @param uploadLifetime how long a resumable upload is kept after its last request
      */
     public record Objects(long most, int readAhead, int uploads, int downloads, Duration uploadLifetime) {
     }
 
     /**
-     * Ways in for clients of other systems.
+     * The protocols for clients of other systems.
      *
-     * @param open      those on every port that is not in {@code ports}
-     * @param ports     those that are all there is on a port
-     * @param sosStrict whether an SOS id of 40 hexadecimal digits is only ever that of its bytes
+     * @param open      the protocols of every port that is not in {@code ports}
+     * @param ports     dedicated ports, which serve only the given protocols
+     * @param sosStrict whether an SOS id of 40 hexadecimal digits must be the SHA-1 of the bytes
      */
     public record Protocols(Set<ProtocolName> open, Map<Integer, Set<ProtocolName>> ports, boolean sosStrict, Dtfc dtfc) {
     }
@@ -111,40 +111,40 @@ public record NodeConfig(
     /**
      * The dtfc protocol.
      *
-     * @param https        whether a GET without TLS is sent on to where there is some
-     * @param deletedStays whether what was deleted stays so when it is stored again
-     * @param transfers    requests of an address at once; 0 for any number
-     * @param copies       copies of files, by the first rule that fits
-     * @param peerFile     where servers of the original stand that are asked for what no node keeps
-     * @param couchdb      whose sessions tell users apart
+     * @param https        whether a GET without TLS is redirected to https
+     * @param deletedStays whether deleted bytes are refused when a client stores them again
+     * @param transfers    concurrent requests per address; 0 for no limit
+     * @param copies       rules for the number of copies; the first match applies
+     * @param peerFile     lists original dtfc servers to ask for files that no node has
+     * @param couchdb      the CouchDB whose sessions identify users
      */
     public record Dtfc(boolean https, boolean deletedStays, int transfers, List<CopyRule> copies, Optional<Path> peerFile,
             Optional<URI> couchdb) {
     }
 
-    /** Files whose name or type fits {@code glob}, in which {@code *} stands for anything, have so many {@code copies}. */
+    /** The number of copies for files whose name or media type matches {@code glob}; {@code *} is a wildcard. */
     public record CopyRule(String glob, int copies) {
     }
 
     /**
      * The network of this node.
      *
-     * @param key       what all nodes of a closed network share; empty in an open one
-     * @param join      nodes to join by
-     * @param joinFile  where more of them stand
-     * @param weight    this node's share beside those of others; 0 takes no part in keeping chunks
-     * @param healDelay how long a node may be dead before it is replaced
-     * @param copies    copies of a chunk, unless its store write concerns for another number
-     * @param ack       copies that are durable before the answer
-     * @param partitionBits the parts of placement are two to the power of this
-     * @param repairRate bytes a second for healing and scrub
+     * @param key           the shared key of a closed network; empty in an open network
+     * @param join          URLs of seed nodes
+     * @param joinFile      a file with more seed URLs
+     * @param weight        this node's relative share of the chunks; 0 for none
+     * @param healDelay     how long a node may be dead before its copies are replaced
+     * @param copies        copies per chunk, unless the client's write concern sets another number
+     * @param ack           copies that must be durable before a write is answered
+     * @param partitionBits base-2 logarithm of the number of partitions
+     * @param repairRate    bytes per second for heal and scrub
      */
     public record Network(String name, Optional<Key> key, List<URI> join, Optional<Path> joinFile,
             boolean allowPrivatePeers, String group, long weight, boolean preferred, Duration gossipPeriod,
             Duration healDelay, int copies, int ack, int partitionBits, long repairRate) {
     }
 
-    /** A secret that shows in no {@link #toString()}. */
+    /** A secret key, which {@link #toString()} hides. */
     public record Key(byte[] bytes) {
         @Override
         public String toString() {
@@ -152,12 +152,12 @@ public record NodeConfig(
         }
     }
 
-    /** The settings of this process. Throws {@link ConfigException} that names every fault. */
+    /** Reads the settings of this process. Throws a {@link ConfigException} that lists all errors. */
     public static NodeConfig ofProcess() {
         return of(Settings.ofProcess());
     }
 
-    /** The settings, typed. Throws {@link ConfigException} that names every fault. */
+    /** Parses and validates the settings. Throws a {@link ConfigException} that lists all errors. */
     public static NodeConfig of(Settings settings) {
         return new ConfigReader(settings).read();
     }

@@ -7,25 +7,25 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** The ways in for clients of other systems, in the order in which they are asked. */
+/** The protocols for clients of other systems, in the order in which they are matched against a request. */
 public enum ProtocolName {
     SOS_UPLOAD, SOS_DOWNLOAD, SOS_BLOB, HIFADHI, CLOUDSTRYPE_AUTH, CLOUDSTRYPE_FILES, DTFC;
 
-    private static final String BETWEEN = "-";
+    private static final String SEPARATOR = "-";
 
-    /** By which a setting names it, as {@code sos-upload}. */
+    /** Returns the name used in settings, such as {@code sos-upload}. */
     public String text() {
-        return name().toLowerCase(Locale.ROOT).replace("_", BETWEEN);
+        return name().toLowerCase(Locale.ROOT).replace("_", SEPARATOR);
     }
 
-    /** The system whose clients come by it, as {@code sos}; a setting names all of its protocols by that. */
+    /** Returns the name of the system, such as {@code sos}. In a setting, it selects all protocols of that system. */
     public String system() {
-        return text().split(BETWEEN, 2)[0];
+        return text().split(SEPARATOR, 2)[0];
     }
 
-    /** The protocols that a setting names by {@code text}; empty where it names none. */
+    /** Returns the protocols with this name or system name; empty if there are none. */
     static Set<ProtocolName> named(String text) {
-        Predicate<ProtocolName> isMeant = protocol -> protocol.text().equals(text) || protocol.system().equals(text);
-        return Arrays.stream(values()).filter(isMeant).collect(Collectors.toCollection(() -> EnumSet.noneOf(ProtocolName.class)));
+        Predicate<ProtocolName> matches = protocol -> protocol.text().equals(text) || protocol.system().equals(text);
+        return Arrays.stream(values()).filter(matches).collect(Collectors.toCollection(() -> EnumSet.noneOf(ProtocolName.class)));
     }
 }

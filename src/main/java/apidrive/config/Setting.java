@@ -37,22 +37,22 @@ public enum Setting {
     DATABASE_WAIT("PT30S", "How long `serve` waits for the database when it starts, ISO 8601 duration; in Tomcat "
             + "and Jetty the node waits without limit"),
     POOL("12", "Database connections, 4 to 200"),
-    SLOTS("327680", "Room for chunks of at most 64 KiB, 0 to 10^12; the default is 20 GiB"),
-    LIFETIME("P30D", "How long a chunk that clients stored one by one is kept after it was stored or last "
+    SLOTS("327680", "Capacity in chunks of at most 64 KiB, 0 to 10^12; the default is 20 GiB"),
+    LIFETIME("P30D", "How long an individually stored chunk is kept after it was stored or last "
             + "retrieved, PT1M to P3650D"),
     CACHE_BYTES("64MiB", "Heap for chunks that are read often, 0 to 1 TiB; bytes, or with KiB, MiB, GiB"),
     STORE_WRITERS("3", "Transactions that store chunks at the same time, 1 to 16, at most POOL − 2"),
-    STORE_QUEUE("1024", "Chunks that may wait to be stored, 64 to 65536; more are answered 503"),
+    STORE_QUEUE("1024", "Chunks that may wait to be stored, 64 to 65536; further requests get 503"),
     STORE_WAIT("PT10S", "How long a chunk may wait to be stored before the answer is 503, PT0.1S to PT5M"),
     READERS("", "Statements that read chunks at the same time, each for up to 16 retrievals, 1 to 64; empty: one "
             + "for each processor, at least 2"),
-    READ_QUEUE("256", "Retrievals that may wait for the database, 1 to 65536; more are answered 503"),
-    OBJECT_BYTES("1024GiB", "Largest size of a file or object, 64KiB to 1 PiB"),
+    READ_QUEUE("256", "Retrievals that may wait for the database, 1 to 65536; further requests get 503"),
+    OBJECT_BYTES("1024GiB", "Maximum size of a file or object, 64KiB to 1 PiB"),
     READ_AHEAD("16", "Chunks that a download fetches in advance, 2 to 256"),
     UPLOADS("32", "Uploads of files and objects at the same time, 1 to 10000, each with a thread of the server and "
-            + "up to 3 MiB of heap; more are answered 503"),
+            + "up to 3 MiB of heap; further requests get 503"),
     DOWNLOADS("64", "Downloads of files and objects at the same time, 1 to 10000, each with a thread of the "
-            + "server; more are answered 503"),
+            + "server; further requests get 503"),
     UPLOAD_LIFETIME("P1D", "How long a resumable upload is kept after its last request, PT1S to P366D"),
     PROTOCOLS("sos,dtfc,hifadhi,cloudstrype", "Protocols of other systems on all ports except those in PORT_PROTOCOLS, "
             + "comma-separated: sos (or sos-upload, sos-download, sos-blob), dtfc, hifadhi, cloudstrype (or "
@@ -65,18 +65,18 @@ public enum Setting {
     DTFC_DELETED_STAYS("false", "Whether bytes that a dtfc client deleted are refused when a dtfc client stores "
             + "them again"),
     DTFC_TRANSFERS("32", "dtfc requests of one address (IPv6: one /64) at the same time, up to 10000, 0 for no "
-            + "limit; more are answered 429"),
+            + "limit; further requests get 429"),
     DTFC_COPIES("", "Copies of some files that dtfc clients store, such as video/*=2,*.log=1: the first rule that "
-            + "matches the name or type counts; other files have COPIES"),
+            + "matches the name or type applies; other files have COPIES"),
     DTFC_PEER_FILE("", "File with URLs of original dtfc servers, one per line; if no node has a file that a dtfc "
-            + "client requests, the node gets it from the first of them that has it; read again when it changes"),
+            + "client requests, the node gets it from the first of them that has it; reloaded when it changes"),
     DTFC_COUCHDB("", "URL of a CouchDB; DTFC_TRANSFERS then limits each user with a session there (cookie "
             + "AuthSession) instead of the address; empty: none"),
     HIFADHI_INSTANCE_NAME("", "Name of this node as a Hifadhi instance: 1 to 128 characters, without @ and slashes; "
             + "empty: UNNAMED, or the name of the node that has the files"),
     HIFADHI_SHARD_KEY("", "Key that Hifadhi clients and instances send in the header SHARD-KEY, in ASCII; empty: "
             + "Hifadhi clients cannot store files"),
-    HIFADHI_PASSWORD("", "A second key for Hifadhi clients, with which no instance can register; empty: none"),
+    HIFADHI_PASSWORD("", "A second key for Hifadhi clients, which cannot register instances; empty: none"),
     HIFADHI_GOSSIP_INSTANCE("", "Hifadhi instance to register with, as host or host:port; with https:// before it, "
             + "http is not tried; empty: none"),
     HIFADHI_CACHE_LIMIT("40", "GiB that are reserved for copies of the files of other Hifadhi instances, 0 to "
@@ -94,28 +94,28 @@ public enum Setting {
     SMTP_FROM("", "Address of the sender of these e-mails"),
     RATE_CHUNKS("1000000", "Chunks that one address (IPv6: one /64) may store in a period, 0 for no limit"),
     RATE_PERIOD("P1D", "Period of RATE_CHUNKS, PT1S to P366D"),
-    TRUSTED_PROXIES("", "Addresses or CIDR ranges of proxies, comma-separated; only their X-Forwarded-For counts"),
-    NETWORK("default", "Name of the network of this node: 1 to 64 letters, digits, . _ -; nodes of other networks "
+    TRUSTED_PROXIES("", "Addresses or CIDR ranges of proxies, comma-separated; only their X-Forwarded-For is trusted"),
+    NETWORK("default", "Name of the network: 1 to 64 letters, digits, . _ -; nodes of other networks "
             + "are refused"),
     NETWORK_KEY_FILE("", "File with the key that all nodes of a closed network share, 16 to 4096 bytes; empty: the "
             + "network is open"),
     JOIN("", "Nodes of the network to join, comma-separated: URLs, or a token that `apidrive join-token` prints on "
             + "one of them; empty: others join this node"),
-    JOIN_FILE("", "File with more such URLs, one per line, or an SOS configuration file; read again when it changes"),
+    JOIN_FILE("", "File with more such URLs, one per line, or an SOS configuration file; reloaded when it changes"),
     ALLOW_PRIVATE_PEERS("", "Whether other nodes may have loopback, link-local and private addresses; empty: only "
             + "in a closed network"),
     GROUP("default", "Group under which this node is listed: 1 to 64 letters, digits, . _ -"),
     WEIGHT("", "Share of the network's chunks that this node gets, relative to the weights of other nodes, 0 for "
             + "none, up to 10^12; empty: SLOTS"),
     PREFERRED("false", "Whether clients should ask this node before others"),
-    GOSSIP_PERIOD("PT2S", "How often this node checks another one, PT0.05S to PT1M; the same on all nodes"),
+    GOSSIP_PERIOD("PT2S", "How often this node probes a peer, PT0.05S to PT1M; the same on all nodes"),
     HEAL_DELAY("PT10M", "How long a node may be unreachable before others replace its copies, PT1S to P7D"),
     COPIES("3", "Copies of a chunk in the network, if the client does not ask for another number, 1 to 8"),
     ACK("2", "Copies that must be on disk before a write is answered, 1 to 8 or all; fewer if the network has "
             + "fewer nodes"),
-    PARTITIONS("1024", "Partitions of the chunk ids, by which chunks are assigned to nodes: a power of two from 16 "
+    PARTITIONS("1024", "Number of partitions of the id space, which are assigned to nodes: a power of two from 16 "
             + "to 1048576; the same on all nodes"),
-    REPAIR_RATE("32MiB", "Bytes a second that repair may read and copy, 64KiB to 64GiB; less while clients wait");
+    REPAIR_RATE("32MiB", "Bytes per second that repair may read and copy, 64KiB to 64GiB; reduced when client latency rises");
 
     private static final String ENVIRONMENT_PREFIX = "APIDRIVE_";
     private static final String PROPERTY_PREFIX = "apidrive.";

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 
-/** The text of every setting and where it came from. Unknown keys and unreadable files are kept as faults. */
+/** The text of every setting and where it came from. Unknown keys and unreadable files are collected as errors. */
 public final class Settings {
-    /** Where a value came from, the strongest first. */
+    /** The source of a value, highest precedence first. */
     public enum Origin { OPTION, ENVIRONMENT, FILE, DEFAULT }
 
     /** One setting's text, never null, trimmed. */
@@ -28,7 +28,7 @@ public final class Settings {
             "HOST_PORT", Setting.PORT);
 
     private final Map<Setting, Value> values = new EnumMap<>(Setting.class);
-    private final List<String> faults = new ArrayList<>();
+    private final List<String> errors = new ArrayList<>();
 
     private Settings() {
         for (Setting setting : Setting.values()) {
@@ -36,19 +36,19 @@ public final class Settings {
         }
     }
 
-    /** Reads this process: its system properties, its environment and the properties file that they name. */
+    /** Reads the system properties and environment of this process, and the properties file that they name. */
     public static Settings ofProcess() {
         return of(System.getProperties(), System.getenv());
     }
 
-    /** As {@link #ofProcess()}, from what is given. */
+    /** Reads the given system properties and environment, and the properties file that they name. */
     public static Settings of(Properties systemProperties, Map<String, String> environment) {
         Settings settings = new Settings();
         settings.readHifadhiVariables(environment);
-        environment.forEach(settings::takeEnvironment);
+        environment.forEach(settings::readVariable);
         systemProperties.stringPropertyNames()
-                .forEach(name -> settings.takeProperty(name, systemProperties.getProperty(name)));
-        settings.takeFile();
+                .forEach(name -> settings.readProperty(name, systemProperties.getProperty(name)));
+        settings.readFile();
         return settings;
     }
 
@@ -65,9 +65,9 @@ public final class Settings {
         return setting.isSecret() && !text(setting).isEmpty() ? "(secret)" : JoinToken.hidden(text(setting));
     }
 
-    /** What was wrong with the sources themselves, in words for the operator. */
-    List<String> faults() {
-        return faults;
+    /** Returns messages for the operator about unknown keys and unreadable files. */
+    List<String> errors() {
+        return errors;
     }
 
     private static int count(Map<String, String> environment, String name) {
@@ -92,43 +92,43 @@ public final class Settings {
         }
     }
 
-    private void takeEnvironment(String key, String text) {
+    private void readVariable(String key, String text) {
         if (Setting.isEnvironmentKey(key)) {
             Setting.ofEnvironmentKey(key).ifPresentOrElse(
                     setting -> put(setting, text, Origin.ENVIRONMENT),
-                    () -> faults.add(key + " in the environment is not a setting of API Drive"));
+                    () -> errors.add(key + " in the environment is not a setting of API Drive"));
         }
     }
 
-    private void takeProperty(String key, String text) {
+    private void readProperty(String key, String text) {
         if (Setting.isSystemProperty(key)) {
             Setting.ofSystemProperty(key).ifPresentOrElse(
                     setting -> put(setting, text, Origin.OPTION),
-                    () -> faults.add("system property " + key + " is not a setting of API Drive"));
+                    () -> errors.add("system property " + key + " is not a setting of API Drive"));
         }
     }
 
-    private void takeFile() {
+    private void readFile() {
         boolean named = !text(Setting.CONFIG).isEmpty();
         Path file = named ? path(text(Setting.CONFIG)) : path(text(Setting.DATA)).resolve(FILE_IN_DATA);
         if (!named && !Files.exists(file)) {
             return;
         }
-        Properties read = new Properties();
+        Properties properties = new Properties();
         try (Reader reader = Files.newBufferedReader(file)) {
-            read.load(reader);
+            properties.load(reader);
         } catch (IOException | IllegalArgumentException e) {
-            faults.add("cannot read the properties file " + file + ": " + e);
+            errors.add("cannot read the properties file " + file + ": " + e);
             return;
         }
-        for (String key : read.stringPropertyNames()) {
+        for (String key : properties.stringPropertyNames()) {
             Setting.ofKey(key).ifPresentOrElse(
-                    setting -> putWeaker(setting, read.getProperty(key)),
-                    () -> faults.add(key + " in " + file + " is not a setting of API Drive"));
+                    setting -> putIfUnset(setting, properties.getProperty(key)),
+                    () -> errors.add(key + " in " + file + " is not a setting of API Drive"));
         }
     }
 
-    private void putWeaker(Setting setting, String text) {
+    private void putIfUnset(Setting setting, String text) {
         if (values.get(setting).origin() == Origin.DEFAULT) {
             put(setting, text, Origin.FILE);
         }

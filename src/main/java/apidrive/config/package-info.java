@@ -1,11 +1,8 @@
 /**
  * The settings of a node: read once, checked as a whole, never changed while it runs.
  *
- * <p>{@link apidrive.config.Setting} is the one list of keys with unit and default; the documentation's table, the options of
- * {@code serve} and the reader all come from it. {@link apidrive.config.Settings} finds each value in the first of four
- * sources that has it (command option or system property, environment, properties file, default) and remembers which.
- * {@link apidrive.config.NodeConfig} is the typed result; every fault is reported together, an unknown key is one.
- * A configuration library was rejected: binding twenty keys needs less code than describing them to a binder, and the
- * texts of the faults are what an operator reads.
+ * <p>{@link Setting} lists every key with its default and meaning. The table in the documentation, the options of {@code serve} and the parser all follow this list. {@link Settings} takes each value from the first source that has it: command option or system property, environment, properties file, default. {@link ConfigReader} turns the texts into a typed {@link NodeConfig}. Unknown or invalid settings prevent the start; all of them are listed at once.
+ *
+ * <p>There is no configuration library: describing the keys to one takes more code than parsing them, and operators need precise error messages.
  */
 package apidrive.config;

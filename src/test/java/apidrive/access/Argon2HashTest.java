@@ -16,7 +16,7 @@ class Argon2HashTest {
 
     /** Made by the reference program: {@code echo -n password | argon2 somesalt -id -t 2 -k 65536 -p 1 -l 32 -e}. */
     @Test
-    void reads_what_other_programs_write() {
+    void verifies_a_hash_from_the_reference_implementation() {
         String hash = "$argon2id$v=19$m=65536,t=2,p=1$c29tZXNhbHQ$CTFhFdXPJO1aFaMaO6Mm5c8y7cJHAph8ArZWb2GRPPc";
 
         assertThat(Argon2Hash.matches(hash, "password")).isTrue();
@@ -24,7 +24,7 @@ class Argon2HashTest {
     }
 
     @Test
-    void matches_nothing_that_is_no_hash() {
+    void rejects_text_that_is_not_an_argon2id_hash() {
         assertThat(Argon2Hash.matches("", "")).isFalse();
         assertThat(Argon2Hash.matches("$argon2i$v=19$m=65536,t=2,p=1$c29tZXNhbHQ$AAAA", "password")).isFalse();
     }

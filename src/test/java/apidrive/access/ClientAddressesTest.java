@@ -18,12 +18,12 @@ class ClientAddressesTest {
             AddressRange.parse("10.0.0.0/8").orElseThrow(), AddressRange.parse("2001:db8:ff::/48").orElseThrow()));
 
     @Test
-    void without_trusted_proxies_the_connection_alone_counts() {
+    void ignores_forwarded_addresses_without_trusted_proxies() {
         assertThat(direct.client("10.0.0.1", List.of("192.0.2.1"))).isEqualTo("10.0.0.1/32");
     }
 
     @Test
-    void an_ipv6_client_is_its_network_of_64_bits_whatever_its_spelling() {
+    void identifies_an_ipv6_client_by_its_64_bit_prefix() {
         String network = direct.client("2001:db8:1:2::1", List.of());
 
         assertThat(network).endsWith("/64");
@@ -32,7 +32,7 @@ class ClientAddressesTest {
     }
 
     @Test
-    void the_nearest_address_that_is_no_trusted_proxy_is_the_client() {
+    void the_client_is_the_nearest_untrusted_address() {
         assertThat(proxied.client("10.0.0.1", List.of("198.51.100.7, 192.0.2.1, 10.9.9.9"))).isEqualTo("192.0.2.1/32");
         assertThat(proxied.client("10.0.0.1", List.of("198.51.100.7", "192.0.2.1"))).isEqualTo("192.0.2.1/32");
         assertThat(proxied.client("2001:db8:ff::1", List.of("192.0.2.1"))).isEqualTo("192.0.2.1/32");
@@ -40,14 +40,14 @@ class ClientAddressesTest {
     }
 
     @Test
-    void what_is_no_address_ends_the_search_at_the_proxy_that_sent_it() {
+    void uses_the_proxy_address_if_the_forwarded_one_is_invalid() {
         for (String claim : new String[] {"", ",", "unknown", "example.org", "999.1.1.1", "192.0.2.1:80"}) {
             assertThat(proxied.client("10.0.0.1", List.of(claim))).as(claim).isEqualTo("10.0.0.1/32");
         }
     }
 
     @Test
-    void a_header_of_a_thousand_proxies_is_not_followed_to_its_end() {
+    void follows_only_a_limited_number_of_proxies() {
         String many = String.join(",", Collections.nCopies(1_000, "10.0.0.2"));
 
         assertThat(proxied.client("10.0.0.1", List.of("192.0.2.1," + many))).isEqualTo("10.0.0.2/32");
@@ -56,7 +56,7 @@ class ClientAddressesTest {
     @ParameterizedTest
     @CsvSource({"2001:db8::1, 2001:db8::/64", "2001:0DB8:0:1:2:3:4:5, 2001:db8:0:1::/64", "2001:db8:0:0:1::, 2001:db8::/64",
         "fe80::1, fe80::/64", "::1, ::/64", "0:0:0:7::, 0:0:0:7::/64", "192.0.2.1, 192.0.2.1/32"})
-    void a_client_is_written_as_postgresql_writes_it(String address, String client) {
+    void formats_addresses_like_postgresql(String address, String client) {
         assertThat(ClientAddresses.canonical(address)).contains(client);
     }
 }

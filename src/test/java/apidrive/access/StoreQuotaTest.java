@@ -25,7 +25,7 @@ class StoreQuotaTest {
     }
 
     @Test
-    void two_wars_share_a_count_once_each_has_told_the_database() {
+    void two_wars_share_a_count_after_saving_it() {
         StoreQuota one = quota(5);
         StoreQuota other = quota(5);
         one.take(CLIENT, 2);
@@ -39,7 +39,7 @@ class StoreQuotaTest {
     }
 
     @Test
-    void what_is_refused_does_not_count() {
+    void does_not_count_refused_chunks() {
         StoreQuota quota = quota(3);
 
         assertThat(quota.take(CLIENT, 4).orElseThrow().granted()).isFalse();
@@ -47,7 +47,7 @@ class StoreQuotaTest {
     }
 
     @Test
-    void a_new_period_begins_at_nought_and_old_rows_go() {
+    void starts_each_period_at_zero_and_deletes_old_rows() {
         StoreQuota quota = quota(1);
         quota.take(CLIENT, 1);
         quota.step(now);
@@ -62,7 +62,7 @@ class StoreQuotaTest {
     }
 
     @Test
-    void without_a_limit_all_is_granted_and_counted_all_the_same() {
+    void counts_chunks_even_without_a_limit() {
         StoreQuota quota = quota(0);
 
         assertThat(quota.take(CLIENT, 1_000_000)).isEmpty();
@@ -71,7 +71,7 @@ class StoreQuotaTest {
     }
 
     @Test
-    void a_limit_of_ones_own_holds_in_place_of_the_one_for_all_on_every_war() {
+    void an_override_replaces_the_default_limit_on_every_war() {
         StoreQuota quota = quota(5);
         database.execute("INSERT INTO apidrive.client_limit (client, chunks) VALUES ('192.0.2.1', 7), ('192.0.2.2', NULL), "
                 + "('2001:db8::/64', 0)");

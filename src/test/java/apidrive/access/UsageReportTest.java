@@ -14,7 +14,7 @@ class UsageReportTest {
     private static final Instant NOON = Instant.parse("2026-11-21T12:00:00Z");
 
     @Test
-    void the_largest_are_told_and_whoever_has_a_limit_of_its_own_however_little_it_stores() {
+    void lists_top_clients_and_those_with_their_own_limit() {
         try (TestDatabase database = TestDatabase.migrated()) {
             database.execute("""
                     INSERT INTO apidrive.client_usage (client, period_start, chunks) VALUES

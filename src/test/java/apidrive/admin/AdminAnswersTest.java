@@ -51,10 +51,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.util.DefaultLocale;
 
-/** What {@code /api/admin} answers is what the OpenAPI document says; {@link AdminCaller} compares them. */
+/** The responses of {@code /api/admin} match the OpenAPI document; {@link AdminCaller} validates each. */
 @Timeout(120)
 class AdminAnswersTest {
-    private static final int MOST_STREAMS = 16;
+    private static final int MAX_STREAMS = 16;
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
     private static TestNode node;
     private static Announcement dead;
@@ -83,7 +83,7 @@ class AdminAnswersTest {
 
     @Test
     void every_operation_is_answered_as_described() throws Exception {
-        String chunk = stored("described");
+        String chunk = store("described");
         Document client = new Document().with("Client", "192.0.2.7");
         Awaitility.await().until(() -> !documents(admin.get("history")).isEmpty());
 
@@ -142,7 +142,7 @@ class AdminAnswersTest {
 
     @Test
     void events_are_samples_and_the_seventeenth_stream_is_refused() throws Exception {
-        List<InputStream> streams = allStreams();
+        List<InputStream> streams = openAllStreams();
         try {
             assertThat(admin.get("events").statusCode()).isEqualTo(503);
             admin.send("POST", "jobs/history/run", null);
@@ -155,14 +155,14 @@ class AdminAnswersTest {
     }
 
     @Test
-    void a_browser_that_goes_away_frees_its_stream_and_fills_no_log() throws Exception {
+    void a_disconnect_frees_the_stream_without_logging() throws Exception {
         ByteArrayOutputStream log = new ByteArrayOutputStream();
         Handler handler = new StreamHandler(log, new SimpleFormatter());
         Logger jaxRs = Logger.getLogger("org.glassfish.jersey");
         jaxRs.addHandler(handler);
         try {
-            close(allStreams());
-            close(allStreams());
+            close(openAllStreams());
+            close(openAllStreams());
         } finally {
             jaxRs.removeHandler(handler);
         }
@@ -171,7 +171,7 @@ class AdminAnswersTest {
     }
 
     @Test
-    void what_cannot_be_done_to_the_network_is_refused_as_described() {
+    void rejects_invalid_network_requests_as_documented() {
         for (Document wrong : List.of(new Document(), new Document().with("Urls", List.of()),
                 new Document().with("Urls", "http://one.example"), new Document().with("Urls", List.of(7)),
                 new Document().with("Urls", List.of("ftp://one.example")))) {
@@ -183,9 +183,9 @@ class AdminAnswersTest {
     }
 
     @Test
-    void a_query_that_is_no_number_is_malformed_and_one_out_of_range_is_brought_into_it() throws Exception {
-        stored("one");
-        stored("two");
+    void rejects_malformed_parameters_and_clamps_the_limit() throws Exception {
+        store("one");
+        store("two");
         for (String path : List.of("chunks?limit=many", "audit?limit=1.5", "audit?before=yesterday", "chunks?after=nonsense",
                 "files/public?limit=all", "files/public?after=%00", "files/public?path=../", "objects/nonsense",
                 "objects/" + putFile("range.txt", "range") + "/copies?from=2")) {
@@ -196,7 +196,7 @@ class AdminAnswersTest {
     }
 
     @Test
-    void no_body_is_an_empty_one_and_one_that_is_not_json_is_refused() {
+    void treats_a_missing_body_as_empty_and_requires_json() {
         assertThat(admin.send("POST", "session", null).statusCode()).isEqualTo(401);
         for (String path : List.of("tokens", "links")) {
             assertThat(admin.send("POST", path, null).statusCode()).as(path).isEqualTo(400);
@@ -209,7 +209,7 @@ class AdminAnswersTest {
     }
 
     @Test
-    void a_part_or_a_place_that_there_is_not_is_malformed() {
+    void fsck_rejects_an_unknown_part_or_invalid_cursor() {
         assertThat(admin.send("POST", "fsck", null).statusCode()).isEqualTo(400);
         for (String[] wrong : new String[][] {{"files", "nonsense"}, {"objects", "5:nonsense/files/a"},
             {"chunks", "nonsense"}, {"names", ""}}) {
@@ -219,14 +219,14 @@ class AdminAnswersTest {
     }
 
     @Test
-    void a_limit_that_is_not_told_is_not_no_limit() {
+    void a_missing_limit_does_not_mean_unlimited() {
         assertThat(admin.send("PUT", "limits", new Document().with("Client", "192.0.2.8").with("Chunk", 5)).statusCode())
                 .isEqualTo(400);
     }
 
     @Test
     @DefaultLocale("tr-TR")
-    void answers_are_the_same_wherever_the_node_stands() {
+    void responses_do_not_depend_on_the_locale() {
         assertThat(admin.get("settings").statusCode()).isEqualTo(200);
     }
 
@@ -236,12 +236,12 @@ class AdminAnswersTest {
         return answer;
     }
 
-    /** Opens as many as there may be, once others have ended: that a browser is gone shows when a sample is written to it. */
-    private List<InputStream> allStreams() {
+    /** Opens the maximum number of streams. Triggers samples, because only a write detects a closed earlier stream. */
+    private List<InputStream> openAllStreams() {
         List<InputStream> streams = new ArrayList<>();
         Awaitility.await().untilAsserted(() -> {
             admin.send("POST", "jobs/history/run", null);
-            while (streams.size() < MOST_STREAMS) {
+            while (streams.size() < MAX_STREAMS) {
                 streams.add(events());
             }
         });
@@ -261,7 +261,7 @@ class AdminAnswersTest {
     }
 
     @Test
-    void an_object_that_is_not_known_is_told_to_be_unknown() {
+    void answers_404_for_an_unknown_object() {
         for (String id : List.of("0b41d7a2-9a0d-8c1e-b1f4-5d6c7e8f9a0b", "0f".repeat(20), "0f".repeat(32), "0f".repeat(64))) {
             assertThat(admin.get("objects/" + id).statusCode()).isEqualTo(404);
             assertThat(admin.get("objects/" + id + "/copies").statusCode()).isEqualTo(404);
@@ -278,7 +278,7 @@ class AdminAnswersTest {
         return document(answer).text("Root").orElseThrow();
     }
 
-    private static String stored(String text) throws Exception {
+    private static String store(String text) throws Exception {
         HttpRequest request = HttpRequest.newBuilder(node.uri("/api/drive/chunk")).PUT(BodyPublishers.ofString(text)).build();
         assertThat(CLIENT.send(request, BodyHandlers.ofByteArray()).statusCode()).isEqualTo(200);
         return Chunk.of(text.getBytes(UTF_8)).id().toString();

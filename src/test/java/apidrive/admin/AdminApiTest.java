@@ -55,7 +55,7 @@ class AdminApiTest {
     }
 
     @Test
-    void the_node_tells_its_room_and_when_it_falls_due() {
+    void reports_slots_and_when_their_chunks_expire() {
         store("due one");
         Document slots = document(admin.get("slots"));
         List<Document> days = list(slots, "Calendar");
@@ -70,17 +70,17 @@ class AdminApiTest {
     }
 
     @Test
-    void settings_tell_where_each_came_from_and_no_password() {
+    void lists_settings_with_their_origin_but_no_passwords() {
         List<Document> settings = documents(admin.get("settings"));
 
         assertThat(value(settings, "APIDRIVE_RATE_CHUNKS").text("Value")).contains("100");
         assertThat(value(settings, "APIDRIVE_RATE_CHUNKS").text("Origin")).contains("environment");
         assertThat(value(settings, "APIDRIVE_ZONE").text("Origin")).contains("default");
-        assertThat(value(settings, "APIDRIVE_JDBC_PASSWORD_FILE").text("Value")).as("a file, never what it holds").contains("");
+        assertThat(value(settings, "APIDRIVE_JDBC_PASSWORD_FILE").text("Value")).as("only the path").contains("");
     }
 
     @Test
-    void chunks_come_by_pages_of_their_key_and_by_the_beginning_of_their_id() {
+    void lists_chunks_in_pages_and_by_id_prefix() {
         List<String> stored = new ArrayList<>();
         for (int i = 0; i < 7; i++) {
             stored.add(store("page " + i).toString());
@@ -103,7 +103,7 @@ class AdminApiTest {
     }
 
     @Test
-    void a_chunk_is_renewed_and_its_row_says_when_its_bytes_were_last_checked() {
+    void renews_a_chunk_and_shows_its_last_verification() {
         ChunkId id = store("renewed");
         node.database().execute("UPDATE apidrive.chunk SET leased_until = leased_until - interval '5 days' WHERE id = '" + id + "'");
         assertThat(admin.send("POST", "chunks/" + id + "/renew", null).statusCode()).isEqualTo(200);
@@ -116,7 +116,7 @@ class AdminApiTest {
     }
 
     @Test
-    void a_chunk_that_only_an_object_keeps_has_no_lease() {
+    void a_chunk_that_is_only_pinned_has_no_lease() {
         ChunkId alone = store("stored as a chunk");
         assertThat(row(alone).get("LeasedUntil")).isPresent();
         assertThat(row(alone).get("Pinned", Boolean.class)).contains(false);
@@ -181,7 +181,7 @@ class AdminApiTest {
     }
 
     @Test
-    void a_limit_is_set_shown_obeyed_and_lifted() {
+    void sets_shows_enforces_and_removes_a_limit() {
         assertThat(admin.send("PUT", "limits", new Document().with("Client", "127.0.0.1").with("Chunks", 0)).statusCode())
                 .isEqualTo(200);
         assertThat(raw("PUT", "/api/drive/chunk", "refused").statusCode()).isEqualTo(429);
@@ -201,7 +201,7 @@ class AdminApiTest {
     }
 
     @Test
-    void a_limit_is_for_an_address_or_a_subscribers_network_and_nothing_else() {
+    void a_limit_needs_a_valid_address_and_number() {
         assertThat(document(admin.send("PUT", "limits", new Document().with("Client", "2001:db8::17").with("Chunks", 5)))
                 .text("Client")).contains("2001:db8::/64");
         assertThat(admin.delete("limits?client=2001:db8::/64").statusCode()).isEqualTo(204);
@@ -213,11 +213,11 @@ class AdminApiTest {
     }
 
     @Test
-    void jobs_tell_what_they_did_and_run_when_they_are_told() {
-        Document expiryPartition = value(documents(admin.get("jobs")), "expiry");
-        long steps = expiryPartition.number("Steps").getAsLong();
+    void lists_jobs_and_runs_them_on_request() {
+        Document job = value(documents(admin.get("jobs")), "expiry");
+        long steps = job.number("Steps").getAsLong();
 
-        assertThat(expiryPartition.text("Description")).isPresent();
+        assertThat(job.text("Description")).isPresent();
         assertThat(admin.send("POST", "jobs/expiry/run", null).statusCode()).isEqualTo(204);
         Awaitility.await().untilAsserted(() -> assertThat(value(documents(admin.get("jobs")), "expiry").number("Steps")
                 .getAsLong()).isGreaterThan(steps));
@@ -226,7 +226,7 @@ class AdminApiTest {
     }
 
     @Test
-    void samples_come_as_they_are_taken() throws Exception {
+    void streams_new_samples_as_events() throws Exception {
         HttpResponse<java.io.InputStream> stream = CLIENT.send(admin.request("events").header("Accept", "text/event-stream")
                 .build(), BodyHandlers.ofInputStream());
         assertThat(stream.headers().firstValue("Content-Type").orElseThrow()).startsWith("text/event-stream");
@@ -239,7 +239,7 @@ class AdminApiTest {
     }
 
     @Test
-    void the_database_tells_its_size_its_partitions_and_its_connections() {
+    void reports_database_size_partitions_and_connections() {
         store("partitioned");
         Document database = document(admin.get("database"));
 
@@ -251,7 +251,7 @@ class AdminApiTest {
     }
 
     @Test
-    void every_action_is_a_row_that_nobody_can_change() {
+    void every_action_adds_an_immutable_audit_row() {
         ChunkId id = store("audited");
         admin.send("PUT", "blocks/" + id, null);
         admin.send("PUT", "limits", new Document().with("Client", "192.0.2.9").with("Chunks", 9));
@@ -263,7 +263,7 @@ class AdminApiTest {
         assertThat(rows).allSatisfy(row -> assertThat(row.text("Client")).contains("127.0.0.1/32"));
         long first = rows.get(2).number("Number").getAsLong();
         assertThat(documents(admin.get("audit?limit=1&before=" + first)).get(0).number("Number").getAsLong()).isLessThan(first);
-        for (String change : List.of("UPDATE apidrive.audit SET actor = 'nobody'", "DELETE FROM apidrive.audit",
+        for (String change : List.of("UPDATE apidrive.audit SET actor = 'forged'", "DELETE FROM apidrive.audit",
                 "TRUNCATE apidrive.audit")) {
             assertThatThrownBy(() -> node.database().execute(change)).hasRootCauseMessage(
                     "ERROR: the audit table is append-only\n  Where: PL/pgSQL function apidrive.refuse_change() line 3 at RAISE");

@@ -21,7 +21,7 @@ import apidrive.sql.Database;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 
-/** Speaks to the administration of a node over HTTP, as a browser or as a program; each answer is checked to be one that is described. */
+/** Calls the admin API like a browser or a script, and validates each response against the OpenAPI document. */
 public final class AdminCaller {
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
@@ -40,7 +40,7 @@ public final class AdminCaller {
         return url.substring(url.indexOf('#') + 1);
     }
 
-    /** Signs in by a link, so that what follows comes with the session's cookie and its CSRF text. */
+    /** Signs in with a link. Later requests send the session cookie and the CSRF token. */
     public AdminCaller signedIn() {
         HttpResponse<byte[]> answer = signIn(linkToken());
         cookie = cookieOf(answer);
@@ -48,19 +48,19 @@ public final class AdminCaller {
         return this;
     }
 
-    /** What follows comes with this token. */
+    /** Makes later requests send this bearer token. */
     AdminCaller with(String token) {
         bearer = token;
         return this;
     }
 
-    /** What follows comes with the cookie alone. */
+    /** Makes later requests omit the CSRF token. */
     AdminCaller withoutCsrf() {
         csrf = null;
         return this;
     }
 
-    /** Makes a token of this kind; its text. */
+    /** Creates a token of this kind and returns its text. */
     public String token(String kind) {
         return document(send("POST", "tokens", new Document().with("Name", "a " + kind).with("Kind", kind))).text("Token").orElseThrow();
     }
@@ -102,12 +102,12 @@ public final class AdminCaller {
         }
     }
 
-    /** What it tells of the network. */
+    /** Returns the response of {@code GET /api/admin/network}. */
     public Document network() {
         return document(get("network"));
     }
 
-    /** A request with what this caller proves itself by. */
+    /** Builds a request with this caller's credentials. */
     HttpRequest.Builder request(String path) {
         HttpRequest.Builder request = HttpRequest.newBuilder(uri(path));
         Optional.ofNullable(cookie).ifPresent(text -> request.header("Cookie", text));

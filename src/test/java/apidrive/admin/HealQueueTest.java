@@ -20,7 +20,7 @@ import apidrive.TestNode;
 import apidrive.wire.Chunk;
 import apidrive.wire.Document;
 
-/** What the administration tells of copies that are still to be made; these are not due, so that they stay. */
+/** The heal queue in the admin API. The test rows are not due yet, so the heal job leaves them alone. */
 class HealQueueTest {
     private static final String AWAY = "11111111-1111-8111-8111-111111111111";
     private static final String OTHER = "22222222-2222-8222-8222-222222222222";
@@ -44,17 +44,17 @@ class HealQueueTest {
     }
 
     @Test
-    void it_is_told_page_by_page_each_copy_once() {
+    void lists_each_missing_copy_once_across_pages() {
         for (int i = 0; i < 5; i++) {
-            need(id(i), AWAY, "", null);
-            need(id(i), OTHER, "", null);
+            hint(id(i), AWAY, "", null);
+            hint(id(i), OTHER, "", null);
         }
         List<String> seen = new ArrayList<>();
         String after = "";
         int pages = 0;
         do {
             Document page = document(admin.get("network/heal?limit=3&after=" + after));
-            needs(page).forEach(need -> seen.add(need.text("Chunk").orElseThrow() + need.text("Node").orElseThrow()));
+            hints(page).forEach(hint -> seen.add(hint.text("Chunk").orElseThrow() + hint.text("Node").orElseThrow()));
             after = page.text("Next").orElse("");
             pages++;
         } while (!after.isEmpty());
@@ -64,30 +64,30 @@ class HealQueueTest {
     }
 
     @Test
-    void those_that_failed_are_told_alone_with_their_error() {
-        need(id(1), AWAY, "", null);
-        need(id(2), AWAY, OTHER, "server " + AWAY + " is away");
+    void filters_failed_copies_and_shows_their_error() {
+        hint(id(1), AWAY, "", null);
+        hint(id(2), AWAY, OTHER, "server " + AWAY + " is away");
 
-        List<Document> failing = needs(document(admin.get("network/heal?failing=true")));
+        List<Document> failing = hints(document(admin.get("network/heal?failing=true")));
         assertThat(failing).hasSize(1);
         assertThat(failing.get(0).text("LastError")).contains("server " + AWAY + " is away");
         assertThat(failing.get(0).number("Known")).hasValue(1);
-        assertThat(needs(document(admin.get("network/heal")))).hasSize(2);
+        assertThat(hints(document(admin.get("network/heal")))).hasSize(2);
     }
 
     @Test
-    void what_is_no_end_of_a_page_is_malformed() {
+    void rejects_a_malformed_cursor() {
         for (String after : List.of("x", AWAY, AWAY + "." + "x".repeat(36))) {
             assertThat(admin.get("network/heal?after=" + after).statusCode()).as(after).isEqualTo(400);
         }
     }
 
     @Test
-    void a_chunk_that_only_this_server_keeps_is_at_risk_with_it_and_one_kept_elsewhere_alone_is_away() throws Exception {
-        String here = stored("kept here");
-        need(here, AWAY, "", null);
-        need(here, OTHER, "", null);
-        need(id(1), AWAY, OTHER, null);
+    void counts_chunks_with_one_or_no_reachable_copy() throws Exception {
+        String here = store("kept here");
+        hint(here, AWAY, "", null);
+        hint(here, OTHER, "", null);
+        hint(id(1), AWAY, OTHER, null);
 
         Document risk = document(admin.get("network/risk"));
         assertThat(risk.number("Away")).hasValue(1);
@@ -98,9 +98,9 @@ class HealQueueTest {
     }
 
     @Test
-    void a_damaged_copy_is_none() throws Exception {
-        String here = stored("damaged");
-        need(here, AWAY, "", null);
+    void a_damaged_copy_does_not_count() throws Exception {
+        String here = store("damaged");
+        hint(here, AWAY, "", null);
         node.database().execute("UPDATE apidrive.chunk SET damaged_at = now() WHERE id = '" + here + "'");
 
         Document risk = document(admin.get("network/risk"));
@@ -108,13 +108,13 @@ class HealQueueTest {
         assertThat(documents(risk, "Servers")).isEmpty();
     }
 
-    private static void need(String chunk, String needy, String sources, String error) {
+    private static void hint(String chunk, String target, String sources, String error) {
         node.database().execute("INSERT INTO apidrive.heal (chunk, node, sources, created_at, due_at, last_error) VALUES ('" + chunk + "', '"
-                + needy + "', '{" + sources + "}', now() - interval '1 minute', now() + interval '1 hour', "
+                + target + "', '{" + sources + "}', now() - interval '1 minute', now() + interval '1 hour', "
                 + (error == null ? "NULL" : "'" + error + "'") + ")");
     }
 
-    private static String stored(String text) throws Exception {
+    private static String store(String text) throws Exception {
         byte[] bytes = text.getBytes(UTF_8);
         assertThat(HttpClient.newHttpClient().send(HttpRequest.newBuilder(node.uri("/api/drive/chunk"))
                 .PUT(BodyPublishers.ofByteArray(bytes)).build(), BodyHandlers.discarding()).statusCode()).isEqualTo(200);
@@ -125,7 +125,7 @@ class HealQueueTest {
         return "00000000-0000-8000-8000-00000000000" + number;
     }
 
-    private static List<Document> needs(Document page) {
+    private static List<Document> hints(Document page) {
         return documents(page, "Needs");
     }
 

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class IdPrefixRangeTest {
     @Test
-    void holds_every_id_that_begins_so_and_no_other() {
+    void contains_exactly_the_ids_with_the_prefix() {
         IdPrefixRange range = IdPrefixRange.of("4D31-").orElseThrow();
 
         assertThat(range.after().toString()).isEqualTo("4d30ffff-ffff-ffff-ffff-ffffffffffff");
@@ -14,7 +14,7 @@ class IdPrefixRangeTest {
     }
 
     @Test
-    void of_a_whole_id_holds_it_alone() {
+    void a_complete_id_matches_only_itself() {
         IdPrefixRange range = IdPrefixRange.of("{80000000-0000-8000-8000-000000000000}").orElseThrow();
 
         assertThat(range.after().toString()).isEqualTo("80000000-0000-8000-7fff-ffffffffffff");
@@ -22,7 +22,7 @@ class IdPrefixRangeTest {
     }
 
     @Test
-    void of_nothing_holds_all() {
+    void an_empty_prefix_matches_all_ids() {
         IdPrefixRange range = IdPrefixRange.of(" ").orElseThrow();
 
         assertThat(range.after().toString()).isEqualTo("00000000-0000-0000-0000-000000000000");
@@ -30,7 +30,7 @@ class IdPrefixRangeTest {
     }
 
     @Test
-    void is_none_of_other_text() {
+    void rejects_text_that_is_not_an_id_prefix() {
         assertThat(IdPrefixRange.of("4x")).isEmpty();
         assertThat(IdPrefixRange.of("0".repeat(33))).isEmpty();
     }

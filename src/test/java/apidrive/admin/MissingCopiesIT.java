@@ -22,7 +22,7 @@ import apidrive.TestNetwork;
 import apidrive.TestNode;
 import apidrive.wire.Document;
 
-/** What a node says of missing copies while a server is lost and replaced, compared with the databases of all nodes. */
+/** Compares the missing copies that a node reports with the databases, while a server is lost and replaced. */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class MissingCopiesIT {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -31,7 +31,7 @@ class MissingCopiesIT {
             "heal-delay", "PT1H");
 
     @Test
-    void copies_on_a_lost_server_are_missing_until_they_are_made_again() throws Exception {
+    void reports_the_copies_of_a_lost_server_until_healed() throws Exception {
         try (TestNetwork network = TestNetwork.start(4, SETTINGS)) {
             AdminCaller admin = new AdminCaller(network.node(0)).signedIn();
             for (int i = 0; i < CHUNKS; i++) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
 class SignInTest {
-    private static final int SECRET_LENGTH = 43;  // may hold and end with what stands before it
+    private static final int SECRET_LENGTH = 43;  // cut by length, because a secret may contain underscores
     private static final String GUARDED = "node";
     private static TestNode node;
 
@@ -37,7 +37,7 @@ class SignInTest {
     }
 
     @BeforeEach
-    void forget() {
+    void clearFailures() {
         node.database().execute("DELETE FROM apidrive.sign_in_failure");
     }
 
@@ -79,7 +79,7 @@ class SignInTest {
     }
 
     @Test
-    void of_many_who_open_one_link_at_once_one_gets_in() {
+    void only_one_concurrent_use_of_a_link_succeeds() {
         String token = new AdminCaller(node).linkToken();
         List<CompletableFuture<Integer>> all = IntStream.range(0, 4).mapToObj(i -> CompletableFuture.supplyAsync(
                 () -> new AdminCaller(node).signIn(token).statusCode())).toList();
@@ -88,7 +88,7 @@ class SignInTest {
     }
 
     @Test
-    void the_cookie_is_for_tls_alone_where_the_browser_speaks_it() {
+    void the_cookie_is_secure_if_the_browser_uses_tls() {
         AdminCaller browser = new AdminCaller(node);
         HttpResponse<byte[]> answer = browser.send("POST", "session", new Document().with("Token", browser.linkToken()),
                 request -> request.header("X-Forwarded-For", "192.0.2.7").header("X-Forwarded-Proto", "https"));
@@ -97,7 +97,7 @@ class SignInTest {
     }
 
     @Test
-    void a_session_shows_things_but_changes_none_without_its_csrf_text() {
+    void a_session_needs_its_csrf_token_only_for_changes() {
         AdminCaller browser = new AdminCaller(node).signedIn();
 
         assertThat(browser.get(GUARDED).statusCode()).isEqualTo(200);
@@ -125,7 +125,7 @@ class SignInTest {
     }
 
     @Test
-    void a_token_works_until_it_is_revoked_and_its_sessions_end_with_it() {
+    void revoking_a_token_also_ends_its_sessions() {
         AdminCaller admin = new AdminCaller(node).signedIn();
         Document made = document(admin.send("POST", "tokens", new Document().with("Name", "nightly report")));
         AdminCaller program = new AdminCaller(node).with(made.text("Token").orElseThrow());
@@ -148,7 +148,7 @@ class SignInTest {
     }
 
     @Test
-    void a_links_token_is_none_for_programs_and_stays() {
+    void a_link_is_refused_as_bearer_token_and_stays_valid() {
         AdminCaller caller = new AdminCaller(node);
         String token = caller.linkToken();
 
@@ -174,7 +174,7 @@ class SignInTest {
     }
 
     @Test
-    void what_is_kept_of_a_secret_is_a_hash() {
+    void stores_only_the_hash_of_a_secret() {
         AdminCaller caller = new AdminCaller(node);
         String token = caller.linkToken();
         String secret = token.substring(token.length() - SECRET_LENGTH);

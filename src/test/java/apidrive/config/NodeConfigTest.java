@@ -32,7 +32,7 @@ class NodeConfigTest {
     }
 
     @Test
-    void the_defaults_are_these() {
+    void uses_the_defaults_if_nothing_is_set() {
         NodeConfig config = NodeConfig.of(Settings.of(options, Map.of()));
 
         assertThat(config.host()).isEqualTo("127.0.0.1");
@@ -79,7 +79,7 @@ class NodeConfigTest {
     }
 
     @Test
-    void every_fault_is_told_at_once_unknown_keys_among_them() throws IOException {
+    void reports_all_invalid_and_unknown_settings_at_once() throws IOException {
         Files.writeString(folder.resolve("apidrive.properties"), "colour = blue\n");
         options.setProperty("apidrive.shape", "round");
         Map<String, String> environment = Map.of("APIDRIVE_SMELL", "sweet", "APIDRIVE_PORT", "65536",
@@ -89,7 +89,7 @@ class NodeConfigTest {
 
         assertThatThrownBy(() -> NodeConfig.of(Settings.of(options, environment)))
                 .isInstanceOfSatisfying(ConfigException.class, failure -> {
-                    assertThat(failure.faults()).hasSize(11);
+                    assertThat(failure.errors()).hasSize(11);
                     assertThat(failure.getMessage()).contains("colour", "apidrive.shape", "APIDRIVE_SMELL",
                             "APIDRIVE_PORT", "APIDRIVE_SLOTS", "APIDRIVE_LIFETIME", "APIDRIVE_URL", "example.org",
                             "APIDRIVE_CACHE_BYTES", "APIDRIVE_JDBC_URL", "APIDRIVE_JDBC_PASSWORD_FILE");
@@ -97,20 +97,20 @@ class NodeConfigTest {
     }
 
     @Test
-    void objects_have_bounds_each_with_a_range() {
+    void validates_the_ranges_of_object_limits() {
         NodeConfig config = NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_OBJECT_BYTES", "64KiB", "APIDRIVE_READ_AHEAD", "2",
                 "APIDRIVE_UPLOADS", "1", "APIDRIVE_DOWNLOADS", "2", "APIDRIVE_UPLOAD_LIFETIME", "PT1S")));
         assertThat(config.objects()).isEqualTo(new NodeConfig.Objects(65_536, 2, 1, 2, Duration.ofSeconds(1)));
 
         assertThatThrownBy(() -> NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_OBJECT_BYTES", "63KiB", "APIDRIVE_READ_AHEAD", "1",
                 "APIDRIVE_UPLOADS", "0", "APIDRIVE_DOWNLOADS", "many", "APIDRIVE_UPLOAD_LIFETIME", "P1Y"))))
-                .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(failure.faults()).hasSize(5));
+                .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(failure.errors()).hasSize(5));
         assertThatThrownBy(() -> NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_OBJECT_BYTES", "a lot"))))
-                .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(failure.faults()).hasSize(1));
+                .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(failure.errors()).hasSize(1));
     }
 
     @Test
-    void the_dtfc_protocol_is_set_by_switches_a_number_and_rules_for_copies() {
+    void parses_and_validates_the_dtfc_settings() {
         NodeConfig config = NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_DTFC_HTTPS", "true", "APIDRIVE_DTFC_DELETED_STAYS", "true",
                 "APIDRIVE_DTFC_TRANSFERS", "0", "APIDRIVE_DTFC_COPIES", "video/*=2, *.log = 1", "APIDRIVE_DTFC_PEER_FILE", "/etc/peers",
                 "APIDRIVE_DTFC_COUCHDB", "https://couch.example.org/db/", "APIDRIVE_ACCESS_LOG", "/var/log/apidrive/yyyy_mm_dd.log")));
@@ -121,11 +121,11 @@ class NodeConfigTest {
 
         assertThatThrownBy(() -> NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_DTFC_COPIES", "*.log,*.txt=9,=1,a b=1",
                 "APIDRIVE_DTFC_COUCHDB", "couch"))))
-                .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(failure.faults()).hasSize(5));
+                .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(failure.errors()).hasSize(5));
     }
 
     @Test
-    void protocols_are_open_on_all_ports_or_all_there_is_on_one_and_none_that_does_not_exist() {
+    void assigns_protocols_to_ports_and_rejects_unknown_ones() {
         NodeConfig config = NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_PROTOCOLS", "sos-blob", "APIDRIVE_PORT_PROTOCOLS",
                 "9991=sos-upload, 9992 = sos-download,3001=sos-blob,9991=sos-blob", "APIDRIVE_SOS_STRICT", "false")));
         assertThat(config.protocols()).isEqualTo(new NodeConfig.Protocols(Set.of(ProtocolName.SOS_BLOB), Map.of(3001, Set.of(ProtocolName.SOS_BLOB),
@@ -136,13 +136,13 @@ class NodeConfigTest {
         assertThatThrownBy(() -> NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_PROTOCOLS", "sos-", "APIDRIVE_PORT_PROTOCOLS",
                 "0=sos,65536=sos,sos,8080=sos,1=ftp,1=", "APIDRIVE_SOS_STRICT", "yes"))))
                 .isInstanceOfSatisfying(ConfigException.class, failure -> {
-                    assertThat(failure.faults()).hasSize(8);
+                    assertThat(failure.errors()).hasSize(8);
                     assertThat(failure.getMessage()).contains("called sos-", "called ftp", "must not name APIDRIVE_PORT", "65536");
                 });
     }
 
     @Test
-    void a_password_comes_from_a_file_and_shows_nowhere() throws IOException {
+    void reads_a_password_from_a_file_and_hides_it() throws IOException {
         Path file = Files.writeString(folder.resolve("password"), "s3cret\n");
         NodeConfig config = NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_JDBC_URL", "jdbc:postgresql://db/x",
                 "APIDRIVE_JDBC_PASSWORD_FILE", file.toString())));
@@ -152,7 +152,7 @@ class NodeConfigTest {
     }
 
     @Test
-    void a_network_is_closed_by_a_key_from_a_file_and_joined_by_urls() throws IOException {
+    void reads_the_network_key_and_the_join_urls() throws IOException {
         Path file = Files.writeString(folder.resolve("key"), "0123456789abcdef\n");
         NodeConfig config = NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_NETWORK_KEY_FILE", file.toString(),
                 "APIDRIVE_JOIN", "http://one.example:8080/, https://two.example/drive", "APIDRIVE_WEIGHT", "7")));
@@ -166,11 +166,11 @@ class NodeConfigTest {
         Files.writeString(file, "0123456789abcde\n");
         assertThatThrownBy(() -> NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_NETWORK_KEY_FILE", file.toString(),
                 "APIDRIVE_JOIN", "one.example", "APIDRIVE_ALLOW_PRIVATE_PEERS", "yes", "APIDRIVE_NETWORK", "a b"))))
-                .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(failure.faults()).hasSize(4));
+                .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(failure.errors()).hasSize(4));
     }
 
     @Test
-    void a_join_token_contains_all_that_a_node_needs_and_is_hidden_from_readers_of_the_settings() {
+    void a_join_token_configures_the_network_and_stays_hidden() {
         URI first = URI.create("http://10.0.0.1:8080");
         String token = new JoinToken(first, first, new NodeConfig.Key("0123456789abcdef\nghi".getBytes(UTF_8))).text();
         NodeConfig config = NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_JOIN", token)));
@@ -188,10 +188,10 @@ class NodeConfigTest {
     }
 
     @Test
-    void a_password_in_the_url_is_a_fault() {
+    void rejects_a_password_in_the_jdbc_url() {
         assertThatThrownBy(() -> NodeConfig.of(Settings.of(options,
                 Map.of("APIDRIVE_JDBC_URL", "jdbc:postgresql://db/x?password=s3cret"))))
-                .hasMessageContaining("must not hold a password");
+                .hasMessageContaining("must not contain a password");
     }
 
     @Test

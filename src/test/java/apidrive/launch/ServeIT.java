@@ -35,7 +35,7 @@ class ServeIT {
         try (WarProcess node = WarProcess.begin(folder.resolve("log"), "--config", file.toString(), "--port", "99999",
                 "--slots", "many", "--data", folder.resolve("data").toString())) {
             assertThat(node.awaitExit()).isEqualTo(2);
-            assertThat(node.output()).contains("4 faults", "slotz", "APIDRIVE_LIFETIME", "APIDRIVE_PORT", "APIDRIVE_SLOTS")
+            assertThat(node.output()).contains("4 errors", "slotz", "APIDRIVE_LIFETIME", "APIDRIVE_PORT", "APIDRIVE_SLOTS")
                     .doesNotContain("\tat ");
         }
         assertThat(folder.resolve("data")).doesNotExist();

@@ -19,7 +19,7 @@ public final class AdminAuthFilter implements ContainerRequestFilter {
     private static final String CALLER = "apidrive.admin.caller";
 
     @Context
-    private HttpServletRequest received;
+    private HttpServletRequest servletRequest;
     private final Authenticator authenticator;
 
     public AdminAuthFilter(Authenticator authenticator) {
@@ -28,11 +28,11 @@ public final class AdminAuthFilter implements ContainerRequestFilter {
 
     @Override
     public void filter(ContainerRequestContext request) {
-        Caller caller = authenticator.requireCaller(received);
+        Caller caller = authenticator.requireCaller(servletRequest);
         if (!caller.isAdministrator()) {
             throw FORBIDDEN.because("this needs the session or the token of an administrator");
         }
-        received.setAttribute(CALLER, caller);
+        servletRequest.setAttribute(CALLER, caller);
     }
 
     /** The administrator who sent the request. */

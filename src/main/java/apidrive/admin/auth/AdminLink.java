@@ -20,8 +20,8 @@ public final class AdminLink {
     }
 
     /** Creates a link when no administrator is signed in: at the first start, or on the command line. */
-    public static String make(Database database, URI url, String by, InstantSource clock) {
-        return make(database, url, by, new Audit.Actor(by, null), clock.instant().plus(LIFETIME));
+    public static String make(Database database, URI url, String creator, InstantSource clock) {
+        return make(database, url, creator, new Audit.Actor(creator, null), clock.instant().plus(LIFETIME));
     }
 
     static String make(Database database, URI url, String name, Audit.Actor actor, Instant endsAt) {

@@ -5,7 +5,7 @@ import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.core.HttpHeaders;
 
-/** Keeps what administrators see out of every cache. */
+/** Prevents caching of admin responses. */
 @AdminOnly
 public final class NoStoreFilter implements ContainerResponseFilter {
     @Override

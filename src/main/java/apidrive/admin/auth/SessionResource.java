@@ -30,23 +30,23 @@ import jakarta.ws.rs.core.Response;
 public final class SessionResource {
     private final Authenticator authenticator;
     private final Sessions sessions;
-    private final LoginThrottle lock;
+    private final LoginThrottle throttle;
     private final Audit audit;
 
-    public SessionResource(Authenticator authenticator, Sessions sessions, LoginThrottle lock, Audit audit) {
+    public SessionResource(Authenticator authenticator, Sessions sessions, LoginThrottle throttle, Audit audit) {
         this.authenticator = authenticator;
         this.sessions = sessions;
-        this.lock = lock;
+        this.throttle = throttle;
         this.audit = audit;
     }
 
-    /** {@code Token} is a token, or the text after the # of a link, which is then used up. */
+    /** Opens a session. {@code Token} is a token, or the text after the # of a link, which is then used up. */
     @POST
     @Consumes(Format.JSON_TYPE)
     public Response open(Document body, @Context HttpServletRequest request) {
         Sessions.Device device = authenticator.device(request, Sessions.Kind.BROWSER);
         // The target includes the address, so that other addresses cannot lock the administrators out.
-        Optional<Sessions.Opened> session = lock.attempt("admin page from " + device.client(), device.client(),
+        Optional<Sessions.Opened> session = throttle.attempt("admin page from " + device.client(), device.client(),
                 () -> sessions.openWithToken(body.text("Token").orElse("").strip(), device));
         if (session.isEmpty()) {
             audit.add(new Audit.Actor("unknown", device.client()), "sign-in", device.client(), "refused");

@@ -39,7 +39,7 @@ public final class TokenResource {
     private final URI url;
     private final InstantSource clock;
 
-    /** {@code url} is how others reach this node. */
+    /** {@code url} is the public URL of this node. */
     public TokenResource(Database database, URI url, InstantSource clock) {
         this.database = database;
         this.credentials = new Credentials(database);
@@ -68,7 +68,7 @@ public final class TokenResource {
         Fields fields = new Fields(body);
         String kind = fields.text("Kind").orElse(TOKEN);
         if (!kind.equals(TOKEN) && !kind.equals(WRITER)) {
-            throw MALFORMED.because("Kind is " + TOKEN + " or " + WRITER);
+            throw MALFORMED.because("Kind must be " + TOKEN + " or " + WRITER);
         }
         Credential.Draft draft = Credential.Draft.nodeToken(fields.required("Name"), kind.equals(TOKEN));
         TokenText token = fields.text("Token").map(text -> TokenText.parse(text).filter(known -> kind.equals(WRITER))

@@ -35,10 +35,10 @@ import apidrive.DocumentedCommands;
 import apidrive.TestNetwork;
 import apidrive.TestNode;
 
-/** What views and metrics tell of the copies in a real network that loses one server after another. */
+/** The replication status in views and metrics, while a real network loses its servers. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class SurveyTest {
+class ReplicationMetricsTest {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final int CHUNKS = 30;
     private static TestNetwork network;
@@ -63,52 +63,53 @@ class SurveyTest {
 
     @Test
     @Order(1)
-    void while_all_servers_are_there_every_chunk_has_its_copies_and_none_is_at_risk() throws SQLException {
+    void no_chunk_is_at_risk_while_all_servers_are_up() throws SQLException {
         long alone = one.database().number("SELECT count(*) FROM apidrive.chunk WHERE copies = 1");
         soon(() -> {
-            replicationStatus();
+            refreshStatus();
             assertThat(rows("SELECT wanted || '/' || known || ': ' || chunks FROM apidrive_view.copies WHERE wanted = 3"))
                     .containsExactly("3/3: " + CHUNKS);
-            assertThat(rows("SELECT state || ' ' || chunks FROM apidrive_view.risk JOIN apidrive_view.peers USING (url, state) "
-                    + "WHERE NOT is_this_node")).containsExactly("active 0", "active 0");  // a busy machine makes suspects
+            assertThat(rows("SELECT state || ' ' || chunks FROM apidrive_view.risk "
+                    + "JOIN apidrive_view.peers USING (url, state) "
+                    + "WHERE NOT is_this_node")).containsExactly("active 0", "active 0");  // may be suspect under load
         });
         assertThat(rows("SELECT chunks::text FROM apidrive_view.risk JOIN apidrive_view.peers ON id = server WHERE is_this_node"))
-                .as("what is kept here alone, as was wished").containsExactly(Long.toString(alone));
-        tells("apidrive_copies_chunks{known=\"3\",wanted=\"3\"}", CHUNKS);
+                .as("chunks that were stored with copies=1").containsExactly(Long.toString(alone));
+        awaitMetric("apidrive_copies_chunks{known=\"3\",wanted=\"3\"}", CHUNKS);
         assertThat(metric("apidrive_replication_status_age_seconds")).isBetween(0.0, 40.0);
     }
 
     @Test
     @Order(2)
-    void once_compared_all_parts_are_whole() throws SQLException {
+    void all_partitions_are_complete_after_a_sync() throws SQLException {
         soon(() -> {
             admin.send("POST", "network/sync", null);
-            replicationStatus();
+            refreshStatus();
             assertThat(rows("SELECT whole || ' ' || parts FROM apidrive_view.partitions")).containsExactly("3 1024");
         });
         assertThat(rows("SELECT COALESCE(error, 'done') || ' ' || (now() - at < interval '1 minute') FROM apidrive_view.comparisons"))
                 .containsExactly("done true", "done true");
-        tells("apidrive_partitions{whole=\"3\"}", 1_024);
-        tells("apidrive_compared_servers{outcome=\"failed\"}", 0);
+        awaitMetric("apidrive_partitions{whole=\"3\"}", 1_024);
+        awaitMetric("apidrive_compared_servers{outcome=\"failed\"}", 0);
         assertThat(rows("SELECT sum(chunks)::text FROM apidrive_view.partitions"))
                 .containsExactly(Long.toString(one.database().number("SELECT count(*) FROM apidrive.chunk")));
     }
 
     @Test
     @Order(3)
-    void when_the_others_are_gone_all_would_be_lost_with_the_last_and_its_admin_is_told_the_same() throws SQLException {
+    void all_chunks_are_at_risk_on_the_last_server() throws SQLException {
         long kept = one.database().number("SELECT count(*) FROM apidrive.chunk");
         network.stop(1);
         network.stop(2);
         soon(() -> {
-            replicationStatus();
+            refreshStatus();
             assertThat(rows("SELECT known || ': ' || chunks FROM apidrive_view.copies WHERE wanted = 3")).containsExactly("1: " + CHUNKS);
         });
         assertThat(rows("SELECT chunks::text FROM apidrive_view.risk WHERE chunks > 0")).containsExactly(Long.toString(kept));
         assertThat(rows("SELECT DISTINCT whole::text FROM apidrive_view.partitions")).containsExactly("1");
         String id = document(admin.get("node")).text("Id").orElseThrow();
-        tells("apidrive_risk_chunks{server=\"" + id + "\"}", kept);
-        tells("apidrive_partitions{whole=\"1\"}", 1_024);
+        awaitMetric("apidrive_risk_chunks{server=\"" + id + "\"}", kept);
+        awaitMetric("apidrive_partitions{whole=\"1\"}", 1_024);
         assertThat(metrics()).noneMatch(line -> line.startsWith("apidrive_partitions{whole=\"3\"}"));
         assertThat(AdminCaller.text(admin.get("network/risk"))).contains("\"Away\":0", "\"Id\":\"" + id + "\",\"Chunks\":" + kept + "}");
     }
@@ -116,36 +117,36 @@ class SurveyTest {
     @Test
     @Order(4)
     void documents_every_metric_and_no_other() throws Exception {
-        Set<String> told = metrics().stream().filter(line -> line.startsWith("# TYPE apidrive_")).map(line -> line.split(" ")[2])
+        Set<String> exported = metrics().stream().filter(line -> line.startsWith("# TYPE apidrive_")).map(line -> line.split(" ")[2])
                 .filter(name -> !name.endsWith("_max")).collect(Collectors.toCollection(TreeSet::new));
         String page = DocumentedCommands.page("metrics.md");
         Set<String> listed = page.lines()
                 .filter(line -> line.startsWith("| `apidrive_")).flatMap(line -> Pattern.compile("`(apidrive_[a-z_]+)")
                         .matcher(line.split("\\|")[1]).results().map(found -> found.group(1)))
                 .collect(Collectors.toCollection(TreeSet::new));
-        assertThat(listed).isEqualTo(told);
+        assertThat(listed).isEqualTo(exported);
         String jobs = page.lines().filter(line -> line.contains("apidrive_job_steps_total")).findFirst().orElseThrow();
         assertThat(metrics()).filteredOn(line -> line.startsWith("apidrive_job_steps_total{")).isNotEmpty()
                 .allSatisfy(line -> assertThat(jobs).contains("`" + line.replaceAll(".*job=\"([^\"]*)\".*", "$1") + "`"));
     }
 
-    /** Has a replication status made now; it is done some time after. */
-    private static void replicationStatus() {
+    /** Triggers the replication status job, which runs asynchronously. */
+    private static void refreshStatus() {
         assertThat(admin.send("POST", "jobs/replication-status/run", null).statusCode()).isLessThan(300);
     }
 
     private static void store(String query, int number) throws Exception {
         assertThat(HTTP.send(HttpRequest.newBuilder(one.uri("/api/drive/chunk" + query))
-                .PUT(BodyPublishers.ofByteArray(("a chunk of the replication_status's test, number " + number).getBytes(UTF_8))).build(),
+                .PUT(BodyPublishers.ofByteArray(("test chunk " + number).getBytes(UTF_8))).build(),
                 BodyHandlers.discarding()).statusCode()).isEqualTo(200);
     }
 
-    private static void soon(ThrowingRunnable holds) {
-        await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(300)).untilAsserted(holds);
+    private static void soon(ThrowingRunnable assertion) {
+        await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(300)).untilAsserted(assertion);
     }
 
-    /** Soon, for while a replication status is being shown its series are not there. */
-    private static void tells(String series, double value) {
+    /** Waits for the value, because a series disappears briefly during an update. */
+    private static void awaitMetric(String series, double value) {
         soon(() -> assertThat(metric(series)).isEqualTo(value));
     }
 
