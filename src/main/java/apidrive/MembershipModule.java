@@ -8,7 +8,6 @@ import java.security.NoSuchAlgorithmException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -27,9 +26,7 @@ import apidrive.peer.member.AnnouncedState;
 import apidrive.peer.member.LoadReport;
 import apidrive.peer.member.Member;
 import apidrive.peer.member.MemberTable;
-import apidrive.peer.member.ObservedState;
 import apidrive.peer.member.Profile;
-import apidrive.peer.member.RejectionReason;
 import apidrive.peer.transport.PeerAddress;
 import apidrive.peer.transport.PeerClient;
 import apidrive.peer.transport.PeerRoute;
@@ -37,8 +34,6 @@ import apidrive.peer.transport.RequestSigner;
 import apidrive.sql.Database;
 import apidrive.sql.Sql;
 import apidrive.wire.NodeId;
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.slf4j.LoggerFactory;
 
@@ -74,7 +69,6 @@ final class MembershipModule implements AutoCloseable {
         Profile profile = new Profile(config.url(), config.zone(), network.group(), config.slots(), network.weight(),
                 network.preferred(), AnnouncedState.ACTIVE, version);
         this.membership = new Membership(network, store, own, profile, addresses, client, vitals);
-        measure(metrics);
     }
 
     Membership membership() {
@@ -150,21 +144,6 @@ final class MembershipModule implements AutoCloseable {
             return SSLContext.getDefault();
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("this Java has no usable default for TLS: " + e.getMessage(), e);
-        }
-    }
-
-    private void measure(MeterRegistry metrics) {
-        for (ObservedState observed : List.of(ObservedState.ALIVE, ObservedState.SUSPECT, ObservedState.DEAD)) {
-            Gauge.builder("apidrive.peers", membership, all -> all.table().count(observed))
-                    .tag("observed", observed.name().toLowerCase(Locale.ROOT))
-                    .description("Servers of the network, this one among them").register(metrics);
-        }
-        Gauge.builder("apidrive.peer.health", membership, Membership::localHealth)
-                .description("0 while others answer as they should, to 8: probes are slower by so many periods").register(metrics);
-        for (RejectionReason reason : RejectionReason.values()) {
-            FunctionCounter.builder("apidrive.peer.refused", membership, all -> all.refusals().of(reason))
-                    .tag("reason", reason.name().toLowerCase(Locale.ROOT))
-                    .description("Calls and announcements of peers that were refused").register(metrics);
         }
     }
 }

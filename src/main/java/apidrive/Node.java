@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import apidrive.access.ClientAddresses;
@@ -66,13 +65,6 @@ import apidrive.sql.Schema;
 import apidrive.sql.Sql;
 import apidrive.sql.SqlFailure;
 import apidrive.wire.Digest;
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
-import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
-import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
-import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
-import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import jakarta.servlet.Filter;
@@ -97,7 +89,7 @@ public final class Node implements AutoCloseable {
     private final LeaseClock leaseClock;
     private final MembershipModule network;
     private final AdminModule administration;
-    private final JvmGcMetrics gcMetrics = new JvmGcMetrics();
+    private final NodeMetrics nodeMetrics;
     private final List<ApiServlet> servlets;
     private final AccessModule access;
     private final List<Filter> filters = new ArrayList<>();
@@ -218,7 +210,13 @@ public final class Node implements AutoCloseable {
         objects.start(jobs);
         drive.start(jobs);
         administration.start(jobs);
-        measure(config.slots(), metrics, readiness);
+        this.nodeMetrics = new NodeMetrics(metrics, readiness);
+        nodeMetrics.registerProcess();
+        nodeMetrics.registerSlots(config.slots(), chunks);
+        nodeMetrics.registerMembership(network.membership());
+        nodeMetrics.registerReplication(copies, leaseClock);
+        nodeMetrics.registerObjects(objects);
+        nodeMetrics.registerJobs(jobs);
         network.membership().start();
         Thread warmUp = new Thread(Digest::warmUp, "apidrive-warm-up");
         warmUp.setDaemon(true);
@@ -271,7 +269,7 @@ public final class Node implements AutoCloseable {
                 LOG.warn("renewed leases and request counts are lost because the database failed cause={}",
                         failure.getMessage());
             } finally {
-                gcMetrics.close();
+                nodeMetrics.close();
                 nodeDatabase.close();
                 LOG.info("node stopped");
             }
@@ -304,43 +302,6 @@ public final class Node implements AutoCloseable {
                 return CLOCK_INTERVAL;
             }
         };
-    }
-
-    private void measure(long slots, PrometheusMeterRegistry metrics, Readiness readiness) {
-        new JvmMemoryMetrics().bindTo(metrics);
-        gcMetrics.bindTo(metrics);
-        new JvmThreadMetrics().bindTo(metrics);
-        new ProcessorMetrics().bindTo(metrics);
-        new UptimeMetrics().bindTo(metrics);
-        Gauge.builder("apidrive.slots.offered", () -> slots)
-                .description("Chunks this node has room for").register(metrics);
-        Gauge.builder("apidrive.ready", readiness, all -> all.isReady() ? 1 : 0)
-                .description("1 if the node can do its work, 0 if not, as GET /health/ready says").register(metrics);
-        counted("apidrive.slots.used", "Chunks it keeps", () -> chunks.slots().used(), metrics, readiness);
-        counted("apidrive.heal.copies", "Copies in this node's heal queue",
-                () -> copies.repair().backlog(leaseClock.instant()).needs(), metrics, readiness);
-        counted("apidrive.heal.chunks", "Chunks in this node's heal queue",
-                () -> copies.repair().backlog(leaseClock.instant()).chunks(), metrics, readiness);
-        for (JobRunner.Status job : jobs.statuses()) {
-            FunctionCounter.builder("apidrive.job.steps", jobs, all -> status(all, job.name()).steps())
-                    .tag("job", job.name()).description("Steps that ended well").register(metrics);
-            FunctionCounter.builder("apidrive.job.failures", jobs, all -> status(all, job.name()).failures())
-                    .tag("job", job.name()).description("Steps that failed").register(metrics);
-        }
-    }
-
-    /**
-     * Registers a gauge that is read from the database: NaN while the node is not ready, because the query could
-     * hang.
-     */
-    private static void counted(String name, String description, Supplier<Number> count,
-            PrometheusMeterRegistry metrics, Readiness readiness) {
-        Gauge.builder(name, () -> readiness.isReady() ? count.get() : Double.NaN).description(description)
-                .register(metrics);
-    }
-
-    private static JobRunner.Status status(JobRunner jobs, String name) {
-        return jobs.statuses().stream().filter(job -> job.name().equals(name)).findFirst().orElseThrow();
     }
 
     private static String version() {

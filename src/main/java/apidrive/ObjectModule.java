@@ -38,7 +38,6 @@ import apidrive.peer.transport.PeerRoute;
 import apidrive.replication.ReplicatedChunks;
 import apidrive.replication.replica.MemberClusterView;
 import apidrive.sql.Database;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 
 /** The part of a node that stores and reads objects of any size, as chunks of the whole network. */
@@ -53,6 +52,7 @@ final class ObjectModule implements AutoCloseable {
     private final ObjectPinner pinner;
     private final Function<ChunkSource, ObjectReader> readers;
     private final ObjectReader reader;
+    private final TransferLimit uploadLimit;
     private final TransferLimit downloadLimit;
     private final ObjectResponder responder;
     private final List<Object> resources;
@@ -68,7 +68,7 @@ final class ObjectModule implements AutoCloseable {
         this.pins = new ObjectPins(database, network.self(), clock);
         this.peers = new ObjectPeers(table, pins, network, client, config.network().copies());
         ObjectLookup lookup = new ObjectLookup(table, peers);
-        TransferLimit uploadLimit = new TransferLimit("uploads", limits.uploads());
+        this.uploadLimit = new TransferLimit("uploads", limits.uploads());
         this.downloadLimit = new TransferLimit("downloads", limits.downloads());
         this.readers = source -> new ObjectReader(source, lookup, limits.readAhead(), fetchPool);
         this.reader = readers.apply(chunks::retrieve);
@@ -83,8 +83,6 @@ final class ObjectModule implements AutoCloseable {
         this.resources = List.of(new ObjectResource(writer, reader, pins, peers, chunks, new ObjectDownload(downloadLimit),
                 downloadLimit, rateLimit, addresses, authenticator),
                 new UploadResource(uploads, chunks, rateLimit, authenticator), new TusFilter());
-        measure(uploadLimit, "apidrive.object.uploads", "Uploads of objects that run now", metrics);
-        measure(downloadLimit, "apidrive.object.downloads", "Downloads of objects that run now", metrics);
     }
 
     /** The resources and providers of objects. */
@@ -123,7 +121,10 @@ final class ObjectModule implements AutoCloseable {
         return readers.apply(source);
     }
 
-    /** Limits how many downloads run at the same time. */
+    TransferLimit uploadLimit() {
+        return uploadLimit;
+    }
+
     TransferLimit downloadLimit() {
         return downloadLimit;
     }
@@ -140,10 +141,6 @@ final class ObjectModule implements AutoCloseable {
     @Override
     public void close() {
         fetchPool.shutdownNow();
-    }
-
-    private static void measure(TransferLimit places, String name, String meaning, MeterRegistry metrics) {
-        Gauge.builder(name, places, TransferLimit::taken).description(meaning).register(metrics);
     }
 
     /** Returns a pool that starts up to {@code maxThreads} threads on demand. */

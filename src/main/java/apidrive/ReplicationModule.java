@@ -48,8 +48,6 @@ import apidrive.replication.write.ReplicatedWriter;
 import apidrive.replication.write.WriteConcern;
 import apidrive.sql.Database;
 import apidrive.wire.NodeId;
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 
@@ -110,11 +108,14 @@ final class ReplicationModule implements AutoCloseable {
         this.statusTable = new ReplicationStatusTable(database, clock::real);
         this.statusMetrics = new ReplicationMetrics(metrics, clock);
         this.clock = clock;
-        measure(metrics);
     }
 
     ReplicatedChunks chunks() {
         return chunks;
+    }
+
+    ReplicatedWriter writer() {
+        return writer;
     }
 
     RepairJobs repair() {
@@ -165,21 +166,6 @@ final class ReplicationModule implements AutoCloseable {
     private void publish(ReplicationStatus replicationStatus) {
         statusMetrics.update(replicationStatus);
         statusTable.write(replicationStatus);
-    }
-
-    private void measure(MeterRegistry metrics) {
-        Gauge.builder("apidrive.repair.rate", repair, all -> all.budget().rate()).baseUnit("bytes")
-                .description("What healing and scrub may move a second now").register(metrics);
-        FunctionCounter.builder("apidrive.healed.copies", repair, all -> all.heal().healed())
-                .description("Copies made by healing, here and elsewhere").register(metrics);
-        FunctionCounter.builder("apidrive.healed", repair, all -> all.heal().healedBytes()).baseUnit("bytes")
-                .description("Bytes of these").register(metrics);
-        FunctionCounter.builder("apidrive.scrub.checked", repair, all -> all.scrub().checked())
-                .description("Chunks that the scrub has read").register(metrics);
-        FunctionCounter.builder("apidrive.scrub.damaged", repair, all -> all.scrub().damaged())
-                .description("Chunks that the scrub found damaged").register(metrics);
-        Gauge.builder("apidrive.replication.queue", writer, ReplicatedWriter::waiting)
-                .description("Chunks that wait to be sent to other servers").register(metrics);
     }
 
     /** Returns the latency that clients see now: the median of recent stores or retrievals, whichever is higher. */

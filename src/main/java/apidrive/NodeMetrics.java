@@ -1,0 +1,122 @@
+package apidrive;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Supplier;
+
+import apidrive.api.drive.Readiness;
+import apidrive.api.http.RequestMetrics;
+import apidrive.chunk.ChunkService;
+import apidrive.chunk.LeaseClock;
+import apidrive.job.JobRunner;
+import apidrive.peer.Membership;
+import apidrive.peer.member.ObservedState;
+import apidrive.peer.member.RejectionReason;
+import apidrive.replication.repair.RepairJobs;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
+import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
+import io.micrometer.core.instrument.binder.system.UptimeMetrics;
+
+/**
+ * Registers the gauges and counters of {@code GET /metrics}. To add a metric, add a call here and a row to
+ * {@code src/site/markdown/metrics.md}; a test compares the two.
+ *
+ * <p>The metrics here read a value when they are scraped. Metrics that are recorded as events happen are next to those
+ * events: in {@link ChunkService}, {@link RequestMetrics}, {@code PeerMetrics} and {@link ReplicationMetrics}.
+ */
+final class NodeMetrics implements AutoCloseable {
+    private final MeterRegistry registry;
+    private final Readiness readiness;
+    private final JvmGcMetrics gcMetrics = new JvmGcMetrics();
+
+    NodeMetrics(MeterRegistry registry, Readiness readiness) {
+        this.registry = registry;
+        this.readiness = readiness;
+    }
+
+    void registerProcess() {
+        new JvmMemoryMetrics().bindTo(registry);
+        gcMetrics.bindTo(registry);
+        new JvmThreadMetrics().bindTo(registry);
+        new ProcessorMetrics().bindTo(registry);
+        new UptimeMetrics().bindTo(registry);
+        gauge("apidrive.ready", "1 if GET /health/ready succeeds, otherwise 0", () -> readiness.isReady() ? 1 : 0);
+    }
+
+    void registerSlots(long offered, ChunkService chunks) {
+        gauge("apidrive.slots.offered", "Capacity of this node in chunks", () -> offered);
+        databaseGauge("apidrive.slots.used", "Chunks stored on this node", () -> chunks.slots().used());
+    }
+
+    void registerMembership(Membership membership) {
+        for (ObservedState state : List.of(ObservedState.ALIVE, ObservedState.SUSPECT, ObservedState.DEAD)) {
+            Gauge.builder("apidrive.peers", () -> membership.table().count(state))
+                    .tag("observed", state.name().toLowerCase(Locale.ROOT))
+                    .description("Servers in the network, including this one").register(registry);
+        }
+        gauge("apidrive.peer.health", "Extra periods between probes, up to 8; 0 while peers answer in time",
+                membership::localHealth);
+        for (RejectionReason reason : RejectionReason.values()) {
+            FunctionCounter.builder("apidrive.peer.refused", membership, source -> source.refusals().of(reason))
+                    .tag("reason", reason.name().toLowerCase(Locale.ROOT))
+                    .description("Refused calls and announcements of peers").register(registry);
+        }
+    }
+
+    void registerReplication(ReplicationModule replication, LeaseClock clock) {
+        RepairJobs repair = replication.repair();
+        gauge("apidrive.replication.queue", "Chunks waiting to be sent to peers", replication.writer()::waiting);
+        databaseGauge("apidrive.heal.copies", "Copies in this node's heal queue",
+                () -> repair.backlog(clock.instant()).needs());
+        databaseGauge("apidrive.heal.chunks", "Chunks in this node's heal queue",
+                () -> repair.backlog(clock.instant()).chunks());
+        Gauge.builder("apidrive.repair.rate", () -> repair.budget().rate()).baseUnit("bytes")
+                .description("Current limit of heal and scrub, in bytes per second").register(registry);
+        FunctionCounter.builder("apidrive.healed.copies", repair, jobs -> jobs.heal().healed())
+                .description("Copies that the heal job created, on this node or on peers").register(registry);
+        FunctionCounter.builder("apidrive.healed", repair, jobs -> jobs.heal().healedBytes()).baseUnit("bytes")
+                .description("Bytes that the heal job copied").register(registry);
+        FunctionCounter.builder("apidrive.scrub.checked", repair, jobs -> jobs.scrub().checked())
+                .description("Chunks that the scrub has read").register(registry);
+        FunctionCounter.builder("apidrive.scrub.damaged", repair, jobs -> jobs.scrub().damaged())
+                .description("Chunks that the scrub found damaged").register(registry);
+    }
+
+    void registerObjects(ObjectModule objects) {
+        gauge("apidrive.object.uploads", "Object uploads in progress", objects.uploadLimit()::taken);
+        gauge("apidrive.object.downloads", "Object downloads in progress", objects.downloadLimit()::taken);
+    }
+
+    /** Registers counters for the jobs that have been started so far. */
+    void registerJobs(JobRunner jobs) {
+        for (JobRunner.Status job : jobs.statuses()) {
+            FunctionCounter.builder("apidrive.job.steps", jobs, runner -> status(runner, job.name()).steps())
+                    .tag("job", job.name()).description("Successful job steps").register(registry);
+            FunctionCounter.builder("apidrive.job.failures", jobs, runner -> status(runner, job.name()).failures())
+                    .tag("job", job.name()).description("Failed job steps").register(registry);
+        }
+    }
+
+    @Override
+    public void close() {
+        gcMetrics.close();
+    }
+
+    private void gauge(String name, String description, Supplier<Number> value) {
+        Gauge.builder(name, value).description(description).register(registry);
+    }
+
+    /** Registers a gauge that runs a query. It is NaN while the node is not ready, because the query could hang. */
+    private void databaseGauge(String name, String description, Supplier<Number> query) {
+        gauge(name, description, () -> readiness.isReady() ? query.get() : Double.NaN);
+    }
+
+    private static JobRunner.Status status(JobRunner jobs, String name) {
+        return jobs.statuses().stream().filter(job -> job.name().equals(name)).findFirst().orElseThrow();
+    }
+}
