@@ -71,11 +71,11 @@ final class AccessModule implements AutoCloseable {
     private final Grants grants;
     private final Optional<Mailer> mailer;
 
-    /** {@code localDatabase} is the database of this node, {@code directory} the one that has the directory. */
-    AccessModule(NodeConfig config, Database localDatabase, Database directory, MemberClusterView network, ClientAddresses addresses,
-            InstantSource clock) {
-        this.config = config;
-        this.clock = clock;
+    AccessModule(NodeContext context, MemberClusterView network, ClientAddresses addresses) {
+        Database localDatabase = context.database();
+        Database directory = context.directoryDatabase();
+        this.config = context.config();
+        this.clock = context.clock();
         this.masterKey = masterKey(config);
         this.jwts = masterKey.signer("access tokens", clock);
         this.grants = new Grants(directory, masterKey.signer("application tokens", clock));
@@ -88,9 +88,10 @@ final class AccessModule implements AutoCloseable {
                         publicAccess, nodeIdentities.find(request)), forwarding.orElseThrow()));
         IdentitySource directoryIdentities = proxy.isPresent() ? proxy.get()
                 : IdentitySource.of(directory, jwts).or(new ApplicationTokens(grants));
-        boolean isDirectoryHere = proxy.isEmpty() && config.directory().jdbc().isEmpty();
-        this.authenticator = new Authenticator(isDirectoryHere ? directoryIdentities : nodeIdentities.or(directoryIdentities), publicAccess,
-                new LoginThrottle(localDatabase, clock), addresses);
+        IdentitySource identities =
+                config.directory().isLocal() ? directoryIdentities : nodeIdentities.or(directoryIdentities);
+        this.authenticator =
+                new Authenticator(identities, publicAccess, new LoginThrottle(localDatabase, clock), addresses);
     }
 
     Shares shares(Directory directory, Database database) {

@@ -5,11 +5,10 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 import apidrive.access.Audit;
-import apidrive.access.ClientLimits;
 import apidrive.access.LoginThrottle;
-import apidrive.access.StoreQuota;
 import apidrive.admin.AuditResource;
 import apidrive.admin.BlockResource;
 import apidrive.admin.ChunkAdminResource;
@@ -41,9 +40,6 @@ import apidrive.admin.auth.TokenResource;
 import apidrive.api.auth.Authenticator;
 import apidrive.api.drive.NodeResource;
 import apidrive.api.dtfc.Purge;
-import apidrive.chunk.ChunkService;
-import apidrive.chunk.Inventory;
-import apidrive.chunk.Lease;
 import apidrive.chunk.LeaseClock;
 import apidrive.chunk.postgres.PinCheck;
 import apidrive.chunk.postgres.PostgresPins;
@@ -57,9 +53,7 @@ import apidrive.job.JobRunner;
 import apidrive.object.check.TreeCheck;
 import apidrive.object.check.TreeFindings;
 import apidrive.object.read.ObjectReader;
-import apidrive.replication.replica.MemberClusterView;
 import apidrive.sql.Database;
-import io.micrometer.core.instrument.MeterRegistry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -73,79 +67,40 @@ final class AdminModule implements AutoCloseable {
     private final NodeConfig config;
     private final NodeResource.Identity identity;
     private final Database database;
+    private final Database directory;
+    private final StorageModules storage;
+    private final JobRunner jobs;
     private final InstantSource clock;
+    private final LeaseClock leaseClock;
     private final Instant startedAt;
     private final LoginThrottle throttle;
     private final Audit audit;
     private final MetricHistory history;
 
-    AdminModule(NodeConfig config, NodeResource.Identity identity, Database database, InstantSource clock,
-            MeterRegistry metrics) {
-        this.config = config;
-        this.identity = identity;
-        this.database = database;
-        this.clock = clock;
+    AdminModule(NodeContext context, StorageModules storage, JobRunner jobs, String version) {
+        this.config = context.config();
+        this.identity =
+                new NodeResource.Identity(storage.network().membership().id(), config.url(), config.zone(), version);
+        this.database = context.database();
+        this.directory = context.directoryDatabase();
+        this.storage = storage;
+        this.jobs = jobs;
+        this.clock = context.clock();
+        this.leaseClock = context.leaseClock();
         this.startedAt = clock.instant();
         this.throttle = new LoginThrottle(database, clock);
         this.audit = new Audit(database);
-        this.history = new MetricHistory(metrics);
+        this.history = new MetricHistory(context.metrics());
     }
 
     /** The resources and providers of {@code /api/admin}. */
-    List<Object> resources(ChunkService chunks, ReplicationModule copies, StoreQuota quota, ClientLimits limits,
-            Authenticator authenticator, JobRunner jobs, MembershipModule network, Database directory) {
-        ChunkTable table = new ChunkTable(database);
-        boolean isDirectoryHere = config.directory().node().isEmpty() && config.directory().jdbc().isEmpty();
-        BooleanSupplier hasFiles = () -> isDirectoryHere && !new Listing(directory).isEmpty();
-        return List.of(new AdminAuthFilter(authenticator), new NoStoreFilter(), new DocumentReader(),
-                new SessionResource(authenticator, new Sessions(database), throttle, audit),
-                new TokenResource(database, config.url(), clock),
-                new NodeAdminResource(identity, startedAt, config.settings(), chunks, table,
-                        network.membership()), new HistoryResource(history),
-                new JobResource(jobs, audit), new ClientResource(database, quota, limits, audit, clock),
-                new ChunkAdminResource(table, copies.chunks(), audit), new BlockResource(table, copies.blocker(), audit),
-                new DatabaseResource(database), new AuditResource(audit),
-                new NetworkResource(config.network().name(), network.isClosed(), network.membership(), hasFiles,
-                        audit));
-    }
-
-    /** The resources that show the state of replication. */
-    List<Object> repair(MemberClusterView network, ReplicationModule copies, ObjectModule objects, Inventory inventory, JobRunner jobs,
-            LeaseClock leaseClock) {
-        return List.of(new RepairResource(network, copies.repair(), objects.pins()::unsettled, copies.statusCollector(),
-                inventory, jobs, audit, leaseClock, config.network().copies()),
-                new HealResource(new HealTable(database), copies.statusCollector(), leaseClock));
-    }
-
-    /** The resources of files. {@code directory} is the database that has the directory. */
-    List<Object> drive(DriveModule drive, Database directory) {
-        return List.of(new FileAdminResource(directory, drive.directory(), drive.listing(), audit),
-                new ReleaseResource(database, new PostgresReleases(directory), clock, audit),
-                new HifadhiResource(directory),
-                new SosResource(drive.blobs(), audit),
-                new DtfcResource(database, drive.dtfc().switches(), drive.dtfc().tombstones(), audit),
-                new DtfcPurgeResource(new Purge(drive.dtfc().contents(), clock), audit));
-    }
-
-    /** The resource of objects of the whole network. */
-    Object objects(ObjectModule objects, ReplicationModule copies) {
-        return new ObjectAdminResource(objects.reader(), objects.peers(), copies.locator(),
-                config.network().copies(), audit);
-    }
-
-    /** The resource of {@code fsck}. */
-    Object fsck(ObjectModule objects, DriveModule drive, ReplicationModule copies, LeaseClock leaseClock) {
-        TreeFindings findings = new TreeFindings(copies.chunks(), copies.repairRequests(), new PostgresPins(database));
-        ObjectReader reader = objects.reader(copies.chunks()::look);
-        return new FsckResource(Map.of(
-                "files", new TreeCheck(drive.contents(), reader, copies.locator(), findings, clock),
-                "objects", new TreeCheck(objects.pins(), reader, copies.locator(), findings, clock),
-                "chunks", new PinCheck(database, new Lease(config.lifetime()), leaseClock),
-                "slots", new SlotCheck(database)), audit);
+    List<Object> resources(Authenticator authenticator, ClientTraffic traffic, DriveModule drive) {
+        return Stream.of(authResources(authenticator), nodeResources(traffic), networkResources(),
+                fileResources(drive)).flatMap(List::stream).toList();
     }
 
     /** Starts the jobs. At the first start on a database, logs a link to the admin page. */
-    void start(JobRunner jobs) {
+    void start() {
         jobs.start(new SessionExpiry(database, throttle));
         jobs.start(history);
         if (audit.isEmpty()) {
@@ -158,5 +113,63 @@ final class AdminModule implements AutoCloseable {
     @Override
     public void close() {
         history.close();
+    }
+
+    private List<Object> authResources(Authenticator authenticator) {
+        return List.of(new AdminAuthFilter(authenticator), new NoStoreFilter(), new DocumentReader(),
+                new SessionResource(authenticator, new Sessions(database), throttle, audit),
+                new TokenResource(database, config.url(), clock));
+    }
+
+    private List<Object> nodeResources(ClientTraffic traffic) {
+        ChunkTable table = new ChunkTable(database);
+        return List.of(
+                new NodeAdminResource(identity, startedAt, config.settings(), storage.local().service(), table,
+                        storage.network().membership()),
+                new HistoryResource(history),
+                new JobResource(jobs, audit),
+                new ClientResource(database, traffic.quota(), traffic.limits(), audit, clock),
+                new ChunkAdminResource(table, storage.replication().chunks(), audit),
+                new BlockResource(table, storage.replication().blocker(), audit),
+                new DatabaseResource(database),
+                new AuditResource(audit));
+    }
+
+    private List<Object> networkResources() {
+        MembershipModule network = storage.network();
+        ReplicationModule replication = storage.replication();
+        ObjectModule objects = storage.objects();
+        int copies = config.network().copies();
+        BooleanSupplier hasFiles = () -> config.directory().isLocal() && !new Listing(directory).isEmpty();
+        return List.of(
+                new NetworkResource(config.network().name(), network.isClosed(), network.membership(), hasFiles,
+                        audit),
+                new RepairResource(network.view(), replication.repair(), objects.pins()::unsettled,
+                        replication.statusCollector(), storage.local().inventory(), jobs, audit, leaseClock, copies),
+                new HealResource(new HealTable(database), replication.statusCollector(), leaseClock),
+                new ObjectAdminResource(objects.reader(), objects.peers(), replication.locator(), copies, audit));
+    }
+
+    private List<Object> fileResources(DriveModule drive) {
+        return List.of(
+                fsckResource(drive),
+                new FileAdminResource(directory, drive.directory(), drive.listing(), audit),
+                new ReleaseResource(database, new PostgresReleases(directory), clock, audit),
+                new HifadhiResource(directory),
+                new SosResource(drive.blobs(), audit),
+                new DtfcResource(database, drive.dtfc().switches(), drive.dtfc().tombstones(), audit),
+                new DtfcPurgeResource(new Purge(drive.dtfc().contents(), clock), audit));
+    }
+
+    private FsckResource fsckResource(DriveModule drive) {
+        ReplicationModule replication = storage.replication();
+        TreeFindings findings =
+                new TreeFindings(replication.chunks(), replication.repairRequests(), new PostgresPins(database));
+        ObjectReader reader = storage.objects().reader(replication.chunks()::look);
+        return new FsckResource(Map.of(
+                "files", new TreeCheck(drive.contents(), reader, replication.locator(), findings, clock),
+                "objects", new TreeCheck(storage.objects().pins(), reader, replication.locator(), findings, clock),
+                "chunks", new PinCheck(database, storage.local().lease(), leaseClock),
+                "slots", new SlotCheck(database)), audit);
     }
 }

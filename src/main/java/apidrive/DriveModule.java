@@ -7,9 +7,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-import apidrive.access.ClientAddresses;
 import apidrive.api.cloudstrype.files.FilesProtocol;
-import apidrive.api.dtfc.Tombstones;
 import apidrive.api.files.FileRoutes;
 import apidrive.api.files.FilesServlet;
 import apidrive.api.files.LinkServlet;
@@ -17,7 +15,6 @@ import apidrive.api.forward.DirectoryProxy;
 import apidrive.api.forward.ForwardedProtocol;
 import apidrive.api.hifadhi.HifadhiModule;
 import apidrive.api.http.ApiServlet;
-import apidrive.api.http.RequestMetrics;
 import apidrive.api.http.StoreRateLimit;
 import apidrive.api.route.Protocol;
 import apidrive.api.sos.BlobProtocol;
@@ -38,11 +35,9 @@ import apidrive.directory.Trash;
 import apidrive.directory.TrashCleanupJob;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.dump.DumpJob;
-import apidrive.directory.dump.DumpList;
 import apidrive.drive.Files;
 import apidrive.job.Job;
 import apidrive.job.JobRunner;
-import apidrive.object.read.LocalObjects;
 import apidrive.replication.ReplicatedChunks;
 import apidrive.sql.Database;
 
@@ -62,14 +57,16 @@ final class DriveModule implements AutoCloseable {
     private final List<Protocol> protocols;
     private final List<Job> jobs = new ArrayList<>();
 
-    /**
-     * {@code database} has the directory, {@code own} the other tables of this node.
-     * {@code isReady} tells whether the node can do its work.
-     */
-    DriveModule(NodeConfig config, Database database, Database own, InstantSource clock, ObjectModule objects,
-            ReplicatedChunks chunks, LocalObjects ownObjects, AccessModule access, ClientAddresses addresses, RequestMetrics requestMetrics,
-            StoreRateLimit rateLimit, MembershipModule network, BooleanSupplier isReady, DumpList dumps,
-            NetworkCapacity capacity) {
+    /** {@code isReady} is the readiness check of the node. */
+    DriveModule(NodeContext context, StorageModules storage, AccessModule access, ClientTraffic traffic,
+            BooleanSupplier isReady) {
+        NodeConfig config = context.config();
+        Database database = context.directoryDatabase();
+        InstantSource clock = context.clock();
+        MembershipModule network = storage.network();
+        ReplicatedChunks chunks = storage.replication().chunks();
+        ObjectModule objects = storage.objects();
+        StoreRateLimit rateLimit = traffic.rateLimit();
         Optional<DirectoryProxy> proxy = access.proxy();
         this.directory = new Directory(database, clock, config.directory().restoreWindow(), network::requireUniqueIdentity);
         this.listing = new Listing(database);
@@ -77,12 +74,11 @@ final class DriveModule implements AutoCloseable {
         this.contents = new Contents(database);
         FileRoutes.Parts parts = new FileRoutes.Parts(files, directory, listing, new Trash(directory, database),
                 objects.responder(), chunks, access.authenticator());
-        this.servlets = List.of(new FilesServlet(parts, requestMetrics, rateLimit),
-                new LinkServlet(parts, new Links(database, clock), requestMetrics, rateLimit));
+        this.servlets = List.of(new FilesServlet(parts, traffic.metrics(), rateLimit),
+                new LinkServlet(parts, new Links(database, clock), traffic.metrics(), rateLimit));
         this.blobs = new Blobs(new Blobs.Parts(files, directory, listing, objects.writer(), objects.reader(),
-                objects.responder(), chunks, addresses), objects.downloadLimit(), rateLimit, config.protocols().sosStrict());
-        this.dtfc = new DtfcModule(config, own, new Tombstones(database), this, objects, chunks, ownObjects, network.addresses(),
-                rateLimit, addresses, isReady);
+                objects.responder(), chunks, traffic.addresses()), objects.downloadLimit(), rateLimit, config.protocols().sosStrict());
+        this.dtfc = new DtfcModule(context, storage, this, traffic, isReady);
         Protocol cloudstrypeFiles = FilesProtocol.of(new FilesProtocol.Parts(files, directory, new Catalog(database),
                 new Annotations(directory, database), parts.trash(), access.shares(directory, database),
                 new Spaces(database), new Accounts(database), chunks, network::slots, objects.responder(), rateLimit,
@@ -91,15 +87,17 @@ final class DriveModule implements AutoCloseable {
                         access.cloudstrype(database), cloudstrypeFiles)
                 .map(protocol -> proxy.<Protocol>map(to -> new ForwardedProtocol(protocol, to)).orElse(protocol)).toList();
         jobs.add(new TrashCleanupJob(database, config.directory().restoreWindow()));
+        NetworkCapacity capacity =
+                new NetworkCapacity(network.membership(), storage.local().service(), config.network().copies());
         this.hifadhi = new HifadhiModule(config.hifadhi(), new HifadhiModule.Parts(files, directory,
                 new HifadhiSpace(directory, database, access.shares(directory, database)),
                 new HifadhiInstances(database), objects.responder(), objects.downloadLimit(), chunks.writeConcern(null, null),
                 rateLimit, access.authenticator(), capacity), proxy, clock);
         jobs.addAll(hifadhi.jobs());
-        if (proxy.isEmpty() && config.directory().jdbc().isEmpty()) {
+        if (config.directory().isLocal()) {
             config.network().key().ifPresent(key ->
                     jobs.add(new DumpJob(database, objects.writer(), objects.pins(), chunks.writeConcern(null, null),
-                            key.bytes(), dumps, config.url())));
+                            key.bytes(), network.dumps(), config.url())));
         }
         if (proxy.isPresent() && !listing.isEmpty()) {
             throw new IllegalStateException("This node has files, but APIDRIVE_DIRECTORY_NODE or a "

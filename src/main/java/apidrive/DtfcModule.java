@@ -2,7 +2,6 @@ package apidrive;
 
 import java.util.function.BooleanSupplier;
 
-import apidrive.access.ClientAddresses;
 import apidrive.api.dtfc.CopyRules;
 import apidrive.api.dtfc.DownloadHandler;
 import apidrive.api.dtfc.DtfcFiles;
@@ -13,13 +12,10 @@ import apidrive.api.dtfc.PeerList;
 import apidrive.api.dtfc.PeerReader;
 import apidrive.api.dtfc.Tombstones;
 import apidrive.api.dtfc.UploadHandler;
-import apidrive.api.http.StoreRateLimit;
 import apidrive.api.route.Protocol;
 import apidrive.config.NodeConfig;
 import apidrive.object.read.LocalObjects;
 import apidrive.peer.transport.PeerAddress;
-import apidrive.replication.ReplicatedChunks;
-import apidrive.sql.Database;
 
 /** The part of a node that serves clients of dtfc. */
 final class DtfcModule implements AutoCloseable {
@@ -29,24 +25,25 @@ final class DtfcModule implements AutoCloseable {
     private final PeerReader peers;
     private final Protocol protocol;
 
-    /**
-     * {@code own} finds objects whose chunks are all on this node. {@code peers} decides which addresses this node may
-     * call; {@code isReady} tells whether the node can do its work.
-     */
-    DtfcModule(NodeConfig config, Database database, Tombstones tombstones, DriveModule drive, ObjectModule objects, ReplicatedChunks chunks,
-            LocalObjects own, PeerAddress peers, StoreRateLimit rateLimit, ClientAddresses addresses,
+    /** {@code isReady} is the readiness check of the node. */
+    DtfcModule(NodeContext context, StorageModules storage, DriveModule drive, ClientTraffic traffic,
             BooleanSupplier isReady) {
+        NodeConfig config = context.config();
+        ObjectModule objects = storage.objects();
+        PeerAddress peerAddresses = storage.network().addresses();
         NodeConfig.Dtfc settings = config.protocols().dtfc();
-        this.switches = new MethodSwitches(database);
-        this.tombstones = tombstones;
+        this.switches = new MethodSwitches(context.database());
+        this.tombstones = new Tombstones(context.directoryDatabase());
         this.contents = new DtfcFiles(drive.files(), drive.directory(), drive.listing(), objects.reader(), tombstones,
                 settings.deletedStays());
-        UploadHandler uploads = new UploadHandler(objects.writer(), chunks, contents, rateLimit, new CopyRules(settings.copies()),
-                addresses);
-        DownloadHandler downloads = new DownloadHandler(objects.reader(), own, objects.responder());
-        this.peers = new PeerReader(peers, PeerReader.Patience.USUAL, config.objects().most());
-        PeerFetch peerFetch = new PeerFetch(new PeerList(settings.peerFile(), config.url(), peers), this.peers, uploads, contents);
-        this.protocol = new DtfcProtocol(uploads, downloads, peerFetch, contents, switches, isReady, settings, addresses);
+        UploadHandler uploads = new UploadHandler(objects.writer(), storage.replication().chunks(), contents,
+                traffic.rateLimit(), new CopyRules(settings.copies()), traffic.addresses());
+        LocalObjects localObjects = new LocalObjects(objects.reader(storage.local().service()::retrieve),
+                storage.local().inventory(), context.leaseClock());
+        DownloadHandler downloads = new DownloadHandler(objects.reader(), localObjects, objects.responder());
+        this.peers = new PeerReader(peerAddresses, PeerReader.Patience.USUAL, config.objects().most());
+        PeerFetch peerFetch = new PeerFetch(new PeerList(settings.peerFile(), config.url(), peerAddresses), peers, uploads, contents);
+        this.protocol = new DtfcProtocol(uploads, downloads, peerFetch, contents, switches, isReady, settings, traffic.addresses());
     }
 
     Tombstones tombstones() {

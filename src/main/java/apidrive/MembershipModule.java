@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.InetAddress;
 import java.security.NoSuchAlgorithmException;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,8 +13,6 @@ import javax.net.ssl.SSLContext;
 
 import apidrive.access.Secret;
 import apidrive.api.cloudstrype.files.NetworkSlots;
-import apidrive.api.http.RequestMetrics;
-import apidrive.api.http.StoreRateLimit;
 import apidrive.api.peer.PeerServlet;
 import apidrive.config.NodeConfig;
 import apidrive.config.PublicAccess;
@@ -31,10 +28,10 @@ import apidrive.peer.transport.PeerAddress;
 import apidrive.peer.transport.PeerClient;
 import apidrive.peer.transport.PeerRoute;
 import apidrive.peer.transport.RequestSigner;
+import apidrive.replication.replica.MemberClusterView;
 import apidrive.sql.Database;
 import apidrive.sql.Sql;
 import apidrive.wire.NodeId;
-import io.micrometer.core.instrument.MeterRegistry;
 import org.slf4j.LoggerFactory;
 
 /** The part of a node that talks to peers: its identity, the member list, the peer client and the peer servlet. */
@@ -48,10 +45,12 @@ final class MembershipModule implements AutoCloseable {
     private final RequestSigner signer;
     private final PeerClient client;
     private final Membership membership;
+    private final MemberClusterView view;
+    private final DumpList dumps;
 
-    /** {@code clock} is the same on all servers of this node; {@code vitals} measures how it fares. */
-    MembershipModule(NodeConfig config, Database database, String version, InstantSource clock, Supplier<LoadReport> vitals,
-            MeterRegistry metrics) {
+    MembershipModule(NodeContext context, String version, Supplier<LoadReport> load) {
+        NodeConfig config = context.config();
+        Database database = context.database();
         NodeConfig.Network network = config.network();
         PeerStore store = new PeerStore(database);
         PeerStore.Own own = store.own();
@@ -64,11 +63,22 @@ final class MembershipModule implements AutoCloseable {
             }
             key = Optional.of(Secret.random().getBytes(UTF_8));  // otherwise any node could join and read all chunks
         }
-        this.signer = new RequestSigner(network.name(), network.partitionBits(), key, own.key(), clock);
-        this.client = new PeerClient(signer, addresses, tls(), metrics);
+        this.signer = new RequestSigner(network.name(), network.partitionBits(), key, own.key(), context.clock());
+        this.client = new PeerClient(signer, addresses, tls(), context.metrics());
         Profile profile = new Profile(config.url(), config.zone(), network.group(), config.slots(), network.weight(),
                 network.preferred(), AnnouncedState.ACTIVE, version);
-        this.membership = new Membership(network, store, own, profile, addresses, client, vitals);
+        this.membership = new Membership(network, store, own, profile, addresses, client, load);
+        this.view = new MemberClusterView(membership.id(), membership.table(), network.partitionBits(), isClosed(),
+                () -> membership.self().profile().declared(), () -> !hasUniqueIdentity());
+        this.dumps = new DumpList(database, view, client);
+    }
+
+    MemberClusterView view() {
+        return view;
+    }
+
+    DumpList dumps() {
+        return dumps;
     }
 
     Membership membership() {
@@ -117,7 +127,7 @@ final class MembershipModule implements AutoCloseable {
     }
 
     /** Asks a peer for a higher epoch, in case this node cannot reach its successor. Throws if there is one. */
-    void requireNoSuccessor(DumpList dumps, NodeId peer) {
+    void requireNoSuccessor(NodeId peer) {
         if (isClosed() && dumps.knowsSuccessor(peer)) {
             signer.fence(REPLACED);
             LoggerFactory.getLogger(MembershipModule.class).error(REPLACED);
@@ -126,10 +136,13 @@ final class MembershipModule implements AutoCloseable {
     }
 
     /** Creates the servlet that peers call, with the membership routes and {@code otherRoutes}. */
-    PeerServlet servlet(List<PeerRoute> otherRoutes, RequestMetrics requestMetrics, StoreRateLimit rateLimit) {
+    PeerServlet servlet(List<PeerRoute> otherRoutes, ClientTraffic traffic) {
         List<PeerRoute> routes = new ArrayList<>(membership.routes());
         routes.addAll(otherRoutes);
-        return new PeerServlet(signer, routes, membership::isMember, membership.refusals(), requestMetrics, rateLimit);
+        if (isClosed()) {
+            routes.add(dumps);
+        }
+        return new PeerServlet(signer, routes, membership::isMember, membership.refusals(), traffic.metrics(), traffic.rateLimit());
     }
 
     @Override

@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -14,13 +12,8 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 
-import apidrive.access.ClientAddresses;
-import apidrive.access.ClientLimits;
-import apidrive.access.StoreQuota;
 import apidrive.api.auth.AccessFilter;
-import apidrive.api.auth.Authenticator;
 import apidrive.api.drive.ApiPathFilter;
 import apidrive.api.drive.BatchResource;
 import apidrive.api.drive.HealthResource;
@@ -38,62 +31,42 @@ import apidrive.api.http.ContentNegotiation;
 import apidrive.api.http.DocumentWriter;
 import apidrive.api.http.ProblemMapper;
 import apidrive.api.http.RequestDrainer;
-import apidrive.api.http.RequestMetrics;
-import apidrive.api.http.StoreRateLimit;
 import apidrive.api.route.ProtocolFilter;
 import apidrive.api.web.PageFilter;
-import apidrive.chunk.ChunkService;
-import apidrive.chunk.Lease;
-import apidrive.chunk.LeaseClock;
-import apidrive.chunk.postgres.DeferredDeleteJob;
-import apidrive.chunk.postgres.DeferredDeletes;
-import apidrive.chunk.postgres.PartitionSweepJob;
-import apidrive.chunk.postgres.PostgresBlockList;
-import apidrive.chunk.postgres.PostgresChunkStore;
-import apidrive.chunk.postgres.PostgresInventory;
 import apidrive.config.NodeConfig;
-import apidrive.directory.dump.DumpList;
-import apidrive.job.Job;
 import apidrive.job.JobRunner;
-import apidrive.object.read.LocalObjects;
 import apidrive.peer.member.LoadReport;
 import apidrive.peer.transport.PeerRoute;
-import apidrive.replication.replica.MemberClusterView;
-import apidrive.sql.Database;
-import apidrive.sql.DatabaseClock;
 import apidrive.sql.Schema;
 import apidrive.sql.Sql;
 import apidrive.sql.SqlFailure;
 import apidrive.wire.Digest;
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import jakarta.servlet.Filter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A running node. Creates and starts all parts in order, and stops them in the reverse order. */
+/** A running node. Creates its modules from the bottom up, starts their jobs, and stops them. */
 public final class Node implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Node.class);
     private static final String BUILD = "/apidrive/build.properties";
     private static final String NODE_ID = "SELECT id FROM apidrive.node";
-    private static final Duration CLOCK_INTERVAL = Duration.ofSeconds(30);
 
+    private final String version = readVersion();
     private final NodeDatabase nodeDatabase;
+    private final NodeContext context;
     private final JobRunner jobs;
-    private final ChunkService chunks;
-    private final ReplicationModule copies;
+    private final ClientTraffic traffic;
+    private final ChunkModule chunks;
+    private final MembershipModule network;
+    private final AccessModule access;
+    private final ReplicationModule replication;
     private final ObjectModule objects;
     private final DriveModule drive;
-    private final StoreQuota quota;
-    private final InstantSource clock;
-    private final LeaseClock leaseClock;
-    private final MembershipModule network;
-    private final AdminModule administration;
-    private final NodeMetrics nodeMetrics;
+    private final AdminModule admin;
+    private final NodeMetrics metrics;
+    private final Set<Object> resources;
     private final List<ApiServlet> servlets;
-    private final AccessModule access;
-    private final List<Filter> filters = new ArrayList<>();
-    private final Set<Object> resources = new LinkedHashSet<>();
+    private final List<Filter> filters;
     private final Thread atExit = new Thread(this::stop, "apidrive-exit");
     private boolean stopped;
 
@@ -107,7 +80,9 @@ public final class Node implements AutoCloseable {
         try {
             Schema.migrate(database.owner(), database.runner());
             database.closeOwner();
-            return new Node(config, database);
+            Node node = new Node(config, database);
+            node.startBackgroundWork();
+            return node;
         } catch (RuntimeException e) {
             database.close();
             throw e;
@@ -116,114 +91,23 @@ public final class Node implements AutoCloseable {
 
     private Node(NodeConfig config, NodeDatabase nodeDatabase) {
         this.nodeDatabase = nodeDatabase;
-        Database database = new Database(nodeDatabase.runner());
-        Database directory = new Database(nodeDatabase.directory());
-        DatabaseClock databaseClock = new DatabaseClock(database);
-        this.clock = databaseClock;
-        this.leaseClock = new LeaseClock(database);
-        Lease lease = new Lease(config.lifetime());
-        PostgresChunkStore store = new PostgresChunkStore(database, config.slots(), lease);
-        store.openAhead(leaseClock.instant());
-        PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-        PostgresInventory inventory = new PostgresInventory(database);
-        PostgresBlockList blocks = new PostgresBlockList(database);
-        this.chunks = new ChunkService(store, inventory, blocks, leaseClock, lease,
-                new ChunkService.Bounds(config.store().writers(), config.store().queue(), config.store().patience(),
-                config.read().readers(), config.pool() - config.store().writers() - config.read().readers(), config.read().queue(),
-                config.cacheBytes() * 3 / 4), metrics);
-        ClientLimits limits = new ClientLimits(database, config.rateChunks());
-        this.quota = new StoreQuota(database, clock, limits, config.ratePeriod());
-        this.jobs = new JobRunner(clock);
-
-        ClientAddresses addresses = new ClientAddresses(config.trustedProxies());
-        StoreRateLimit admission = new StoreRateLimit(addresses, quota);
-        RequestMetrics traffic = new RequestMetrics(metrics);
-        String version = version();
-        NodeLoad load = new NodeLoad(chunks, traffic);
-        this.network = new MembershipModule(config, database, version, clock, () -> vitals(load), metrics);
-        NodeResource.Identity identity =
-                new NodeResource.Identity(network.membership().id(), config.url(), config.zone(), version);
-        this.administration = new AdminModule(config, identity, database, clock, metrics);
-        Map<String, BooleanSupplier> checks = new LinkedHashMap<>();
-        checks.put("Database",
-                () -> database.autocommit(connection -> Sql.first(connection, NODE_ID, row -> true)).isPresent());
-        checks.put("Partitions", () -> store.isReady(lease.from(leaseClock.instant())));
-        checks.put("Identity", network::hasUniqueIdentity);
-        Readiness readiness = new Readiness(checks);
-        resources.add(new ContentNegotiation());
-        resources.add(new ProblemMapper());
-        resources.add(new DocumentWriter());
-        resources.add(new RequestDrainer());
-        resources.add(admission);
-        resources.add(traffic);
-        MemberClusterView seen = new MemberClusterView(network.membership().id(), network.membership().table(),
-                config.network().partitionBits(), network.isClosed(),
-                () -> network.membership().self().profile().declared(), () -> !network.hasUniqueIdentity());
-        this.access = new AccessModule(config, database, directory, seen, addresses, clock);
-        Authenticator authenticator = access.authenticator();
-        DumpList dumps = new DumpList(database, seen, network.client());
-        this.copies = new ReplicationModule(config, database, store, chunks, lease, leaseClock, clock, seen, network.client(),
-                peer -> network.requireNoSuccessor(dumps, peer), metrics);
-        resources.add(new BatchResource(copies.chunks(), admission));
-        resources.add(new NodeResource(chunks, load, traffic, metrics));
-        resources.add(new ServersResource(network.membership(), chunks, load, clock));
-        resources.add(new NetworkInfoResource(config.network().name(), config.network().partitionBits(), config.network().copies(),
-                config.network().ack(), network.isClosed()));
-        resources.add(new HealthResource(readiness, metrics));
-        resources.addAll(administration.resources(chunks, copies, quota, limits, authenticator, jobs, network, directory));
-        this.objects = new ObjectModule(config, database, copies.chunks(), seen, network.client(), clock, admission,
-                addresses, authenticator, metrics);
-        resources.addAll(objects.resources());
-        resources.addAll(administration.repair(seen, copies, objects, inventory, jobs, leaseClock));
-        this.drive = new DriveModule(config, directory, database, clock, objects, copies.chunks(),
-                new LocalObjects(objects.reader(chunks::retrieve), inventory, leaseClock), access, addresses, traffic,
-                admission, network, readiness::isReady, dumps,
-                new NetworkCapacity(network.membership(), chunks, config.network().copies()));
-        List<PeerRoute> routes = new ArrayList<>(copies.routes());
-        routes.addAll(objects.routes());
-        if (network.isClosed()) {
-            routes.add(dumps);
-        }
-        this.servlets = Stream.concat(drive.servlets().stream(), Stream.of(
-                new StoreRetrieveServlet(copies.chunks(), traffic, admission),
-                new RawChunkServlet(copies.chunks(), traffic, admission),
-                network.servlet(routes, traffic, admission))).toList();
-        resources.add(administration.objects(objects, copies));
-        resources.add(administration.fsck(objects, drive, copies, leaseClock));
-        resources.addAll(administration.drive(drive, directory));
-        resources.addAll(access.resources(directory, drive.directory()));
-        filters.add(new AbortedResponseFilter());
-        filters.add(access.forwardedVerifier());
-        filters.add(new ProtocolFilter(drive.protocols(), config.protocols(), PageFilter::isOurs, authenticator, traffic));
-        filters.add(new PageFilter());
-        access.proxy().ifPresent(proxy -> filters.add(new ForwardingFilter(proxy, traffic)));
-        filters.add(new AccessFilter(authenticator, traffic));
-        filters.add(new ApiPathFilter());
-        jobs.start(new PartitionSweepJob(store, lease), leaseClock);
-        jobs.start(blocks, leaseClock);
-        jobs.start(new DeferredDeleteJob(new DeferredDeletes(database)));
-        jobs.start(chunks.renewals(), leaseClock);
-        jobs.start(quota);
-        jobs.start(clockJob(databaseClock, leaseClock));
-        jobs.start(network.membership().keeping());
-        copies.start(jobs);
-        objects.start(jobs);
-        drive.start(jobs);
-        administration.start(jobs);
-        this.nodeMetrics = new NodeMetrics(metrics, readiness);
-        nodeMetrics.registerProcess();
-        nodeMetrics.registerSlots(config.slots(), chunks);
-        nodeMetrics.registerMembership(network.membership());
-        nodeMetrics.registerReplication(copies, leaseClock);
-        nodeMetrics.registerObjects(objects);
-        nodeMetrics.registerJobs(jobs);
-        network.membership().start();
-        Thread warmUp = new Thread(Digest::warmUp, "apidrive-warm-up");
-        warmUp.setDaemon(true);
-        warmUp.start();
-        Runtime.getRuntime().addShutdownHook(atExit);
-        LOG.info("node started version={} url={} slots={} lifetime={}", version, config.url(), config.slots(),
-                config.lifetime());
+        this.context = NodeContext.create(config, nodeDatabase);
+        this.chunks = new ChunkModule(context);
+        this.traffic = ClientTraffic.create(context);
+        this.jobs = new JobRunner(context.clock());
+        NodeLoad load = new NodeLoad(chunks.service(), traffic.metrics());
+        this.network = new MembershipModule(context, version, () -> loadReport(load));
+        Readiness readiness = createReadiness();
+        this.access = new AccessModule(context, network.view(), traffic.addresses());
+        this.replication = new ReplicationModule(context, chunks, network);
+        this.objects = new ObjectModule(context, replication.chunks(), network, traffic, access.authenticator());
+        StorageModules storage = new StorageModules(chunks, network, replication, objects);
+        this.drive = new DriveModule(context, storage, access, traffic, readiness::isReady);
+        this.admin = new AdminModule(context, storage, jobs, version);
+        this.metrics = new NodeMetrics(context.metrics(), readiness);
+        this.resources = createResources(load, readiness);
+        this.servlets = createServlets();
+        this.filters = createFilters();
     }
 
     /** The servlets of the routes that are not JAX-RS resources. */
@@ -241,7 +125,7 @@ public final class Node implements AutoCloseable {
         return resources;
     }
 
-    /** Stores waiting data, stops the jobs, and closes the database; does nothing the second time. */
+    /** Stops the jobs, flushes pending data, and closes the database. Further calls do nothing. */
     @Override
     public void close() {
         try {
@@ -252,59 +136,114 @@ public final class Node implements AutoCloseable {
         stop();
     }
 
+    private void startBackgroundWork() {
+        NodeConfig config = context.config();
+        chunks.start(jobs);
+        jobs.start(traffic.quota());
+        jobs.start(new ClockJob(context.clock(), context.leaseClock()));
+        jobs.start(network.membership().keeping());
+        replication.start(jobs);
+        objects.start(jobs);
+        drive.start(jobs);
+        admin.start();
+        registerMetrics(config);
+        network.membership().start();
+        Thread warmUp = new Thread(Digest::warmUp, "apidrive-warm-up");
+        warmUp.setDaemon(true);
+        warmUp.start();
+        Runtime.getRuntime().addShutdownHook(atExit);
+        LOG.info("node started version={} url={} slots={} lifetime={}", version, config.url(),
+                config.slots(), config.lifetime());
+    }
+
     private synchronized void stop() {
         if (!stopped) {
             stopped = true;
-            administration.close();
+            admin.close();
             network.close();
             jobs.close();
             access.close();
             drive.close();
             objects.close();
-            copies.close();
+            replication.close();
             try {
                 chunks.close();
-                quota.step(clock.instant());
+                traffic.quota().step(context.clock().instant());
             } catch (SqlFailure failure) {
                 LOG.warn("renewed leases and request counts are lost because the database failed cause={}",
                         failure.getMessage());
             } finally {
-                nodeMetrics.close();
+                metrics.close();
                 nodeDatabase.close();
                 LOG.info("node stopped");
             }
         }
     }
 
-    private LoadReport vitals(NodeLoad load) {
-        return new LoadReport(chunks.slots().used(), (float) load.score(), (float) copies.statusCollector().share());
+    private Readiness createReadiness() {
+        Map<String, BooleanSupplier> checks = new LinkedHashMap<>();
+        checks.put("Database", () -> context.database()
+                .autocommit(connection -> Sql.first(connection, NODE_ID, row -> true)).isPresent());
+        checks.put("Partitions", chunks::isReady);
+        checks.put("Identity", network::hasUniqueIdentity);
+        return new Readiness(checks);
     }
 
-    private static Job clockJob(DatabaseClock clock, LeaseClock leaseClock) {
-        return new Job() {
-            @Override
-            public String name() {
-                return "clock";
-            }
-
-            @Override
-            public String description() {
-                return "Counts how long the node runs, and compares this host's clock with the database's";
-            }
-
-            @Override
-            public Duration step(Instant now) {
-                leaseClock.tick();
-                Duration drift = clock.measure();
-                if (drift.abs().compareTo(Duration.ofSeconds(1)) > 0) {
-                    LOG.warn("the database's clock moved against this host's by={}", drift.negated());
-                }
-                return CLOCK_INTERVAL;
-            }
-        };
+    private Set<Object> createResources(NodeLoad load, Readiness readiness) {
+        NodeConfig.Network settings = context.config().network();
+        Set<Object> all = new LinkedHashSet<>(List.of(
+                new ContentNegotiation(), new ProblemMapper(), new DocumentWriter(), new RequestDrainer(),
+                traffic.rateLimit(), traffic.metrics(),
+                new BatchResource(replication.chunks(), traffic.rateLimit()),
+                new NodeResource(chunks.service(), load, traffic.metrics(), context.metrics()),
+                new ServersResource(network.membership(), chunks.service(), load, context.clock()),
+                new NetworkInfoResource(settings.name(), settings.partitionBits(), settings.copies(), settings.ack(),
+                        network.isClosed()),
+                new HealthResource(readiness, context.metrics())));
+        all.addAll(admin.resources(access.authenticator(), traffic, drive));
+        all.addAll(objects.resources());
+        all.addAll(access.resources(context.directoryDatabase(), drive.directory()));
+        return all;
     }
 
-    private static String version() {
+    private List<ApiServlet> createServlets() {
+        List<PeerRoute> peerRoutes = new ArrayList<>(replication.routes());
+        peerRoutes.addAll(objects.routes());
+        List<ApiServlet> all = new ArrayList<>(drive.servlets());
+        all.add(new StoreRetrieveServlet(replication.chunks(), traffic.metrics(), traffic.rateLimit()));
+        all.add(new RawChunkServlet(replication.chunks(), traffic.metrics(), traffic.rateLimit()));
+        all.add(network.servlet(peerRoutes, traffic));
+        return all;
+    }
+
+    private List<Filter> createFilters() {
+        List<Filter> all = new ArrayList<>();
+        all.add(new AbortedResponseFilter());
+        all.add(access.forwardedVerifier());
+        all.add(new ProtocolFilter(drive.protocols(), context.config().protocols(), PageFilter::isOurs,
+                access.authenticator(), traffic.metrics()));
+        all.add(new PageFilter());
+        access.proxy().ifPresent(proxy -> all.add(new ForwardingFilter(proxy, traffic.metrics())));
+        all.add(new AccessFilter(access.authenticator(), traffic.metrics()));
+        all.add(new ApiPathFilter());
+        return all;
+    }
+
+    private void registerMetrics(NodeConfig config) {
+        metrics.registerProcess();
+        metrics.registerSlots(config.slots(), chunks.service());
+        metrics.registerMembership(network.membership());
+        metrics.registerReplication(replication, context.leaseClock());
+        metrics.registerObjects(objects);
+        metrics.registerJobs(jobs);
+    }
+
+    private LoadReport loadReport(NodeLoad load) {
+        return new LoadReport(chunks.service().slots().used(), (float) load.score(),
+                (float) replication.statusCollector().share());
+    }
+
+    private static String readVersion() {
         Properties build = new Properties();
         try (InputStream file = Node.class.getResourceAsStream(BUILD)) {
             build.load(file);

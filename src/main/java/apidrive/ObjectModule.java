@@ -10,9 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-import apidrive.access.ClientAddresses;
 import apidrive.api.auth.Authenticator;
-import apidrive.api.http.StoreRateLimit;
 import apidrive.api.object.ObjectDownload;
 import apidrive.api.object.ObjectResource;
 import apidrive.api.object.ObjectResponder;
@@ -38,7 +36,6 @@ import apidrive.peer.transport.PeerRoute;
 import apidrive.replication.ReplicatedChunks;
 import apidrive.replication.replica.MemberClusterView;
 import apidrive.sql.Database;
-import io.micrometer.core.instrument.MeterRegistry;
 
 /** The part of a node that stores and reads objects of any size, as chunks of the whole network. */
 final class ObjectModule implements AutoCloseable {
@@ -59,9 +56,13 @@ final class ObjectModule implements AutoCloseable {
     private final ObjectCleanupJob cleanup;
     private final ObjectHandoffJob handoff;
 
-    ObjectModule(NodeConfig config, Database database, ReplicatedChunks chunks, MemberClusterView network, PeerClient client,
-            InstantSource clock, StoreRateLimit rateLimit, ClientAddresses addresses, Authenticator authenticator,
-            MeterRegistry metrics) {
+    ObjectModule(NodeContext context, ReplicatedChunks chunks, MembershipModule membership, ClientTraffic traffic,
+            Authenticator authenticator) {
+        NodeConfig config = context.config();
+        Database database = context.database();
+        InstantSource clock = context.clock();
+        MemberClusterView network = membership.view();
+        PeerClient client = membership.client();
         NodeConfig.Objects limits = config.objects();
         this.fetchPool = fetchPool(FETCHES_PER_TRANSFER * (limits.downloads() + limits.uploads()));
         ObjectTable table = new ObjectTable(database);
@@ -81,8 +82,8 @@ final class ObjectModule implements AutoCloseable {
         this.handoff = new ObjectHandoffJob(pins, reader, pinner, network, client);
         this.responder = new ObjectResponder(downloadLimit);
         this.resources = List.of(new ObjectResource(writer, reader, pins, peers, chunks, new ObjectDownload(downloadLimit),
-                downloadLimit, rateLimit, addresses, authenticator),
-                new UploadResource(uploads, chunks, rateLimit, authenticator), new TusFilter());
+                downloadLimit, traffic.rateLimit(), traffic.addresses(), authenticator),
+                new UploadResource(uploads, chunks, traffic.rateLimit(), authenticator), new TusFilter());
     }
 
     /** The resources and providers of objects. */

@@ -1,14 +1,12 @@
 package apidrive;
 
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import java.util.stream.Stream;
 
@@ -16,12 +14,10 @@ import apidrive.chunk.ChunkService;
 import apidrive.chunk.Lease;
 import apidrive.chunk.LeaseClock;
 import apidrive.chunk.Slots;
-import apidrive.chunk.postgres.PostgresChunkStore;
 import apidrive.chunk.postgres.PostgresPins;
 import apidrive.chunk.postgres.PostgresReleases;
 import apidrive.config.NodeConfig;
 import apidrive.job.JobRunner;
-import apidrive.peer.transport.PeerClient;
 import apidrive.peer.transport.PeerRoute;
 import apidrive.replication.ChunkBlocker;
 import apidrive.replication.ReplicatedChunks;
@@ -47,7 +43,6 @@ import apidrive.replication.write.DelayedTasks;
 import apidrive.replication.write.ReplicatedWriter;
 import apidrive.replication.write.WriteConcern;
 import apidrive.sql.Database;
-import apidrive.wire.NodeId;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 
@@ -77,25 +72,28 @@ final class ReplicationModule implements AutoCloseable {
     private final ReplicationMetrics statusMetrics;
     private final LeaseClock clock;
 
-    /** {@code beforeRelease} runs before releases are sent to a peer, and throws if this node may not release. */
-    ReplicationModule(NodeConfig config, Database database, PostgresChunkStore store, ChunkService localChunks, Lease lease,
-            LeaseClock clock, InstantSource realTime, MemberClusterView network, PeerClient client,
-            Consumer<NodeId> beforeRelease, MeterRegistry metrics) {
-        RemoteReplicaStores peers = new RemoteReplicaStores(client, network);
+    ReplicationModule(NodeContext context, ChunkModule local, MembershipModule membership) {
+        NodeConfig config = context.config();
+        Database database = context.database();
+        ChunkService localChunks = local.service();
+        Lease lease = local.lease();
+        MemberClusterView network = membership.view();
+        this.clock = context.leaseClock();
+        RemoteReplicaStores peers = new RemoteReplicaStores(membership.client(), network);
         NodeConfig.Network settings = config.network();
         PostgresHealQueue queue = new PostgresHealQueue(database, network.self());
         this.writer = new ReplicatedWriter(network, localChunks, peers, queue, lease, clock, Runnable::run, delayedCopies, hedgedWrites);
         HedgedReader reader = new HedgedReader(network, peers, settings.copies(), Runnable::run, hedgedReads, new Random());
         this.chunks = new ReplicatedChunks(localChunks, network, peers, writer, reader, queue, clock,
                 new WriteConcern(settings.copies(), settings.ack()), config.cacheBytes() / PEER_CACHE_DIVISOR);
-        this.repair = new RepairJobs(network, peers, localChunks, queue, lease, store::get, new ScrubCursor(database), settings.repairRate(),
-                latency(metrics));
+        this.repair = new RepairJobs(network, peers, localChunks, queue, lease, local.store()::get, new ScrubCursor(database), settings.repairRate(),
+                latency(context.metrics()));
         PostgresReleases releases = new PostgresReleases(database);
         ReplicaStores receivers = peer -> {
-            beforeRelease.accept(peer);
+            membership.requireNoSuccessor(peer);  // a node that was replaced must not release pins
             return peers.replicaStore(peer);
         };
-        this.releaseJob = new PinReleaseJob(releases, network, receivers, localChunks::forget, () -> isFull(localChunks.slots()), realTime,
+        this.releaseJob = new PinReleaseJob(releases, network, receivers, localChunks::forget, () -> isFull(localChunks.slots()), context.clock(),
                 clock, calls);
         this.collector = new PinCollectorJob(network, peers, new PostgresPins(database), releaseJob,
                 repair.heal()::takeMissedRelease);
@@ -106,8 +104,7 @@ final class ReplicationModule implements AutoCloseable {
         this.statusCollector = new ReplicationStatusCollector(network, new ChunkCounts(database, network.self()), repair.sync(),
                 settings.copies());
         this.statusTable = new ReplicationStatusTable(database, clock::real);
-        this.statusMetrics = new ReplicationMetrics(metrics, clock);
-        this.clock = clock;
+        this.statusMetrics = new ReplicationMetrics(context.metrics(), clock);
     }
 
     ReplicatedChunks chunks() {

@@ -55,6 +55,10 @@ public record NodeConfig(
      * @param restoreWindow how long the bytes of deleted files are kept
      */
     public record Directory(Optional<Jdbc> jdbc, Optional<URI> node, Duration restoreWindow) {
+        /** Whether the directory is in this node's own database. */
+        public boolean isLocal() {
+            return jdbc.isEmpty() && node.isEmpty();
+        }
     }
 
     /** {@code masterKeyFile} is empty unless the setting names a file. */

@@ -1,0 +1,22 @@
+package apidrive;
+
+import apidrive.access.ClientAddresses;
+import apidrive.access.ClientLimits;
+import apidrive.access.StoreQuota;
+import apidrive.api.http.RequestMetrics;
+import apidrive.api.http.StoreRateLimit;
+import apidrive.config.NodeConfig;
+
+/** The parts that identify, limit and measure client requests. All protocols share them. */
+record ClientTraffic(ClientAddresses addresses, ClientLimits limits, StoreQuota quota, StoreRateLimit rateLimit,
+        RequestMetrics metrics) {
+
+    static ClientTraffic create(NodeContext context) {
+        NodeConfig config = context.config();
+        ClientAddresses addresses = new ClientAddresses(config.trustedProxies());
+        ClientLimits limits = new ClientLimits(context.database(), config.rateChunks());
+        StoreQuota quota = new StoreQuota(context.database(), context.clock(), limits, config.ratePeriod());
+        return new ClientTraffic(addresses, limits, quota, new StoreRateLimit(addresses, quota),
+                new RequestMetrics(context.metrics()));
+    }
+}

@@ -1,0 +1,26 @@
+package apidrive;
+
+import apidrive.chunk.LeaseClock;
+import apidrive.config.NodeConfig;
+import apidrive.sql.Database;
+import apidrive.sql.DatabaseClock;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+
+/**
+ * The settings, databases, clocks and metric registry that all modules of a node share.
+ *
+ * @param database          this node's own database
+ * @param directoryDatabase the database with the directory; the same as {@code database} unless the settings name one
+ * @param clock             real time, the same for all WARs on this database
+ * @param leaseClock        the node's running time, in which leases expire
+ */
+record NodeContext(NodeConfig config, Database database, Database directoryDatabase, DatabaseClock clock,
+        LeaseClock leaseClock, PrometheusMeterRegistry metrics) {
+
+    static NodeContext create(NodeConfig config, NodeDatabase pools) {
+        Database database = new Database(pools.runner());
+        return new NodeContext(config, database, new Database(pools.directory()), new DatabaseClock(database),
+                new LeaseClock(database), new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
+    }
+}
