@@ -27,8 +27,8 @@ final class ChunkModule implements AutoCloseable {
         NodeConfig config = context.config();
         this.database = context.database();
         this.clock = context.leaseClock();
-        this.lease = new Lease(config.lifetime());
-        this.store = new PostgresChunkStore(database, config.slots(), lease);
+        this.lease = new Lease(config.chunks().lifetime());
+        this.store = new PostgresChunkStore(database, config.chunks().slots(), lease);
         store.openAhead(clock.instant());
         this.inventory = new PostgresInventory(database);
         this.blocks = new PostgresBlockList(database);
@@ -69,10 +69,10 @@ final class ChunkModule implements AutoCloseable {
     }
 
     private static ChunkService.Bounds limits(NodeConfig config) {
-        NodeConfig.Store writes = config.store();
-        NodeConfig.Read reads = config.read();
-        int otherConnections = config.pool() - writes.writers() - reads.readers();
-        long cacheBytes = config.cacheBytes() * 3 / 4;  // the rest caches chunks from peers
+        NodeConfig.Store writes = config.chunks().store();
+        NodeConfig.Read reads = config.chunks().read();
+        int otherConnections = config.postgres().pool() - writes.writers() - reads.readers();
+        long cacheBytes = config.chunks().cacheBytes() * 3 / 4;  // the rest caches chunks from peers
         return new ChunkService.Bounds(writes.writers(), writes.queue(), writes.patience(), reads.readers(),
                 otherConnections, reads.queue(), cacheBytes);
     }

@@ -13,9 +13,9 @@ record ClientTraffic(ClientAddresses addresses, ClientLimits limits, StoreQuota 
 
     static ClientTraffic create(NodeContext context) {
         NodeConfig config = context.config();
-        ClientAddresses addresses = new ClientAddresses(config.trustedProxies());
-        ClientLimits limits = new ClientLimits(context.database(), config.rateChunks());
-        StoreQuota quota = new StoreQuota(context.database(), context.clock(), limits, config.ratePeriod());
+        ClientAddresses addresses = new ClientAddresses(config.clients().trustedProxies());
+        ClientLimits limits = new ClientLimits(context.database(), config.clients().rateChunks());
+        StoreQuota quota = new StoreQuota(context.database(), context.clock(), limits, config.clients().ratePeriod());
         return new ClientTraffic(addresses, limits, quota, new StoreRateLimit(addresses, quota),
                 new RequestMetrics(context.metrics()));
     }

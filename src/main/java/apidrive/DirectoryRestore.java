@@ -68,7 +68,7 @@ public final class DirectoryRestore {
                     + ", also when you start the "
                     + "server, so that this server takes its place.");
         });
-        try (NodeDatabase database = NodeDatabase.open(config, config.databaseWait());
+        try (NodeDatabase database = NodeDatabase.open(config, config.postgres().startTimeout());
                 PeerClient peers = client(config)) {
             Schema.migrate(database.owner(), database.runner());
             Database runner = new Database(database.runner());

@@ -65,7 +65,7 @@ final class MembershipModule implements AutoCloseable {
         }
         this.signer = new RequestSigner(network.name(), network.partitionBits(), key, own.key(), context.clock());
         this.client = new PeerClient(signer, addresses, tls(), context.metrics());
-        Profile profile = new Profile(config.url(), config.zone(), network.group(), config.slots(), network.weight(),
+        Profile profile = new Profile(config.url(), config.zone(), network.group(), config.chunks().slots(), network.weight(),
                 network.preferred(), AnnouncedState.ACTIVE, version);
         this.membership = new Membership(network, store, own, profile, addresses, client, load);
         this.view = new MemberClusterView(membership.id(), membership.table(), network.partitionBits(), isClosed(),

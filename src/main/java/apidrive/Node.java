@@ -153,7 +153,7 @@ public final class Node implements AutoCloseable {
         warmUp.start();
         Runtime.getRuntime().addShutdownHook(atExit);
         LOG.info("node started version={} url={} slots={} lifetime={}", version, config.url(),
-                config.slots(), config.lifetime());
+                config.chunks().slots(), config.chunks().lifetime());
     }
 
     private synchronized void stop() {
@@ -231,7 +231,7 @@ public final class Node implements AutoCloseable {
 
     private void registerMetrics(NodeConfig config) {
         metrics.registerProcess();
-        metrics.registerSlots(config.slots(), chunks.service());
+        metrics.registerSlots(config.chunks().slots(), chunks.service());
         metrics.registerMembership(network.membership());
         metrics.registerReplication(replication, context.leaseClock());
         metrics.registerObjects(objects);

@@ -57,7 +57,7 @@ final class NodeDatabase implements AutoCloseable {
 
     /** Opens the database. Throws {@link IllegalStateException} with a message for the operator if it does not answer within {@code timeout}. */
     static NodeDatabase open(NodeConfig config, Duration timeout) {
-        NodeDatabase database = config.jdbc().map(jdbc -> external(jdbc, config.pool()))
+        NodeDatabase database = config.postgres().jdbc().map(jdbc -> external(jdbc, config.postgres().pool()))
                 .or(NodeDatabase::ofContainer).orElseGet(() -> embedded(config));
         try {
             database.await(timeout);
@@ -71,18 +71,18 @@ final class NodeDatabase implements AutoCloseable {
 
     /** Opens the database for a command. If a node is running in the data folder, uses its embedded PostgreSQL. */
     static NodeDatabase join(NodeConfig config) {
-        if (config.jdbc().isEmpty() && !EmbeddedDatabase.exists(config.data())) {
+        if (config.postgres().jdbc().isEmpty() && !EmbeddedDatabase.exists(config.data())) {
             throw new IllegalStateException("There is no node in " + config.data() + ". Name its folder with --data. "
                     + "If the node uses an external PostgreSQL, for example in Tomcat, name that with --jdbc-url, "
                     + "--jdbc-user and --jdbc-password-file, and the node's address with --url.");
         }
-        Optional<EmbeddedDatabase.Running> running = config.jdbc().isPresent() ? Optional.empty()
+        Optional<EmbeddedDatabase.Running> running = config.postgres().jdbc().isPresent() ? Optional.empty()
                 : EmbeddedDatabase.ofRunningNode(config.data());
         return running.map(server -> {
             DataSource runner = pool("apidrive", server.jdbcUrl(),
                     new NodeConfig.Role(EmbeddedDatabase.RUNNER, server.password()), 1);
             return new NodeDatabase(runner, runner, Optional.empty());
-        }).orElseGet(() -> open(config, config.databaseWait()));
+        }).orElseGet(() -> open(config, config.postgres().startTimeout()));
     }
 
     /** Connections of the role that runs migrations; available until {@link #closeOwner}. */
@@ -138,7 +138,7 @@ final class NodeDatabase implements AutoCloseable {
         LOG.info("database embedded in {}", config.data());
         return new NodeDatabase(
                 ownerPool(server.jdbcUrl(), role(server, EmbeddedDatabase.OWNER)),
-                pool("apidrive", server.jdbcUrl(), role(server, EmbeddedDatabase.RUNNER), config.pool()),
+                pool("apidrive", server.jdbcUrl(), role(server, EmbeddedDatabase.RUNNER), config.postgres().pool()),
                 Optional.of(server));
     }
 

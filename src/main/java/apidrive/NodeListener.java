@@ -100,7 +100,7 @@ public final class NodeListener implements ServletContextListener {
     private void start(boolean isFailFast) {
         try {
             NodeConfig settings = config.get();
-            node = isFailFast ? Node.start(settings, settings.databaseWait()) : startWithRetries(settings);
+            node = isFailFast ? Node.start(settings, settings.postgres().startTimeout()) : startWithRetries(settings);
             filter.open(node);
             started.complete(null);
         } catch (Exception | Error e) {

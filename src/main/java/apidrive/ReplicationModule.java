@@ -85,7 +85,7 @@ final class ReplicationModule implements AutoCloseable {
         this.writer = new ReplicatedWriter(network, localChunks, peers, queue, lease, clock, Runnable::run, delayedCopies, hedgedWrites);
         HedgedReader reader = new HedgedReader(network, peers, settings.copies(), Runnable::run, hedgedReads, new Random());
         this.chunks = new ReplicatedChunks(localChunks, network, peers, writer, reader, queue, clock,
-                new WriteConcern(settings.copies(), settings.ack()), config.cacheBytes() / PEER_CACHE_DIVISOR);
+                new WriteConcern(settings.copies(), settings.ack()), config.chunks().cacheBytes() / PEER_CACHE_DIVISOR);
         this.repair = new RepairJobs(network, peers, localChunks, queue, lease, local.store()::get, new ScrubCursor(database), settings.repairRate(),
                 latency(context.metrics()));
         PostgresReleases releases = new PostgresReleases(database);

@@ -65,13 +65,14 @@ final class ConfigReader {
         }
         long slots = number(SLOTS, 0, MAX_SLOTS);
         URI url = url(port);
-        NodeConfig config = new NodeConfig(data, settings.text(HOST), port, optionalPath(ACCESS_LOG), url, label(ZONE),
-                jdbc(), directory(url), duration(DATABASE_WAIT, Duration.ZERO, Duration.ofHours(1)), pool,
-                slots, duration(LIFETIME, Duration.ofMinutes(1), Duration.ofDays(3_650)), size(CACHE_BYTES, 1L << 40),
-                store, read(pool - store.writers() - 1), objects(), protocols(port),
-                hifadhi(url, port), access(), number(RATE_CHUNKS, 0, Long.MAX_VALUE),
-                duration(RATE_PERIOD, Duration.ofSeconds(1), Duration.ofDays(366)),
-                ranges(TRUSTED_PROXIES), network(slots), settings);
+        NodeConfig.Serve serve = new NodeConfig.Serve(settings.text(HOST), port, optionalPath(ACCESS_LOG));
+        NodeConfig.Postgres postgres =
+                new NodeConfig.Postgres(jdbc(), duration(DATABASE_WAIT, Duration.ZERO, Duration.ofHours(1)), pool);
+        NodeConfig.Chunks chunks = new NodeConfig.Chunks(slots,
+                duration(LIFETIME, Duration.ofMinutes(1), Duration.ofDays(3_650)), size(CACHE_BYTES, 1L << 40), store,
+                read(pool - store.writers() - 1));
+        NodeConfig config = new NodeConfig(data, serve, url, label(ZONE), postgres, directory(url), chunks, objects(),
+                protocols(port), hifadhi(url, port), access(), clients(), network(slots), settings);
         if (!errors.isEmpty()) {
             throw new ConfigException(errors);
         }
@@ -90,6 +91,11 @@ final class ConfigReader {
             errors.add(name(READERS) + " and " + name(STORE_WRITERS) + " must leave one connection of " + name(POOL));
         }
         return new NodeConfig.Read(readers, queue);
+    }
+
+    private NodeConfig.Clients clients() {
+        return new NodeConfig.Clients(number(RATE_CHUNKS, 0, Long.MAX_VALUE),
+                duration(RATE_PERIOD, Duration.ofSeconds(1), Duration.ofDays(366)), ranges(TRUSTED_PROXIES));
     }
 
     private NodeConfig.Access access() {

@@ -9,41 +9,49 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a node was told, checked. Ranges and defaults: {@link Setting}.
+ * The validated settings of a node. {@link Setting} documents their ranges and defaults.
  *
- * @param data        the node's own folder, absolute
- * @param host        address that {@code serve} listens on
- * @param port        port that {@code serve} listens on; 0 for any free one
- * @param hifadhi     settings of Hifadhi's protocol
- * @param accessLog   where {@code serve} writes of each request; empty for nowhere
- * @param url         how others reach this node, without a trailing slash
- * @param zone        where this node stands
- * @param jdbc        the external database; empty when JNDI or the embedded PostgreSQL is meant
- * @param directory   where files and folders are
- * @param databaseWait how long a start waits for the database
- * @param pool        database connections
- * @param slots       chunks this node has room for
- * @param lifetime    how long a chunk is kept after it was stored or last retrieved
- * @param cacheBytes  heap for hot chunks
- * @param store       bounds of storing
- * @param read        bounds of retrieving
- * @param objects     bounds of objects
- * @param protocols       ways in for clients of other systems
- * @param access      what clients need in order to use the node
- * @param rateChunks  chunks an address may store a period; 0 for no limit
- * @param ratePeriod  that period
- * @param trustedProxies whose X-Forwarded-For is believed
- * @param network     the other nodes, and this one's place among them
- * @param settings    the texts all of this was read from, and where each came from
+ * @param data     the absolute path of the node's folder
+ * @param url      the public URL of this node, without a trailing slash
+ * @param zone     the node's failure domain, such as a rack or a site
+ * @param settings the raw texts, and the source of each
  */
-public record NodeConfig(
-        Path data, String host, int port, Optional<Path> accessLog, URI url, String zone, Optional<Jdbc> jdbc, Directory directory,
-        Duration databaseWait,
-        int pool,
-        long slots, Duration lifetime, long cacheBytes, Store store, Read read, Objects objects,
-        Protocols protocols,
-        HifadhiConfig hifadhi, Access access, long rateChunks, Duration ratePeriod, List<AddressRange> trustedProxies,
+public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres postgres, Directory directory,
+        Chunks chunks, Objects objects, Protocols protocols, HifadhiConfig hifadhi, Access access, Clients clients,
         Network network, Settings settings) {
+
+    /** The HTTP server of the {@code serve} command. Port 0 selects a free port. */
+    public record Serve(String host, int port, Optional<Path> accessLog) {
+    }
+
+    /**
+     * The node's database.
+     *
+     * @param jdbc         an external database; empty for JNDI or the embedded PostgreSQL
+     * @param startTimeout how long the start waits for the database
+     * @param pool         the number of connections
+     */
+    public record Postgres(Optional<Jdbc> jdbc, Duration startTimeout, int pool) {
+    }
+
+    /**
+     * The local chunk store.
+     *
+     * @param slots      its capacity in chunks
+     * @param lifetime   how long a chunk is kept after it was stored or last retrieved
+     * @param cacheBytes heap for frequently read chunks
+     */
+    public record Chunks(long slots, Duration lifetime, long cacheBytes, Store store, Read read) {
+    }
+
+    /**
+     * How clients are identified and limited.
+     *
+     * @param rateChunks     chunks that an address may store per {@code ratePeriod}; 0 for no limit
+     * @param trustedProxies proxies whose X-Forwarded-For is trusted
+     */
+    public record Clients(long rateChunks, Duration ratePeriod, List<AddressRange> trustedProxies) {
+    }
 
     /** An external database and its roles. {@code owner} equals {@code runner} if only one role is set. */
     public record Jdbc(String url, Role runner, Role owner) {

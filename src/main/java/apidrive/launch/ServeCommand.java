@@ -52,8 +52,8 @@ final class ServeCommand {
         PATHS.setLevel(Level.SEVERE);
         try {
             NodeConfig config = NodeConfig.ofProcess();
-            JettyServer server = new JettyServer(war, unpacked, config.host(), config.port(), config.protocols().ports().keySet(),
-                    config.accessLog());
+            JettyServer server = new JettyServer(war, unpacked, config.serve().host(), config.serve().port(), config.protocols().ports().keySet(),
+                    config.serve().accessLog());
             server.start();
             IdleMemory.giveBack();
             PrintWriter out = parsed.commandSpec().commandLine().getOut();

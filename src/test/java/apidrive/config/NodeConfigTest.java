@@ -35,29 +35,29 @@ class NodeConfigTest {
     void uses_the_defaults_if_nothing_is_set() {
         NodeConfig config = NodeConfig.of(Settings.of(options, Map.of()));
 
-        assertThat(config.host()).isEqualTo("127.0.0.1");
-        assertThat(config.port()).isEqualTo(8080);
-        assertThat(config.accessLog()).isEmpty();
+        assertThat(config.serve().host()).isEqualTo("127.0.0.1");
+        assertThat(config.serve().port()).isEqualTo(8080);
+        assertThat(config.serve().accessLog()).isEmpty();
         assertThat(config.url()).isEqualTo(URI.create("http://localhost:8080"));
         assertThat(config.zone()).isEqualTo("default");
-        assertThat(config.jdbc()).isEmpty();
-        assertThat(config.databaseWait()).isEqualTo(Duration.ofSeconds(30));
-        assertThat(config.pool()).isEqualTo(12);
-        assertThat(config.slots()).isEqualTo(327_680);
-        assertThat(config.lifetime()).isEqualTo(Duration.ofDays(30));
-        assertThat(config.cacheBytes()).isEqualTo(64L << 20);
-        assertThat(config.store()).isEqualTo(new NodeConfig.Store(3, 1_024, Duration.ofSeconds(10)));
-        assertThat(config.read().queue()).isEqualTo(256);
-        assertThat(config.read().readers()).isBetween(2, 7);
+        assertThat(config.postgres().jdbc()).isEmpty();
+        assertThat(config.postgres().startTimeout()).isEqualTo(Duration.ofSeconds(30));
+        assertThat(config.postgres().pool()).isEqualTo(12);
+        assertThat(config.chunks().slots()).isEqualTo(327_680);
+        assertThat(config.chunks().lifetime()).isEqualTo(Duration.ofDays(30));
+        assertThat(config.chunks().cacheBytes()).isEqualTo(64L << 20);
+        assertThat(config.chunks().store()).isEqualTo(new NodeConfig.Store(3, 1_024, Duration.ofSeconds(10)));
+        assertThat(config.chunks().read().queue()).isEqualTo(256);
+        assertThat(config.chunks().read().readers()).isBetween(2, 7);
         assertThat(config.objects()).isEqualTo(new NodeConfig.Objects(1L << 40, 16, 32, 64, Duration.ofDays(1)));
         assertThat(config.protocols()).isEqualTo(new NodeConfig.Protocols(
                 Set.of(ProtocolName.values()), Map.of(), true,
                 new NodeConfig.Dtfc(false, false, 32, List.of(), Optional.empty(), Optional.empty())));
         assertThat(config.access())
                 .isEqualTo(new NodeConfig.Access(PublicAccess.WRITE, false, Optional.empty(), Optional.empty()));
-        assertThat(config.rateChunks()).isEqualTo(1_000_000);
-        assertThat(config.ratePeriod()).isEqualTo(Duration.ofDays(1));
-        assertThat(config.trustedProxies()).isEmpty();
+        assertThat(config.clients().rateChunks()).isEqualTo(1_000_000);
+        assertThat(config.clients().ratePeriod()).isEqualTo(Duration.ofDays(1));
+        assertThat(config.clients().trustedProxies()).isEmpty();
         assertThat(config.network()).isEqualTo(new NodeConfig.Network("default", Optional.empty(), List.of(),
                 Optional.empty(), false, "default", 327_680, false, Duration.ofSeconds(2), Duration.ofMinutes(10), 3, 2, 10, 32L << 20));
     }
@@ -69,9 +69,9 @@ class NodeConfigTest {
         Settings settings = Settings.of(options, Map.of("APIDRIVE_PORT", "1002", "APIDRIVE_ZONE", "environment"));
         NodeConfig config = NodeConfig.of(settings);
 
-        assertThat(config.port()).isEqualTo(1003);
+        assertThat(config.serve().port()).isEqualTo(1003);
         assertThat(config.zone()).isEqualTo("environment");
-        assertThat(config.slots()).isEqualTo(1);
+        assertThat(config.chunks().slots()).isEqualTo(1);
         assertThat(settings.value(Setting.SLOTS).origin()).isEqualTo(Settings.Origin.FILE);
         assertThat(settings.value(Setting.ZONE).origin()).isEqualTo(Settings.Origin.ENVIRONMENT);
         assertThat(settings.value(Setting.PORT).origin()).isEqualTo(Settings.Origin.OPTION);
@@ -117,7 +117,7 @@ class NodeConfigTest {
         assertThat(config.protocols().dtfc()).isEqualTo(new NodeConfig.Dtfc(true, true, 0,
                 List.of(new NodeConfig.CopyRule("video/*", 2), new NodeConfig.CopyRule("*.log", 1)),
                 Optional.of(Path.of("/etc/peers")), Optional.of(URI.create("https://couch.example.org/db"))));
-        assertThat(config.accessLog()).contains(Path.of("/var/log/apidrive/yyyy_mm_dd.log"));
+        assertThat(config.serve().accessLog()).contains(Path.of("/var/log/apidrive/yyyy_mm_dd.log"));
 
         assertThatThrownBy(() -> NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_DTFC_COPIES", "*.log,*.txt=9,=1,a b=1",
                 "APIDRIVE_DTFC_COUCHDB", "couch"))))
@@ -147,7 +147,7 @@ class NodeConfigTest {
         NodeConfig config = NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_JDBC_URL", "jdbc:postgresql://db/x",
                 "APIDRIVE_JDBC_PASSWORD_FILE", file.toString())));
 
-        assertThat(config.jdbc().orElseThrow().runner().password()).isEqualTo("s3cret");
+        assertThat(config.postgres().jdbc().orElseThrow().runner().password()).isEqualTo("s3cret");
         assertThat(config.toString()).doesNotContain("s3cret");
     }
 
