@@ -83,8 +83,10 @@ final class AccessModule implements AutoCloseable {
         this.forwarding = config.network().key().map(key -> Forwarded.signer(key.bytes(), clock));
         PublicAccess publicAccess = config.access().publicAccess();
         IdentitySource nodeIdentities = IdentitySource.of(localDatabase, jwts).withoutAccounts();
-        this.proxy = config.directory().node().map(url -> new DirectoryProxy(new DirectoryUrl(url, network, localDatabase),
-                request -> new Forwarded(ClientAddressResolver.client(addresses, request), ClientAddressResolver.isSecure(addresses, request),
+        this.proxy = config.directory().node()
+                .map(url -> new DirectoryProxy(new DirectoryUrl(url, network, localDatabase),
+                request -> new Forwarded(ClientAddressResolver.client(addresses, request),
+                        ClientAddressResolver.isSecure(addresses, request),
                         publicAccess, nodeIdentities.find(request)), forwarding.orElseThrow()));
         IdentitySource directoryIdentities = proxy.isPresent() ? proxy.get()
                 : IdentitySource.of(directory, jwts).or(new ApplicationTokens(grants));
@@ -135,7 +137,8 @@ final class AccessModule implements AutoCloseable {
         Sessions sessions = new Sessions(database);
         Credentials credentials = new Credentials(database);
         Applications applications = new Applications(database);
-        AccountMail mail = new AccountMail(mailer, accounts, passwords, new LoginThrottle(database, clock), config.url());
+        AccountMail mail = new AccountMail(mailer, accounts, passwords, new LoginThrottle(database, clock),
+                config.url());
         AuthParts auth = new AuthParts(authenticator, accounts, passwords, sessions, credentials,
                 new AccessTokens(jwts, sessions), new Listing(database), mail, config.access().isRegistrationOpen());
         List<Route> routes = new ArrayList<>(auth.routes());
@@ -151,7 +154,9 @@ final class AccessModule implements AutoCloseable {
         proxy.ifPresent(DirectoryProxy::close);
     }
 
-    /** Containers often have no folder to write to. The node then still starts, because no file depends on this key. */
+    /**
+     * Containers often have no folder to write to. The node then still starts, because no file depends on this key.
+     */
     private static MasterKey masterKey(NodeConfig config) {
         Optional<Path> file = config.access().masterKeyFile();
         if (file.isEmpty() && config.network().key().isPresent()) {

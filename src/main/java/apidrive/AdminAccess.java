@@ -13,14 +13,18 @@ public final class AdminAccess {
     private AdminAccess() {
     }
 
-    /** Creates a link that opens the admin page once, whether or not the node is running. Throws {@link IllegalStateException} with a message for the operator. */
+    /**
+     * Creates a link that opens the admin page once, whether or not the node is running. Throws
+     * {@link IllegalStateException} with a message for the operator.
+     */
     public static String link(NodeConfig config) {
         try (NodeDatabase node = NodeDatabase.join(config)) {
             Database database = new Database(node.runner());
             return AdminLink.make(database, config.url(), ACTOR, new DatabaseClock(database));
         } catch (SqlFailure failure) {
             throw new IllegalStateException(failure.is(SqlFailure.UNDEFINED_TABLE)
-                    ? "The database has no tables of this build yet: start the node once." : failure.getMessage(), failure);
+                    ? "The database has no tables of this build yet: start the node once." : failure.getMessage(),
+                    failure);
         }
     }
 }

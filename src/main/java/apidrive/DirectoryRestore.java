@@ -41,7 +41,9 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Restores the newest dump of the directory into the database of a new node, which replaces the node that was lost. */
+/**
+ * Restores the newest dump of the directory into the database of a new node, which replaces the node that was lost.
+ */
 public final class DirectoryRestore {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryRestore.class);
     private static final String IS_NEW = "SELECT key IS NULL FROM apidrive.node";
@@ -53,8 +55,8 @@ public final class DirectoryRestore {
     }
 
     /**
-     * Restores the dump into the database of {@code config}, which no node may have used yet. Returns a message for the
-     * operator. Throws {@link IllegalStateException} with such a message.
+     * Restores the dump into the database of {@code config}, which no node may have used yet. Returns a message for
+     * the operator. Throws {@link IllegalStateException} with such a message.
      */
     public static String run(NodeConfig config) {
         byte[] key = config.network().key().orElseThrow(() -> new IllegalStateException(
@@ -109,7 +111,8 @@ public final class DirectoryRestore {
             return all;
         }
         List<String> urls = all.stream().map(dump -> dump.stored().url()).distinct().toList();
-        UUID replaced = all.stream().map(AvailableDump::stored).filter(dump -> dump.url().equals(config.url().toString()))
+        UUID replaced = all.stream().map(AvailableDump::stored)
+                .filter(dump -> dump.url().equals(config.url().toString()))
                 .max(Comparator.comparing(DumpList.Stored::at)).orElseThrow(() -> new IllegalStateException(
                         "Several servers had files: " + String.join(", ", urls)
                         + ". Name the one to replace with --url.")).node();
@@ -157,7 +160,8 @@ public final class DirectoryRestore {
     private static PeerClient client(NodeConfig config) {
         NodeConfig.Network network = config.network();
         RequestSigner signer = new RequestSigner(network.name(), network.partitionBits(),
-                network.key().map(NodeConfig.Key::bytes), NodeKey.generate(new SecureRandom()), InstantSource.system());
+                network.key().map(NodeConfig.Key::bytes), NodeKey.generate(new SecureRandom()),
+                InstantSource.system());
         try {
             return new PeerClient(signer, new PeerAddress(network.allowPrivatePeers(), InetAddress::getAllByName),
                     SSLContext.getDefault(), new SimpleMeterRegistry());

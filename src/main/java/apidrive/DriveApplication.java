@@ -22,7 +22,10 @@ public final class DriveApplication extends ResourceConfig {
 
     private static final String SUBPATHS = "(/.*)?";
 
-    /** This logger warns about every resource that is registered as an instance, as all of ours are. The field prevents garbage collection, which would reset its level. */
+    /**
+     * This logger warns about every resource that is registered as an instance, as all of ours are. The field prevents
+     * garbage collection, which would reset its level.
+     */
     private static final Logger PROVIDERS = Logger.getLogger("org.glassfish.jersey.internal.inject.Providers");
 
     /** JAX-RS ignores {@code excludedPaths} and all paths below them, so that servlets can serve them. */

@@ -68,7 +68,8 @@ final class DriveModule implements AutoCloseable {
         ObjectModule objects = storage.objects();
         StoreRateLimit rateLimit = traffic.rateLimit();
         Optional<DirectoryProxy> proxy = access.proxy();
-        this.directory = new Directory(database, clock, config.directory().restoreWindow(), network::requireUniqueIdentity);
+        this.directory = new Directory(database, clock, config.directory().restoreWindow(),
+                network::requireUniqueIdentity);
         this.listing = new Listing(database);
         this.files = new Files(directory, listing, objects.writer(), objects.pinner(), objects.reader());
         this.contents = new Contents(database);
@@ -77,22 +78,24 @@ final class DriveModule implements AutoCloseable {
         this.servlets = List.of(new FilesServlet(parts, traffic.metrics(), rateLimit),
                 new LinkServlet(parts, new Links(database, clock), traffic.metrics(), rateLimit));
         this.blobs = new Blobs(new Blobs.Parts(files, directory, listing, objects.writer(), objects.reader(),
-                objects.responder(), chunks, traffic.addresses()), objects.downloadLimit(), rateLimit, config.protocols().sosStrict());
+                objects.responder(), chunks, traffic.addresses()), objects.downloadLimit(), rateLimit,
+                config.protocols().sosStrict());
         this.dtfc = new DtfcModule(context, storage, this, traffic, isReady);
         Protocol cloudstrypeFiles = FilesProtocol.of(new FilesProtocol.Parts(files, directory, new Catalog(database),
                 new Annotations(directory, database), parts.trash(), access.shares(directory, database),
                 new Spaces(database), new Accounts(database), chunks, network::slots, objects.responder(), rateLimit,
                 access.authenticator()));
-        this.protocols = Stream.of(new UploadProtocol(blobs), new DownloadProtocol(blobs), new BlobProtocol(blobs), dtfc.protocol(),
-                        access.cloudstrype(database), cloudstrypeFiles)
-                .map(protocol -> proxy.<Protocol>map(to -> new ForwardedProtocol(protocol, to)).orElse(protocol)).toList();
+        this.protocols = Stream.of(new UploadProtocol(blobs), new DownloadProtocol(blobs), new BlobProtocol(blobs),
+                        dtfc.protocol(), access.cloudstrype(database), cloudstrypeFiles)
+                .map(protocol -> proxy.<Protocol>map(to -> new ForwardedProtocol(protocol, to)).orElse(protocol))
+                .toList();
         jobs.add(new TrashCleanupJob(database, config.directory().restoreWindow()));
         NetworkCapacity capacity =
                 new NetworkCapacity(network.membership(), storage.local().service(), config.network().copies());
         this.hifadhi = new HifadhiModule(config.hifadhi(), new HifadhiModule.Parts(files, directory,
                 new HifadhiSpace(directory, database, access.shares(directory, database)),
-                new HifadhiInstances(database), objects.responder(), objects.downloadLimit(), chunks.writeConcern(null, null),
-                rateLimit, access.authenticator(), capacity), proxy, clock);
+                new HifadhiInstances(database), objects.responder(), objects.downloadLimit(),
+                chunks.writeConcern(null, null), rateLimit, access.authenticator(), capacity), proxy, clock);
         jobs.addAll(hifadhi.jobs());
         if (config.directory().isLocal()) {
             config.network().key().ifPresent(key ->

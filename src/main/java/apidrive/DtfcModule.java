@@ -42,8 +42,10 @@ final class DtfcModule implements AutoCloseable {
                 storage.local().inventory(), context.leaseClock());
         DownloadHandler downloads = new DownloadHandler(objects.reader(), localObjects, objects.responder());
         this.peers = new PeerReader(peerAddresses, PeerReader.Patience.USUAL, config.objects().most());
-        PeerFetch peerFetch = new PeerFetch(new PeerList(settings.peerFile(), config.url(), peerAddresses), peers, uploads, contents);
-        this.protocol = new DtfcProtocol(uploads, downloads, peerFetch, contents, switches, isReady, settings, traffic.addresses());
+        PeerFetch peerFetch = new PeerFetch(new PeerList(settings.peerFile(), config.url(), peerAddresses), peers,
+                uploads, contents);
+        this.protocol = new DtfcProtocol(uploads, downloads, peerFetch, contents, switches, isReady, settings,
+                traffic.addresses());
     }
 
     Tombstones tombstones() {

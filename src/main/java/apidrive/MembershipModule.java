@@ -36,7 +36,8 @@ import org.slf4j.LoggerFactory;
 
 /** The part of a node that talks to peers: its identity, the member list, the peer client and the peer servlet. */
 final class MembershipModule implements AutoCloseable {
-    private static final String REPLACED = "The directory of this node was restored on another server, which has taken "
+    private static final String REPLACED =
+            "The directory of this node was restored on another server, which has taken "
             + "its place. Stop this node";
     private static final String ANY_PEER = """
             SELECT id FROM apidrive.peer WHERE declared <> 'left' AND id <> (SELECT id FROM apidrive.node) LIMIT 1""";
@@ -65,7 +66,8 @@ final class MembershipModule implements AutoCloseable {
         }
         this.signer = new RequestSigner(network.name(), network.partitionBits(), key, own.key(), context.clock());
         this.client = new PeerClient(signer, addresses, tls(), context.metrics());
-        Profile profile = new Profile(config.url(), config.zone(), network.group(), config.chunks().slots(), network.weight(),
+        Profile profile = new Profile(config.url(), config.zone(), network.group(), config.chunks().slots(),
+                network.weight(),
                 network.preferred(), AnnouncedState.ACTIVE, version);
         this.membership = new Membership(network, store, own, profile, addresses, client, load);
         this.view = new MemberClusterView(membership.id(), membership.table(), network.partitionBits(), isClosed(),
@@ -142,7 +144,8 @@ final class MembershipModule implements AutoCloseable {
         if (isClosed()) {
             routes.add(dumps);
         }
-        return new PeerServlet(signer, routes, membership::isMember, membership.refusals(), traffic.metrics(), traffic.rateLimit());
+        return new PeerServlet(signer, routes, membership::isMember, membership.refusals(), traffic.metrics(),
+                traffic.rateLimit());
     }
 
     @Override

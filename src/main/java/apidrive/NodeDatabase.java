@@ -22,7 +22,9 @@ import apidrive.config.NodeConfig;
 import apidrive.sql.EmbeddedDatabase;
 
 /**
- * The connection pools of a node. It uses the database in the settings, or else the container's {@code jdbc/apidrive} (and {@code jdbc/apidrive-owner} for migrations), or else an embedded PostgreSQL. {@link #close} closes the pools and the server that this class opened.
+ * The connection pools of a node. It uses the database in the settings, or else the container's {@code jdbc/apidrive}
+ * (and {@code jdbc/apidrive-owner} for migrations), or else an embedded PostgreSQL. {@link #close} closes the pools
+ * and the server that this class opened.
  */
 final class NodeDatabase implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeDatabase.class);
@@ -48,14 +50,18 @@ final class NodeDatabase implements AutoCloseable {
         this(owner, runner, runner, embedded);
     }
 
-    private NodeDatabase(DataSource owner, DataSource runner, DataSource directory, Optional<EmbeddedDatabase> embedded) {
+    private NodeDatabase(DataSource owner, DataSource runner, DataSource directory,
+            Optional<EmbeddedDatabase> embedded) {
         this.owner = owner;
         this.runner = runner;
         this.directory = directory;
         this.embedded = embedded;
     }
 
-    /** Opens the database. Throws {@link IllegalStateException} with a message for the operator if it does not answer within {@code timeout}. */
+    /**
+     * Opens the database. Throws {@link IllegalStateException} with a message for the operator if it does not answer
+     * within {@code timeout}.
+     */
     static NodeDatabase open(NodeConfig config, Duration timeout) {
         NodeDatabase database = config.postgres().jdbc().map(jdbc -> external(jdbc, config.postgres().pool()))
                 .or(NodeDatabase::ofContainer).orElseGet(() -> embedded(config));
@@ -66,7 +72,8 @@ final class NodeDatabase implements AutoCloseable {
             throw e;
         }
         return config.directory().jdbc().map(jdbc -> new NodeDatabase(database.owner, database.runner,
-                pool("apidrive-directory", jdbc.url(), jdbc.runner(), DIRECTORY_CONNECTIONS), database.embedded)).orElse(database);
+                pool("apidrive-directory", jdbc.url(), jdbc.runner(), DIRECTORY_CONNECTIONS), database.embedded))
+                .orElse(database);
     }
 
     /** Opens the database for a command. If a node is running in the data folder, uses its embedded PostgreSQL. */
@@ -122,7 +129,8 @@ final class NodeDatabase implements AutoCloseable {
 
     private static NodeDatabase external(NodeConfig.Jdbc jdbc, int connections) {
         LOG.info("database {} as {}", jdbc.url().replaceAll("\\?.*", ""), jdbc.runner());
-        return new NodeDatabase(ownerPool(jdbc.url(), jdbc.owner()), pool("apidrive", jdbc.url(), jdbc.runner(), connections),
+        return new NodeDatabase(ownerPool(jdbc.url(), jdbc.owner()),
+                pool("apidrive", jdbc.url(), jdbc.runner(), connections),
                 Optional.empty());
     }
 
@@ -153,7 +161,10 @@ final class NodeDatabase implements AutoCloseable {
         return new HikariDataSource(config);
     }
 
-    /** Creates the pool for migrations. They may run for any time, but their lock waits are limited, because all other statements would queue behind them. */
+    /**
+     * Creates the pool for migrations. They may run for any time, but their lock waits are limited, because all other
+     * statements would queue behind them.
+     */
     private static HikariDataSource ownerPool(String url, NodeConfig.Role role) {
         HikariConfig config = connections("apidrive-owner", url, role, OWNER_CONNECTIONS);
         config.setConnectionInitSql(LOCK_TIMEOUT);
@@ -197,7 +208,8 @@ final class NodeDatabase implements AutoCloseable {
             } catch (SQLException e) {
                 String reason = e.getCause() == null ? e.getMessage() : e.getCause().getMessage();
                 if (System.nanoTime() - begin > timeout.toNanos()) {
-                    throw new IllegalStateException("The database did not answer within " + timeout + ": " + reason, e);
+                    throw new IllegalStateException("The database did not answer within " + timeout + ": " + reason,
+                            e);
                 }
                 if (!isLogged && !Thread.currentThread().isInterrupted()) {
                     LOG.warn("The node waits for its database: {}", reason);

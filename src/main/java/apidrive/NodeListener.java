@@ -40,7 +40,10 @@ public final class NodeListener implements ServletContextListener {
     private final Duration startTimeout;
     private final NodeFilter filter = new NodeFilter();
     private final CompletableFuture<Void> started = new CompletableFuture<>();
-    /** The node starts on its own thread. On a container's thread, libraries would leave thread-local values that keep this application's classes in memory. */
+    /**
+     * The node starts on its own thread. On a container's thread, libraries would leave thread-local values that keep
+     * this application's classes in memory.
+     */
     private Thread startThread;
     private volatile Node node;
 

@@ -81,7 +81,8 @@ final class ObjectModule implements AutoCloseable {
         this.cleanup = new ObjectCleanupJob(uploads, pins);
         this.handoff = new ObjectHandoffJob(pins, reader, pinner, network, client);
         this.responder = new ObjectResponder(downloadLimit);
-        this.resources = List.of(new ObjectResource(writer, reader, pins, peers, chunks, new ObjectDownload(downloadLimit),
+        this.resources =
+                List.of(new ObjectResource(writer, reader, pins, peers, chunks, new ObjectDownload(downloadLimit),
                 downloadLimit, traffic.rateLimit(), traffic.addresses(), authenticator),
                 new UploadResource(uploads, chunks, traffic.rateLimit(), authenticator), new TusFilter());
     }
@@ -146,7 +147,8 @@ final class ObjectModule implements AutoCloseable {
 
     /** Returns a pool that starts up to {@code maxThreads} threads on demand. */
     private static ExecutorService fetchPool(int maxThreads) {
-        return new ThreadPoolExecutor(0, maxThreads, IDLE.toSeconds(), TimeUnit.SECONDS, new SynchronousQueue<>(), task -> {
+        return new ThreadPoolExecutor(0, maxThreads, IDLE.toSeconds(), TimeUnit.SECONDS, new SynchronousQueue<>(),
+                task -> {
             Thread thread = new Thread(task, "apidrive-object");
             thread.setDaemon(true);
             return thread;

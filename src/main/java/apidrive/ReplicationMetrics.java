@@ -36,7 +36,8 @@ final class ReplicationMetrics {
                 .description("Servers by the outcome of the last sync").register(metrics);
         Gauge.builder("apidrive.replication.status.age", this, self -> self.newest == null ? Double.NaN
                         : Duration.between(self.newest.at(), clock.instant()).toMillis() / MILLIS)
-                .baseUnit("seconds").description("Age of the metrics on copies, risk and partitions").register(metrics);
+                .baseUnit("seconds").description("Age of the metrics on copies, risk and partitions")
+                .register(metrics);
     }
 
     void update(ReplicationStatus status) {
@@ -44,8 +45,10 @@ final class ReplicationMetrics {
         copies.register(status.copies().entrySet().stream().<Row<?>>map(entry -> Row.of(Tags.of(
                 "wanted", entry.getKey().wanted().map(Object::toString).orElse("unknown"),
                 "known", Integer.toString(entry.getKey().known())), entry.getValue())).toList(), true);
-        risk.register(status.only().entrySet().stream().sorted(Map.Entry.comparingByValue((one, other) -> Long.compare(other, one)))
-                .limit(MAX_SERVERS).<Row<?>>map(server -> Row.of(Tags.of("server", server.getKey().toString()), server.getValue())).toList(), true);
+        risk.register(status.only().entrySet().stream()
+                .sorted(Map.Entry.comparingByValue((one, other) -> Long.compare(other, one)))
+                .limit(MAX_SERVERS).<Row<?>>map(server ->
+                Row.of(Tags.of("server", server.getKey().toString()), server.getValue())).toList(), true);
         parts.register(status.parts().entrySet().stream().<Row<?>>map(entry ->
                 Row.of(Tags.of("whole", entry.getKey().toString()), entry.getValue().parts())).toList(), true);
         compared.register(List.of(

@@ -82,27 +82,30 @@ final class ReplicationModule implements AutoCloseable {
         RemoteReplicaStores peers = new RemoteReplicaStores(membership.client(), network);
         NodeConfig.Network settings = config.network();
         PostgresHealQueue queue = new PostgresHealQueue(database, network.self());
-        this.writer = new ReplicatedWriter(network, localChunks, peers, queue, lease, clock, Runnable::run, delayedCopies, hedgedWrites);
-        HedgedReader reader = new HedgedReader(network, peers, settings.copies(), Runnable::run, hedgedReads, new Random());
+        this.writer = new ReplicatedWriter(network, localChunks, peers, queue, lease, clock, Runnable::run,
+                delayedCopies, hedgedWrites);
+        HedgedReader reader = new HedgedReader(network, peers, settings.copies(), Runnable::run, hedgedReads,
+                new Random());
         this.chunks = new ReplicatedChunks(localChunks, network, peers, writer, reader, queue, clock,
-                new WriteConcern(settings.copies(), settings.ack()), config.chunks().cacheBytes() / PEER_CACHE_DIVISOR);
-        this.repair = new RepairJobs(network, peers, localChunks, queue, lease, local.store()::get, new ScrubCursor(database), settings.repairRate(),
-                latency(context.metrics()));
+                new WriteConcern(settings.copies(), settings.ack()),
+                config.chunks().cacheBytes() / PEER_CACHE_DIVISOR);
+        this.repair = new RepairJobs(network, peers, localChunks, queue, lease, local.store()::get,
+                new ScrubCursor(database), settings.repairRate(), latency(context.metrics()));
         PostgresReleases releases = new PostgresReleases(database);
         ReplicaStores receivers = peer -> {
             membership.requireNoSuccessor(peer);  // a node that was replaced must not release pins
             return peers.replicaStore(peer);
         };
-        this.releaseJob = new PinReleaseJob(releases, network, receivers, localChunks::forget, () -> isFull(localChunks.slots()), context.clock(),
-                clock, calls);
+        this.releaseJob = new PinReleaseJob(releases, network, receivers, localChunks::forget,
+                () -> isFull(localChunks.slots()), context.clock(), clock, calls);
         this.collector = new PinCollectorJob(network, peers, new PostgresPins(database), releaseJob,
                 repair.heal()::takeMissedRelease);
         this.replicaStore = new LocalReplicaStore(localChunks, network, queue, releaseJob, lease, clock);
         this.locator = new ReplicaLocator(network, peers, replicaStore, calls);
         this.repairRequests = new RepairRequests(network, queue, clock);
         this.blocker = new ChunkBlocker(network, peers, localChunks.blocks(), clock);
-        this.statusCollector = new ReplicationStatusCollector(network, new ChunkCounts(database, network.self()), repair.sync(),
-                settings.copies());
+        this.statusCollector = new ReplicationStatusCollector(network, new ChunkCounts(database, network.self()),
+                repair.sync(), settings.copies());
         this.statusTable = new ReplicationStatusTable(database, clock::real);
         this.statusMetrics = new ReplicationMetrics(context.metrics(), clock);
     }
@@ -168,7 +171,8 @@ final class ReplicationModule implements AutoCloseable {
     /** Returns the latency that clients see now: the median of recent stores or retrievals, whichever is higher. */
     private static DoubleSupplier latency(MeterRegistry metrics) {
         return () -> Stream.of("apidrive.store", "apidrive.retrieve").map(name -> metrics.find(name).timer())
-                .mapToDouble(timer -> timer == null ? Double.NaN : median(timer)).filter(millis -> millis > 0).max().orElse(Double.NaN);
+                .mapToDouble(timer -> timer == null ? Double.NaN : median(timer)).filter(millis -> millis > 0).max()
+                .orElse(Double.NaN);
     }
 
     private static double median(Timer timer) {
@@ -178,7 +182,8 @@ final class ReplicationModule implements AutoCloseable {
 
     /** Returns a pool that starts threads on demand. If all are busy, the calling thread runs the task. */
     private static ExecutorService threads() {
-        return new ThreadPoolExecutor(0, MAX_CALLS, IDLE.toSeconds(), TimeUnit.SECONDS, new SynchronousQueue<>(), task -> {
+        return new ThreadPoolExecutor(0, MAX_CALLS, IDLE.toSeconds(), TimeUnit.SECONDS, new SynchronousQueue<>(),
+                task -> {
             Thread thread = new Thread(task, "apidrive-peer-call");
             thread.setDaemon(true);
             return thread;

@@ -39,8 +39,10 @@ class AbsenceTest {
                 for (String job : List.of("expiry", "objects", "trash", "pins", "releases")) {
                     assertThat(admin.send("POST", "jobs/" + job + "/run", null).statusCode()).isEqualTo(204);
                 }
-                String end = call(node, "HEAD", chunk, new byte[0]).headers().firstValue("Lease-Expires").orElseThrow();
-                assertThat(Duration.between(Instant.now(), Instant.parse(end))).isBetween(Duration.ofDays(29), Duration.ofDays(30).plusMinutes(2));
+                String end = call(node, "HEAD", chunk, new byte[0]).headers().firstValue("Lease-Expires")
+                        .orElseThrow();
+                assertThat(Duration.between(Instant.now(), Instant.parse(end)))
+                        .isBetween(Duration.ofDays(29), Duration.ofDays(30).plusMinutes(2));
                 assertThat(call(node, "GET", chunk, new byte[0]).body()).isEqualTo(CHUNK);
                 assertThat(call(node, "GET", "/api/drive/files/public/kept/file", new byte[0]).body()).isEqualTo(FILE);
             }
@@ -56,7 +58,8 @@ class AbsenceTest {
     }
 
     private HttpResponse<byte[]> call(TestNode node, String method, String path, byte[] body) throws Exception {
-        HttpResponse<byte[]> answer = http.send(HttpRequest.newBuilder(node.uri(path)).method(method, BodyPublishers.ofByteArray(body)).build(),
+        HttpResponse<byte[]> answer = http.send(HttpRequest.newBuilder(node.uri(path))
+                .method(method, BodyPublishers.ofByteArray(body)).build(),
                 BodyHandlers.ofByteArray());
         assertThat(answer.statusCode()).as(method + " " + path).isIn(200, 201);
         return answer;

@@ -46,7 +46,8 @@ public class Browser implements AutoCloseable {
 
     /** Downloads go to {@code downloads}. */
     public Browser(Path downloads) {
-        assumeTrue(CHROMIUM.canExecute() && DRIVER.canExecute(), "there is no Chromium with its driver: install chromium-driver");
+        assumeTrue(CHROMIUM.canExecute() && DRIVER.canExecute(),
+                "there is no Chromium with its driver: install chromium-driver");
         this.downloads = downloads;
         LoggingPreferences logs = new LoggingPreferences();
         logs.enable(LogType.BROWSER, Level.ALL);
@@ -54,11 +55,13 @@ public class Browser implements AutoCloseable {
         ChromeOptions options = new ChromeOptions();
         options.setBinary(CHROMIUM);
         options.setCapability("goog:loggingPrefs", logs);
-        options.setExperimentalOption("prefs", Map.of("download.default_directory", downloads.toAbsolutePath().toString(),
+        options.setExperimentalOption("prefs",
+                Map.of("download.default_directory", downloads.toAbsolutePath().toString(),
                 "profile.default_content_setting_values.automatic_downloads", 1));
         options.addArguments("--headless=new", "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run",
                 "--disable-background-networking", "--disable-component-update", "--disable-sync", "--hide-scrollbars",
-                "--disable-dev-shm-usage", "--force-prefers-reduced-motion", "--host-resolver-rules=MAP drive.test 127.0.0.1",
+                "--disable-dev-shm-usage", "--force-prefers-reduced-motion",
+                "--host-resolver-rules=MAP drive.test 127.0.0.1",
                 "--disable-features=BackForwardCache",  // leaving a page ends its requests
                 "--user-data-dir=" + downloads.resolve("profile").toAbsolutePath());
         driver = new ChromeDriver(new ChromeDriverService.Builder().usingDriverExecutable(DRIVER).build(), options);
@@ -126,7 +129,8 @@ public class Browser implements AutoCloseable {
         if (!(Boolean) driver.executeScript("return 'axe' in window")) {  // once per page: it is half a megabyte
             driver.executeScript(AXE);
         }
-        return (List<?>) driver.executeAsyncScript("const end = arguments[0]; axe.run({runOnly: ['wcag2a', 'wcag2aa', 'wcag21a',"
+        return (List<?>) driver.executeAsyncScript(
+                "const end = arguments[0]; axe.run({runOnly: ['wcag2a', 'wcag2aa', 'wcag21a',"
                 + " 'wcag21aa', 'wcag22aa', 'best-practice']})"
                 + ".then((all) => end(all.violations.map((one) => one.id + ': '"
                 + " + one.nodes.map((node) => node.html + node.failureSummary).join(' | '))))");
@@ -137,8 +141,10 @@ public class Browser implements AutoCloseable {
         List<String> urls = driver.manage().logs().get(LogType.PERFORMANCE).getAll().stream().map(LogEntry::getMessage)
                 .filter(message -> message.contains("\"Network.requestWillBeSent\""))
                 .map(message -> message.replaceAll("(?s).*\"request\":\\{.*?\"url\":\"(.*?)\".*", "$1"))
-                .filter(url -> !url.startsWith("chrome:") && !url.startsWith("data:")).toList();  // the browser's first page
-        assertThat(urls).isNotEmpty().allMatch(url -> url.startsWith(origin + "/") || url.startsWith("blob:" + origin + "/"));
+                // the browser's first page
+                .filter(url -> !url.startsWith("chrome:") && !url.startsWith("data:")).toList();
+        assertThat(urls).isNotEmpty()
+                .allMatch(url -> url.startsWith(origin + "/") || url.startsWith("blob:" + origin + "/"));
     }
 
     private static String rules() {

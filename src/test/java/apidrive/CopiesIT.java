@@ -66,8 +66,10 @@ class CopiesIT {
             List<String> urls = List.of(replicas.split(", "));
             assertThat(urls).hasSizeGreaterThanOrEqualTo(2);
             for (String url : urls) {
-                TestNode replica = nodes.stream().filter(node -> node.uri("").toString().equals(url)).findFirst().orElseThrow();
-                assertThat(replica.database().number("SELECT count(*) FROM apidrive.chunk WHERE id = '" + chunk.id() + "'")).isOne();
+                TestNode replica = nodes.stream().filter(node -> node.uri("").toString().equals(url)).findFirst()
+                        .orElseThrow();
+                assertThat(replica.database()
+                        .number("SELECT count(*) FROM apidrive.chunk WHERE id = '" + chunk.id() + "'")).isOne();
             }
         }
     }
@@ -76,7 +78,8 @@ class CopiesIT {
     void the_write_concern_sets_copies_and_acknowledgements() throws Exception {
         network(5);
         Chunk five = chunk(1);
-        assertThat(put(nodes.get(0), five, "?copies=5&ack=all").headers().firstValue("Chunk-Holders").orElseThrow().split(", "))
+        assertThat(put(nodes.get(0), five, "?copies=5&ack=all").headers().firstValue("Chunk-Holders")
+                .orElseThrow().split(", "))
                 .hasSize(5);
         assertThat(copies(five)).isEqualTo(5);
         Chunk one = chunk(2);
@@ -97,7 +100,8 @@ class CopiesIT {
         for (Chunk chunk : chunks) {
             assertThat(get(nodes.get(0), chunk)).as("while nothing is healed yet").isEqualTo(chunk.data());
         }
-        soon().untilAsserted(() -> assertThat(sum(COUNT)).as("three are left, three copies each").isEqualTo(3 * CHUNKS));
+        soon().untilAsserted(() ->
+                assertThat(sum(COUNT)).as("three are left, three copies each").isEqualTo(3 * CHUNKS));
         for (Chunk chunk : chunks) {
             assertThat(copies(chunk)).isEqualTo(3);
         }
@@ -116,11 +120,13 @@ class CopiesIT {
 
     @Test
     void a_store_without_a_quorum_fails_quickly_with_advice() throws Exception {
-        try (TestNetwork two = TestNetwork.start(2, Map.of("allow-private-peers", "true", "gossip-period", "PT0.1S", "heal-delay", "PT1H"))) {
+        try (TestNetwork two = TestNetwork.start(2,
+                Map.of("allow-private-peers", "true", "gossip-period", "PT0.1S", "heal-delay", "PT1H"))) {
             two.stop(1);
             long begin = System.nanoTime();
             HttpResponse<String> refused = http.send(HttpRequest.newBuilder(two.node(0).uri("/api/drive/object"))
-                    .PUT(HttpRequest.BodyPublishers.ofByteArray(new byte[100_000])).build(), HttpResponse.BodyHandlers.ofString());
+                    .PUT(HttpRequest.BodyPublishers.ofByteArray(new byte[100_000])).build(),
+                    HttpResponse.BodyHandlers.ofString());
             assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(15));
             assertThat(refused.statusCode()).isEqualTo(503);
             assertThat(refused.body()).contains("too-few-servers", "only 1 can be reached", "APIDRIVE_ACK");
@@ -136,16 +142,19 @@ class CopiesIT {
         damaged.execute("UPDATE apidrive.chunk_data SET data = overlay(data PLACING '\\x00' FROM 3)");
 
         assertThat(get(nodes.get(1), chunk)).isEqualTo(chunk.data());
-        soon().untilAsserted(() -> assertThat(damaged.number("SELECT count(*) FROM apidrive.chunk WHERE damaged_at IS NULL")).isOne());
+        soon().untilAsserted(() ->
+                assertThat(damaged.number("SELECT count(*) FROM apidrive.chunk WHERE damaged_at IS NULL")).isOne());
     }
 
     @Test
     void a_missing_chunk_gives_404_or_503_if_a_replica_is_down() throws Exception {
         network(3);
-        assertThat(http.send(request(nodes.get(0), chunk(1), "").build(), HttpResponse.BodyHandlers.discarding()).statusCode())
+        assertThat(http.send(request(nodes.get(0), chunk(1), "").build(),
+                HttpResponse.BodyHandlers.discarding()).statusCode())
                 .isEqualTo(404);
         nodes.remove(2).close();
-        HttpResponse<Void> answer = http.send(request(nodes.get(0), chunk(2), "").build(), HttpResponse.BodyHandlers.discarding());
+        HttpResponse<Void> answer = http.send(request(nodes.get(0), chunk(2), "").build(),
+                HttpResponse.BodyHandlers.discarding());
         assertThat(answer.statusCode()).isEqualTo(503);
         assertThat(answer.headers().firstValue("Retry-After")).isPresent();
     }
@@ -164,7 +173,8 @@ class CopiesIT {
     private TestNode join() {
         TestDatabase database = TestDatabase.opened();
         databases.add(database);
-        Map<String, String> settings = new HashMap<>(Map.of("zone", "z" + nodes.size() % 3, "allow-private-peers", "true",
+        Map<String, String> settings =
+                new HashMap<>(Map.of("zone", "z" + nodes.size() % 3, "allow-private-peers", "true",
                 "gossip-period", "PT0.1S", "heal-delay", "PT2S", "slots", "1000"));
         if (!nodes.isEmpty()) {
             settings.put("join", nodes.get(0).uri("").toString());
@@ -190,15 +200,18 @@ class CopiesIT {
     }
 
     private long active(TestNode node) throws IOException, InterruptedException {
-        byte[] answer = http.send(HttpRequest.newBuilder(node.uri("/api/drive/servers")).header("Accept", "application/json").build(),
+        byte[] answer = http.send(HttpRequest.newBuilder(node.uri("/api/drive/servers"))
+                .header("Accept", "application/json").build(),
                 HttpResponse.BodyHandlers.ofByteArray()).body();
         List<Document> servers = Format.JSON.readDocuments(answer);
         return servers.stream().filter(server -> server.text("State").filter("active"::equals).isPresent()).count();
     }
 
-    private HttpResponse<byte[]> put(TestNode node, Chunk chunk, String query) throws IOException, InterruptedException {
+    private HttpResponse<byte[]> put(TestNode node, Chunk chunk, String query) throws IOException,
+            InterruptedException {
         return http.send(request(node, chunk, query).header("Content-Type", "application/octet-stream")
-                .PUT(HttpRequest.BodyPublishers.ofByteArray(chunk.data())).build(), HttpResponse.BodyHandlers.ofByteArray());
+                .PUT(HttpRequest.BodyPublishers.ofByteArray(chunk.data())).build(),
+                HttpResponse.BodyHandlers.ofByteArray());
     }
 
     private byte[] get(TestNode node, Chunk chunk) throws IOException, InterruptedException {
@@ -206,7 +219,8 @@ class CopiesIT {
     }
 
     private static HttpRequest.Builder request(TestNode node, Chunk chunk, String query) {
-        return HttpRequest.newBuilder(URI.create(node.uri("/api/drive/chunk/" + chunk.id()) + query)).timeout(Duration.ofSeconds(60));
+        return HttpRequest.newBuilder(URI.create(node.uri("/api/drive/chunk/" + chunk.id()) + query))
+                .timeout(Duration.ofSeconds(60));
     }
 
     private static Chunk chunk(int number) {

@@ -39,7 +39,8 @@ class DeletionIT {
 
     @BeforeAll
     static void start() throws Exception {
-        Path key = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share, and long enough");
+        Path key = Files.writeString(folder.resolve("key"),
+                "a key that the nodes of this test share, and long enough");
         network = TestNetwork.start(NODES, TestNetwork.closed(key));
     }
 

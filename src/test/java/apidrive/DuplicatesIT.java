@@ -23,7 +23,9 @@ import apidrive.admin.AdminCaller;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 
-/** Two nodes with the same identity, because one runs on a copy of the other's database. A third node observes them. */
+/**
+ * Two nodes with the same identity, because one runs on a copy of the other's database. A third node observes them.
+ */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DuplicatesIT {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -100,7 +102,8 @@ class DuplicatesIT {
     }
 
     private Map<String, String> settings(Map<String, String> own) {
-        Map<String, String> all = new HashMap<>(Map.of("allow-private-peers", "true", "gossip-period", "PT0.2S", "pool", "6"));
+        Map<String, String> all =
+                new HashMap<>(Map.of("allow-private-peers", "true", "gossip-period", "PT0.2S", "pool", "6"));
         if (third != null) {
             all.put("join", third.uri("").toString());
         }
@@ -119,7 +122,8 @@ class DuplicatesIT {
     }
 
     private static int ready(TestNode node) throws Exception {
-        return HTTP.send(HttpRequest.newBuilder(node.uri("/health/ready")).build(), BodyHandlers.discarding()).statusCode();
+        return HTTP.send(HttpRequest.newBuilder(node.uri("/health/ready")).build(),
+                BodyHandlers.discarding()).statusCode();
     }
 
     private static HttpResponse<String> call(TestNode node, String path) throws Exception {

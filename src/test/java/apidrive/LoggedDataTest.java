@@ -25,7 +25,8 @@ class LoggedDataTest {
             statement.execute("LOCK TABLE apidrive.chunk_data");
             CompletableFuture<Integer> store = CompletableFuture.supplyAsync(() ->
                     new Web(node).call("PUT", "/api/drive/chunk", "a secret".getBytes(UTF_8)).statusCode());
-            Awaitility.await().until(() -> node.database().number("SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity"
+            Awaitility.await()
+                    .until(() -> node.database().number("SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity"
                     + " WHERE wait_event_type = 'Lock' AND query LIKE 'INSERT INTO apidrive.chunk_data%'") > 0);
 
             assertThat(store.get(20, TimeUnit.SECONDS)).isEqualTo(503);

@@ -88,9 +88,11 @@ class NetworkIT {
         Path key = Files.writeString(folder.resolve("key"), "0123456789abcdef");
         Path other = Files.writeString(folder.resolve("other"), "fedcba9876543210");
         TestNode one = node(Map.of("zone", "a", "network-key-file", key.toString()));
-        TestNode friend = node(Map.of("zone", "b", "network-key-file", key.toString(), "join", one.uri("").toString()));
+        TestNode friend =
+                node(Map.of("zone", "b", "network-key-file", key.toString(), "join", one.uri("").toString()));
         TestNode foreign = node(Map.of("zone", "x", "network", "elsewhere", "join", one.uri("").toString()));
-        TestNode wrong = node(Map.of("zone", "y", "network-key-file", other.toString(), "join", one.uri("").toString()));
+        TestNode wrong =
+                node(Map.of("zone", "y", "network-key-file", other.toString(), "join", one.uri("").toString()));
         TestNode none = node(Map.of("zone", "z", "join", one.uri("").toString()));
 
         soon().untilAsserted(() -> assertThat(states(friend)).containsOnlyKeys("a", "b"));
@@ -104,7 +106,8 @@ class NetworkIT {
         assertThat(states(none)).containsOnlyKeys("z");
 
         HttpResponse<byte[]> refused = HTTP.send(HttpRequest.newBuilder(one.uri("/api/peer/ping"))
-                .header("Apidrive-Network", "elsewhere").POST(HttpRequest.BodyPublishers.ofByteArray(new byte[9])).build(),
+                .header("Apidrive-Network", "elsewhere")
+                .POST(HttpRequest.BodyPublishers.ofByteArray(new byte[9])).build(),
                 BodyHandlers.ofByteArray());
         assertThat(refused.statusCode()).isEqualTo(403);
         assertThat(refused.headers().firstValue("Content-Type")).contains("application/problem+json");
@@ -116,9 +119,11 @@ class NetworkIT {
         TestNode one = node(Map.of("zone", "a"));
         TestNode two = node(Map.of("zone", "b", "partitions", "2048", "join", one.uri("").toString()));
 
-        soon().untilAsserted(() -> assertThat(counter(one, "apidrive_peer_refused_total{reason=\"other_partitions\"}")).isPositive());
+        soon().untilAsserted(() ->
+                assertThat(counter(one, "apidrive_peer_refused_total{reason=\"other_partitions\"}")).isPositive());
         for (TestNode node : List.of(one, two)) {
-            soon().untilAsserted(() -> assertThat(new AdminCaller(node).signedIn().network().text("Misfit").orElse("")).contains(
+            soon().untilAsserted(() ->
+                    assertThat(new AdminCaller(node).signedIn().network().text("Misfit").orElse("")).contains(
                     "APIDRIVE_PARTITIONS is 1024 on the node that was called and 2048 on the one that called"));
         }
         assertThat(states(one)).containsOnlyKeys("a");
@@ -128,7 +133,8 @@ class NetworkIT {
     @Test
     void a_node_with_an_unreachable_url_cannot_join() throws Exception {
         TestNode one = node(Map.of("zone", "a"));
-        TestNode hidden = TestNode.start(Map.of("zone", "h", "gossip-period", "PT0.2S", "join", one.uri("").toString()));
+        TestNode hidden =
+                TestNode.start(Map.of("zone", "h", "gossip-period", "PT0.2S", "join", one.uri("").toString()));
         nodes.add(hidden);
 
         await().during(Duration.ofSeconds(2)).atMost(Duration.ofSeconds(10)).untilAsserted(() -> {
@@ -168,7 +174,8 @@ class NetworkIT {
     }
 
     private TestNode node(TestDatabase database, Map<String, String> settings) {
-        Map<String, String> all = new HashMap<>(Map.of("allow-private-peers", "true", "gossip-period", "PT0.2S", "pool", "6"));
+        Map<String, String> all =
+                new HashMap<>(Map.of("allow-private-peers", "true", "gossip-period", "PT0.2S", "pool", "6"));
         all.putAll(settings);
         TestNode node = TestNode.start(database, all);
         nodes.add(node);
@@ -202,7 +209,8 @@ class NetworkIT {
     }
 
     private static Document server(TestNode node, String zone) throws Exception {
-        return servers(node).stream().filter(server -> server.text("Zone").orElseThrow().equals(zone)).findFirst().orElseThrow();
+        return servers(node).stream().filter(server -> server.text("Zone").orElseThrow().equals(zone)).findFirst()
+                .orElseThrow();
     }
 
     private static List<Document> servers(TestNode node) throws Exception {
@@ -213,7 +221,8 @@ class NetworkIT {
     }
 
     private static double counter(TestNode node, String series) throws IOException, InterruptedException {
-        String metrics = HTTP.send(HttpRequest.newBuilder(node.uri("/metrics")).build(), BodyHandlers.ofString()).body();
+        String metrics = HTTP.send(HttpRequest.newBuilder(node.uri("/metrics")).build(),
+                BodyHandlers.ofString()).body();
         return metrics.lines().filter(line -> line.startsWith(series)).mapToDouble(line ->
                 Double.parseDouble(line.substring(line.lastIndexOf(' ')))).findFirst().orElse(0);
     }

@@ -27,7 +27,8 @@ class NodeDatabaseTest {
     @ParameterizedTest
     @ValueSource(strings = {TestDatabase.OWNER, TestDatabase.RUNNER})
     void statements_time_out_after_a_minute_except_in_migrations(String owner) throws SQLException {
-        try (TestDatabase database = TestDatabase.migrated(); NodeDatabase opened = NodeDatabase.open(config(database, owner), TIMEOUT)) {
+        try (TestDatabase database = TestDatabase.migrated();
+                NodeDatabase opened = NodeDatabase.open(config(database, owner), TIMEOUT)) {
             assertThat(setting(opened.owner(), "statement_timeout")).isEqualTo("0");
             assertThat(setting(opened.owner(), "lock_timeout")).as("a lock wait blocks others").isEqualTo("1min");
             assertThat(setting(opened.runner(), "statement_timeout")).isEqualTo("1min");
@@ -36,7 +37,8 @@ class NodeDatabaseTest {
 
     @Test
     void the_connections_of_the_owner_are_closed_before_the_node_serves() throws SQLException {
-        try (TestDatabase database = TestDatabase.migrated(); NodeDatabase opened = NodeDatabase.open(config(database, TestDatabase.OWNER), TIMEOUT)) {
+        try (TestDatabase database = TestDatabase.migrated();
+                NodeDatabase opened = NodeDatabase.open(config(database, TestDatabase.OWNER), TIMEOUT)) {
             opened.closeOwner();
             assertThat(database.number("SELECT count(*) FROM pg_stat_activity WHERE usename = '" + TestDatabase.OWNER
                     + "' AND datname = current_database()")).isZero();
@@ -45,8 +47,10 @@ class NodeDatabaseTest {
     }
 
     private static NodeConfig config(TestDatabase database, String owner) {
-        return NodeConfig.of(Settings.of(new Properties(), Map.of("APIDRIVE_JDBC_URL", database.jdbcUrl(), "APIDRIVE_JDBC_USER",
-                TestDatabase.RUNNER, "APIDRIVE_JDBC_OWNER", owner, "APIDRIVE_DATA", Path.of("target", "no-embedded-database").toString())));
+        return NodeConfig.of(Settings.of(new Properties(),
+                Map.of("APIDRIVE_JDBC_URL", database.jdbcUrl(), "APIDRIVE_JDBC_USER",
+                TestDatabase.RUNNER, "APIDRIVE_JDBC_OWNER", owner, "APIDRIVE_DATA",
+                Path.of("target", "no-embedded-database").toString())));
     }
 
     private static String setting(DataSource source, String name) throws SQLException {

@@ -29,7 +29,8 @@ class NodeListenerTest {
                 assertThat(get(node, "/health/live").statusCode()).isEqualTo(200);
 
                 database.executeOutside("ALTER DATABASE away RENAME TO " + database.name());
-                Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> get(node, "/health/ready").statusCode() == 200);
+                Awaitility.await().atMost(Duration.ofSeconds(30))
+                        .until(() -> get(node, "/health/ready").statusCode() == 200);
                 assertThat(get(node, "/api/drive/slots").statusCode()).isEqualTo(200);
                 assertThat(get(node, "/admin/").statusCode()).isEqualTo(200);
             }
@@ -43,7 +44,8 @@ class NodeListenerTest {
             try (TestNode node = TestNode.startLater(database)) {
                 assertThat(get(node, "/health/ready").statusCode()).isEqualTo(503);
                 database.executeOutside("ALTER DATABASE " + database.name() + " RESET default_transaction_read_only");
-                Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> get(node, "/health/ready").statusCode() == 200);
+                Awaitility.await().atMost(Duration.ofSeconds(30))
+                        .until(() -> get(node, "/health/ready").statusCode() == 200);
             }
         }
     }
@@ -53,7 +55,8 @@ class NodeListenerTest {
         try (TestDatabase database = TestDatabase.opened()) {
             database.executeOutside("ALTER DATABASE " + database.name() + " RENAME TO away");
             TestNode.startLater(database).close();
-            assertThat(Thread.getAllStackTraces().keySet()).noneMatch(thread -> thread.getName().equals("apidrive-start"));
+            assertThat(Thread.getAllStackTraces().keySet())
+                    .noneMatch(thread -> thread.getName().equals("apidrive-start"));
             database.executeOutside("ALTER DATABASE away RENAME TO " + database.name());
         }
     }
@@ -73,7 +76,8 @@ class NodeListenerTest {
     void health_and_metrics_answer_quickly_while_the_database_hangs() throws Exception {
         try (TestNode node = TestNode.start(); var connection = node.database().superuser().getConnection()) {
             connection.setAutoCommit(false);
-            connection.createStatement().execute("LOCK apidrive.node, apidrive.slot_shard, apidrive.heal IN ACCESS EXCLUSIVE MODE");
+            connection.createStatement()
+                    .execute("LOCK apidrive.node, apidrive.slot_shard, apidrive.heal IN ACCESS EXCLUSIVE MODE");
             Awaitility.await().until(() -> get(node, "/health/ready").statusCode() == 503);
             assertThat(seconds(node, "/health/ready")).isLessThan(3);
             assertThat(seconds(node, "/metrics")).isLessThan(3);
@@ -90,6 +94,7 @@ class NodeListenerTest {
     }
 
     private static HttpResponse<String> get(TestNode node, String path) throws Exception {
-        return HTTP.send(HttpRequest.newBuilder(node.uri(path)).timeout(Duration.ofSeconds(20)).build(), BodyHandlers.ofString());
+        return HTTP.send(HttpRequest.newBuilder(node.uri(path)).timeout(Duration.ofSeconds(20)).build(),
+                BodyHandlers.ofString());
     }
 }

@@ -27,9 +27,12 @@ class ObjectsTest {
     void every_node_serves_an_object_even_after_one_dies() throws Exception {
         byte[] data = new byte[5_000_000];
         new Random(1).nextBytes(data);
-        try (TestNetwork network = TestNetwork.start(4, Map.of("gossip-period", "PT0.2S", "allow-private-peers", "true"))) {
-            HttpResponse<byte[]> put = http.send(HttpRequest.newBuilder(network.node(0).uri("/api/drive/object?name=a.png&ack=all"))
-                    .header("Content-Type", "image/png").PUT(BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(data))).build(),
+        try (TestNetwork network = TestNetwork.start(4,
+                Map.of("gossip-period", "PT0.2S", "allow-private-peers", "true"))) {
+            HttpResponse<byte[]> put =
+                    http.send(HttpRequest.newBuilder(network.node(0).uri("/api/drive/object?name=a.png&ack=all"))
+                    .header("Content-Type", "image/png")
+                    .PUT(BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(data))).build(),
                     HttpResponse.BodyHandlers.ofByteArray());
             assertThat(put.statusCode()).isEqualTo(201);
             String path = "/api/drive/object/" + Format.JSON.readDocument(put.body()).text("Root").orElseThrow();
@@ -46,7 +49,8 @@ class ObjectsTest {
                 assertThat(got.body()).as("node %d", i).isEqualTo(data);
                 assertThat(got.headers().firstValue("Content-Type")).contains("image/png");
                 assertThat(got.headers().firstValue("ETag")).isEqualTo(put.headers().firstValue("ETag"));
-                assertThat(get(network, i, path, "bytes=4900000-4900009").body()).isEqualTo(Arrays.copyOfRange(data, 4_900_000, 4_900_010));
+                assertThat(get(network, i, path, "bytes=4900000-4900009").body())
+                        .isEqualTo(Arrays.copyOfRange(data, 4_900_000, 4_900_010));
             }
             network.stop(2);
             assertThat(get(network, 3, path, "bytes=0-").body()).isEqualTo(data);
@@ -55,7 +59,8 @@ class ObjectsTest {
     }
 
     private HttpResponse<byte[]> get(TestNetwork network, int node, String path, String range) throws Exception {
-        return http.send(HttpRequest.newBuilder(network.node(node).uri(path)).header("Range", range).timeout(Duration.ofMinutes(1)).build(),
+        return http.send(HttpRequest.newBuilder(network.node(node).uri(path)).header("Range", range)
+                .timeout(Duration.ofMinutes(1)).build(),
                 HttpResponse.BodyHandlers.ofByteArray());
     }
 }

@@ -24,7 +24,8 @@ import com.networknt.schema.dialect.Dialects;
 import com.networknt.schema.keyword.NonValidationKeyword;
 
 /**
- * Validates responses against the node's OpenAPI document. The document allows additional properties, so that later versions can add members. This class forbids them, so that an undocumented member fails the test.
+ * Validates responses against the node's OpenAPI document. The document allows additional properties, so that later
+ * versions can add members. This class forbids them, so that an undocumented member fails the test.
  */
 public final class OpenApi {
     private static final Set<String> JSON_TYPES = Set.of("application/json", "text/json", "application/problem+json");
@@ -66,7 +67,8 @@ public final class OpenApi {
     /** Fails unless the status, headers, media type and JSON body of the response match the document. */
     public static void check(HttpResponse<byte[]> answer) {
         String what = answer + " in the document";
-        JsonNode response = resolve(findOperation(answer).path("responses").path(Integer.toString(answer.statusCode())));
+        JsonNode response = resolve(findOperation(answer).path("responses")
+                .path(Integer.toString(answer.statusCode())));
         assertThat(response.isObject()).as(what).isTrue();
         for (Map.Entry<String, JsonNode> header : response.path("headers").properties()) {
             if (resolve(header.getValue()).path("required").asBoolean()) {
@@ -93,7 +95,8 @@ public final class OpenApi {
     /** Returns the examples that do not match their schema, each with its error. */
     public static Stream<String> wrongExamples() {
         return DOCUMENT.findParents("example").stream().filter(parent -> parent.has("schema")).flatMap(parent ->
-                faults(parent.path("schema"), parent.path("example")).stream().map(error -> parent.path("example") + ": " + error));
+                faults(parent.path("schema"), parent.path("example")).stream()
+                .map(error -> parent.path("example") + ": " + error));
     }
 
     private static List<Error> faults(JsonNode schema, JsonNode value) {

@@ -19,7 +19,8 @@ import apidrive.sql.Tenant;
 @AnalyzeClasses(packages = "apidrive", importOptions = ImportOption.DoNotIncludeTests.class)
 class PackagesTest {
     @ArchTest
-    static final ArchRule IMPORTS_POINT_DOWN = layeredArchitecture().consideringOnlyDependenciesInAnyPackage("apidrive..")
+    static final ArchRule IMPORTS_POINT_DOWN = layeredArchitecture()
+            .consideringOnlyDependenciesInAnyPackage("apidrive..")
             .layer("launch").definedBy("apidrive.launch..")
             .layer("node").definedBy("apidrive")
             .layer("admin").definedBy("apidrive.admin..")
@@ -51,7 +52,8 @@ class PackagesTest {
             .whereLayer("replication")
             .mayOnlyBeAccessedByLayers("node", "admin", "api", "drive", "directory", "object")
             .whereLayer("peer").mayOnlyBeAccessedByLayers("node", "admin", "api", "directory", "object", "replication")
-            .whereLayer("chunk").mayOnlyBeAccessedByLayers("node", "admin", "api", "directory", "object", "replication")
+            .whereLayer("chunk")
+            .mayOnlyBeAccessedByLayers("node", "admin", "api", "directory", "object", "replication")
             .whereLayer("access").mayOnlyBeAccessedByLayers("node", "admin", "api", "directory", "chunk")
             .whereLayer("client").mayOnlyBeAccessedByLayers("launch")
             .whereLayer("manifest").mayOnlyBeAccessedByLayers("admin", "api", "client", "drive", "directory", "object",
@@ -64,7 +66,8 @@ class PackagesTest {
     @ArchTest
     static final ArchRule THE_LOWEST_IMPORT_NONE_OF_OURS = noClasses()
             .that().resideInAnyPackage("apidrive.problem..", "apidrive.job..", "apidrive.sql..", "apidrive.config..")
-            .should().dependOnClassesThat(com.tngtech.archunit.base.DescribedPredicate.describe("are ours but elsewhere",
+            .should().dependOnClassesThat(
+                    com.tngtech.archunit.base.DescribedPredicate.describe("are ours but elsewhere",
                     other -> other.getPackageName().startsWith("apidrive")
                             && !other.getPackageName().matches("apidrive\\.(problem|job|sql|config)")));
 
@@ -72,13 +75,15 @@ class PackagesTest {
     static final ArchRule THE_CLIENT_IMPORTS_MANIFEST_PLACEMENT_WIRE_AND_PROBLEM_ONLY = classes()
             .that().resideInAPackage("apidrive.client..")
             .should().onlyDependOnClassesThat().resideInAnyPackage("apidrive.client..", "apidrive.manifest..",
-                    "apidrive.placement..", "apidrive.wire..", "apidrive.problem..", "java..", "picocli..", "com.fasterxml.jackson..");
+                    "apidrive.placement..", "apidrive.wire..", "apidrive.problem..", "java..", "picocli..",
+                    "com.fasterxml.jackson..");
 
     @ArchTest
     static final ArchRule THE_LAUNCHER_IMPORTS_LITTLE_OF_A_NODE = noClasses()
             .that().resideInAPackage("apidrive.launch..")
             .should().dependOnClassesThat(resideInAnyPackage("apidrive", "apidrive.admin..", "apidrive.api..",
-                    "apidrive.replication..", "apidrive.peer..", "apidrive.chunk..", "apidrive.access..", "apidrive.sql..")
+                    "apidrive.replication..", "apidrive.peer..", "apidrive.chunk..", "apidrive.access..",
+                    "apidrive.sql..")
                     .and(not(type(AdminAccess.class))).and(not(type(EmbeddedDatabase.class)))
                     .and(not(type(Tenant.class)))
                     .and(not(type(DirectoryRestore.class))));

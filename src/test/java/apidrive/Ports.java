@@ -10,7 +10,9 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Reserves ports of 127.0.0.1 for servers that need their address before they start, or across a restart. A socket that does not listen stays bound to each port until the JVM exits. Linux then never assigns it as an ephemeral port, but a server can still bind it explicitly with SO_REUSEADDR, any number of times (socket(7), ip(7)).
+ * Reserves ports of 127.0.0.1 for servers that need their address before they start, or across a restart. A socket
+ * that does not listen stays bound to each port until the JVM exits. Linux then never assigns it as an ephemeral port,
+ * but a server can still bind it explicitly with SO_REUSEADDR, any number of times (socket(7), ip(7)).
  */
 public final class Ports {
     private static final List<Socket> RESERVED = Collections.synchronizedList(new ArrayList<>());

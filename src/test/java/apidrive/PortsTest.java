@@ -53,7 +53,8 @@ class PortsTest {
                 assertThat(server.accept().isConnected()).isTrue();
                 assertThat(client.getPort()).isEqualTo(port);
             }
-            assertThatThrownBy(() -> new Socket(InetAddress.getLoopbackAddress(), port)).isInstanceOf(ConnectException.class);
+            assertThatThrownBy(() -> new Socket(InetAddress.getLoopbackAddress(), port))
+                    .isInstanceOf(ConnectException.class);
         }
     }
 }

@@ -56,7 +56,8 @@ class SeveralNodesTest {
 
     @Test
     void wars_share_their_slots_and_their_identity() throws Exception {
-        try (TestNode one = TestNode.start(database, THREE_SLOTS); TestNode other = TestNode.start(database, THREE_SLOTS)) {
+        try (TestNode one = TestNode.start(database, THREE_SLOTS);
+                TestNode other = TestNode.start(database, THREE_SLOTS)) {
             int[] statuses = new int[4];
             for (int i = 0; i < statuses.length; i++) {
                 statuses[i] = put(i % 2 == 0 ? one : other, Chunk.of(new byte[] {(byte) i}));

@@ -33,8 +33,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three nodes of a closed network with the files and folders of the first: the second uses its database, and the third,
- * which joined with a token, forwards requests to it.
+ * Three nodes of a closed network with the files and folders of the first: the second uses its database, and the
+ * third, which joined with a token, forwards requests to it.
  */
 class SharedDirectoryIT {
     private static final String PATH = "/api/drive/files/public/";
@@ -100,14 +100,17 @@ class SharedDirectoryIT {
             HttpResponse<byte[]> other = forwarding.call("GET", location, null, headers);
             assertThat(other.statusCode()).isEqualTo(one.statusCode());
             assertThat(other.body()).isEqualTo(one.body());
-            for (String field : List.of("Content-Type", "ETag", "Last-Modified", "Apidrive-Meta-Owner", "Apidrive-Version",
+            for (String field
+                    : List.of("Content-Type", "ETag", "Last-Modified", "Apidrive-Meta-Owner", "Apidrive-Version",
                     "Content-Range", "Content-Disposition", "Cache-Control")) {
                 assertThat(Web.header(other, field)).as(field).isEqualTo(Web.header(one, field));
             }
         }
         assertThat(forwarding.call("PUT", name, new byte[1]).statusCode()).as("of another client").isEqualTo(403);
-        assertThat(forwarding.call("PUT", name, Web.random(200_000)).statusCode()).as("before all bytes are sent").isEqualTo(403);
-        assertThat(forwarding.call("POST", name + "?move=moved%20%2B", null, "Apidrive-Secret", secret).statusCode()).isEqualTo(200);
+        assertThat(forwarding.call("PUT", name, Web.random(200_000)).statusCode()).as("before all bytes are sent")
+                .isEqualTo(403);
+        assertThat(forwarding.call("POST", name + "?move=moved%20%2B", null, "Apidrive-Secret", secret).statusCode())
+                .isEqualTo(200);
         assertThat(forwarding.call("GET", location, null).statusCode()).isEqualTo(404);
         assertThat(direct.call("GET", PATH + "moved%20%2B", null).body()).isEqualTo(Web.random(90_000));
     }
@@ -151,7 +154,8 @@ class SharedDirectoryIT {
 
         ben.share("ben/", "Kind", "address", "With", "127.0.0.1", "EndsAt", Instant.now().plusSeconds(600));
         assertThat(stranger.status("GET", Person.FILES + "ben/")).isEqualTo(200);
-        assertThat(stranger.with("Origin", "https://evil.example").status("GET", Person.FILES + "ben/")).isEqualTo(401);
+        assertThat(stranger.with("Origin", "https://evil.example").status("GET", Person.FILES + "ben/"))
+                .isEqualTo(401);
 
         first.database().execute("UPDATE apidrive.right SET ends_at = now() WHERE ends_at IS NOT NULL");
         assertThat(stranger.status("GET", Person.FILES + "ben/")).isEqualTo(401);
@@ -181,11 +185,13 @@ class SharedDirectoryIT {
 
     /** How many nodes have the first chunk. */
     private static long copies(byte[] data) {
-        String copies = "SELECT count(*) FROM apidrive.chunk WHERE id = '" + Chunk.of(Arrays.copyOf(data, Chunk.MAX_BYTES)).id() + "'";
+        String copies = "SELECT count(*) FROM apidrive.chunk WHERE id = '"
+                + Chunk.of(Arrays.copyOf(data, Chunk.MAX_BYTES)).id() + "'";
         return first.database().number(copies) + second.database().number(copies) + third.database().number(copies);
     }
 
     private static long active(TestNode node) {
-        return Web.text(new Web(node).call("GET", "/api/drive/servers", null)).split("\"State\":\"active\"", -1).length - 1;
+        return Web.text(new Web(node).call("GET", "/api/drive/servers", null)).split("\"State\":\"active\"", -1).length
+                - 1;
     }
 }

@@ -29,7 +29,8 @@ import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
- * A database for one test, on a real PostgreSQL that all tests of this JVM share. It has an owner role and a runner role, as in production. The server's time zone deliberately differs from the JVM's.
+ * A database for one test, on a real PostgreSQL that all tests of this JVM share. It has an owner role and a runner
+ * role, as in production. The server's time zone deliberately differs from the JVM's.
  */
 public final class TestDatabase implements AutoCloseable {
     public static final String OWNER = "test_owner";
@@ -57,7 +58,9 @@ public final class TestDatabase implements AutoCloseable {
         return copyOf(MIGRATED);
     }
 
-    /** A migrated database that already has the expiry partitions for the default lifetime, which are slow to create. */
+    /**
+     * A migrated database that already has the expiry partitions for the default lifetime, which are slow to create.
+     */
     public static TestDatabase opened() {
         return opened(BEGIN);
     }
@@ -166,7 +169,8 @@ public final class TestDatabase implements AutoCloseable {
 
     private static synchronized TestDatabase copyOf(String template) {
         TestDatabase database = new TestDatabase("test_" + COUNT.incrementAndGet());
-        execute(SERVER.getPostgresDatabase(), "CREATE DATABASE " + database.name + " TEMPLATE " + template + " STRATEGY file_copy"
+        execute(SERVER.getPostgresDatabase(),
+                "CREATE DATABASE " + database.name + " TEMPLATE " + template + " STRATEGY file_copy"
                 + " OWNER " + OWNER);  // file_copy bypasses the write-ahead log
         return database;
     }

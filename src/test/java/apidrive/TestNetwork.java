@@ -54,7 +54,8 @@ public final class TestNetwork implements AutoCloseable {
 
     /** Settings of a network whose nodes share this key. */
     public static Map<String, String> closed(Path keyFile) {
-        return Map.of("network-key-file", keyFile.toString(), "gossip-period", "PT0.5S", "allow-private-peers", "true");
+        return Map.of("network-key-file", keyFile.toString(), "gossip-period", "PT0.5S", "allow-private-peers",
+                "true");
     }
 
     public int size() {
@@ -79,7 +80,8 @@ public final class TestNetwork implements AutoCloseable {
     public void awaitWhole() {
         for (TestNode node : nodes) {
             Awaitility.await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(50))
-                    .untilAsserted(() -> assertThat(active(node)).as("servers that %s knows", node.uri("")).isEqualTo(nodes.size()));
+                    .untilAsserted(() -> assertThat(active(node)).as("servers that %s knows", node.uri(""))
+                            .isEqualTo(nodes.size()));
         }
     }
 
@@ -94,8 +96,10 @@ public final class TestNetwork implements AutoCloseable {
         List<String> urls = ports.stream().map(port -> "http://127.0.0.1:" + port).toList();
         for (int number = 0; number < size; number++) {
             String own = urls.get(number);
-            Map<String, String> all = new HashMap<>(Map.of("port", Integer.toString(ports.get(number)), "url", own, "zone",
-                    "zone-" + number, "join", urls.stream().filter(url -> !url.equals(own)).collect(Collectors.joining(","))));
+            Map<String, String> all =
+                    new HashMap<>(Map.of("port", Integer.toString(ports.get(number)), "url", own, "zone",
+                    "zone-" + number, "join",
+                    urls.stream().filter(url -> !url.equals(own)).collect(Collectors.joining(","))));
             all.putAll(common);
             if (hasDirectory && number > 0) {
                 all.put("directory-node", urls.get(0));

@@ -34,10 +34,12 @@ public final class TestNode implements AutoCloseable {
     }
 
     /**
-     * Starts a node with its own database and settings such as {@code Map.of("slots", "10")}. It listens on a free port unless {@code port} is set. With {@code allow-private-peers}, it announces its real URL.
+     * Starts a node with its own database and settings such as {@code Map.of("slots", "10")}. It listens on a free
+     * port unless {@code port} is set. With {@code allow-private-peers}, it announces its real URL.
      */
     public static TestNode start(Map<String, String> settings) {
-        return new TestNode(settings.containsKey("lifetime") ? TestDatabase.migrated() : TestDatabase.opened(), true, settings, true);
+        return new TestNode(settings.containsKey("lifetime") ? TestDatabase.migrated() : TestDatabase.opened(), true,
+                settings, true);
     }
 
     /** Starts a node on a database that other nodes may share. Closing the node does not drop it. */
@@ -80,7 +82,8 @@ public final class TestNode implements AutoCloseable {
         filter = listener.filter();
         context.addServlet(DefaultServlet.class, "/");
         server.setHandler(context);
-        server.setRequestLog((request, response) -> requests.computeIfAbsent(request.getHttpURI().getPath(), path -> new LongAdder())
+        server.setRequestLog((request, response) ->
+                requests.computeIfAbsent(request.getHttpURI().getPath(), path -> new LongAdder())
                 .increment());
         try {
             server.start();
@@ -91,7 +94,8 @@ public final class TestNode implements AutoCloseable {
 
     private void addConnector(int port) {
         HttpConfiguration http = new HttpConfiguration();
-        http.setUriCompliance(UriCompliance.from("DEFAULT,AMBIGUOUS_PATH_ENCODING,AMBIGUOUS_PATH_SEPARATOR,AMBIGUOUS_EMPTY_SEGMENT"));
+        http.setUriCompliance(UriCompliance.from(
+                "DEFAULT,AMBIGUOUS_PATH_ENCODING,AMBIGUOUS_PATH_SEPARATOR,AMBIGUOUS_EMPTY_SEGMENT"));
         ServerConnector connector = new ServerConnector(server, new HttpConnectionFactory(http));
         connector.setHost("127.0.0.1");
         connector.setPort(port);

@@ -12,7 +12,8 @@ import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.params.Argon2Parameters;
 
 /**
- * Argon2id (RFC 9106) in PHC string format, {@code $argon2id$v=19$m=19456,t=2,p=1$salt$hash}. A hash takes 19 MiB and about 40 ms; at most two are computed concurrently.
+ * Argon2id (RFC 9106) in PHC string format, {@code $argon2id$v=19$m=19456,t=2,p=1$salt$hash}. A hash takes 19 MiB and
+ * about 40 ms; at most two are computed concurrently.
  */
 public final class Argon2Hash {
     private static final int MEMORY_KIB = 19_456;  // OWASP's minimum for t = 2, p = 1

@@ -10,7 +10,8 @@ import apidrive.sql.Database;
 import apidrive.sql.Sql;
 
 /**
- * The number of chunks that each address may store per period: an administrator's override, or else the default. {@link #refresh} reads the overrides from the database, so they apply to all WARs. Thread-safe.
+ * The number of chunks that each address may store per period: an administrator's override, or else the default.
+ * {@link #refresh} reads the overrides from the database, so they apply to all WARs. Thread-safe.
  */
 public final class ClientLimits {
     private static final int MAX_OVERRIDES = 100_000;

@@ -17,8 +17,8 @@ import apidrive.sql.Instants;
 import apidrive.sql.Sql;
 
 /**
- * Limits how fast clients can guess passwords. It counts failures in the database, so all WARs on it agree, and refuses
- * further attempts for 15 minutes if there were too many failures within 15 minutes. Thread-safe.
+ * Limits how fast clients can guess passwords. It counts failures in the database, so all WARs on it agree, and
+ * refuses further attempts for 15 minutes if there were too many failures within 15 minutes. Thread-safe.
  */
 public final class LoginThrottle {
     private static final int PER_ADDRESS_AND_TARGET = 5;
@@ -57,8 +57,8 @@ public final class LoginThrottle {
     }
 
     /**
-     * Runs {@code check}, and counts a failure if its result is empty. Attempts from one address run one after another,
-     * so concurrent requests get no additional guesses. Throws LOCKED_OUT and BUSY.
+     * Runs {@code check}, and counts a failure if its result is empty. Attempts from one address run one after
+     * another, so concurrent requests get no additional guesses. Throws LOCKED_OUT and BUSY.
      *
      * @param target what the password opens, such as {@code account ada}
      */

@@ -15,7 +15,8 @@ import apidrive.sql.Database;
 import apidrive.sql.Sql;
 
 /**
- * Counts the chunks that each client stores in the current period, and decides whether it may store more. Periods are aligned to the Unix epoch. As a job, it adds its counts to the database and reads those of other WARs. Thread-safe.
+ * Counts the chunks that each client stores in the current period, and decides whether it may store more. Periods are
+ * aligned to the Unix epoch. As a job, it adds its counts to the database and reads those of other WARs. Thread-safe.
  */
 public final class StoreQuota implements Job {
     private static final Duration INTERVAL = Duration.ofSeconds(5);

@@ -27,7 +27,8 @@ public final class AuditResource {
     @GET
     public List<Document> page(@QueryParam("before") @DefaultValue("9223372036854775807") String before,
             @QueryParam("limit") @DefaultValue("50") String limit) {
-        return audit.page(QueryParameters.number("before", before), QueryParameters.limit(limit)).stream().map(entry -> new Document()
+        return audit.page(QueryParameters.number("before", before), QueryParameters.limit(limit)).stream()
+                .map(entry -> new Document()
                 .with("Number", entry.number()).with("At", entry.at()).with("Actor", entry.actor())
                 .with("Client", entry.client().orElse(null)).with("Action", entry.action())
                 .with("Subject", entry.subject()).with("Outcome", entry.outcome())).toList();

@@ -35,12 +35,16 @@ public final class BlockResource {
         this.actions = new AuditedActions(audit);
     }
 
-    /** Returns at most {@code limit} blocked chunks with ids above {@code after}, ascending. {@code Next} is the {@code after} of the next page, null on the last page. */
+    /**
+     * Returns at most {@code limit} blocked chunks with ids above {@code after}, ascending. {@code Next} is the
+     * {@code after} of the next page, null on the last page.
+     */
     @GET
     public Document page(@QueryParam("after") @DefaultValue("") String after,
             @QueryParam("limit") @DefaultValue("50") String limit) {
         int pageSize = QueryParameters.limit(limit);
-        List<ChunkTable.Block> blocks = table.blocks(after.isEmpty() ? ChunkId.LOWEST : QueryParameters.chunk(after), pageSize);
+        List<ChunkTable.Block> blocks = table.blocks(after.isEmpty() ? ChunkId.LOWEST : QueryParameters.chunk(after),
+                pageSize);
         return new Document().with("Blocks", blocks.stream().map(block -> new Document().with("Id", block.id())
                         .with("Since", block.since()).with("HasBytes", block.hasBytes())).toList())
                 .with("Next", blocks.size() == pageSize ? blocks.get(pageSize - 1).id() : null);

@@ -3,7 +3,8 @@ package apidrive.admin;
 import java.util.function.Supplier;
 
 /**
- * Caches the result of a query that gets slower as the database grows. The result is reused for 100 times the query's duration, so the query runs at most 1 % of the time. Thread-safe.
+ * Caches the result of a query that gets slower as the database grows. The result is reused for 100 times the query's
+ * duration, so the query runs at most 1 % of the time. Thread-safe.
  */
 final class CachedQuery<T> {
     private static final int REUSE_FACTOR = 100;

@@ -42,10 +42,12 @@ public final class ChunkAdminResource {
     }
 
     /**
-     * Returns at most {@code limit} chunks (1 to 1,000) whose id starts with {@code id} and is above {@code after}, ascending. {@code Next} is the {@code after} of the next page, null on the last page.
+     * Returns at most {@code limit} chunks (1 to 1,000) whose id starts with {@code id} and is above {@code after},
+     * ascending. {@code Next} is the {@code after} of the next page, null on the last page.
      */
     @GET
-    public Document page(@QueryParam("id") @DefaultValue("") String id, @QueryParam("after") @DefaultValue("") String after,
+    public Document page(@QueryParam("id") @DefaultValue("") String id,
+            @QueryParam("after") @DefaultValue("") String after,
             @QueryParam("limit") @DefaultValue("50") String limit) {
         IdPrefixRange wanted = IdPrefixRange.of(id)
                 .orElseThrow(() -> MALFORMED.because("id must be a prefix of a chunk id"));
@@ -74,6 +76,7 @@ public final class ChunkAdminResource {
         return new Document().with("Id", row.id()).with("Size", row.size()).with("Sha256", row.digest().toString())
                 .with("StoredAt", row.storedAt()).with("LeasedUntil", row.leasedUntil().orElse(null))
                 .with("CheckedAt", row.checkedAt().orElse(null)).with("DamagedAt", row.damagedAt().orElse(null))
-                .with("ExpiryPartition", row.expiryPartition()).with("Pinned", row.isPinned()).with("Blocked", row.isBlocked());
+                .with("ExpiryPartition", row.expiryPartition()).with("Pinned", row.isPinned())
+                .with("Blocked", row.isBlocked());
     }
 }

@@ -36,7 +36,8 @@ public final class ChunkTable {
      * @param isBlocked   whether an administrator blocked it
      */
     public record Row(ChunkId id, int size, Digest digest, Instant storedAt, Optional<Instant> leasedUntil,
-            Optional<Instant> damagedAt, Optional<Instant> checkedAt, int expiryPartition, boolean isPinned, boolean isBlocked) {
+            Optional<Instant> damagedAt, Optional<Instant> checkedAt, int expiryPartition, boolean isPinned,
+            boolean isBlocked) {
     }
 
     /** A blocked chunk. {@code hasBytes} is true until its bytes are deleted. */

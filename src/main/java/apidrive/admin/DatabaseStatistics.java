@@ -46,7 +46,10 @@ public final class DatabaseStatistics {
             String synchronousCommit, String fsync) {
     }
 
-    /** An expiry partition, with {@code rows} as of the last ANALYZE. The times are empty for the partition of pinned chunks, which is never dropped. */
+    /**
+     * An expiry partition, with {@code rows} as of the last ANALYZE. The times are empty for the partition of pinned
+     * chunks, which is never dropped.
+     */
     public record Partition(String name, Optional<Instant> startsAt, Optional<Instant> endsAt, long bytes, long rows) {
     }
 

@@ -15,7 +15,8 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.ext.MessageBodyReader;
 
 /**
- * Reads the small JSON bodies of admin requests; a missing body is an empty document. It is registered for all media types, because without a Content-Type JAX-RS would skip a JSON reader and pass null to the resource.
+ * Reads the small JSON bodies of admin requests; a missing body is an empty document. It is registered for all media
+ * types, because without a Content-Type JAX-RS would skip a JSON reader and pass null to the resource.
  */
 public final class DocumentReader implements MessageBodyReader<Document> {
     private static final int MAX_BYTES = 16 * 1024;

@@ -37,7 +37,8 @@ public final class DtfcPurgeResource {
     }
 
     /**
-     * Deletes untracked files that are older than {@code age}. The body lists the tracked hashes in ascending order. Without {@code most} this is a dry run, which only reports what would be deleted.
+     * Deletes untracked files that are older than {@code age}. The body lists the tracked hashes in ascending order.
+     * Without {@code most} this is a dry run, which only reports what would be deleted.
      */
     @POST
     public Document purge(InputStream tracked, @QueryParam("age") String age, @QueryParam("most") String limit,
@@ -62,7 +63,8 @@ public final class DtfcPurgeResource {
     }
 
     private static Document describe(Purge.Outcome outcome) {
-        return new Document().with("Tracked", outcome.tracked()).with("Untracked", outcome.untracked()).with("Removed", outcome.removed())
+        return new Document().with("Tracked", outcome.tracked()).with("Untracked", outcome.untracked())
+                .with("Removed", outcome.removed())
                 .with("First", outcome.first());
     }
 

@@ -65,7 +65,8 @@ public final class DtfcResource {
                 .orElseThrow(() -> MALFORMED.because("Off must be true or false"));
         database.inTransaction(connection -> {
             switches.set(connection, method, isOff);
-            Audit.done(connection, AdminAuthFilter.actor(request), "switch-dtfc", method.text() + (isOff ? " off" : " on"));
+            Audit.done(connection, AdminAuthFilter.actor(request), "switch-dtfc",
+                    method.text() + (isOff ? " off" : " on"));
             return null;
         });
         return disabledMethods();
@@ -83,7 +84,8 @@ public final class DtfcResource {
     @PUT
     @Path("tombstones/{sha512}")
     @Consumes(Format.JSON_TYPE)
-    public Document setTombstone(@PathParam("sha512") String text, Document body, @Context HttpServletRequest request) {
+    public Document setTombstone(@PathParam("sha512") String text, Document body,
+            @Context HttpServletRequest request) {
         String sha512 = sha512(text);
         Tombstone tombstone = body.number("Status").stream().boxed().findFirst().flatMap(Tombstone::of)
                 .filter(one -> one != Tombstone.DELETED)

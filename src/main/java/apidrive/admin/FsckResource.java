@@ -52,7 +52,8 @@ public final class FsckResource {
         boolean shouldRepair = body.get("Repair", Boolean.class).orElse(false);
         Check.Page page = check.look(body.text("After").orElse(""));
         List<Document> findings = page.findings().stream()
-                .map(finding -> describe(finding).with("Repaired", shouldRepair && tryRepair(finding, AdminAuthFilter.actor(request)))).toList();
+                .map(finding -> describe(finding).with("Repaired", shouldRepair
+                        && tryRepair(finding, AdminAuthFilter.actor(request)))).toList();
         return new Document().with("Part", part).with("Checked", page.checked()).with("Unknown", page.unknown())
                 .with("Findings", findings).with("Next", page.next().orElse(null))
                 .with("Silent", page.silent().stream().map(NodeId::toString).sorted().toList());
@@ -74,6 +75,7 @@ public final class FsckResource {
     }
 
     private static Document describe(Finding finding) {
-        return new Document().with("Kind", finding.kind().text()).with("Subject", finding.subject()).with("Detail", finding.detail());
+        return new Document().with("Kind", finding.kind().text()).with("Subject", finding.subject())
+                .with("Detail", finding.detail());
     }
 }

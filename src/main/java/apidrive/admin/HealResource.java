@@ -40,11 +40,14 @@ public final class HealResource {
     }
 
     /**
-     * Returns at most {@code limit} missing copies (1 to 1,000) after the cursor {@code after}, sorted by chunk and server. With {@code failing}, returns only copies with a failed attempt. {@code Next} is the cursor of the next page, null on the last page.
+     * Returns at most {@code limit} missing copies (1 to 1,000) after the cursor {@code after}, sorted by chunk and
+     * server. With {@code failing}, returns only copies with a failed attempt. {@code Next} is the cursor of the next
+     * page, null on the last page.
      */
     @GET
     @Path("heal")
-    public Document heal(@QueryParam("after") @DefaultValue("") String after, @QueryParam("limit") @DefaultValue("50") String limit,
+    public Document heal(@QueryParam("after") @DefaultValue("") String after,
+            @QueryParam("limit") @DefaultValue("50") String limit,
             @QueryParam("failing") @DefaultValue("false") String failing) {
         int pageSize = QueryParameters.limit(limit);
         List<HealTable.Row> rows = table.page(chunk(after), node(after), Boolean.parseBoolean(failing), pageSize);
@@ -54,7 +57,8 @@ public final class HealResource {
     }
 
     /**
-     * Counts the chunks whose only known reachable copy is on each server, and the chunks with no reachable copy. The SQL view {@code risk} has the same numbers, as of the last replication status.
+     * Counts the chunks whose only known reachable copy is on each server, and the chunks with no reachable copy. The
+     * SQL view {@code risk} has the same numbers, as of the last replication status.
      */
     @GET
     @Path("risk")
@@ -62,7 +66,8 @@ public final class HealResource {
         ReplicationStatus status = statusCollector.look(clock.instant());
         return new Document().with("Away", status.away()).with("Servers", status.only().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
-                .map(server -> new Document().with("Id", server.getKey().toString()).with("Chunks", server.getValue())).toList());
+                .map(server -> new Document().with("Id", server.getKey().toString())
+                        .with("Chunks", server.getValue())).toList());
     }
 
     private static Document describe(HealTable.Row row) {
@@ -82,7 +87,8 @@ public final class HealResource {
     /** Returns the id at offset {@code from} of a cursor; the lowest id if the cursor is empty. */
     private static Optional<String> idAt(String after, int from) {
         return after.isEmpty() ? Optional.of(new UUID(0, 0).toString())
-                : Optional.of(after).filter(text -> text.length() == ID_LENGTH + SEPARATOR.length() + ID_LENGTH).map(text -> text.substring(from, from + ID_LENGTH));
+                : Optional.of(after).filter(text -> text.length() == ID_LENGTH + SEPARATOR.length() + ID_LENGTH)
+                .map(text -> text.substring(from, from + ID_LENGTH));
     }
 
     private static RuntimeException malformed() {

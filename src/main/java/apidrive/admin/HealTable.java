@@ -26,7 +26,8 @@ public final class HealTable {
      * @param attempts  the number of attempts to create the copy
      * @param lastError the error of the last failed attempt; empty if none has failed
      */
-    public record Row(ChunkId chunk, NodeId node, int known, int attempts, Instant createdAt, Instant dueAt, Optional<String> lastError) {
+    public record Row(ChunkId chunk, NodeId node, int known, int attempts, Instant createdAt, Instant dueAt,
+            Optional<String> lastError) {
     }
 
     private final Database database;
@@ -35,7 +36,10 @@ public final class HealTable {
         this.database = database;
     }
 
-    /** Returns at most {@code limit} rows after the given key, sorted by chunk and node. With {@code failing}, returns only rows with an error. */
+    /**
+     * Returns at most {@code limit} rows after the given key, sorted by chunk and node. With {@code failing}, returns
+     * only rows with an error.
+     */
     public List<Row> page(ChunkId afterChunk, NodeId afterNode, boolean failing, int limit) {
         return database.autocommit(connection -> Sql.rows(connection, PAGE, row -> new Row(
                 new ChunkId(row.getObject(1, UUID.class)), new NodeId(row.getObject(2, UUID.class)), row.getInt(3),

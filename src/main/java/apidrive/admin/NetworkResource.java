@@ -82,9 +82,11 @@ public final class NetworkResource {
     @Consumes(Format.JSON_TYPE)
     public Document join(Document body, @Context HttpServletRequest request) {
         List<String> urls = urls(body);
-        List<Membership.Joined> joined = actions.run(AdminAuthFilter.actor(request), "join-network", String.join(" ", urls),
+        List<Membership.Joined> joined = actions.run(AdminAuthFilter.actor(request), "join-network",
+                String.join(" ", urls),
                 () -> membership.join(urls));
-        return new Document().with("Servers", joined.stream().map(one -> new Document().with("Url", one.url().toString())
+        return new Document()
+                .with("Servers", joined.stream().map(one -> new Document().with("Url", one.url().toString())
                 .with("Id", one.id().map(NodeId::toString).orElse(null)).with("Failure", one.failure().orElse(null)))
                 .toList());
     }
@@ -97,7 +99,8 @@ public final class NetworkResource {
     @Path("state")
     @Consumes(Format.JSON_TYPE)
     public Document declare(Document body, @Context HttpServletRequest request) {
-        AnnouncedState declared = body.text("State").flatMap(ServerState::parse).flatMap(ServerState::declared).orElseThrow(
+        AnnouncedState declared = body.text("State").flatMap(ServerState::parse)
+                .flatMap(ServerState::declared).orElseThrow(
                 () -> MALFORMED.because("State must be active, read-only, draining or left"));
         String state = ServerState.of(declared).text();
         boolean isLeaving = declared == AnnouncedState.DRAINING || declared == AnnouncedState.LEFT;
@@ -118,7 +121,8 @@ public final class NetworkResource {
     @Path("servers/{id}")
     public void forget(@PathParam("id") String text, @Context HttpServletRequest request) {
         NodeId id = NodeId.parse(text).orElseThrow(() -> MALFORMED.because("'" + text + "' is not a server's id"));
-        boolean isForgotten = actions.run(AdminAuthFilter.actor(request), "forget-server", id.toString(), () -> membership.forget(id));
+        boolean isForgotten = actions.run(AdminAuthFilter.actor(request), "forget-server", id.toString(),
+                () -> membership.forget(id));
         if (!isForgotten) {
             throw NOT_FOUND.because("there is no server " + id + " that is dead or has left");
         }
@@ -135,7 +139,8 @@ public final class NetworkResource {
 
     /** Converts WRONG_KEY to WrongKey. */
     private static String toPascalCase(String constant) {
-        return Arrays.stream(constant.split("_")).map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
+        return Arrays.stream(constant.split("_"))
+                .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
                 .reduce("", String::concat);
     }
 }

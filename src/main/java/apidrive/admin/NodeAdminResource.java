@@ -45,7 +45,8 @@ public final class NodeAdminResource {
     @Path("node")
     public Document node() {
         return new Document().with("Id", identity.id().toString()).with("Url", identity.url().toString())
-                .with("Zone", identity.zone()).with("State", ServerState.of(membership.self().profile().declared()).text())
+                .with("Zone", identity.zone())
+                .with("State", ServerState.of(membership.self().profile().declared()).text())
                 .with("Version", identity.version())
                 .with("StartedAt", startedAt)
                 .with("Java", System.getProperty("java.vendor") + " " + System.getProperty("java.version"))

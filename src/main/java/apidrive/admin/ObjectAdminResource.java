@@ -68,7 +68,8 @@ public final class ObjectAdminResource {
     }
 
     /**
-     * Counts the copies of up to 1,024 leaves, starting at leaf number {@code from}. The first page includes the root; inner tree nodes are not counted. {@code Next} is the {@code from} of the next page, null on the last page.
+     * Counts the copies of up to 1,024 leaves, starting at leaf number {@code from}. The first page includes the root;
+     * inner tree nodes are not counted. {@code Next} is the {@code from} of the next page, null on the last page.
      */
     @GET
     @Path("{id}/copies")
@@ -81,7 +82,8 @@ public final class ObjectAdminResource {
         }
         long end = Math.min(leaves, first + LEAVES_PER_PAGE);
         Set<ChunkId> chunks = new LinkedHashSet<>(first == 0 ? List.of(object.object().id()) : List.of());
-        Iterator<TreeWalk.Leaf> walk = object.leaves(first * Chunk.MAX_BYTES, Math.min(object.object().size(), end * Chunk.MAX_BYTES));
+        Iterator<TreeWalk.Leaf> walk = object.leaves(first * Chunk.MAX_BYTES,
+                Math.min(object.object().size(), end * Chunk.MAX_BYTES));
         walk.forEachRemaining(leaf -> chunks.add(ChunkId.of(leaf.digest())));
         ReplicaLocator.Answer answer = locator.of(chunks);
         Map<Integer, Integer> byCopies = new TreeMap<>();
@@ -93,9 +95,11 @@ public final class ObjectAdminResource {
         }
         return new Document().with("Counted", chunks.size()).with("Next", end < leaves ? end : null)
                 .with("Copies", byCopies.entrySet().stream()
-                        .map(entry -> new Document().with("Copies", entry.getKey()).with("Chunks", entry.getValue())).toList())
+                        .map(entry -> new Document().with("Copies", entry.getKey())
+                                .with("Chunks", entry.getValue())).toList())
                 .with("Servers", byServer.entrySet().stream().sorted(Map.Entry.comparingByKey())
-                        .map(entry -> new Document().with("Id", entry.getKey().toString()).with("Chunks", entry.getValue())).toList())
+                        .map(entry -> new Document().with("Id", entry.getKey().toString())
+                                .with("Chunks", entry.getValue())).toList())
                 .with("Silent", describe(answer.silent()));
     }
 

@@ -58,7 +58,8 @@ public final class RepairResource {
      * {@code unsettled} counts objects and releases of this node that other nodes do not know yet. A chunk usually has
      * {@code copies} copies.
      */
-    public RepairResource(MemberClusterView network, RepairJobs repair, LongSupplier unsettled, ReplicationStatusCollector statusCollector,
+    public RepairResource(MemberClusterView network, RepairJobs repair, LongSupplier unsettled,
+            ReplicationStatusCollector statusCollector,
             Inventory inventory, JobRunner jobs, Audit audit, LeaseClock clock, int copies) {
         this.network = network;
         this.repair = repair;
@@ -85,12 +86,14 @@ public final class RepairResource {
                 .with("Heal", new Document().with("Chunks", backlog.chunks()).with("Copies", backlog.needs())
                         .with("Failing", backlog.failing()).with("OldestSeconds", backlog.oldest().toSeconds())
                         .with("CopiesPerSecond", pace)
-                        .with("SecondsLeft", backlog.needs() == 0 || pace < 0.01 ? null : Math.round(backlog.needs() / pace))
+                        .with("SecondsLeft", backlog.needs() == 0 || pace < 0.01 ? null
+                                : Math.round(backlog.needs() / pace))
                         .with("Healed", repair.heal().healed()).with("HealedBytes", repair.heal().healedBytes())
                         .with("BytesPerSecond", Math.round(repair.budget().rate())))
                 .with("Drain", new Document().with("Draining", isDraining).with("Left", drain.left())
                         .with("Done", isDraining && drain.isDone() && unsettled.getAsLong() == 0))
-                .with("Scrub", new Document().with("Checked", repair.scrub().checked()).with("Damaged", repair.scrub().damaged()))
+                .with("Scrub", new Document().with("Checked", repair.scrub().checked())
+                        .with("Damaged", repair.scrub().damaged()))
                 .with("Sync", repair.sync().comparisons().entrySet().stream().map(entry -> new Document()
                         .with("Id", entry.getKey().toString()).with("At", clock.real(entry.getValue().at()))
                         .with("Different", entry.getValue().different().size())
@@ -98,7 +101,10 @@ public final class RepairResource {
     }
 
     /**
-     * Summarizes the copies of the whole network. {@code Lacking} chunks have fewer copies than {@code Wanted}; {@code Most} is the peak of {@code Lacking} since it was last 0. Both may be too low until {@code IsCounted}. {@code RepairInSeconds} is the time until a dead server's chunks are copied to others, null if there is no such server.
+     * Summarizes the copies of the whole network. {@code Lacking} chunks have fewer copies than {@code Wanted};
+     * {@code Most} is the peak of {@code Lacking} since it was last 0. Both may be too low until {@code IsCounted}.
+     * {@code RepairInSeconds} is the time until a dead server's chunks are copied to others, null if there is no such
+     * server.
      */
     private Document copies() {
         ReplicationStatusCollector.Lacking lacking = statusCollector.lacking(clock.instant());
@@ -109,9 +115,12 @@ public final class RepairResource {
     }
 
     /**
-     * Lists the partitions in at most 1,024 rows of {@code Each} partitions. A row has their replicas (as indexes into {@code Servers}) and their number of chunks on this node.
+     * Lists the partitions in at most 1,024 rows of {@code Each} partitions. A row has their replicas (as indexes into
+     * {@code Servers}) and their number of chunks on this node.
      *
-     * <p>{@code Whole} is the lowest number of complete copies among the row's partitions. It counts this node and the servers that matched it in the last sync, and is null if this node replicates none of them. The network has enough servers for {@code Possible} of the wanted {@code Copies}.
+     * <p>{@code Whole} is the lowest number of complete copies among the row's partitions. It counts this node and the
+     * servers that matched it in the last sync, and is null if this node replicates none of them. The network has
+     * enough servers for {@code Possible} of the wanted {@code Copies}.
      */
     @GET
     @Path("partitions")
@@ -137,13 +146,15 @@ public final class RepairResource {
                 chunks += localChunks.getOrDefault(partition, 0L);
                 OptionalInt completeCopies = known.of(partition);
                 if (completeCopies.isPresent()) {
-                    minComplete = Math.min(minComplete == null ? Integer.MAX_VALUE : minComplete, completeCopies.getAsInt());
+                    minComplete = Math.min(minComplete == null ? Integer.MAX_VALUE : minComplete,
+                            completeCopies.getAsInt());
                 }
             }
             rows.add(new Document().with("Holders", replicas.stream().map(id -> indexOf(id, indexes)).toList())
                     .with("Chunks", chunks).with("Whole", minComplete));
         }
-        return new Document().with("Copies", copies).with("Possible", Math.min(copies, placement.size())).with("Each", partitionsPerRow)
+        return new Document().with("Copies", copies).with("Possible", Math.min(copies, placement.size()))
+                .with("Each", partitionsPerRow)
                 .with("Servers", indexes.keySet().stream().map(NodeId::toString).toList()).with("Partitions", rows);
     }
 

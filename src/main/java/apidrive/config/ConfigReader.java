@@ -59,7 +59,8 @@ final class ConfigReader {
         int port = (int) number(PORT, 0, MAX_PORT);
         int pool = (int) number(POOL, 4, 200);
         NodeConfig.Store store = new NodeConfig.Store((int) number(STORE_WRITERS, 1, 16),
-                (int) number(STORE_QUEUE, 64, 65_536), duration(STORE_WAIT, Duration.ofMillis(100), Duration.ofMinutes(5)));
+                (int) number(STORE_QUEUE, 64, 65_536),
+                duration(STORE_WAIT, Duration.ofMillis(100), Duration.ofMinutes(5)));
         if (store.writers() > pool - 2) {
             errors.add(name(STORE_WRITERS) + " must leave two connections of " + name(POOL) + " to retrievals");
         }
@@ -155,10 +156,12 @@ final class ConfigReader {
             } else if (number == port) {
                 errors.add(name(PORT_PROTOCOLS) + " must not name " + name(PORT) + ", which other nodes connect to");
             } else {
-                ports.computeIfAbsent(number, none -> EnumSet.noneOf(ProtocolName.class)).addAll(named(PORT_PROTOCOLS, rule.group(2)));
+                ports.computeIfAbsent(number, none -> EnumSet.noneOf(ProtocolName.class))
+                        .addAll(named(PORT_PROTOCOLS, rule.group(2)));
             }
         }
-        return new NodeConfig.Protocols(open, ports, flag(SOS_STRICT), new NodeConfig.Dtfc(flag(DTFC_HTTPS), flag(DTFC_DELETED_STAYS),
+        return new NodeConfig.Protocols(open, ports, flag(SOS_STRICT),
+                new NodeConfig.Dtfc(flag(DTFC_HTTPS), flag(DTFC_DELETED_STAYS),
                 (int) number(DTFC_TRANSFERS, 0, MAX_TRANSFERS), copyRules(), optionalPath(DTFC_PEER_FILE), couchdb()));
     }
 
@@ -190,7 +193,8 @@ final class ConfigReader {
     private Optional<URI> couchdb() {
         Optional<URI> url = httpUrl(settings.text(DTFC_COUCHDB));
         return url.isPresent() || settings.text(DTFC_COUCHDB).isEmpty() ? url
-                : reject(DTFC_COUCHDB, "must be an http or https URL with a host and no user, query or fragment", Optional.empty());
+                : reject(DTFC_COUCHDB, "must be an http or https URL with a host and no user, query or fragment",
+                        Optional.empty());
     }
 
     private List<NodeConfig.CopyRule> copyRules() {
@@ -200,7 +204,8 @@ final class ConfigReader {
             if (rule.matches() && Integer.parseInt(rule.group(2)) <= MAX_COPIES) {
                 rules.add(new NodeConfig.CopyRule(rule.group(1), Integer.parseInt(rule.group(2))));
             } else {
-                errors.add(name(DTFC_COPIES) + ": " + text + " must be a pattern and a number from 1 to " + MAX_COPIES + ", such as *.log=1");
+                errors.add(name(DTFC_COPIES) + ": " + text + " must be a pattern and a number from 1 to " + MAX_COPIES
+                        + ", such as *.log=1");
             }
         }
         return List.copyOf(rules);
@@ -215,7 +220,8 @@ final class ConfigReader {
     }
 
     private List<String> list(Setting setting) {
-        return Arrays.stream(settings.text(setting).split(",")).map(String::strip).filter(text -> !text.isEmpty()).toList();
+        return Arrays.stream(settings.text(setting).split(",")).map(String::strip)
+                .filter(text -> !text.isEmpty()).toList();
     }
 
     private NodeConfig.Network network(long slots) {
@@ -327,7 +333,8 @@ final class ConfigReader {
 
     private URI url(int port) {
         return httpUrl(settings.text(URL).isEmpty() ? "http://localhost:" + port : settings.text(URL))
-                .orElseGet(() -> reject(URL, "must be an http or https URL with a host and no user, query or fragment", null));
+                .orElseGet(() ->
+                        reject(URL, "must be an http or https URL with a host and no user, query or fragment", null));
     }
 
     private static Optional<URI> httpUrl(String text) {
@@ -363,7 +370,8 @@ final class ConfigReader {
     private NodeConfig.Directory directory(URI self) {
         Duration restoreWindow = duration(RESTORE_WINDOW, Duration.ZERO, Duration.ofDays(366));
         Optional<URI> node = settings.text(DIRECTORY_NODE).isEmpty() ? token().map(JoinToken::directory)
-                : httpUrl(settings.text(DIRECTORY_NODE)).or(() -> reject(DIRECTORY_NODE, "must be the http or https URL of a node",
+                : httpUrl(settings.text(DIRECTORY_NODE))
+                .or(() -> reject(DIRECTORY_NODE, "must be the http or https URL of a node",
                         Optional.empty()));
         if (settings.text(DIRECTORY_JDBC_URL).isEmpty()) {
             requireClosed(DIRECTORY_NODE, !settings.text(DIRECTORY_NODE).isEmpty());
@@ -371,8 +379,10 @@ final class ConfigReader {
         }
         checkUrl(DIRECTORY_JDBC_URL, DIRECTORY_JDBC_PASSWORD_FILE);
         requireClosed(DIRECTORY_JDBC_URL, true);
-        NodeConfig.Role role = new NodeConfig.Role(roleName(DIRECTORY_JDBC_USER), password(DIRECTORY_JDBC_PASSWORD_FILE));
-        return new NodeConfig.Directory(Optional.of(new NodeConfig.Jdbc(settings.text(DIRECTORY_JDBC_URL), role, role)),
+        NodeConfig.Role role = new NodeConfig.Role(roleName(DIRECTORY_JDBC_USER),
+                password(DIRECTORY_JDBC_PASSWORD_FILE));
+        return new NodeConfig.Directory(
+                Optional.of(new NodeConfig.Jdbc(settings.text(DIRECTORY_JDBC_URL), role, role)),
                 Optional.empty(), restoreWindow);
     }
 

@@ -58,7 +58,8 @@ public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres 
     }
 
     /**
-     * Where the files and folders are: in a database, or at another node; in the node's own database if both are empty.
+     * Where the files and folders are: in a database, or at another node; in the node's own database if both are
+     * empty.
      *
      * @param restoreWindow how long the bytes of deleted files are kept
      */
@@ -117,7 +118,8 @@ public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres 
      * @param ports     dedicated ports, which serve only the given protocols
      * @param sosStrict whether an SOS id of 40 hexadecimal digits must be the SHA-1 of the bytes
      */
-    public record Protocols(Set<ProtocolName> open, Map<Integer, Set<ProtocolName>> ports, boolean sosStrict, Dtfc dtfc) {
+    public record Protocols(Set<ProtocolName> open, Map<Integer, Set<ProtocolName>> ports, boolean sosStrict,
+            Dtfc dtfc) {
     }
 
     /**
@@ -130,7 +132,8 @@ public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres 
      * @param peerFile     lists original dtfc servers to ask for files that no node has
      * @param couchdb      the CouchDB whose sessions identify users
      */
-    public record Dtfc(boolean https, boolean deletedStays, int transfers, List<CopyRule> copies, Optional<Path> peerFile,
+    public record Dtfc(boolean https, boolean deletedStays, int transfers, List<CopyRule> copies,
+            Optional<Path> peerFile,
             Optional<URI> couchdb) {
     }
 

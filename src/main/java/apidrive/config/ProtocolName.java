@@ -26,6 +26,7 @@ public enum ProtocolName {
     /** Returns the protocols with this name or system name; empty if there are none. */
     static Set<ProtocolName> named(String text) {
         Predicate<ProtocolName> matches = protocol -> protocol.text().equals(text) || protocol.system().equals(text);
-        return Arrays.stream(values()).filter(matches).collect(Collectors.toCollection(() -> EnumSet.noneOf(ProtocolName.class)));
+        return Arrays.stream(values()).filter(matches)
+                .collect(Collectors.toCollection(() -> EnumSet.noneOf(ProtocolName.class)));
     }
 }

@@ -54,7 +54,8 @@ public enum Setting {
     DOWNLOADS("64", "Downloads of files and objects at the same time, 1 to 10000, each with a thread of the "
             + "server; further requests get 503"),
     UPLOAD_LIFETIME("P1D", "How long a resumable upload is kept after its last request, PT1S to P366D"),
-    PROTOCOLS("sos,dtfc,hifadhi,cloudstrype", "Protocols of other systems on all ports except those in PORT_PROTOCOLS, "
+    PROTOCOLS("sos,dtfc,hifadhi,cloudstrype",
+            "Protocols of other systems on all ports except those in PORT_PROTOCOLS, "
             + "comma-separated: sos (or sos-upload, sos-download, sos-blob), dtfc, hifadhi, cloudstrype (or "
             + "cloudstrype-auth, cloudstrype-files); or none"),
     PORT_PROTOCOLS("", "Ports with one protocol only, such as 9991=sos-upload,9992=sos-download,3001=sos-blob; name a "
@@ -115,7 +116,8 @@ public enum Setting {
             + "fewer nodes"),
     PARTITIONS("1024", "Number of partitions of the id space, which are assigned to nodes: a power of two from 16 "
             + "to 1048576; the same on all nodes"),
-    REPAIR_RATE("32MiB", "Bytes per second that repair may read and copy, 64KiB to 64GiB; reduced when client latency rises");
+    REPAIR_RATE("32MiB",
+            "Bytes per second that repair may read and copy, 64KiB to 64GiB; reduced when client latency rises");
 
     private static final String ENVIRONMENT_PREFIX = "APIDRIVE_";
     private static final String PROPERTY_PREFIX = "apidrive.";

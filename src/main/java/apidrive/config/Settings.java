@@ -83,7 +83,8 @@ public final class Settings {
                     Origin.DEFAULT);
             int requests = count(environment, "WORKERS") * count(environment, "THREADS");
             for (Setting limit : List.of(Setting.UPLOADS, Setting.DOWNLOADS)) {
-                if (requests > Integer.parseInt(text(limit))) {  // Hifadhi queues further requests, a node refuses them
+                // Hifadhi queues further requests, a node refuses them
+                if (requests > Integer.parseInt(text(limit))) {
                     put(limit, Integer.toString(requests), Origin.ENVIRONMENT);
                 }
             }

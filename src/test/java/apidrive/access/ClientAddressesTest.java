@@ -54,7 +54,8 @@ class ClientAddressesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2001:db8::1, 2001:db8::/64", "2001:0DB8:0:1:2:3:4:5, 2001:db8:0:1::/64", "2001:db8:0:0:1::, 2001:db8::/64",
+    @CsvSource({"2001:db8::1, 2001:db8::/64", "2001:0DB8:0:1:2:3:4:5, 2001:db8:0:1::/64",
+            "2001:db8:0:0:1::, 2001:db8::/64",
         "fe80::1, fe80::/64", "::1, ::/64", "0:0:0:7::, 0:0:0:7::/64", "192.0.2.1, 192.0.2.1/32"})
     void formats_addresses_like_postgresql(String address, String client) {
         assertThat(ClientAddresses.canonical(address)).contains(client);

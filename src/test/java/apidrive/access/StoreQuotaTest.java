@@ -73,7 +73,8 @@ class StoreQuotaTest {
     @Test
     void an_override_replaces_the_default_limit_on_every_war() {
         StoreQuota quota = quota(5);
-        database.execute("INSERT INTO apidrive.client_limit (client, chunks) VALUES ('192.0.2.1', 7), ('192.0.2.2', NULL), "
+        database.execute(
+                "INSERT INTO apidrive.client_limit (client, chunks) VALUES ('192.0.2.1', 7), ('192.0.2.2', NULL), "
                 + "('2001:db8::/64', 0)");
         assertThat(quota.take("192.0.2.2/32", 6).orElseThrow().granted()).isFalse();
         quota.step(now);

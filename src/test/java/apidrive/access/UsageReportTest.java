@@ -20,7 +20,8 @@ class UsageReportTest {
                     INSERT INTO apidrive.client_usage (client, period_start, chunks) VALUES
                     ('192.0.2.1', '2026-11-21T12:00:00Z', 7), ('192.0.2.2', '2026-11-21T12:00:00Z', 9),
                     ('192.0.2.3', '2026-11-21T12:00:00Z', 1), ('192.0.2.4', '2026-11-20T12:00:00Z', 99)""");
-            database.execute("INSERT INTO apidrive.client_limit (client, chunks) VALUES ('192.0.2.3', 5), ('2001:db8::/64', NULL)");
+            database.execute("INSERT INTO apidrive.client_limit (client, chunks) VALUES ('192.0.2.3', 5), "
+                    + "('2001:db8::/64', NULL)");
 
             assertThat(new UsageReport(new Database(database.runner())).largest(NOON, 1)).containsExactly(
                     new Consumer("192.0.2.2/32", 9, false, OptionalLong.empty()),

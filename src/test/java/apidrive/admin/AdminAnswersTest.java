@@ -65,7 +65,8 @@ class AdminAnswersTest {
         TestDatabase database = TestDatabase.migrated();
         Profile gone = new Profile(URI.create("http://127.0.0.1:1"), "", "", 1, 1, false, AnnouncedState.LEFT, "1");
         dead = Announcement.sign(NodeKey.generate(new SecureRandom()), "default", gone, 1);
-        new PeerStore(new Database(database.runner())).save("default", List.of(new Member(dead, ObservedState.DEAD, Duration.ZERO,
+        new PeerStore(new Database(database.runner()))
+                .save("default", List.of(new Member(dead, ObservedState.DEAD, Duration.ZERO,
                 Optional.empty(), Optional.empty(), false)), List.of());
         node = TestNode.start(database, Map.of("allow-private-peers", "true"));
     }
@@ -88,8 +89,10 @@ class AdminAnswersTest {
         Awaitility.await().until(() -> !documents(admin.get("history")).isEmpty());
 
         Set<String> done = new TreeSet<>(Set.of("events"));  // which the next test reads
-        for (String path : List.of("session", "tokens", "node", "slots", "settings", "history", "jobs", "chunks?limit=1",
-                "chunks?id=" + chunk.substring(0, 3), "database", "network/repair", "network/partitions", "network/heal",
+        for (String path
+                : List.of("session", "tokens", "node", "slots", "settings", "history", "jobs", "chunks?limit=1",
+                "chunks?id=" + chunk.substring(0, 3), "database", "network/repair", "network/partitions",
+                "network/heal",
                 "network/risk", "network/silent", "files", "spaces", "files/public", "hifadhi")) {
             done(done, admin.get(path));
         }
@@ -115,7 +118,8 @@ class AdminAnswersTest {
         done(done, admin.delete("dtfc/tombstones/" + "0f".repeat(64)));
         done(done, admin.send("POST", "dtfc/purge", null));
         for (String part : List.of("files", "objects", "chunks", "slots")) {
-            done(done, admin.send("POST", "fsck", new Document().with("Part", part).with("After", "").with("Repair", true)));
+            done(done, admin.send("POST", "fsck",
+                    new Document().with("Part", part).with("After", "").with("Repair", true)));
         }
         assertThat(new Web(node).call("POST", "/blob/described", new byte[1]).statusCode()).isEqualTo(200);
         done(done, admin.delete("sos/described"));
@@ -177,7 +181,8 @@ class AdminAnswersTest {
                 new Document().with("Urls", List.of("ftp://one.example")))) {
             assertThat(admin.send("POST", "network/join", wrong).statusCode()).isEqualTo(400);
         }
-        assertThat(admin.send("PUT", "network/state", new Document().with("State", "dead")).statusCode()).isEqualTo(400);
+        assertThat(admin.send("PUT", "network/state", new Document().with("State", "dead")).statusCode())
+                .isEqualTo(400);
         assertThat(admin.delete("network/servers/nonsense").statusCode()).isEqualTo(400);
         assertThat(admin.delete("network/servers/00000000-0000-8000-8000-000000000001").statusCode()).isEqualTo(404);
     }
@@ -186,7 +191,8 @@ class AdminAnswersTest {
     void rejects_malformed_parameters_and_clamps_the_limit() throws Exception {
         store("one");
         store("two");
-        for (String path : List.of("chunks?limit=many", "audit?limit=1.5", "audit?before=yesterday", "chunks?after=nonsense",
+        for (String path
+                : List.of("chunks?limit=many", "audit?limit=1.5", "audit?before=yesterday", "chunks?after=nonsense",
                 "files/public?limit=all", "files/public?after=%00", "files/public?path=../", "objects/nonsense",
                 "objects/" + putFile("range.txt", "range") + "/copies?from=2")) {
             assertThat(admin.get(path).statusCode()).as(path).isEqualTo(400);
@@ -202,7 +208,8 @@ class AdminAnswersTest {
             assertThat(admin.send("POST", path, null).statusCode()).as(path).isEqualTo(400);
             assertThat(admin.send("POST", path, null, request -> request.header("Content-Type", "text/plain")
                     .POST(BodyPublishers.ofString("{\"Name\":\"x\"}"))).statusCode()).as(path).isEqualTo(415);
-            assertThat(admin.send("POST", path, null, request -> request.POST(BodyPublishers.ofString("{\"Name\":\"x\"}")))
+            assertThat(admin.send("POST", path, null,
+                    request -> request.POST(BodyPublishers.ofString("{\"Name\":\"x\"}")))
                     .statusCode()).as(path + " of no type").isEqualTo(415);
         }
         assertThat(admin.send("PUT", "limits", null).statusCode()).isEqualTo(400);
@@ -213,14 +220,16 @@ class AdminAnswersTest {
         assertThat(admin.send("POST", "fsck", null).statusCode()).isEqualTo(400);
         for (String[] wrong : new String[][] {{"files", "nonsense"}, {"objects", "5:nonsense/files/a"},
             {"chunks", "nonsense"}, {"names", ""}}) {
-            assertThat(admin.send("POST", "fsck", new Document().with("Part", wrong[0]).with("After", wrong[1])).statusCode())
+            assertThat(admin.send("POST", "fsck",
+                    new Document().with("Part", wrong[0]).with("After", wrong[1])).statusCode())
                     .as(wrong[1]).isEqualTo(400);
         }
     }
 
     @Test
     void a_missing_limit_does_not_mean_unlimited() {
-        assertThat(admin.send("PUT", "limits", new Document().with("Client", "192.0.2.8").with("Chunk", 5)).statusCode())
+        assertThat(admin.send("PUT", "limits",
+                new Document().with("Client", "192.0.2.8").with("Chunk", 5)).statusCode())
                 .isEqualTo(400);
     }
 
@@ -262,7 +271,8 @@ class AdminAnswersTest {
 
     @Test
     void answers_404_for_an_unknown_object() {
-        for (String id : List.of("0b41d7a2-9a0d-8c1e-b1f4-5d6c7e8f9a0b", "0f".repeat(20), "0f".repeat(32), "0f".repeat(64))) {
+        for (String id : List.of("0b41d7a2-9a0d-8c1e-b1f4-5d6c7e8f9a0b", "0f".repeat(20), "0f".repeat(32),
+                "0f".repeat(64))) {
             assertThat(admin.get("objects/" + id).statusCode()).isEqualTo(404);
             assertThat(admin.get("objects/" + id + "/copies").statusCode()).isEqualTo(404);
             assertThat(admin.delete("objects/" + id).statusCode()).isEqualTo(404);
@@ -279,7 +289,8 @@ class AdminAnswersTest {
     }
 
     private static String store(String text) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(node.uri("/api/drive/chunk")).PUT(BodyPublishers.ofString(text)).build();
+        HttpRequest request = HttpRequest.newBuilder(node.uri("/api/drive/chunk"))
+                .PUT(BodyPublishers.ofString(text)).build();
         assertThat(CLIENT.send(request, BodyHandlers.ofByteArray()).statusCode()).isEqualTo(200);
         return Chunk.of(text.getBytes(UTF_8)).id().toString();
     }

@@ -105,14 +105,17 @@ class AdminApiTest {
     @Test
     void renews_a_chunk_and_shows_its_last_verification() {
         ChunkId id = store("renewed");
-        node.database().execute("UPDATE apidrive.chunk SET leased_until = leased_until - interval '5 days' WHERE id = '" + id + "'");
+        node.database().execute(
+                "UPDATE apidrive.chunk SET leased_until = leased_until - interval '5 days' WHERE id = '" + id + "'");
         assertThat(admin.send("POST", "chunks/" + id + "/renew", null).statusCode()).isEqualTo(200);
         assertThat(row(id).get("CheckedAt")).isEmpty();
-        node.database().execute("UPDATE apidrive.chunk SET leased_until = leased_until - interval '5 days' WHERE id = '" + id + "'");
+        node.database().execute(
+                "UPDATE apidrive.chunk SET leased_until = leased_until - interval '5 days' WHERE id = '" + id + "'");
 
         assertThat(raw("GET", "/api/drive/chunk/" + id, null).statusCode()).isEqualTo(200);
         Awaitility.await().untilAsserted(() -> assertThat(row(id).get("CheckedAt")).isPresent());
-        assertThat(admin.send("POST", "chunks/00000000-0000-8000-8000-000000000001/renew", null).statusCode()).isEqualTo(404);
+        assertThat(admin.send("POST", "chunks/00000000-0000-8000-8000-000000000001/renew", null).statusCode())
+                .isEqualTo(404);
     }
 
     @Test
@@ -171,7 +174,8 @@ class AdminApiTest {
         assertThat(admin.send("PUT", "blocks/" + id, null).statusCode()).isEqualTo(204);
         assertThat(raw("GET", "/api/drive/chunk/" + id, null).statusCode()).isEqualTo(403);
         assertThat(raw("PUT", "/api/drive/chunk", "blocked").statusCode()).isEqualTo(403);
-        assertThat(list(document(admin.get("blocks")), "Blocks")).extracting(block -> block.text("Id").orElseThrow()).contains(id.toString());
+        assertThat(list(document(admin.get("blocks")), "Blocks")).extracting(block -> block.text("Id").orElseThrow())
+                .contains(id.toString());
         assertThat(row(id).get("Blocked", Boolean.class)).contains(true);
         assertThat(admin.send("PUT", "blocks/nonsense", null).statusCode()).isEqualTo(400);
 
@@ -182,11 +186,13 @@ class AdminApiTest {
 
     @Test
     void sets_shows_enforces_and_removes_a_limit() {
-        assertThat(admin.send("PUT", "limits", new Document().with("Client", "127.0.0.1").with("Chunks", 0)).statusCode())
+        assertThat(admin.send("PUT", "limits",
+                new Document().with("Client", "127.0.0.1").with("Chunks", 0)).statusCode())
                 .isEqualTo(200);
         assertThat(raw("PUT", "/api/drive/chunk", "refused").statusCode()).isEqualTo(429);
         assertThat(consumer("127.0.0.1/32").number("Limit")).hasValue(0);
-        assertThat(admin.send("PUT", "limits", new Document().with("Client", "127.0.0.1").with("Chunks", null)).statusCode())
+        assertThat(admin.send("PUT", "limits",
+                new Document().with("Client", "127.0.0.1").with("Chunks", null)).statusCode())
                 .isEqualTo(200);
         for (int i = 0; i < 120; i++) {
             assertThat(raw("PUT", "/api/drive/chunk", "beyond the limit for all " + i).statusCode()).isEqualTo(200);
@@ -202,7 +208,8 @@ class AdminApiTest {
 
     @Test
     void a_limit_needs_a_valid_address_and_number() {
-        assertThat(document(admin.send("PUT", "limits", new Document().with("Client", "2001:db8::17").with("Chunks", 5)))
+        assertThat(document(admin.send("PUT", "limits",
+                new Document().with("Client", "2001:db8::17").with("Chunks", 5)))
                 .text("Client")).contains("2001:db8::/64");
         assertThat(admin.delete("limits?client=2001:db8::/64").statusCode()).isEqualTo(204);
         for (Document wrong : List.of(new Document().with("Client", "example.org").with("Chunks", 5),
@@ -227,7 +234,8 @@ class AdminApiTest {
 
     @Test
     void streams_new_samples_as_events() throws Exception {
-        HttpResponse<java.io.InputStream> stream = CLIENT.send(admin.request("events").header("Accept", "text/event-stream")
+        HttpResponse<java.io.InputStream> stream = CLIENT.send(admin.request("events")
+                .header("Accept", "text/event-stream")
                 .build(), BodyHandlers.ofInputStream());
         assertThat(stream.headers().firstValue("Content-Type").orElseThrow()).startsWith("text/event-stream");
         store("sampled");
@@ -246,7 +254,8 @@ class AdminApiTest {
         assertThat(database.number("Bytes").getAsLong()).isPositive();
         assertThat(list(database, "Partitions")).isNotEmpty()
                 .allSatisfy(partition -> assertThat(partition.number("Bytes").getAsLong()).isPositive());
-        assertThat(list(database, "Connections")).anySatisfy(group -> assertThat(group.text("Program")).contains("apidrive"));
+        assertThat(list(database, "Connections"))
+                .anySatisfy(group -> assertThat(group.text("Program")).contains("apidrive"));
         assertThat(database.text("Fsync")).isPresent();
     }
 
@@ -257,16 +266,19 @@ class AdminApiTest {
         admin.send("PUT", "limits", new Document().with("Client", "192.0.2.9").with("Chunks", 9));
         List<Document> rows = documents(admin.get("audit?limit=3"));
 
-        assertThat(rows).extracting(row -> row.text("Action").orElseThrow() + " " + row.text("Subject").orElseThrow() + " "
+        assertThat(rows)
+                .extracting(row -> row.text("Action").orElseThrow() + " " + row.text("Subject").orElseThrow() + " "
                 + row.text("Outcome").orElseThrow()).containsExactly("set-limit 192.0.2.9/32 to 9 chunks done",
                 "block-chunk " + id + " done", "block-chunk " + id + " begun");
         assertThat(rows).allSatisfy(row -> assertThat(row.text("Client")).contains("127.0.0.1/32"));
         long first = rows.get(2).number("Number").getAsLong();
-        assertThat(documents(admin.get("audit?limit=1&before=" + first)).get(0).number("Number").getAsLong()).isLessThan(first);
+        assertThat(documents(admin.get("audit?limit=1&before=" + first)).get(0).number("Number").getAsLong())
+                .isLessThan(first);
         for (String change : List.of("UPDATE apidrive.audit SET actor = 'forged'", "DELETE FROM apidrive.audit",
                 "TRUNCATE apidrive.audit")) {
             assertThatThrownBy(() -> node.database().execute(change)).hasRootCauseMessage(
-                    "ERROR: the audit table is append-only\n  Where: PL/pgSQL function apidrive.refuse_change() line 3 at RAISE");
+                    "ERROR: the audit table is append-only\n  Where: PL/pgSQL function apidrive.refuse_change() line "
+                            + "3 at RAISE");
         }
     }
 

@@ -62,7 +62,8 @@ public final class AdminCaller {
 
     /** Creates a token of this kind and returns its text. */
     public String token(String kind) {
-        return document(send("POST", "tokens", new Document().with("Name", "a " + kind).with("Kind", kind))).text("Token").orElseThrow();
+        return document(send("POST", "tokens", new Document().with("Name", "a " + kind).with("Kind", kind)))
+                .text("Token").orElseThrow();
     }
 
     HttpResponse<byte[]> signIn(String token) {

@@ -109,7 +109,8 @@ class HealQueueTest {
     }
 
     private static void hint(String chunk, String target, String sources, String error) {
-        node.database().execute("INSERT INTO apidrive.heal (chunk, node, sources, created_at, due_at, last_error) VALUES ('" + chunk + "', '"
+        node.database().execute("INSERT INTO apidrive.heal (chunk, node, sources, created_at, due_at, last_error) "
+                + "VALUES ('" + chunk + "', '"
                 + target + "', '{" + sources + "}', now() - interval '1 minute', now() + interval '1 hour', "
                 + (error == null ? "NULL" : "'" + error + "'") + ")");
     }
@@ -117,7 +118,8 @@ class HealQueueTest {
     private static String store(String text) throws Exception {
         byte[] bytes = text.getBytes(UTF_8);
         assertThat(HttpClient.newHttpClient().send(HttpRequest.newBuilder(node.uri("/api/drive/chunk"))
-                .PUT(BodyPublishers.ofByteArray(bytes)).build(), BodyHandlers.discarding()).statusCode()).isEqualTo(200);
+                .PUT(BodyPublishers.ofByteArray(bytes)).build(), BodyHandlers.discarding()).statusCode())
+                .isEqualTo(200);
         return Chunk.of(bytes).id().toString();
     }
 

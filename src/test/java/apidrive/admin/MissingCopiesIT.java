@@ -27,7 +27,8 @@ import apidrive.wire.Document;
 class MissingCopiesIT {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final int CHUNKS = 60;
-    private static final Map<String, String> SETTINGS = Map.of("allow-private-peers", "true", "gossip-period", "PT0.1S", "pool", "6",
+    private static final Map<String, String> SETTINGS = Map.of("allow-private-peers", "true", "gossip-period",
+            "PT0.1S", "pool", "6",
             "heal-delay", "PT1H");
 
     @Test
@@ -45,7 +46,8 @@ class MissingCopiesIT {
             assertThat(number(waiting, "Lacking")).isEqualTo(lost);
             assertThat(number(waiting, "RepairInSeconds")).isBetween(3_000L, 3_600L);
 
-            String dead = left.get(0).database().texts("SELECT id::text FROM apidrive_view.peers WHERE state = 'dead'").get(0);
+            String dead = left.get(0).database()
+                    .texts("SELECT id::text FROM apidrive_view.peers WHERE state = 'dead'").get(0);
             left.forEach(node -> new AdminCaller(node).signedIn().delete("network/servers/" + dead));
             Document healed = await(admin, copies -> number(copies, "Lacking") == 0);
             assertThat(lacking(left)).isZero();
@@ -54,19 +56,22 @@ class MissingCopiesIT {
     }
 
     private static void store(TestNode node, String text) throws Exception {
-        assertThat(HTTP.send(HttpRequest.newBuilder(node.uri("/api/drive/chunk?ack=all")).PUT(BodyPublishers.ofByteArray(text.getBytes(UTF_8)))
+        assertThat(HTTP.send(HttpRequest.newBuilder(node.uri("/api/drive/chunk?ack=all"))
+                .PUT(BodyPublishers.ofByteArray(text.getBytes(UTF_8)))
                 .build(), BodyHandlers.discarding()).statusCode()).isEqualTo(200);
     }
 
     private static Document await(AdminCaller admin, Predicate<Document> isReached) {
         return Awaitility.await().atMost(Duration.ofSeconds(120)).pollInterval(Duration.ofMillis(200))
-                .until(() -> document(admin.get("network/repair")).get("Copies", Document.class).orElseThrow(), isReached);
+                .until(() -> document(admin.get("network/repair")).get("Copies", Document.class).orElseThrow(),
+                        isReached);
     }
 
     /** Chunks that are in fewer than three databases. */
     private static long lacking(List<TestNode> nodes) {
         Map<String, Integer> copies = new HashMap<>();
-        nodes.forEach(node -> node.database().texts("SELECT id::text FROM apidrive.chunk").forEach(id -> copies.merge(id, 1, Integer::sum)));
+        nodes.forEach(node -> node.database().texts("SELECT id::text FROM apidrive.chunk")
+                .forEach(id -> copies.merge(id, 1, Integer::sum)));
         return copies.values().stream().filter(number -> number < 3).count();
     }
 

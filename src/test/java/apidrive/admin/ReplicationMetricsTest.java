@@ -47,7 +47,8 @@ class ReplicationMetricsTest {
 
     @BeforeAll
     static void start() throws Exception {
-        network = TestNetwork.start(3, Map.of("allow-private-peers", "true", "gossip-period", "PT0.1S", "pool", "6", "heal-delay", "PT1H"));
+        network = TestNetwork.start(3,
+                Map.of("allow-private-peers", "true", "gossip-period", "PT0.1S", "pool", "6", "heal-delay", "PT1H"));
         one = network.node(0);
         admin = new AdminCaller(one).signedIn();
         for (int i = 0; i < CHUNKS; i++) {
@@ -67,13 +68,15 @@ class ReplicationMetricsTest {
         long alone = one.database().number("SELECT count(*) FROM apidrive.chunk WHERE copies = 1");
         soon(() -> {
             refreshStatus();
-            assertThat(rows("SELECT wanted || '/' || known || ': ' || chunks FROM apidrive_view.copies WHERE wanted = 3"))
+            assertThat(rows("SELECT wanted || '/' || known || ': ' || chunks FROM apidrive_view.copies WHERE wanted "
+                    + "= 3"))
                     .containsExactly("3/3: " + CHUNKS);
             assertThat(rows("SELECT state || ' ' || chunks FROM apidrive_view.risk "
                     + "JOIN apidrive_view.peers USING (url, state) "
                     + "WHERE NOT is_this_node")).containsExactly("active 0", "active 0");  // may be suspect under load
         });
-        assertThat(rows("SELECT chunks::text FROM apidrive_view.risk JOIN apidrive_view.peers ON id = server WHERE is_this_node"))
+        assertThat(rows("SELECT chunks::text FROM apidrive_view.risk JOIN apidrive_view.peers ON id = server WHERE "
+                + "is_this_node"))
                 .as("chunks that were stored with copies=1").containsExactly(Long.toString(alone));
         awaitMetric("apidrive_copies_chunks{known=\"3\",wanted=\"3\"}", CHUNKS);
         assertThat(metric("apidrive_replication_status_age_seconds")).isBetween(0.0, 40.0);
@@ -87,7 +90,8 @@ class ReplicationMetricsTest {
             refreshStatus();
             assertThat(rows("SELECT whole || ' ' || parts FROM apidrive_view.partitions")).containsExactly("3 1024");
         });
-        assertThat(rows("SELECT COALESCE(error, 'done') || ' ' || (now() - at < interval '1 minute') FROM apidrive_view.comparisons"))
+        assertThat(rows("SELECT COALESCE(error, 'done') || ' ' || (now() - at < interval '1 minute') FROM "
+                + "apidrive_view.comparisons"))
                 .containsExactly("done true", "done true");
         awaitMetric("apidrive_partitions{whole=\"3\"}", 1_024);
         awaitMetric("apidrive_compared_servers{outcome=\"failed\"}", 0);
@@ -103,21 +107,25 @@ class ReplicationMetricsTest {
         network.stop(2);
         soon(() -> {
             refreshStatus();
-            assertThat(rows("SELECT known || ': ' || chunks FROM apidrive_view.copies WHERE wanted = 3")).containsExactly("1: " + CHUNKS);
+            assertThat(rows("SELECT known || ': ' || chunks FROM apidrive_view.copies WHERE wanted = 3"))
+                    .containsExactly("1: " + CHUNKS);
         });
-        assertThat(rows("SELECT chunks::text FROM apidrive_view.risk WHERE chunks > 0")).containsExactly(Long.toString(kept));
+        assertThat(rows("SELECT chunks::text FROM apidrive_view.risk WHERE chunks > 0"))
+                .containsExactly(Long.toString(kept));
         assertThat(rows("SELECT DISTINCT whole::text FROM apidrive_view.partitions")).containsExactly("1");
         String id = document(admin.get("node")).text("Id").orElseThrow();
         awaitMetric("apidrive_risk_chunks{server=\"" + id + "\"}", kept);
         awaitMetric("apidrive_partitions{whole=\"1\"}", 1_024);
         assertThat(metrics()).noneMatch(line -> line.startsWith("apidrive_partitions{whole=\"3\"}"));
-        assertThat(AdminCaller.text(admin.get("network/risk"))).contains("\"Away\":0", "\"Id\":\"" + id + "\",\"Chunks\":" + kept + "}");
+        assertThat(AdminCaller.text(admin.get("network/risk")))
+                .contains("\"Away\":0", "\"Id\":\"" + id + "\",\"Chunks\":" + kept + "}");
     }
 
     @Test
     @Order(4)
     void documents_every_metric_and_no_other() throws Exception {
-        Set<String> exported = metrics().stream().filter(line -> line.startsWith("# TYPE apidrive_")).map(line -> line.split(" ")[2])
+        Set<String> exported = metrics().stream().filter(line -> line.startsWith("# TYPE apidrive_"))
+                .map(line -> line.split(" ")[2])
                 .filter(name -> !name.endsWith("_max")).collect(Collectors.toCollection(TreeSet::new));
         String page = DocumentedCommands.page("metrics.md");
         Set<String> listed = page.lines()
@@ -127,7 +135,8 @@ class ReplicationMetricsTest {
         assertThat(listed).isEqualTo(exported);
         String jobs = page.lines().filter(line -> line.contains("apidrive_job_steps_total")).findFirst().orElseThrow();
         assertThat(metrics()).filteredOn(line -> line.startsWith("apidrive_job_steps_total{")).isNotEmpty()
-                .allSatisfy(line -> assertThat(jobs).contains("`" + line.replaceAll(".*job=\"([^\"]*)\".*", "$1") + "`"));
+                .allSatisfy(line ->
+                        assertThat(jobs).contains("`" + line.replaceAll(".*job=\"([^\"]*)\".*", "$1") + "`"));
     }
 
     /** Triggers the replication status job, which runs asynchronously. */
@@ -156,11 +165,13 @@ class ReplicationMetricsTest {
     }
 
     private static List<String> metrics() {
-        return HTTP.sendAsync(HttpRequest.newBuilder(one.uri("/metrics")).build(), BodyHandlers.ofString()).join().body().lines().toList();
+        return HTTP.sendAsync(HttpRequest.newBuilder(one.uri("/metrics")).build(), BodyHandlers.ofString()).join()
+                .body().lines().toList();
     }
 
     private static List<String> rows(String sql) throws SQLException {
-        try (Connection connection = one.database().runner().getConnection(); Statement statement = connection.createStatement();
+        try (Connection connection = one.database().runner().getConnection();
+                Statement statement = connection.createStatement();
              ResultSet rows = statement.executeQuery(sql)) {
             List<String> values = new ArrayList<>();
             while (rows.next()) {

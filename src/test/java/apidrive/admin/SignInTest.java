@@ -45,7 +45,8 @@ class SignInTest {
     void a_first_start_makes_a_link_and_a_second_does_not() {
         assertThat(node.database().number("SELECT count(*) FROM apidrive.audit WHERE actor = 'first start'")).isOne();
         try (TestNode second = TestNode.start(node.database(), Map.of())) {
-            assertThat(second.database().number("SELECT count(*) FROM apidrive.audit WHERE actor = 'first start'")).isOne();
+            assertThat(second.database()
+                    .number("SELECT count(*) FROM apidrive.audit WHERE actor = 'first start'")).isOne();
         }
     }
 
@@ -72,7 +73,8 @@ class SignInTest {
         HttpResponse<byte[]> first = browser.signIn(token);
 
         assertThat(first.statusCode()).isEqualTo(200);
-        assertThat(first.headers().firstValue("Set-Cookie").orElseThrow()).contains("HttpOnly", "SameSite=Strict", "Path=/")
+        assertThat(first.headers().firstValue("Set-Cookie").orElseThrow())
+                .contains("HttpOnly", "SameSite=Strict", "Path=/")
                 .doesNotContain("Secure");
         assertThat(first.headers().firstValue("Cache-Control")).contains("no-store");
         assertThat(browser.signIn(token).statusCode()).isEqualTo(401);
@@ -90,7 +92,8 @@ class SignInTest {
     @Test
     void the_cookie_is_secure_if_the_browser_uses_tls() {
         AdminCaller browser = new AdminCaller(node);
-        HttpResponse<byte[]> answer = browser.send("POST", "session", new Document().with("Token", browser.linkToken()),
+        HttpResponse<byte[]> answer = browser.send("POST", "session",
+                new Document().with("Token", browser.linkToken()),
                 request -> request.header("X-Forwarded-For", "192.0.2.7").header("X-Forwarded-Proto", "https"));
 
         assertThat(answer.headers().firstValue("Set-Cookie").orElseThrow()).contains("Secure");
@@ -138,11 +141,13 @@ class SignInTest {
         Document listed = documents(admin.get("tokens")).stream()
                 .filter(token -> token.text("Name").orElseThrow().equals("nightly report")).findFirst().orElseThrow();
         assertThat(listed.text("UsedAt")).isPresent();
-        assertThat(text(admin.get("tokens"))).doesNotContain("argon2").doesNotContain(made.text("Token").orElseThrow());
+        assertThat(text(admin.get("tokens"))).doesNotContain("argon2")
+                .doesNotContain(made.text("Token").orElseThrow());
 
         assertThat(admin.delete("tokens/" + listed.text("Id").orElseThrow()).statusCode()).isEqualTo(204);
         assertThat(program.get(GUARDED).statusCode()).isEqualTo(401);
-        assertThat(browser.send("GET", GUARDED, null, request -> request.header("Cookie", AdminCaller.cookieOf(signedIn)))
+        assertThat(browser.send("GET", GUARDED, null,
+                request -> request.header("Cookie", AdminCaller.cookieOf(signedIn)))
                 .statusCode()).isEqualTo(401);
         assertThat(admin.delete("tokens/" + listed.text("Id").orElseThrow()).statusCode()).isEqualTo(404);
     }

@@ -59,7 +59,8 @@ class NodeConfigTest {
         assertThat(config.clients().ratePeriod()).isEqualTo(Duration.ofDays(1));
         assertThat(config.clients().trustedProxies()).isEmpty();
         assertThat(config.network()).isEqualTo(new NodeConfig.Network("default", Optional.empty(), List.of(),
-                Optional.empty(), false, "default", 327_680, false, Duration.ofSeconds(2), Duration.ofMinutes(10), 3, 2, 10, 32L << 20));
+                Optional.empty(), false, "default", 327_680, false, Duration.ofSeconds(2), Duration.ofMinutes(10), 3,
+                2, 10, 32L << 20));
     }
 
     @Test
@@ -85,7 +86,8 @@ class NodeConfigTest {
         Map<String, String> environment = Map.of("APIDRIVE_SMELL", "sweet", "APIDRIVE_PORT", "65536",
                 "APIDRIVE_SLOTS", "many", "APIDRIVE_LIFETIME", "3 days", "APIDRIVE_URL", "ftp://example.org",
                 "APIDRIVE_TRUSTED_PROXIES", "10.0.0.0/8, example.org", "APIDRIVE_CACHE_BYTES", "5 apples",
-                "APIDRIVE_JDBC_URL", "jdbc:mysql://db", "APIDRIVE_JDBC_PASSWORD_FILE", folder.resolve("none").toString());
+                "APIDRIVE_JDBC_URL", "jdbc:mysql://db", "APIDRIVE_JDBC_PASSWORD_FILE",
+                folder.resolve("none").toString());
 
         assertThatThrownBy(() -> NodeConfig.of(Settings.of(options, environment)))
                 .isInstanceOfSatisfying(ConfigException.class, failure -> {
@@ -98,11 +100,13 @@ class NodeConfigTest {
 
     @Test
     void validates_the_ranges_of_object_limits() {
-        NodeConfig config = NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_OBJECT_BYTES", "64KiB", "APIDRIVE_READ_AHEAD", "2",
+        NodeConfig config =
+                NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_OBJECT_BYTES", "64KiB", "APIDRIVE_READ_AHEAD", "2",
                 "APIDRIVE_UPLOADS", "1", "APIDRIVE_DOWNLOADS", "2", "APIDRIVE_UPLOAD_LIFETIME", "PT1S")));
         assertThat(config.objects()).isEqualTo(new NodeConfig.Objects(65_536, 2, 1, 2, Duration.ofSeconds(1)));
 
-        assertThatThrownBy(() -> NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_OBJECT_BYTES", "63KiB", "APIDRIVE_READ_AHEAD", "1",
+        assertThatThrownBy(() ->
+                NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_OBJECT_BYTES", "63KiB", "APIDRIVE_READ_AHEAD", "1",
                 "APIDRIVE_UPLOADS", "0", "APIDRIVE_DOWNLOADS", "many", "APIDRIVE_UPLOAD_LIFETIME", "P1Y"))))
                 .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(failure.errors()).hasSize(5));
         assertThatThrownBy(() -> NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_OBJECT_BYTES", "a lot"))))
@@ -111,33 +115,43 @@ class NodeConfigTest {
 
     @Test
     void parses_and_validates_the_dtfc_settings() {
-        NodeConfig config = NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_DTFC_HTTPS", "true", "APIDRIVE_DTFC_DELETED_STAYS", "true",
-                "APIDRIVE_DTFC_TRANSFERS", "0", "APIDRIVE_DTFC_COPIES", "video/*=2, *.log = 1", "APIDRIVE_DTFC_PEER_FILE", "/etc/peers",
-                "APIDRIVE_DTFC_COUCHDB", "https://couch.example.org/db/", "APIDRIVE_ACCESS_LOG", "/var/log/apidrive/yyyy_mm_dd.log")));
+        NodeConfig config = NodeConfig.of(Settings.of(options,
+                Map.of("APIDRIVE_DTFC_HTTPS", "true", "APIDRIVE_DTFC_DELETED_STAYS", "true",
+                "APIDRIVE_DTFC_TRANSFERS", "0", "APIDRIVE_DTFC_COPIES", "video/*=2, *.log = 1",
+                "APIDRIVE_DTFC_PEER_FILE", "/etc/peers",
+                "APIDRIVE_DTFC_COUCHDB", "https://couch.example.org/db/", "APIDRIVE_ACCESS_LOG",
+                "/var/log/apidrive/yyyy_mm_dd.log")));
         assertThat(config.protocols().dtfc()).isEqualTo(new NodeConfig.Dtfc(true, true, 0,
                 List.of(new NodeConfig.CopyRule("video/*", 2), new NodeConfig.CopyRule("*.log", 1)),
                 Optional.of(Path.of("/etc/peers")), Optional.of(URI.create("https://couch.example.org/db"))));
         assertThat(config.serve().accessLog()).contains(Path.of("/var/log/apidrive/yyyy_mm_dd.log"));
 
-        assertThatThrownBy(() -> NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_DTFC_COPIES", "*.log,*.txt=9,=1,a b=1",
+        assertThatThrownBy(() ->
+                NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_DTFC_COPIES", "*.log,*.txt=9,=1,a b=1",
                 "APIDRIVE_DTFC_COUCHDB", "couch"))))
                 .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(failure.errors()).hasSize(5));
     }
 
     @Test
     void assigns_protocols_to_ports_and_rejects_unknown_ones() {
-        NodeConfig config = NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_PROTOCOLS", "sos-blob", "APIDRIVE_PORT_PROTOCOLS",
+        NodeConfig config =
+                NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_PROTOCOLS", "sos-blob", "APIDRIVE_PORT_PROTOCOLS",
                 "9991=sos-upload, 9992 = sos-download,3001=sos-blob,9991=sos-blob", "APIDRIVE_SOS_STRICT", "false")));
-        assertThat(config.protocols()).isEqualTo(new NodeConfig.Protocols(Set.of(ProtocolName.SOS_BLOB), Map.of(3001, Set.of(ProtocolName.SOS_BLOB),
-                9991, Set.of(ProtocolName.SOS_UPLOAD, ProtocolName.SOS_BLOB), 9992, Set.of(ProtocolName.SOS_DOWNLOAD)), false,
+        assertThat(config.protocols()).isEqualTo(new NodeConfig.Protocols(Set.of(ProtocolName.SOS_BLOB),
+                Map.of(3001, Set.of(ProtocolName.SOS_BLOB),
+                9991, Set.of(ProtocolName.SOS_UPLOAD, ProtocolName.SOS_BLOB), 9992, Set.of(ProtocolName.SOS_DOWNLOAD)),
+                false,
                 new NodeConfig.Dtfc(false, false, 32, List.of(), Optional.empty(), Optional.empty())));
-        assertThat(NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_PROTOCOLS", "none"))).protocols().open()).isEmpty();
+        assertThat(NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_PROTOCOLS", "none"))).protocols()
+                .open()).isEmpty();
 
-        assertThatThrownBy(() -> NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_PROTOCOLS", "sos-", "APIDRIVE_PORT_PROTOCOLS",
+        assertThatThrownBy(() ->
+                NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_PROTOCOLS", "sos-", "APIDRIVE_PORT_PROTOCOLS",
                 "0=sos,65536=sos,sos,8080=sos,1=ftp,1=", "APIDRIVE_SOS_STRICT", "yes"))))
                 .isInstanceOfSatisfying(ConfigException.class, failure -> {
                     assertThat(failure.errors()).hasSize(8);
-                    assertThat(failure.getMessage()).contains("called sos-", "called ftp", "must not name APIDRIVE_PORT", "65536");
+                    assertThat(failure.getMessage())
+                            .contains("called sos-", "called ftp", "must not name APIDRIVE_PORT", "65536");
                 });
     }
 
@@ -164,7 +178,8 @@ class NodeConfigTest {
         assertThat(config.network().weight()).isEqualTo(7);
 
         Files.writeString(file, "0123456789abcde\n");
-        assertThatThrownBy(() -> NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_NETWORK_KEY_FILE", file.toString(),
+        assertThatThrownBy(() ->
+                NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_NETWORK_KEY_FILE", file.toString(),
                 "APIDRIVE_JOIN", "one.example", "APIDRIVE_ALLOW_PRIVATE_PEERS", "yes", "APIDRIVE_NETWORK", "a b"))))
                 .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(failure.errors()).hasSize(4));
     }
@@ -179,7 +194,8 @@ class NodeConfigTest {
         assertThat(config.network().key().orElseThrow().bytes()).asString().isEqualTo("0123456789abcdef\nghi");
         assertThat(config.network().allowPrivatePeers()).isTrue();
         assertThat(config.directory().node()).contains(first);
-        assertThat(NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_JOIN", token, "APIDRIVE_URL", first.toString())))
+        assertThat(NodeConfig.of(Settings.of(options,
+                Map.of("APIDRIVE_JOIN", token, "APIDRIVE_URL", first.toString())))
                 .directory().node())
                 .isEmpty();
         assertThat(JoinToken.hidden("http://a," + token + ",http://b")).isEqualTo("http://a,apidrive-join-…,http://b");
@@ -200,10 +216,13 @@ class NodeConfigTest {
         assertThat(range.contains(InetAddress.getByName("10.63.255.255"))).isTrue();
         assertThat(range.contains(InetAddress.getByName("10.64.0.0"))).isFalse();
         assertThat(range.contains(InetAddress.getByName("::1"))).isFalse();
-        assertThat(AddressRange.parse("2001:db8::/33").orElseThrow().contains(InetAddress.getByName("2001:db8:7fff::1")))
+        assertThat(AddressRange.parse("2001:db8::/33").orElseThrow()
+                .contains(InetAddress.getByName("2001:db8:7fff::1")))
                 .isTrue();
-        assertThat(AddressRange.parse("192.0.2.7").orElseThrow().contains(InetAddress.getByName("192.0.2.7"))).isTrue();
-        for (String wrong : new String[] {"example.org", "10.0.0.0/33", "10.0.0/8", "::/129", "", "10.0.0.0/", "1.2.3.999"}) {
+        assertThat(AddressRange.parse("192.0.2.7").orElseThrow()
+                .contains(InetAddress.getByName("192.0.2.7"))).isTrue();
+        for (String wrong : new String[] {"example.org", "10.0.0.0/33", "10.0.0/8", "::/129", "", "10.0.0.0/",
+                "1.2.3.999"}) {
             assertThat(AddressRange.parse(wrong)).as(wrong).isEmpty();
         }
     }

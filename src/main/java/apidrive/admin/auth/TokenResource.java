@@ -58,8 +58,8 @@ public final class TokenResource {
     }
 
     /**
-     * Creates a token for an administrator, or with {@code Kind} for a writer. Only this answer contains it. A writer's
-     * token may be the {@code Token} that another node created.
+     * Creates a token for an administrator, or with {@code Kind} for a writer. Only this answer contains it. A
+     * writer's token may be the {@code Token} that another node created.
      */
     @POST
     @Path("tokens")
@@ -72,7 +72,8 @@ public final class TokenResource {
         }
         Credential.Draft draft = Credential.Draft.nodeToken(fields.required("Name"), kind.equals(TOKEN));
         TokenText token = fields.text("Token").map(text -> TokenText.parse(text).filter(known -> kind.equals(WRITER))
-                .orElseThrow(() -> MALFORMED.because("Token must be a token of another node, and Kind must be writer")))
+                .orElseThrow(() ->
+                        MALFORMED.because("Token must be a token of another node, and Kind must be writer")))
                 .orElseGet(TokenText::random);
         database.inTransaction(connection -> {
             Audit.done(connection, AdminAuthFilter.actor(request), "make-" + kind, draft.name());
@@ -96,6 +97,7 @@ public final class TokenResource {
         String name = new Fields(body).required("Name").strip();
         Instant end = clock.instant().plus(AdminLink.LIFETIME);
         return new Document().with("Name", name)
-                .with("Url", AdminLink.make(database, url, name, AdminAuthFilter.actor(request), end)).with("ExpiresAt", end);
+                .with("Url", AdminLink.make(database, url, name, AdminAuthFilter.actor(request), end))
+                .with("ExpiresAt", end);
     }
 }
