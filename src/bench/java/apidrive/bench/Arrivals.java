@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** When requests are due: evenly, from a start on, whatever became of the earlier ones. Threads share it. */
+/** An evenly spaced schedule of requests that does not wait for answers. Thread-safe. */
 final class Arrivals {
-    /** As many as anybody waits for. */
+    /** The count of a schedule that ends only with {@link #stop}. */
     static final long UNTIL_STOPPED = Long.MAX_VALUE;
     private static final double NANOS = 1e9;
 
@@ -21,7 +21,7 @@ final class Arrivals {
         this.count = count;
     }
 
-    /** As many as are due within {@code time}, at least one. */
+    /** Returns a schedule that lasts for {@code time} and has at least one request. */
     static Arrivals within(Duration time, double perSecond) {
         return new Arrivals(perSecond, Math.max(1, Math.round(perSecond * time.toNanos() / NANOS)));
     }
@@ -30,17 +30,16 @@ final class Arrivals {
         return perSecond;
     }
 
-    /** The first is due at {@code time} on the clock of {@link System#nanoTime}; called before the first is taken. */
+    /** Sets the {@link System#nanoTime} of the first request. Call it before {@link #next}. */
     void begin(long time) {
         start = time;
     }
 
-    /** There are no more. */
     void stop() {
         stopped = true;
     }
 
-    /** When the next one is due, which may be over; empty when all were taken. */
+    /** Returns the time of the next request, which may be in the past; empty at the end of the schedule. */
     OptionalLong next() {
         long number = stopped ? count : taken.getAndIncrement();
         return number < count ? OptionalLong.of(start + Math.round(number * NANOS / perSecond)) : OptionalLong.empty();

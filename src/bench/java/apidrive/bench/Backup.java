@@ -10,39 +10,39 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A whole database into one file by Debian's {@code pg_dump}, which the embedded PostgreSQL does not bring. */
+/** Measures a dump with Debian's {@code pg_dump}; the embedded PostgreSQL does not include that program. */
 final class Backup {
     private static final Path VERSIONS = Path.of("/usr/lib/postgresql");
-    private static final Pattern MOST_RESIDENT = Pattern.compile("VmHWM:\\s+(\\d+) kB");
-    private static final long LOOK_MILLIS = 20;
+    private static final Pattern MAX_RESIDENT = Pattern.compile("VmHWM:\\s+(\\d+) kB");
+    private static final long POLL_MILLIS = 20;
 
-    private final Stage stage;
+    private final Testbed testbed;
 
-    Backup(Stage stage) {
-        this.stage = stage;
+    Backup(Testbed testbed) {
+        this.testbed = testbed;
     }
 
-    /** Seconds, megabytes of the file, and the most that the program held in memory. */
+    /** Returns a table cell: seconds, size of the dump in MB, and peak memory in MB. */
     String measure(String database) throws Exception {
         Optional<Path> program = program();
         if (program.isEmpty()) {
             return "no pg_dump here (Debian's package postgresql)";
         }
-        Path file = stage.folder().resolve(database + ".dump");
+        Path file = testbed.folder().resolve(database + ".dump");
         ProcessBuilder builder = new ProcessBuilder(program.get().toString(), "-Fc", "-Z0", "-f", file.toString())
                 .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.INHERIT);
-        builder.environment().putAll(stage.databases().environment(database));
+        builder.environment().putAll(testbed.databases().environment(database));
         long began = System.nanoTime();
         Process dump = builder.start();
-        long most = 0;
-        while (!dump.waitFor(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
-            most = Math.max(most, mostResident(dump.pid()));
+        long peak = 0;
+        while (!dump.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+            peak = Math.max(peak, peakResident(dump.pid()));
         }
         double seconds = (System.nanoTime() - began) / 1e9;
         if (dump.exitValue() != 0) {
             throw new IOException("pg_dump of " + database + " failed");
         }
-        return Markdown.format("%.1f, %.0f, %.0f", seconds, Files.size(file) / 1e6, most / 1e3);
+        return Markdown.format("%.1f, %.0f, %.0f", seconds, Files.size(file) / 1e6, peak / 1e3);
     }
 
     private static Optional<Path> program() throws IOException {
@@ -50,14 +50,15 @@ final class Backup {
             return Optional.empty();
         }
         try (Stream<Path> versions = Files.list(VERSIONS)) {
-            return versions.map(version -> version.resolve("bin/pg_dump")).filter(Files::isExecutable).max(Path::compareTo);
+            return versions.map(version -> version.resolve("bin/pg_dump")).filter(Files::isExecutable)
+                    .max(Path::compareTo);
         }
     }
 
-    /** In kB; 0 once it has ended. */
-    private static long mostResident(long pid) {
+    /** Returns the peak resident memory in kB; 0 if the process has exited. */
+    private static long peakResident(long pid) {
         try {
-            Matcher line = MOST_RESIDENT.matcher(Files.readString(Path.of("/proc", Long.toString(pid), "status")));
+            Matcher line = MAX_RESIDENT.matcher(Files.readString(Path.of("/proc", Long.toString(pid), "status")));
             return line.find() ? Long.parseLong(line.group(1)) : 0;
         } catch (IOException e) {
             return 0;

@@ -7,9 +7,10 @@ import java.util.UUID;
 
 import com.zaxxer.hikari.HikariDataSource;
 
-/** What PostgreSQL alone can store: blocks into a plain table, some rows a transaction. */
+/** The baseline for writes: inserts blocks into a plain table through JDBC. */
 final class BareInsert implements Contender {
-    private static final String CREATE_TABLE = "CREATE TABLE IF NOT EXISTS bare (id uuid PRIMARY KEY, data bytea NOT NULL)";
+    private static final String CREATE_TABLE =
+            "CREATE TABLE IF NOT EXISTS bare (id uuid PRIMARY KEY, data bytea NOT NULL)";
     private static final String SET_STORAGE = "ALTER TABLE bare ALTER COLUMN data SET STORAGE EXTERNAL";
     private static final String INSERT = "INSERT INTO bare (id, data) VALUES (?, ?)";
 
@@ -17,7 +18,7 @@ final class BareInsert implements Contender {
     private final int clients;
     private final int rows;
 
-    /** {@code rows} in a transaction, sent as one batch. */
+    /** Each transaction inserts {@code rows} rows as one batch. */
     BareInsert(Lazy<HikariDataSource> pool, int clients, int rows) {
         this.pool = pool;
         this.clients = clients;
@@ -26,7 +27,7 @@ final class BareInsert implements Contender {
 
     @Override
     public String name() {
-        return "bare JDBC insert, " + rows + (rows == 1 ? " row" : " rows") + " a transaction";
+        return "bare JDBC insert, " + rows + (rows == 1 ? " row" : " rows") + " per transaction";
     }
 
     @Override
@@ -45,15 +46,15 @@ final class BareInsert implements Contender {
     @Override
     public Worker worker(int number) throws Exception {
         HikariDataSource connections = pool.get();
-        Block[] blocks = new Block[rows];
+        RandomBlock[] blocks = new RandomBlock[rows];
         for (int i = 0; i < rows; i++) {
-            blocks[i] = new Block();
+            blocks[i] = new RandomBlock();
         }
         return () -> {
             try (Connection connection = connections.getConnection()) {
                 connection.setAutoCommit(false);
                 try (PreparedStatement statement = connection.prepareStatement(INSERT)) {
-                    for (Block block : blocks) {
+                    for (RandomBlock block : blocks) {
                         statement.setObject(1, UUID.randomUUID());
                         statement.setBytes(2, block.next());
                         statement.addBatch();

@@ -11,7 +11,7 @@ import java.util.concurrent.ThreadLocalRandom;
 
 import com.zaxxer.hikari.HikariDataSource;
 
-/** What PostgreSQL alone can return: single rows by key from a plain table that nothing else touches. */
+/** The baseline for reads: selects single rows by key from an otherwise idle table. */
 final class BareSelect implements Contender {
     private static final String CREATE_TABLE = "CREATE TABLE bare_kept (id uuid PRIMARY KEY, data bytea NOT NULL)";
     private static final String SET_STORAGE = "ALTER TABLE bare_kept ALTER COLUMN data SET STORAGE EXTERNAL";
@@ -29,10 +29,10 @@ final class BareSelect implements Contender {
         this.ids = ids;
     }
 
-    /** Makes the table with {@code count} rows and returns their ids. */
+    /** Creates the table with {@code count} rows and returns their ids. */
     static List<UUID> fill(HikariDataSource pool, int count) throws Exception {
         List<UUID> ids = new ArrayList<>();
-        Block block = new Block();
+        RandomBlock block = new RandomBlock();
         try (Connection connection = pool.getConnection(); Statement ddl = connection.createStatement()) {
             ddl.execute(CREATE_TABLE);
             ddl.execute(SET_STORAGE);
@@ -78,7 +78,7 @@ final class BareSelect implements Contender {
                  PreparedStatement statement = connection.prepareStatement(SELECT)) {
                 statement.setObject(1, all.get(ThreadLocalRandom.current().nextInt(all.size())));
                 try (ResultSet row = statement.executeQuery()) {
-                    if (!row.next() || row.getBytes(1).length != Block.BYTES) {
+                    if (!row.next() || row.getBytes(1).length != RandomBlock.BYTES) {
                         throw new IllegalStateException("a row is missing or short");
                     }
                 }

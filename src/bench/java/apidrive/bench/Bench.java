@@ -10,11 +10,11 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Runs what was asked for and prints its tables; see {@code ops/bench/run --help}. */
+/** Runs the selected benchmarks and prints their tables; see {@code ops/bench/run --help}. */
 @Command(name = "ops/bench/run", mixinStandardHelpOptions = true, sortOptions = false, description = {
-        "Measures a node beside bare JDBC on one PostgreSQL, beside nginx and servers of files, and prints tables in Markdown.",
+        "Compares a node with bare JDBC on the same PostgreSQL, nginx and file servers, and prints Markdown tables.",
         "Starts what it needs on loopback, keeps its data in a temporary folder, and removes all of it at the end.",
-        "Every figure can be had alone: --list names them all, --only picks. What is not installed is told and left out."})
+        "--list shows all benchmarks, --only selects some. Servers that are not installed are reported and skipped."})
 public final class Bench implements Callable<Integer> {
     @Mixin
     private Plan plan;
@@ -29,33 +29,33 @@ public final class Bench implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        Stage stage = new Stage(plan);
-        Runtime.getRuntime().addShutdownHook(new Thread(stage::close));
-        List<List<Section>> acts;
+        Testbed testbed = new Testbed(plan);
+        Runtime.getRuntime().addShutdownHook(new Thread(testbed::close));
+        List<List<Section>> groups;
         try {
-            acts = acts(stage);
+            groups = groups(testbed);
             write("");
         } catch (IllegalArgumentException | IOException e) {
             System.err.println(e.getMessage());
             return CommandLine.ExitCode.USAGE;
         }
         if (plan.isList()) {
-            acts.forEach(act -> act.forEach(section -> section.names().forEach(System.out::println)));
+            groups.forEach(group -> group.forEach(section -> section.names().forEach(System.out::println)));
             return CommandLine.ExitCode.OK;
         }
-        if (acts.stream().flatMap(List::stream).noneMatch(this::isWanted)) {
-            System.err.println("--only finds nothing; --list tells all names");
+        if (groups.stream().flatMap(List::stream).noneMatch(this::isWanted)) {
+            System.err.println("--only matches no benchmark; --list shows all names");
             return CommandLine.ExitCode.USAGE;
         }
         StringBuilder report = new StringBuilder(Machine.heading(command));
         System.out.println(report);
-        for (List<Section> act : acts) {
-            for (Section section : act.stream().filter(this::isWanted).toList()) {
+        for (List<Section> group : groups) {
+            for (Section section : group.stream().filter(this::isWanted).toList()) {
                 String part = section.measure();
                 System.out.println(part);
                 report.append('\n').append(part);
             }
-            stage.endAct();
+            testbed.stopServers();
         }
         write(report.toString());
         return CommandLine.ExitCode.OK;
@@ -65,7 +65,7 @@ public final class Bench implements Callable<Integer> {
         return section.names().stream().anyMatch(plan::wants);
     }
 
-    /** Into the document named, which is left as it is by an empty report; throws when it has no place for one. */
+    /** Writes the report into the file of {@code --write}. An empty report only checks that this is possible. */
     private void write(String report) throws IOException {
         if (plan.write() == null) {
             return;
@@ -83,23 +83,24 @@ public final class Bench implements Callable<Integer> {
         return " " + (argument.matches("[\\w./:=,@+-]+") ? argument : "'" + argument + "'");
     }
 
-    /** The sections of an act share their servers. */
-    private List<List<Section>> acts(Stage stage) throws Exception {
-        Hosts hosts = new Hosts(stage, plan);
-        Catalogue catalogue = new Catalogue(stage, plan, hosts);
+    /** Returns the sections in groups that share their servers. */
+    private List<List<Section>> groups(Testbed testbed) throws Exception {
+        Hosts hosts = new Hosts(testbed, plan);
+        Catalogue catalogue = new Catalogue(testbed, plan, hosts);
         return List.of(
-                List.of(new Rates(stage, plan, catalogue), new Latencies(stage, plan, catalogue), new Sizes(stage, hosts)),
-                List.of(new ObjectCosts(stage, plan)),
-                List.of(new SmallObjects(stage, plan)),
-                List.of(new Idle(stage, plan)),
-                List.of(new Expiry(stage, plan)),
-                List.of(new KeptObjects(stage)),
-                List.of(new FullDisk(stage, plan)),
-                List.of(new Many(stage, plan)),
-                List.of(new SurveyCost(stage, plan)),
-                List.of(new NetworkStores(stage, plan)),
-                List.of(new NetworkRetrievals(stage, plan)),
-                List.of(new NetworkHeal(stage, plan)),
-                List.of(new NetworkCompare(stage, plan)));
+                List.of(new Rates(testbed, plan, catalogue), new Latencies(testbed, plan, catalogue),
+                        new Sizes(testbed, hosts)),
+                List.of(new ObjectCosts(testbed, plan)),
+                List.of(new SmallObjects(testbed, plan)),
+                List.of(new IdleConnections(testbed, plan)),
+                List.of(new Expiry(testbed, plan)),
+                List.of(new RetentionCost(testbed)),
+                List.of(new FullDisk(testbed, plan)),
+                List.of(new ManyChunks(testbed, plan)),
+                List.of(new ReplicationStatusCost(testbed, plan)),
+                List.of(new NetworkStores(testbed, plan)),
+                List.of(new NetworkRetrievals(testbed, plan)),
+                List.of(new NetworkHeal(testbed, plan)),
+                List.of(new NetworkSync(testbed, plan)));
     }
 }

@@ -2,41 +2,41 @@ package apidrive.bench;
 
 import java.util.List;
 
-/** Something whose speed is measured: made once, run by many clients at a time, each with a worker of its own. */
+/** An operation whose speed is measured. Many clients run it concurrently, each with its own worker. */
 interface Contender {
-    /** What the table calls it. */
+    /** Returns the name shown in the table. */
     String name();
 
     /** How many clients run at once. */
     int clients();
 
-    /** The least fairness wanted among its clients; 0 where it is only reported. */
+    /** Returns the minimum fairness among the clients; 0 if there is no target. */
     default double fairness() {
         return 0;
     }
 
-    /** Starts and stores what it needs; called once, before its first turn. */
+    /** Starts servers and stores test data; called once, before the first turn. */
     default void prepare() throws Exception {
     }
 
-    /** The servers whose processor time is its own, PostgreSQL aside. */
+    /** Returns the servers whose CPU time counts for this contender, except PostgreSQL. */
     default List<Server> servers() throws Exception {
         return List.of();
     }
 
-    /** The worker of client {@code number}, counted from 0; made before the clock starts, closed after it stopped. */
+    /** Creates the worker of client {@code number}, counted from 0. Creating and closing it are not timed. */
     Worker worker(int number) throws Exception;
 
     /** Whether a turn is one exchange, however long it takes. */
-    default boolean isOnce() {
+    default boolean isSingleExchange() {
         return false;
     }
 
-    /** Options for Java, from here on, where a turn starts a program of its own. */
-    default void withJava(List<String> options) {
+    /** Sets the JVM options for programs that later turns start. */
+    default void setJvmOptions(List<String> options) {
     }
 
-    /** What is to be undone after each turn, so that the next one finds the disk as this one did. */
+    /** Removes the data of a turn, so that every turn starts with the same disk usage. */
     default void cleanUp() throws Exception {
     }
 
@@ -50,8 +50,8 @@ interface Contender {
         }
     }
 
-    /** Forgets what a server stored. */
-    interface Undo {
+    /** Deletes the data that a server stored. */
+    interface Cleanup {
         void run() throws Exception;
     }
 }

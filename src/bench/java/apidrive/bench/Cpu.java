@@ -11,15 +11,15 @@ import java.util.stream.Stream;
 /**
  * Processor time in microseconds.
  *
- * @param client    of the load generator with what it started and saw end
- * @param server    of the servers measured, PostgreSQL aside, with their workers
- * @param compilers of that, what Java compiled in
- * @param database  of PostgreSQL with all its backends
+ * @param client    the load generator and its finished child processes
+ * @param server    the measured servers and their workers, without PostgreSQL
+ * @param compilers the share of {@code server} that the JIT compilers used
+ * @param database  PostgreSQL with all its backends
  */
 record Cpu(long client, long server, long compilers, long database) {
     private static final long TICK_MICROS = 10_000;  // USER_HZ is 100 on every Linux
     private static final Pattern COMPILER = Pattern.compile("C[12] Compiler");
-    private static final int PARENT = 1;  // fields of /proc/PID/stat behind the process' name: state, ppid, ...
+    private static final int PARENT = 1;  // fields of /proc/PID/stat after the process name: state, ppid, ...
     private static final int USER = 11;
     private static final int SYSTEM = 12;
     private static final int CHILDREN_SYSTEM = 14;
@@ -29,7 +29,7 @@ record Cpu(long client, long server, long compilers, long database) {
                 database - before.database);
     }
 
-    /** Reads the clocks of the processes that take part. Linux only. */
+    /** Reads the CPU times of the processes involved. Linux only. */
     static final class Meter {
         private final List<Server> servers;
         private final long postmaster;
@@ -42,10 +42,11 @@ record Cpu(long client, long server, long compilers, long database) {
         Cpu read() {
             return new Cpu(micros(stat(Path.of("/proc/self")), CHILDREN_SYSTEM),
                     servers.stream().mapToLong(server -> withChildren(server.pid())).sum(),
-                    servers.stream().filter(Server::isJava).mapToLong(server -> compilers(server.pid())).sum(), withChildren(postmaster));
+                    servers.stream().filter(Server::isJava).mapToLong(server -> compilers(server.pid())).sum(),
+                    withChildren(postmaster));
         }
 
-        /** Of those that run now; Java ends them when they have nothing to do. */
+        /** Returns the time of the running compiler threads; the JVM stops idle ones. */
         private static long compilers(long java) {
             try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(java), "task"))) {
                 return threads.filter(Meter::isCompiler).mapToLong(thread -> micros(stat(thread), SYSTEM)).sum();
@@ -62,7 +63,10 @@ record Cpu(long client, long server, long compilers, long database) {
             }
         }
 
-        /** A child that ends within a turn leaves its time to its parent, so that the sum only grows. 0 for no process. */
+        /**
+         * Returns the time of a process and its children; 0 for pid 0. The time of a finished child goes to its
+         * parent, so the sum never shrinks.
+         */
         private static long withChildren(long parent) {
             if (parent == 0) {
                 return 0;
@@ -70,7 +74,8 @@ record Cpu(long client, long server, long compilers, long database) {
             try (Stream<Path> processes = Files.list(Path.of("/proc"))) {
                 return micros(stat(Path.of("/proc", Long.toString(parent))), CHILDREN_SYSTEM)
                         + processes.filter(path -> path.getFileName().toString().matches("\\d+"))
-                        .map(Meter::stat).filter(stat -> stat.length > SYSTEM && Long.parseLong(stat[PARENT]) == parent)
+                        .map(Meter::stat)
+                        .filter(stat -> stat.length > SYSTEM && Long.parseLong(stat[PARENT]) == parent)
                         .mapToLong(stat -> micros(stat, SYSTEM)).sum();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);

@@ -17,7 +17,7 @@ import apidrive.sql.EmbeddedDatabase;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 
-/** The one PostgreSQL of a run: the product's own embedded server, with a database for each who takes part. */
+/** The embedded PostgreSQL server of a benchmark run, with one database for each participant. */
 final class Databases implements AutoCloseable {
     private static final String SUPERUSER = "postgres";
 
@@ -30,12 +30,12 @@ final class Databases implements AutoCloseable {
         requireDurable();
     }
 
-    /** Makes an empty database that the product's two roles can use. */
+    /** Creates an empty database that a node's two roles can use. */
     void create(String name) throws SQLException {
         execute(EmbeddedDatabase.NAME, "CREATE DATABASE " + name + " OWNER " + EmbeddedDatabase.OWNER);
     }
 
-    /** Itself, with the database of this name, made where it lacks. */
+    /** Creates the database if it is missing; returns this object. */
     Databases with(String name) throws SQLException {
         if (number(EmbeddedDatabase.NAME, "SELECT count(*) FROM pg_database WHERE datname = '" + name + "'") == 0) {
             create(name);
@@ -51,13 +51,13 @@ final class Databases implements AutoCloseable {
         return server.jdbcUrl().replaceFirst("/" + EmbeddedDatabase.NAME + "$", "/" + name);
     }
 
-    /** A file that holds the role's password, as the node's settings want it. */
+    /** Returns a file with the role's password, for the node's settings. */
     Path passwordFile(String role) throws IOException {
         Path file = folder.resolve(role + ".password");
         return Files.exists(file) ? file : Files.writeString(file, server.password(role));
     }
 
-    /** Statements are counted from here on, their planning too; the server is started anew for it. */
+    /** Restarts the server with {@code pg_stat_statements}, including planning times. */
     Databases countStatements() throws SQLException {
         execute(EmbeddedDatabase.NAME, "ALTER SYSTEM SET shared_preload_libraries = 'pg_stat_statements'");
         server.close();
@@ -67,7 +67,7 @@ final class Databases implements AutoCloseable {
         return this;
     }
 
-    /** Connections as an application would have them, all opened ahead. */
+    /** Returns a pool whose connections are all opened in advance. */
     HikariDataSource pool(String name, int connections) {
         HikariConfig config = new HikariConfig();
         config.setJdbcUrl(jdbcUrl(name));
@@ -88,24 +88,24 @@ final class Databases implements AutoCloseable {
         }
     }
 
-    /** Empties a node of its chunks. */
-    void forget(String name) throws SQLException {
+    /** Deletes all chunks of a node. */
+    void clear(String name) throws SQLException {
         execute(name, "TRUNCATE apidrive.chunk, apidrive.chunk_data, apidrive.pin, apidrive.deferred_delete",
                 "UPDATE apidrive.slot_shard SET used = 0, bytes = 0");
     }
 
-    /** Flushes everything, so that what comes next does not pay for what was before. */
+    /** Flushes all pages, so that the next measurement does not pay for earlier writes. */
     void checkpoint() throws SQLException {
         execute(EmbeddedDatabase.NAME, "CHECKPOINT");
     }
 
-    /** Bytes of the database on disk, everything flushed. */
+    /** Returns the size of the database on disk, after a checkpoint. */
     long bytes(String name) throws SQLException {
         checkpoint();
         return number(name, "SELECT pg_database_size('" + name + "')");
     }
 
-    /** The number that {@code query} returns, asked as superuser. */
+    /** Runs {@code query} as superuser and returns its single number. */
     long number(String name, String query) throws SQLException {
         try (Connection connection = superuser(name); Statement statement = connection.createStatement();
              ResultSet row = statement.executeQuery(query)) {
@@ -114,7 +114,7 @@ final class Databases implements AutoCloseable {
         }
     }
 
-    /** A new token with which the node on this database lets its administrator in. */
+    /** Creates an administrator's token for the node that uses this database. */
     String adminToken(String name) {
         try (HikariDataSource source = pool(name, 1)) {
             Database database = new Database(source);
@@ -123,15 +123,16 @@ final class Databases implements AutoCloseable {
         }
     }
 
-    /** The server's first process. */
+    /** Returns the process id of the postmaster. */
     long pid() throws IOException {
         try (var folders = Files.list(folder)) {
-            Path data = folders.filter(path -> path.getFileName().toString().startsWith("pgdata-")).findFirst().orElseThrow();
+            Path data = folders.filter(path -> path.getFileName().toString().startsWith("pgdata-")).findFirst()
+                    .orElseThrow();
             return Long.parseLong(Files.readAllLines(data.resolve("postmaster.pid")).get(0).strip());
         }
     }
 
-    /** The address as libpq's programs take it, the superuser's password in {@code PGPASSWORD}. */
+    /** Returns the libpq environment variables that connect to the database as superuser. */
     Map<String, String> environment(String name) {
         String address = jdbcUrl(name);
         return Map.of("PGHOST", "127.0.0.1", "PGPORT", address.replaceAll(".*:(\\d+)/.*", "$1"), "PGDATABASE", name,
@@ -143,10 +144,12 @@ final class Databases implements AutoCloseable {
         server.close();
     }
 
-    /** Rates of a server that does not flush would say nothing. */
+    /** Throws if the server does not flush commits: its rates would be meaningless. */
     private void requireDurable() throws SQLException {
-        try (Connection connection = superuser(EmbeddedDatabase.NAME); Statement statement = connection.createStatement();
-             ResultSet row = statement.executeQuery("SELECT current_setting('fsync'), current_setting('full_page_writes'), "
+        try (Connection connection = superuser(EmbeddedDatabase.NAME);
+                Statement statement = connection.createStatement();
+             ResultSet row = statement.executeQuery(
+                     "SELECT current_setting('fsync'), current_setting('full_page_writes'), "
                      + "current_setting('synchronous_commit')")) {
             row.next();
             for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
@@ -157,7 +160,6 @@ final class Databases implements AutoCloseable {
         }
     }
 
-    /** A connection that may do anything. */
     Connection superuser(String name) throws SQLException {
         return DriverManager.getConnection(jdbcUrl(name), SUPERUSER, server.password(SUPERUSER));
     }

@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A line of the table.
+ * A row in the table of rates.
  *
  * @param contender   what is measured
  * @param comparisons what it is compared with
- * @param turns       one a round
+ * @param turns       the result of each round
  */
 record Entry(Contender contender, List<Comparison> comparisons, List<Turn> turns) {
-    /** With what, and the least ratio wanted; 0 where it is only reported. */
+    /** A baseline and the minimum ratio to it; 0 if there is no target. */
     record Comparison(Entry reference, double target) {
     }
 
@@ -23,11 +23,11 @@ record Entry(Contender contender, List<Comparison> comparisons, List<Turn> turns
         return new Comparison(reference, target);
     }
 
-    static Comparison beside(Entry reference) {
+    static Comparison comparedWith(Entry reference) {
         return new Comparison(reference, 0);
     }
 
-    /** Runs a turn that is kept, or those that warm it up as round 0. */
+    /** Runs and records one turn. Round 0 is the warm-up, which is not recorded. */
     void run(int round, Plan plan, long postmaster) throws Exception {
         if (round == 0) {
             WarmUp.run(contender, plan.warmUp(), postmaster);
@@ -46,7 +46,7 @@ record Entry(Contender contender, List<Comparison> comparisons, List<Turn> turns
         return turns.stream().map(Turn::perSecond).toList();
     }
 
-    /** One a round: what else the machine did in it met both. */
+    /** Returns one ratio per round, so that other load on the machine affects both sides alike. */
     List<Double> ratios(Comparison comparison) {
         return Statistics.ratios(rates(), comparison.reference.rates());
     }

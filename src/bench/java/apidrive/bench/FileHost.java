@@ -10,20 +10,20 @@ import java.util.stream.Stream;
 
 import apidrive.wire.Digest;
 
-/** A server of plain files, and what of it stays for retrievals. */
+/** A file server, and the files that it keeps for read benchmarks. */
 final class FileHost {
     private final String label;
     private final FileKind kind;
     private final String path;
     private final Lazy<Server> server;
     private final Path files;
-    private final Map<String, Digest> kept = new LinkedHashMap<>();
+    private final Map<String, Digest> preloaded = new LinkedHashMap<>();
 
-    /** {@code path} stands before every name; {@code files} is where they can be deleted, null where they cannot. */
+    /** {@code path} is the URL prefix of all names; {@code files} is the server's folder, or null if unknown. */
     FileHost(String label, FileKind kind, String path, Lazy<Server> server, Path files) {
         this.label = label;
         this.kind = kind;
-        this.path = path + kind.lead;
+        this.path = path + kind.prefix;
         this.server = server;
         this.files = files;
     }
@@ -36,7 +36,7 @@ final class FileHost {
         return kind;
     }
 
-    /** What stands before a name in a request. */
+    /** Returns the URL prefix of all names. */
     String path() {
         return path;
     }
@@ -46,27 +46,27 @@ final class FileHost {
     }
 
     /** Names and digests of {@code count} files, stored at the first call. */
-    Map<String, Digest> kept(int count) throws Exception {
+    Map<String, Digest> preloaded(int count) throws Exception {
         try (HttpConnection connection = new HttpConnection(server().port())) {
-            Block block = new Block();
-            while (kept.size() < count) {
+            RandomBlock block = new RandomBlock();
+            while (preloaded.size() < count) {
                 byte[] bytes = block.next();
                 String name = new String(kind.name(bytes, 0, bytes.length), StandardCharsets.US_ASCII);
                 connection.exchange(HttpConnection.request(kind.method, path + name, FileStore.TYPE, bytes));
-                kept.put(name, Digest.of(bytes));
+                preloaded.put(name, Digest.of(bytes));
             }
         }
-        return kept;
+        return preloaded;
     }
 
-    /** Deletes all but what was kept. */
-    void forget() throws IOException {
+    /** Deletes all files except those for read benchmarks. */
+    void clear() throws IOException {
         if (files == null) {
             return;
         }
         try (Stream<Path> all = Files.list(files)) {
             for (Path file : (Iterable<Path>) all::iterator) {
-                if (!kept.containsKey(file.getFileName().toString())) {
+                if (!preloaded.containsKey(file.getFileName().toString())) {
                     Files.delete(file);
                 }
             }

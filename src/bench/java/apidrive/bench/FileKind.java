@@ -6,26 +6,26 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** How a server of files names and takes what it stores. */
+/** The protocol of a file server. */
 enum FileKind {
     /** {@code PUT} and {@code GET /{name}}, any name. */
     PLAIN("PUT", "/"),
     /** {@code POST} and {@code GET /blob/{id}}, the id being the SHA-1 of the bytes in hex. */
     SOS("POST", "/blob/");
 
-    /** Letters of a name. */
+    /** In characters. */
     static final int NAME_LENGTH = 40;
     private static final AtomicLong COUNT = new AtomicLong(System.nanoTime());
 
     final String method;
-    final String lead;
+    final String prefix;
 
-    FileKind(String method, String lead) {
+    FileKind(String method, String prefix) {
         this.method = method;
-        this.lead = lead;
+        this.prefix = prefix;
     }
 
-    /** The name for bytes that nobody stored before. */
+    /** Returns the name under which to store these new bytes. */
     byte[] name(byte[] bytes, int offset, int length) {
         String name = this == SOS ? sha1(bytes, offset, length) : "%040x".formatted(COUNT.incrementAndGet());
         return name.getBytes(StandardCharsets.US_ASCII);

@@ -6,9 +6,9 @@ import java.util.concurrent.ThreadLocalRandom;
 
 import apidrive.wire.Digest;
 
-/** Files retrieved in random order from those that a server keeps. */
+/** Reads files from a file server in random order. */
 final class FileRetrieve implements Contender {
-    private static final int SAMPLE = 64;  // of so many exchanges, the digest of one is checked
+    private static final int SAMPLE = 64;  // one digest is checked per this many exchanges
 
     private final FileHost host;
     private final int clients;
@@ -32,7 +32,7 @@ final class FileRetrieve implements Contender {
 
     @Override
     public void prepare() throws Exception {
-        host.kept(files);
+        host.preloaded(files);
     }
 
     @Override
@@ -43,18 +43,21 @@ final class FileRetrieve implements Contender {
     @Override
     public Worker worker(int number) throws Exception {
         HttpConnection connection = new HttpConnection(host.server().port());
-        List<Map.Entry<String, Digest>> kept = List.copyOf(host.kept(files).entrySet());
-        List<byte[]> requests = kept.stream().map(file -> HttpConnection.get(host.path() + file.getKey())).toList();
+        List<Map.Entry<String, Digest>> preloaded = List.copyOf(host.preloaded(files).entrySet());
+        List<byte[]> requests = preloaded.stream()
+                .map(file -> HttpConnection.get(host.path() + file.getKey())).toList();
         return new Worker() {
             private int exchanges;
 
             @Override
             public int exchange() throws Exception {
-                int one = ThreadLocalRandom.current().nextInt(requests.size());
-                connection.exchange(requests.get(one));
-                if (connection.bodyLength() != Block.BYTES || exchanges++ % SAMPLE == 0
-                        && !Digest.of(connection.body()).equals(kept.get(one).getValue())) {
-                    throw new IllegalStateException("other bytes than those of " + kept.get(one).getKey());
+                int index = ThreadLocalRandom.current().nextInt(requests.size());
+                connection.exchange(requests.get(index));
+                boolean isSampled = exchanges++ % SAMPLE == 0;
+                boolean hasWrongDigest = isSampled
+                        && !Digest.of(connection.body()).equals(preloaded.get(index).getValue());
+                if (connection.bodyLength() != RandomBlock.BYTES || hasWrongDigest) {
+                    throw new IllegalStateException("wrong bytes for " + preloaded.get(index).getKey());
                 }
                 return 1;
             }

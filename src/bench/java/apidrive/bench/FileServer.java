@@ -17,8 +17,8 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
 /**
- * The plainest blob server, as SOS is one: a body becomes a file of the name in its path. SOS flushes nothing; whoever wants what was
- * answered to outlast a power cut flushes the file, and the folder that names it.
+ * A minimal blob server like that of SOS: it writes each body to the file named in the path. SOS flushes nothing; to
+ * survive a power cut, a server must flush both the file and its folder.
  */
 public final class FileServer {
     static final String FLUSHED = "flushed";
@@ -27,8 +27,8 @@ public final class FileServer {
     }
 
     /**
-     * Serves {@code POST} and {@code GET /blob/{id}} from the folder named, on any free port of loopback; after a second argument
-     * {@value #FLUSHED} nothing is answered before it is on disk.
+     * Serves {@code POST} and {@code GET /blob/{id}} from the given folder, on a free loopback port. If the second
+     * argument is {@value #FLUSHED}, a write is confirmed only once it is on disk.
      */
     public static void main(String[] arguments) throws Exception {
         Path folder = Files.createDirectories(Path.of(arguments[0]));
@@ -67,7 +67,8 @@ public final class FileServer {
                 flush(file, StandardOpenOption.WRITE);
                 flush(folder, StandardOpenOption.READ);
             }
-            byte[] answer = "{\"id\":\"%s\",\"status\":\"OK\",\"size\":%d}".formatted(file.getFileName(), size).getBytes();
+            byte[] answer = "{\"id\":\"%s\",\"status\":\"OK\",\"size\":%d}".formatted(file.getFileName(),
+                    size).getBytes();
             response.setContentType("application/json");
             response.setContentLength(answer.length);
             response.getOutputStream().write(answer);

@@ -14,11 +14,12 @@ final class FileServerProcess implements Server {
     private final ServerProcess process;
     private final int port;
 
-    /** Files are kept in {@code folder/files}; {@code options} of {@link FileServer} follow it. */
+    /** Starts a server that stores in {@code folder/files}; {@code options} are passed to {@link FileServer}. */
     FileServerProcess(Path folder, String... options) throws Exception {
         Files.createDirectories(folder);
         List<String> command = new ArrayList<>(List.of(ServerProcess.java(), "-cp",
-                System.getProperty("java.class.path"), FileServer.class.getName(), folder.resolve("files").toString()));
+                System.getProperty("java.class.path"), FileServer.class.getName(),
+                folder.resolve("files").toString()));
         command.addAll(List.of(options));
         process = new ServerProcess(folder.resolve("log"), Map.of(), command);
         port = process.awaitPort(SERVES);

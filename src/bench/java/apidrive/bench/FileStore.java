@@ -2,7 +2,7 @@ package apidrive.bench;
 
 import java.util.List;
 
-/** Blocks stored at a server of files, each under a new name. */
+/** Writes blocks to a file server, each under a new name. */
 final class FileStore implements Contender {
     static final String TYPE = "application/octet-stream";
 
@@ -36,22 +36,24 @@ final class FileStore implements Contender {
 
     @Override
     public void cleanUp() throws Exception {
-        host.forget();
+        host.clear();
     }
 
     @Override
     public Worker worker(int number) throws Exception {
         HttpConnection connection = new HttpConnection(host.server().port());
-        byte[] request = HttpConnection.request(host.kind().method, host.path() + "0".repeat(FileKind.NAME_LENGTH), TYPE,
-                new byte[Block.BYTES]);
-        int bodyAt = request.length - Block.BYTES;
+        byte[] request = HttpConnection.request(host.kind().method, host.path() + "0".repeat(FileKind.NAME_LENGTH),
+                TYPE,
+                new byte[RandomBlock.BYTES]);
+        int bodyAt = request.length - RandomBlock.BYTES;
         int nameAt = host.kind().method.length() + 1 + host.path().length();
-        Block block = new Block(request, bodyAt);
+        RandomBlock block = new RandomBlock(request, bodyAt);
         return new Worker() {
             @Override
             public int exchange() throws Exception {
                 block.next();
-                System.arraycopy(host.kind().name(request, bodyAt, Block.BYTES), 0, request, nameAt, FileKind.NAME_LENGTH);
+                System.arraycopy(host.kind().name(request, bodyAt, RandomBlock.BYTES), 0, request, nameAt,
+                        FileKind.NAME_LENGTH);
                 connection.exchange(request);
                 return 1;
             }

@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A file put into a node, or got from it, with the command-line client; the process' start is part of its time. */
+/** Uploads or downloads a file with the command-line client. The time includes the start of the process. */
 final class FileTransfer implements Contender {
-    private static final int CHUNKS_A_MIB = 16;
-    private static final long PATIENCE_MINUTES = 30;
+    private static final int CHUNKS_PER_MIB = 16;
+    private static final long TIMEOUT_MINUTES = 30;
     private static final int BLOCKS_AT_ONCE = 16;
 
     private final boolean put;
@@ -31,12 +31,12 @@ final class FileTransfer implements Contender {
         this.copy = folder.resolve("copy.bin");
     }
 
-    /** A new file in {@code folder} each time; the node forgets its chunks. */
+    /** Uploads a new file from {@code folder} in each turn, and empties the node afterwards. */
     static FileTransfer put(int mebibytes, NodeHost node, Path folder) {
         return new FileTransfer(true, mebibytes, List.of(node), folder);
     }
 
-    /** The same file each time, put into the first of the nodes beforehand, which are a network and are to keep it. */
+    /** Downloads the same file in each turn; it is uploaded to the first node of the network beforehand. */
     static FileTransfer get(int mebibytes, List<NodeHost> network, Path folder) {
         return new FileTransfer(false, mebibytes, network, folder);
     }
@@ -67,12 +67,12 @@ final class FileTransfer implements Contender {
     }
 
     @Override
-    public boolean isOnce() {
+    public boolean isSingleExchange() {
         return true;
     }
 
     @Override
-    public void withJava(List<String> options) {
+    public void setJvmOptions(List<String> options) {
         javaOptions = options;
     }
 
@@ -90,7 +90,7 @@ final class FileTransfer implements Contender {
                 } else {
                     run("get", manifest.toString(), "--out", copy.toString(), "--quiet");
                 }
-                return mebibytes * CHUNKS_A_MIB;
+                return mebibytes * CHUNKS_PER_MIB;
             }
 
             @Override
@@ -105,7 +105,7 @@ final class FileTransfer implements Contender {
     @Override
     public void cleanUp() throws Exception {
         Files.deleteIfExists(put ? file : copy);
-        first().forget().run();
+        first().clear().run();
     }
 
     private NodeHost first() {
@@ -113,11 +113,11 @@ final class FileTransfer implements Contender {
     }
 
     private void write() throws IOException {
-        Block[] blocks = new Block[BLOCKS_AT_ONCE];
+        RandomBlock[] blocks = new RandomBlock[BLOCKS_AT_ONCE];
         try (OutputStream out = Files.newOutputStream(file)) {
-            for (int i = 0; i < mebibytes * CHUNKS_A_MIB; i++) {
+            for (int i = 0; i < mebibytes * CHUNKS_PER_MIB; i++) {
                 int slot = i % BLOCKS_AT_ONCE;
-                blocks[slot] = blocks[slot] == null ? new Block() : blocks[slot];
+                blocks[slot] = blocks[slot] == null ? new RandomBlock() : blocks[slot];
                 out.write(blocks[slot].next());
             }
         }
@@ -125,7 +125,8 @@ final class FileTransfer implements Contender {
 
     private void runPut() throws Exception {
         run("put", file.toString(), "--server", "http://127.0.0.1:" + first().port(), "--copies",
-                Integer.toString(Math.min(NodeNetwork.COPIES, network.size())), "--out", manifest.toString(), "--quiet");
+                Integer.toString(Math.min(NodeNetwork.COPIES, network.size())), "--out", manifest.toString(),
+                "--quiet");
     }
 
     private void run(String... arguments) throws Exception {
@@ -133,11 +134,12 @@ final class FileTransfer implements Contender {
         command.addAll(javaOptions);
         command.addAll(List.of("-jar", NodeProcess.war().toString()));
         command.addAll(List.of(arguments));
-        Path said = file.resolveSibling("said");
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(said.toFile()).start();
+        Path output = file.resolveSibling("said");
+        Process process = new ProcessBuilder(command).redirectErrorStream(true)
+                .redirectOutput(output.toFile()).start();
         try {
-            if (!process.waitFor(PATIENCE_MINUTES, TimeUnit.MINUTES) || process.exitValue() != 0) {
-                throw new IllegalStateException(String.join(" ", arguments) + " failed:\n" + Files.readString(said));
+            if (!process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES) || process.exitValue() != 0) {
+                throw new IllegalStateException(String.join(" ", arguments) + " failed:\n" + Files.readString(output));
             }
         } finally {
             process.destroyForcibly();

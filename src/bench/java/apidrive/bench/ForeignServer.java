@@ -5,12 +5,12 @@ import java.net.URI;
 import java.net.UnknownHostException;
 
 /**
- * A server that somebody else started, and that is left running. Only loopback is called: its share of these processors is
- * what is compared, and a load generator is nothing to point at strangers.
+ * A server that the user started; the benchmark leaves it running. It must be on loopback, because all contenders
+ * have to share the same processors, and a load generator must not be pointed at other people's machines.
  *
  * @param port where it listens
- * @param path what stands before every name, without a slash at the end
- * @param pid  its first process, 0 where that was not told
+ * @param path the URL prefix of all names, without a trailing slash
+ * @param pid  its main process, or 0 if unknown
  */
 record ForeignServer(int port, String path, long pid) implements Server {
     private static final int HTTP_PORT = 80;
@@ -20,7 +20,8 @@ record ForeignServer(int port, String path, long pid) implements Server {
                 || !InetAddress.getByName(url.getHost()).isLoopbackAddress()) {
             throw new IllegalArgumentException("--foreign takes an http URL on this machine's loopback, not " + url);
         }
-        return new ForeignServer(url.getPort() < 0 ? HTTP_PORT : url.getPort(), url.getRawPath().replaceAll("/+$", ""), pid);
+        return new ForeignServer(url.getPort() < 0 ? HTTP_PORT : url.getPort(), url.getRawPath().replaceAll("/+$", ""),
+                pid);
     }
 
     @Override

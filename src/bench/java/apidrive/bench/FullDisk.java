@@ -7,25 +7,25 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 
-/** The same where the disk has not a byte left: letting go of chunks must work there above all. */
+/** Measures expiry on a completely full disk, where freeing space matters most. */
 final class FullDisk implements Section {
-    private static final int PART = 10;  // of the chunks that expire on a disk with room
+    private static final int DIVISOR = 10;  // uses a tenth of --expiry-chunks
     private static final int LIVE = 1_024;  // chunks that are retrieved meanwhile
-    private static final long BESIDES = 4L << 30;  // bytes for WAL and programs
+    private static final long EXTRA_BYTES = 4L << 30;  // bytes for WAL and programs
 
-    private final Stage stage;
+    private final Testbed testbed;
     private final int count;
     private final Plan plan;
 
-    FullDisk(Stage stage, Plan plan) {
-        this.stage = stage;
+    FullDisk(Testbed testbed, Plan plan) {
+        this.testbed = testbed;
         this.plan = plan;
-        this.count = plan.expiryChunks() / PART;
+        this.count = plan.expiryChunks() / DIVISOR;
     }
 
     @Override
     public List<String> names() {
-        return List.of("full disk: expiry where no byte is free");
+        return List.of("full disk: expiry without free space");
     }
 
     @Override
@@ -34,38 +34,39 @@ final class FullDisk implements Section {
         if (SmallDisk.missing().isPresent()) {
             return title + "Left out: " + SmallDisk.missing().get() + ".\n";
         }
-        Path folder = stage.folder().resolve("full");
-        SmallDisk disk = stage.push(new SmallDisk(stage.folder(), 3L * count * Block.BYTES + BESIDES));
-        Databases databases = stage.push(new Databases(disk.folder().resolve("postgresql")));
-        try (DueChunks due = new DueChunks(stage, databases, folder, count);
-             NodeProcess node = due.node(folder.resolve("node"))) {
-            return title + measure(disk, due, new NodeHost("node", new Lazy<>(() -> node)));
+        Path folder = testbed.folder().resolve("full");
+        SmallDisk disk = testbed.push(new SmallDisk(testbed.folder(), 3L * count * RandomBlock.BYTES + EXTRA_BYTES));
+        Databases databases = testbed.push(new Databases(disk.folder().resolve("postgresql")));
+        try (ExpiringChunks expiring = new ExpiringChunks(testbed, databases, folder, count);
+             NodeProcess node = expiring.node(folder.resolve("node"))) {
+            return title + measure(disk, expiring, new NodeHost("node", new Lazy<>(() -> node)));
         }
     }
 
-    private String measure(SmallDisk disk, DueChunks due, NodeHost node) throws Exception {
-        Background background = new Background(node, node.fill(LIVE), false);
+    private String measure(SmallDisk disk, ExpiringChunks expiring, NodeHost node) throws Exception {
+        BackgroundLoad background = new BackgroundLoad(node, node.fill(LIVE), false);
         background.during(() -> Thread.sleep(plan.warmUp().toMillis()));
-        due.makeDue();
+        expiring.expire();
         disk.fill();
         String stores = trial(() -> node.fill(1));
         double[] seconds = new double[1];
-        Background.Latencies latencies = background.during(() -> seconds[0] = Seconds.of(due::sweep));
+        BackgroundLoad.Latencies latencies = background.during(() -> seconds[0] = Seconds.of(expiring::sweep));
         double free = disk.freeBytes() / 1e6;
         String storesAfter = trial(() -> node.fill(1));
         disk.fill();
-        String deleted = trial(due::deleteAndVacuum);
+        String deleted = trial(expiring::deleteAndVacuum);
         return new Markdown("what", "outcome", "target")
-                .row("a store while no byte is free", stores, "")
-                .row("the node's way, s", format("%.2f", seconds[0]), "")
+                .row("a store on the full disk", stores, "")
+                .row("dropping expiry partitions, s", format("%.2f", seconds[0]), "")
                 .row("p99 of a retrieval meanwhile, ms", format("%.1f", latencies.retrieve()), "")
-                .row("free afterwards, MB", format("%.0f", free), Markdown.atLeast(0.9 * count * Block.BYTES / 1e6, free, "%.0f"))
+                .row("free afterwards, MB", format("%.0f", free),
+                        Markdown.atLeast(0.9 * count * RandomBlock.BYTES / 1e6, free, "%.0f"))
                 .row("a store afterwards", storesAfter, "")
                 .row("DELETE and VACUUM of a plain table, the disk full again", deleted, "").toString();
     }
 
-    /** How long it took, or how it failed, in one line. */
-    private static String trial(Background.Work work) throws Exception {
+    /** Runs the work and returns its duration or its error, in one line. */
+    private static String trial(BackgroundLoad.Work work) throws Exception {
         try {
             return format("done in %.2f s", Seconds.of(work));
         } catch (IOException | SQLException | IllegalStateException e) {

@@ -11,11 +11,11 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * One keep-alive connection to a server on loopback. Requests come whole, as bytes; answers are read into one buffer,
- * with a Content-Length or chunked. A status outside 200 to 299 is a failure. For one thread.
+ * A keep-alive connection to a server on loopback. It sends ready-made requests and reads each response, chunked or
+ * not, into one buffer. Any status but 2xx is a failure. Not thread-safe.
  */
 final class HttpConnection implements AutoCloseable {
-    private static final int PATIENCE_MILLIS = 60_000;
+    private static final int TIMEOUT_MILLIS = 60_000;
     private static final String NO_CONTENT = "HTTP/1.1 204 ";  // has neither a body nor a length (RFC 9110, 15.3.5)
     /** Capacity for answers of a few lines. */
     static final int SMALL = 1 << 9;
@@ -33,12 +33,12 @@ final class HttpConnection implements AutoCloseable {
         this(port, FIRST_CAPACITY);
     }
 
-    /** {@code capacity} is what its buffer begins with; it grows with the answers. */
+    /** {@code capacity} is the initial size of the buffer, which grows as needed. */
     HttpConnection(int port, int capacity) throws IOException {
         buffer = new byte[capacity];
         socket = new Socket(InetAddress.getLoopbackAddress(), port);
         socket.setTcpNoDelay(true);
-        socket.setSoTimeout(PATIENCE_MILLIS);
+        socket.setSoTimeout(TIMEOUT_MILLIS);
         in = socket.getInputStream();
         out = socket.getOutputStream();
     }
@@ -70,7 +70,7 @@ final class HttpConnection implements AutoCloseable {
             throw new IOException(head + new String(body(), StandardCharsets.UTF_8));
         }
         if (length >= 0 && filled != headEnd + length) {
-            throw new IOException("more bytes came than Content-Length says");
+            throw new IOException("the body is longer than its Content-Length");
         }
     }
 
@@ -84,7 +84,7 @@ final class HttpConnection implements AutoCloseable {
         return Arrays.copyOfRange(buffer, bodyFrom, bodyFrom + bodyLength);
     }
 
-    /** A copy of a part of it. */
+    /** A copy of a range of the last answer's body. */
     byte[] body(int from, int length) {
         return Arrays.copyOfRange(buffer, bodyFrom + from, bodyFrom + from + length);
     }
@@ -123,7 +123,7 @@ final class HttpConnection implements AutoCloseable {
         throw new IOException("an answer without length: " + head);
     }
 
-    /** Moves the chunks together behind the head (RFC 9112, 7.1); returns the body's length. */
+    /** Decodes a chunked body in place (RFC 9112, 7.1); returns its length. */
     private int readChunked(int headEnd) throws IOException {
         int to = headEnd;
         int at = headEnd;

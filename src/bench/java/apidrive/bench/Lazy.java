@@ -2,19 +2,19 @@ package apidrive.bench;
 
 import java.util.concurrent.Callable;
 
-/** What is made when it is first asked for, and then kept. For one thread. */
+/** A value that is created on first use. Not thread-safe. */
 final class Lazy<T> {
-    private final Callable<T> make;
-    private T made;
+    private final Callable<T> factory;
+    private T value;
 
-    Lazy(Callable<T> make) {
-        this.make = make;
+    Lazy(Callable<T> factory) {
+        this.factory = factory;
     }
 
     T get() throws Exception {
-        if (made == null) {
-            made = make.call();
+        if (value == null) {
+            value = factory.call();
         }
-        return made;
+        return value;
     }
 }

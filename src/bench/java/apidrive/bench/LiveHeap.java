@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a node cannot let go of: its heap after a full collection, as its own metrics tell it. */
+/** Reads a node's heap usage from its metrics after a full garbage collection. */
 final class LiveHeap {
     private static final byte[] METRICS = HttpConnection.get("/metrics");
     private static final Pattern USED = Pattern.compile("(?m)^jvm_memory_used_bytes\\{area=\"heap\",[^}]*} (\\S+)$");
@@ -29,7 +29,7 @@ final class LiveHeap {
                 sum += Double.parseDouble(pools.group(1));
             }
             if (sum == 0) {
-                throw new IOException("the node's metrics tell no heap");
+                throw new IOException("the node's metrics contain no heap usage");
             }
             return sum;
         }

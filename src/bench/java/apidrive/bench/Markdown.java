@@ -23,7 +23,7 @@ final class Markdown {
         return text.toString();
     }
 
-    /** The median, with the least and the most where there is more than one. */
+    /** Formats the median, followed by minimum and maximum if there are several values. */
     static String spread(List<Double> values, String number) {
         if (values.isEmpty()) {
             return "";

@@ -17,24 +17,25 @@ import org.postgresql.PGConnection;
 
 import apidrive.wire.ChunkId;
 
-/** How fast the copies come back that one of five nodes took with it, beside COPY from one database into another. */
+/** Compares healing after the loss of one of five nodes with COPY from one database into another. */
 final class NetworkHeal implements Section {
     private static final int NODES = 5;
-    private static final int MANY = 6;  // times the chunks of a network: some ten seconds of healing
+    private static final int SCALE = 6;  // times --network-chunks: about ten seconds of healing
     private static final int PIPE = 1 << 20;
     private static final double TARGET = 0.5;
     private static final String COPIED = "bench_copied";
     private static final String TABLE = "CREATE TABLE copied (id uuid PRIMARY KEY, data bytea NOT NULL)";
     private static final String STORAGE = "ALTER TABLE copied ALTER COLUMN data SET STORAGE EXTERNAL";
     private static final String EMPTY = "TRUNCATE copied";
-    private static final String OUT = "COPY (SELECT id, data FROM apidrive.chunk_data LIMIT %d) TO STDOUT (FORMAT binary)";
+    private static final String OUT =
+            "COPY (SELECT id, data FROM apidrive.chunk_data LIMIT %d) TO STDOUT (FORMAT binary)";
     private static final String IN = "COPY copied FROM STDIN (FORMAT binary)";
 
-    private final Stage stage;
+    private final Testbed testbed;
     private final Plan plan;
 
-    NetworkHeal(Stage stage, Plan plan) {
-        this.stage = stage;
+    NetworkHeal(Testbed testbed, Plan plan) {
+        this.testbed = testbed;
         this.plan = plan;
     }
 
@@ -45,20 +46,20 @@ final class NetworkHeal implements Section {
 
     @Override
     public String measure() throws Exception {
-        NodeNetwork network = new NodeNetwork(stage, "bench_heal", NODES, 2);
+        NodeNetwork network = new NodeNetwork(testbed, "bench_heal", NODES, 2);
         network.start();
-        int each = MANY * plan.networkChunks() / NODES;
-        int chunks = each * NODES;
+        int perNode = SCALE * plan.networkChunks() / NODES;
+        int chunks = perNode * NODES;
         List<ChunkId> ids = new ArrayList<>();
         for (int number = 0; number < NODES; number++) {
-            ids.addAll(network.host(number).fill(each));
+            ids.addAll(network.host(number).fill(perNode));
         }
         network.settle();
         warmUp(network, ids);
-        stage.databases().with(COPIED).execute(COPIED, TABLE, STORAGE);
-        long whole = (long) NodeNetwork.COPIES * chunks;
+        testbed.databases().with(COPIED).execute(COPIED, TABLE, STORAGE);
+        long allCopies = (long) NodeNetwork.COPIES * chunks;
         long left = network.copiesWithoutLast();
-        long lost = whole - left;
+        long lost = allCopies - left;
         List<Double> copied = new ArrayList<>();
         for (int round = 0; round <= plan.rounds(); round++) {
             double rate = copyRate(network.database(0), lost);
@@ -66,11 +67,11 @@ final class NetworkHeal implements Section {
                 copied.add(rate);
             }
         }
-        stage.databases().checkpoint();
+        testbed.databases().checkpoint();
         network.loseLast();
         NodeNetwork.await("healing begins", () -> network.copiesWithoutLast() > left);
         double seconds = Seconds.of(() -> NodeNetwork.await("all is healed",
-                () -> network.copiesWithoutLast() >= whole && network.owedWithoutLast() == 0));
+                () -> network.copiesWithoutLast() >= allCopies && network.hintsWithoutLast() == 0));
         double healed = lost / seconds;
         double ratio = healed / Statistics.median(copied);
         Markdown table = new Markdown("what", "chunks/s", "of COPY", "target");
@@ -80,23 +81,27 @@ final class NetworkHeal implements Section {
         return "### Healing\n\n" + table;
     }
 
-    /** As many processes compile for themselves, on the same cores. */
+    /** Warms up once per node, because all JIT compilers share the same cores. */
     private void warmUp(NodeNetwork network, List<ChunkId> ids) throws Exception {
-        Contender reads = new Dealt("reads", plan.clients(), IntStream.range(0, NODES).mapToObj(number -> new NodeRetrieve(
-                NodeRetrieve.Way.RAW, "cold", network.host(number), plan.clients(), new Lazy<>(() -> ids))).toList());
-        WarmUp.run(reads, plan.warmUp().multipliedBy(NODES), stage.databases().pid());
+        Contender reads = new RoundRobin("reads", plan.clients(),
+                IntStream.range(0, NODES).mapToObj(number -> new NodeRetrieve(
+                NodeRetrieve.Encoding.RAW, "cold", network.host(number), plan.clients(),
+                new Lazy<>(() -> ids))).toList());
+        WarmUp.run(reads, plan.warmUp().multipliedBy(NODES), testbed.databases().pid());
     }
 
-    private double copyRate(String from, long most) throws Exception {
-        stage.databases().execute(COPIED, EMPTY);
-        stage.databases().checkpoint();
+    private double copyRate(String from, long max) throws Exception {
+        testbed.databases().execute(COPIED, EMPTY);
+        testbed.databases().checkpoint();
         long[] copied = new long[1];
         double seconds = Seconds.of(() -> {
-            try (Connection source = stage.databases().superuser(from); Connection target = stage.databases().superuser(COPIED);
-                 PipedOutputStream out = new PipedOutputStream(); PipedInputStream in = new PipedInputStream(out, PIPE)) {
+            try (Connection source = testbed.databases().superuser(from);
+                    Connection target = testbed.databases().superuser(COPIED);
+                 PipedOutputStream out = new PipedOutputStream();
+                         PipedInputStream in = new PipedInputStream(out, PIPE)) {
                 CompletableFuture<Void> reading = CompletableFuture.runAsync(() -> {
                     try (out) {
-                        source.unwrap(PGConnection.class).getCopyAPI().copyOut(OUT.formatted(most), out);
+                        source.unwrap(PGConnection.class).getCopyAPI().copyOut(OUT.formatted(max), out);
                     } catch (Exception e) {
                         throw new CompletionException(e);
                     }

@@ -11,28 +11,32 @@ import java.util.stream.IntStream;
 
 import apidrive.wire.ChunkId;
 
-/** What five nodes on this machine give out: one that must fetch, beside a holder; and all of them a file, beside one node alone. */
+/**
+ * Measures reads from five local nodes: chunks from a replica and from another node, and a file from five nodes and
+ * from one.
+ */
 final class NetworkRetrievals implements Section {
     private static final String PREFIX = "network: retrievals: ";
     private static final int NODES = 5;
-    private static final double FETCHED = 0.4;
+    private static final double REMOTE_READ_TARGET = 0.4;
     private static final double AS_FAST = 0.95;
     private static final int SMALL_CHUNKS = 4_096;
-    private static final int MOST_FILES = 24;  // turns of the warm-up: some four minutes
+    private static final int MAX_WARM_UP_TURNS = 24;  // about four minutes
 
-    private final Stage stage;
+    private final Testbed testbed;
     private final Plan plan;
     private final NodeNetwork network;
     private final NodeHost alone;
-    private final Lazy<List<Set<ChunkId>>> kept;
+    private final Lazy<List<Set<ChunkId>>> storedIds;
     private final List<Entry> entries = new ArrayList<>();
 
-    NetworkRetrievals(Stage stage, Plan plan) {
-        this.stage = stage;
+    NetworkRetrievals(Testbed testbed, Plan plan) {
+        this.testbed = testbed;
         this.plan = plan;
-        this.network = new NodeNetwork(stage, "bench_retrievals", NODES, 2);
-        this.alone = new NodeHost("a node alone", stage.jetty("retrievals-alone", "bench_retrievals_alone", "--cache-bytes=0"));
-        this.kept = new Lazy<>(this::fill);
+        this.network = new NodeNetwork(testbed, "bench_retrievals", NODES, 2);
+        this.alone = new NodeHost("a single node",
+                testbed.jetty("retrievals-alone", "bench_retrievals_alone", "--cache-bytes=0"));
+        this.storedIds = new Lazy<>(this::fill);
         listRetrievals();
         if (plan.networkFileMebibytes() > 0) {
             listFiles();
@@ -51,13 +55,14 @@ final class NetworkRetrievals implements Section {
         for (Entry entry : chosen) {
             entry.contender().prepare();
         }
-        warmUp(chosen.stream().map(Entry::contender).filter(Contender::isOnce).toList());
-        new Rounds(stage, plan, network::settle).run(chosen);
-        return RateTables.of(chosen, List.of()).replaceFirst("Rates", "Retrievals from a network of " + NODES + " nodes, "
+        warmUp(chosen.stream().map(Entry::contender).filter(Contender::isSingleExchange).toList());
+        new Rounds(testbed, plan, network::settle).run(chosen);
+        return RateTables.of(chosen, List.of())
+                .replaceFirst("Rates", "Retrievals from a network of " + NODES + " nodes, "
                 + NodeNetwork.COPIES + " copies");
     }
 
-    /** With small chunks first, of which the servers answer many while they compile for themselves, each on the same cores. */
+    /** Warms up with small chunks first: many requests let the JIT compilers, which share the cores, finish sooner. */
     private void warmUp(List<Contender> files) throws Exception {
         network.warmUp(plan);
         List<NodeHost> hosts = new ArrayList<>(network.hosts());
@@ -71,23 +76,27 @@ final class NetworkRetrievals implements Section {
             small.add(chunks.retrieveMany());
         }
         network.settle();
-        WarmUp.run(new Dealt("small chunks, many at once", plan.clients(), small), plan.warmUp().multipliedBy(hosts.size()),
-                stage.databases().pid());
+        WarmUp.run(new RoundRobin("small chunks, many at once", plan.clients(), small),
+                plan.warmUp().multipliedBy(hosts.size()),
+                testbed.databases().pid());
         for (Contender file : files) {
-            WarmUp.run(file, plan.warmUp(), MOST_FILES, stage.databases().pid());
+            WarmUp.run(file, plan.warmUp(), MAX_WARM_UP_TURNS, testbed.databases().pid());
         }
     }
 
     private void listRetrievals() {
-        Entry holders = add(new Entry(retrieve("GET at a holder", Set::contains)));
-        add(new Entry(retrieve("GET at a node that is none", (keeps, id) -> !keeps.contains(id)), atLeast(FETCHED, holders)));
+        Entry replicas = add(new Entry(retrieve("GET at a replica", Set::contains)));
+        add(new Entry(retrieve("GET at a node without a copy", (stored, id) -> !stored.contains(id)),
+                atLeast(REMOTE_READ_TARGET, replicas)));
     }
 
     private void listFiles() {
         Entry one = add(new Entry(named("client: get from one server",
-                FileTransfer.get(plan.networkFileMebibytes(), List.of(alone), stage.folder().resolve("network-one")))));
+                FileTransfer.get(plan.networkFileMebibytes(), List.of(alone),
+                        testbed.folder().resolve("network-one")))));
         add(new Entry(named("client: get from " + NODES + " servers",
-                FileTransfer.get(plan.networkFileMebibytes(), network.hosts(), stage.folder().resolve("network-five"))),
+                FileTransfer.get(plan.networkFileMebibytes(), network.hosts(),
+                        testbed.folder().resolve("network-five"))),
                 atLeast(AS_FAST, one)));
     }
 
@@ -96,29 +105,30 @@ final class NetworkRetrievals implements Section {
         return entry;
     }
 
-    /** {@code wanted} says of what a node keeps, and an id, whether it is asked for there. */
+    /** Reads from each node the ids that {@code wanted} accepts, given the chunks stored on that node. */
     private Contender retrieve(String name, BiPredicate<Set<ChunkId>, ChunkId> wanted) {
-        return new Dealt(name, plan.clients(), IntStream.range(0, network.size()).mapToObj(number -> new NodeRetrieve(
-                NodeRetrieve.Way.RAW, "cold", network.host(number), plan.clients(), new Lazy<>(() -> {
-                    List<Set<ChunkId>> each = kept.get();
+        return new RoundRobin(name, plan.clients(),
+                IntStream.range(0, network.size()).mapToObj(number -> new NodeRetrieve(
+                NodeRetrieve.Encoding.RAW, "cold", network.host(number), plan.clients(), new Lazy<>(() -> {
+                    List<Set<ChunkId>> each = storedIds.get();
                     Set<ChunkId> all = new HashSet<>();
                     each.forEach(all::addAll);
                     return all.stream().filter(id -> wanted.test(each.get(number), id)).toList();
                 }))).toList());
     }
 
-    /** As the other, by another name. */
+    /** Gives a contender another name. */
     private static Contender named(String name, Contender contender) {
-        return new Dealt(name, contender.clients(), List.of(contender));
+        return new RoundRobin(name, contender.clients(), List.of(contender));
     }
 
-    /** What each node keeps of as many chunks as the plan says. */
+    /** Stores the planned number of chunks, and returns the ids on each node. */
     private List<Set<ChunkId>> fill() throws Exception {
         network.host(0).fill(plan.networkChunks());
         network.settle();
         List<Set<ChunkId>> all = new ArrayList<>();
         for (int number = 0; number < network.size(); number++) {
-            all.add(network.kept(number));
+            all.add(network.storedIds(number));
         }
         return all;
     }

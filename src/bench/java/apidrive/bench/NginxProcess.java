@@ -8,7 +8,7 @@ import java.util.Optional;
 
 import apidrive.Ports;
 
-/** Debian's nginx with its WebDAV module, taking and serving files; it never flushes what it stored. */
+/** Debian's nginx as a file server, with its WebDAV module. It never flushes files. */
 final class NginxProcess implements Server {
     private static final Path PROGRAM = Path.of("/usr/sbin/nginx");
     private static final String CONFIG = """
@@ -47,14 +47,16 @@ final class NginxProcess implements Server {
         boolean root = "root".equals(System.getProperty("user.name"));
         Path config = Files.writeString(folder.resolve("nginx.conf"),
                 CONFIG.formatted(root ? "user root;" : "", folder, port));
-        process = new ServerProcess(folder.resolve("log"), Map.of(), List.of(PROGRAM.toString(), "-p", folder.toString(),
+        process = new ServerProcess(folder.resolve("log"), Map.of(),
+                List.of(PROGRAM.toString(), "-p", folder.toString(),
                 "-e", folder.resolve("error.log").toString(), "-c", config.toString()));
         process.awaitAnswer(port, HttpConnection.get("/health"));
     }
 
-    /** Why there is none here; empty where there is one. */
+    /** Returns the reason why nginx is unavailable; empty if it is installed. */
     static Optional<String> missing() {
-        return Files.isExecutable(PROGRAM) ? Optional.empty() : Optional.of("nginx is not installed (Debian's package nginx)");
+        return Files.isExecutable(PROGRAM) ? Optional.empty()
+                : Optional.of("nginx is not installed (Debian's package nginx)");
     }
 
     @Override

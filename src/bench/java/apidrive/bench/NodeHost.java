@@ -13,18 +13,18 @@ import apidrive.wire.Format;
 /**
  * A node of this run.
  *
- * @param label  what the table calls it
- * @param server where it listens
- * @param forget empties it
+ * @param label  its name in the table
+ * @param server its process
+ * @param clear  deletes its chunks
  */
-record NodeHost(String label, Lazy<Server> server, Contender.Undo forget) {
+record NodeHost(String label, Lazy<Server> server, Contender.Cleanup clear) {
     private static final int FILL_BATCH = 64;
 
     NodeHost(String label, Lazy<Server> server) {
         this(label, server, () -> { });
     }
 
-    /** Where they listen. */
+    /** Returns the servers of these nodes, starting them if necessary. */
     static List<Server> servers(List<NodeHost> hosts) throws Exception {
         List<Server> servers = new ArrayList<>();
         for (NodeHost host : hosts) {
@@ -44,7 +44,7 @@ record NodeHost(String label, Lazy<Server> server, Contender.Undo forget) {
     /** Stores {@code count} new chunks and returns their ids. */
     List<ChunkId> fill(int count) throws Exception {
         List<ChunkId> ids = new ArrayList<>();
-        Block block = new Block();
+        RandomBlock block = new RandomBlock();
         try (HttpConnection connection = connect()) {
             while (ids.size() < count) {
                 List<byte[]> batch = new ArrayList<>();
@@ -61,12 +61,12 @@ record NodeHost(String label, Lazy<Server> server, Contender.Undo forget) {
 
     /** Stores chunks in one exchange; throws when any was refused. */
     static void storeAll(HttpConnection connection, List<byte[]> chunks) throws IOException {
-        ByteArrayOutputStream contracts = new ByteArrayOutputStream();
+        ByteArrayOutputStream requests = new ByteArrayOutputStream();
         for (byte[] chunk : chunks) {
-            Format.BSON.write(new Document().with("Data", chunk), contracts);
+            Format.BSON.write(new Document().with("Data", chunk), requests);
         }
         connection.exchange(HttpConnection.request("POST", "/api/drive/batch/store", Format.BSON_TYPE,
-                contracts.toByteArray()));
+                requests.toByteArray()));
         NodeStore.requireStored(connection.body(), chunks.size());
     }
 }

@@ -19,12 +19,12 @@ final class NodeProcess implements Server {
     private final int port;
     private final Duration startTime;
 
-    /** Returns when the node has given its first answer. {@code settings} are command-line options. */
+    /** Starts a node and waits until it is ready. {@code settings} are command-line options. */
     NodeProcess(Path folder, Databases databases, String database, List<String> settings) throws Exception {
         this(folder, 0, databases, database, List.of(), settings);
     }
 
-    /** As the other, on a port known beforehand, by a Java with these options. */
+    /** Starts a node on the given port with the JVM options {@code java}, and waits until it is ready. */
     NodeProcess(Path folder, int port, Databases databases, String database, List<String> java, List<String> settings)
             throws Exception {
         Files.createDirectories(folder);

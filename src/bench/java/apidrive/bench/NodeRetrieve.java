@@ -10,33 +10,33 @@ import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Format;
 
-/** Chunks retrieved through a node's HTTP API in random order, each client on a connection of its own. */
+/** Retrieves chunks in random order through a node's HTTP API, with one connection per client. */
 final class NodeRetrieve implements Contender {
-    /** How the chunks travel. */
-    enum Way {
+    /** The route and format of the requests. */
+    enum Encoding {
         RAW("GET /api/drive/chunk/{id}", 0),
-        BSON("POST /api/drive/retrieve, application/bson", 19);  // bytes before the data: see the contract's vectors
+        BSON("POST /api/drive/retrieve, application/bson", 19);  // bytes before the data: see the BSON test vectors
 
         final String title;
-        final int lead;
+        final int dataOffset;
 
-        Way(String title, int lead) {
+        Encoding(String title, int dataOffset) {
             this.title = title;
-            this.lead = lead;
+            this.dataOffset = dataOffset;
         }
     }
 
-    private static final int SAMPLE = 64;  // of so many exchanges, the digest of one is checked
+    private static final int SAMPLE = 64;  // one digest is checked per this many exchanges
 
-    private final Way way;
+    private final Encoding encoding;
     private final String condition;
     private final NodeHost host;
     private final int clients;
     private final Lazy<List<ChunkId>> ids;
 
     /** {@code condition} says where the bytes come from. */
-    NodeRetrieve(Way way, String condition, NodeHost host, int clients, Lazy<List<ChunkId>> ids) {
-        this.way = way;
+    NodeRetrieve(Encoding encoding, String condition, NodeHost host, int clients, Lazy<List<ChunkId>> ids) {
+        this.encoding = encoding;
         this.condition = condition;
         this.host = host;
         this.clients = clients;
@@ -45,7 +45,7 @@ final class NodeRetrieve implements Contender {
 
     @Override
     public String name() {
-        return host.label() + ": " + way.title + ", " + condition;
+        return host.label() + ": " + encoding.title + ", " + condition;
     }
 
     @Override
@@ -83,8 +83,9 @@ final class NodeRetrieve implements Contender {
                 if (connection.bodyLength() != wholeLength()) {
                     throw new IllegalStateException("an answer of " + connection.bodyLength() + " bytes");
                 }
-                if (exchanges++ % SAMPLE == 0 && !Chunk.of(connection.body(way.lead, Block.BYTES)).id().equals(id)) {
-                    throw new IllegalStateException("other bytes than those of " + id);
+                if (exchanges++ % SAMPLE == 0
+                        && !Chunk.of(connection.body(encoding.dataOffset, RandomBlock.BYTES)).id().equals(id)) {
+                    throw new IllegalStateException("wrong bytes for " + id);
                 }
             }
 
@@ -96,15 +97,15 @@ final class NodeRetrieve implements Contender {
     }
 
     private byte[] request(ChunkId id) {
-        if (way == Way.RAW) {
+        if (encoding == Encoding.RAW) {
             return HttpConnection.get("/api/drive/chunk/" + id);
         }
-        byte[] contract = ByteBuffer.allocate(30).order(ByteOrder.LITTLE_ENDIAN).putInt(30).put((byte) 5).put((byte) 'I')
+        byte[] body = ByteBuffer.allocate(30).order(ByteOrder.LITTLE_ENDIAN).putInt(30).put((byte) 5).put((byte) 'I')
                 .put((byte) 'd').put((byte) 0).putInt(ChunkId.BYTES).put((byte) 4).put(id.toDotNet()).array();
-        return HttpConnection.request("POST", "/api/drive/retrieve", Format.BSON_TYPE, contract);
+        return HttpConnection.request("POST", "/api/drive/retrieve", Format.BSON_TYPE, body);
     }
 
     private int wholeLength() {
-        return way == Way.RAW ? Block.BYTES : way.lead + Block.BYTES + 1;
+        return encoding == Encoding.RAW ? RandomBlock.BYTES : encoding.dataOffset + RandomBlock.BYTES + 1;
     }
 }

@@ -13,10 +13,10 @@ import java.util.Optional;
 import apidrive.wire.BsonSequence;
 import apidrive.wire.Digest;
 
-/** Chunks stored through a node's HTTP API, each client on a connection of its own. */
+/** Stores chunks through a node's HTTP API, with one connection per client. */
 final class NodeStore implements Contender {
-    /** How the chunks travel. */
-    enum Way {
+    /** The route and format of the requests. */
+    enum Encoding {
         RAW("PUT", "/api/drive/chunk", "application/octet-stream", 1),
         BSON("POST", "/api/drive/store", "application/bson", 1),
         JSON("POST", "/api/drive/store", "application/json", 1),
@@ -27,7 +27,7 @@ final class NodeStore implements Contender {
         final String type;
         final int chunks;
 
-        Way(String method, String path, String type, int chunks) {
+        Encoding(String method, String path, String type, int chunks) {
             this.method = method;
             this.path = path;
             this.type = type;
@@ -35,30 +35,30 @@ final class NodeStore implements Contender {
         }
     }
 
-    private static final int SAMPLE = 64;  // of so many exchanges, the digest of one is checked
+    private static final int SAMPLE = 64;  // one digest is checked per this many exchanges
     private static final byte[] BSON_HEAD = ByteBuffer.allocate(15).order(ByteOrder.LITTLE_ENDIAN)
-            .putInt(Block.BYTES + 16).put((byte) 5).put("Data\0".getBytes(StandardCharsets.US_ASCII))
-            .putInt(Block.BYTES).put((byte) 0).array();
-    private static final int BSON_BYTES = BSON_HEAD.length + Block.BYTES + 1;
+            .putInt(RandomBlock.BYTES + 16).put((byte) 5).put("Data\0".getBytes(StandardCharsets.US_ASCII))
+            .putInt(RandomBlock.BYTES).put((byte) 0).array();
+    private static final int BSON_BYTES = BSON_HEAD.length + RandomBlock.BYTES + 1;
     private static final byte[] JSON_HEAD = "{\"Data\":\"".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] JSON_END = "\"}".getBytes(StandardCharsets.US_ASCII);
-    private static final int BASE64_BYTES = (Block.BYTES + 2) / 3 * 4;
-    private static final int MOST_RESULT_BYTES = 4_096;
+    private static final int BASE64_BYTES = (RandomBlock.BYTES + 2) / 3 * 4;
+    private static final int MAX_RESULT_BYTES = 4_096;
 
-    private final Way way;
+    private final Encoding encoding;
     private final NodeHost host;
     private final int clients;
 
-    NodeStore(Way way, NodeHost host, int clients) {
-        this.way = way;
+    NodeStore(Encoding encoding, NodeHost host, int clients) {
+        this.encoding = encoding;
         this.host = host;
         this.clients = clients;
     }
 
     @Override
     public String name() {
-        return host.label() + ": " + way.method + " " + way.path + ", "
-                + (way == Way.BATCH ? way.chunks + " chunks an exchange" : way.type);
+        return host.label() + ": " + encoding.method + " " + encoding.path + ", "
+                + (encoding == Encoding.BATCH ? encoding.chunks + " chunks per request" : encoding.type);
     }
 
     @Override
@@ -68,7 +68,7 @@ final class NodeStore implements Contender {
 
     @Override
     public void cleanUp() throws Exception {
-        host.forget().run();
+        host.clear().run();
     }
 
     @Override
@@ -84,25 +84,25 @@ final class NodeStore implements Contender {
     @Override
     public Worker worker(int number) throws Exception {
         HttpConnection connection = host.connect();
-        return way == Way.JSON ? new JsonWorker(connection) : new BinaryWorker(connection, way);
+        return encoding == Encoding.JSON ? new JsonWorker(connection) : new BinaryWorker(connection, encoding);
     }
 
-    /** Throws unless a batch's answer says of as many chunks that they were stored. */
+    /** Throws unless the answer to a batch confirms this number of chunks. */
     static void requireStored(byte[] answer, int chunks) {
-        BsonSequence results = new BsonSequence(new ByteArrayInputStream(answer), MOST_RESULT_BYTES);
+        BsonSequence results = new BsonSequence(new ByteArrayInputStream(answer), MAX_RESULT_BYTES);
         int stored = 0;
         for (Optional<byte[]> next = results.next(); next.isPresent(); next = results.next()) {
             stored += new String(next.get(), StandardCharsets.ISO_8859_1).contains("ExpiresAt") ? 1 : 0;
         }
         if (stored != chunks) {
-            throw new IllegalStateException("of a batch of " + chunks + " were stored " + stored);
+            throw new IllegalStateException("stored " + stored + " of " + chunks + " chunks");
         }
     }
 
     /** Throws unless the answer to a store names this digest. */
     static void requireDigest(byte[] answer, Digest digest) {
         if (!new String(answer, StandardCharsets.ISO_8859_1).contains(digest.toString())) {
-            throw new IllegalStateException("the answer has another digest than " + digest);
+            throw new IllegalStateException("the answer lacks the digest " + digest);
         }
     }
 
@@ -119,37 +119,38 @@ final class NodeStore implements Contender {
             connection.close();
         }
 
-        /** Every answer is 200 and of its length by now; its digest is compared with ours now and then. */
+        /** Checks the digest in a sample of the answers; the connection has checked status and length. */
         void check(byte[] bytes, int offset) {
             if (exchanges++ % SAMPLE == 0) {
-                requireDigest(connection.body(), Digest.of(bytes, offset, Block.BYTES));
+                requireDigest(connection.body(), Digest.of(bytes, offset, RandomBlock.BYTES));
             }
         }
     }
 
-    /** Blocks as they are, or each in a BSON contract. */
+    /** Sends raw blocks, or one BSON document per block. */
     private static final class BinaryWorker extends StoreWorker {
         private final byte[] request;
-        private final Block[] blocks;
+        private final RandomBlock[] blocks;
         private final int first;
 
-        BinaryWorker(HttpConnection connection, Way way) {
+        BinaryWorker(HttpConnection connection, Encoding encoding) {
             super(connection);
-            int wrapped = way == Way.RAW ? Block.BYTES : BSON_BYTES;
-            int lead = way == Way.RAW ? 0 : BSON_HEAD.length;
-            request = HttpConnection.request(way.method, way.path, way.type, new byte[way.chunks * wrapped]);
-            first = request.length - way.chunks * wrapped + lead;
-            blocks = new Block[way.chunks];
-            for (int i = 0; i < way.chunks; i++) {
+            int wrapped = encoding == Encoding.RAW ? RandomBlock.BYTES : BSON_BYTES;
+            int dataOffset = encoding == Encoding.RAW ? 0 : BSON_HEAD.length;
+            request = HttpConnection.request(encoding.method, encoding.path, encoding.type,
+                    new byte[encoding.chunks * wrapped]);
+            first = request.length - encoding.chunks * wrapped + dataOffset;
+            blocks = new RandomBlock[encoding.chunks];
+            for (int i = 0; i < encoding.chunks; i++) {
                 int at = first + i * wrapped;
-                System.arraycopy(BSON_HEAD, 0, request, at - lead, lead);
-                blocks[i] = new Block(request, at);
+                System.arraycopy(BSON_HEAD, 0, request, at - dataOffset, dataOffset);
+                blocks[i] = new RandomBlock(request, at);
             }
         }
 
         @Override
         public int exchange() throws IOException {
-            for (Block block : blocks) {
+            for (RandomBlock block : blocks) {
                 block.next();
             }
             connection.exchange(request);
@@ -162,7 +163,7 @@ final class NodeStore implements Contender {
     }
 
     private static final class JsonWorker extends StoreWorker {
-        private final Block block = new Block();
+        private final RandomBlock block = new RandomBlock();
         private final byte[] request;
         private final ByteBuffer text;
 
@@ -170,7 +171,7 @@ final class NodeStore implements Contender {
             super(connection);
             byte[] body = Arrays.copyOf(JSON_HEAD, JSON_HEAD.length + BASE64_BYTES + JSON_END.length);
             System.arraycopy(JSON_END, 0, body, JSON_HEAD.length + BASE64_BYTES, JSON_END.length);
-            request = HttpConnection.request(Way.JSON.method, Way.JSON.path, Way.JSON.type, body);
+            request = HttpConnection.request(Encoding.JSON.method, Encoding.JSON.path, Encoding.JSON.type, body);
             text = ByteBuffer.wrap(request, request.length - body.length + JSON_HEAD.length, BASE64_BYTES);
         }
 

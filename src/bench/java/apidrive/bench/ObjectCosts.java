@@ -16,40 +16,40 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** What a large object costs a node beside time: heap while it passes, and the wait for its first byte. */
+/** Measures a node's heap usage while it transfers a large object, and the time to the first byte. */
 final class ObjectCosts implements Section {
     private static final String NAME = "bench_object";
-    private static final double MOST_HEAP_MB = 64;
-    private static final double MOST_LATER_MS = 30;
+    private static final double MAX_HEAP_MB = 64;
+    private static final double MAX_COLD_DELAY_MS = 30;
     private static final int OTHER_MEBIBYTES = 16;
-    private static final int WARM_UP = OTHER_MEBIBYTES * ObjectTransfer.CHUNKS_A_MIB;  // reads, each of another chunk, for Java to compile
-    private static final int WARM = 9;  // reads of the large one after its first
+    private static final int WARM_UP = OTHER_MEBIBYTES * ObjectTransfer.CHUNKS_PER_MIB;  // one read per chunk
+    private static final int WARM = 9;  // repeated reads of the large object
 
-    private final Stage stage;
+    private final Testbed testbed;
     private final Plan plan;
 
-    ObjectCosts(Stage stage, Plan plan) {
-        this.stage = stage;
+    ObjectCosts(Testbed testbed, Plan plan) {
+        this.testbed = testbed;
         this.plan = plan;
     }
 
     @Override
     public List<String> names() {
-        return plan.objectMebibytes() == 0 ? List.of() : List.of("object: heap while one passes, first byte of a cold one");
+        return plan.objectMebibytes() == 0 ? List.of() : List.of("object: heap during a transfer, time to first byte");
     }
 
     @Override
     public String measure() throws Exception {
         try {
-            return measured();
+            return measureHeapAndLatency();
         } finally {
-            stage.databases().drop(NAME);
+            testbed.databases().drop(NAME);
         }
     }
 
-    private String measured() throws Exception {
+    private String measureHeapAndLatency() throws Exception {
         int mebibytes = plan.objectMebibytes();
-        Path folder = stage.folder().resolve("object");
+        Path folder = testbed.folder().resolve("object");
         String large;
         String other;
         double idle;
@@ -60,9 +60,9 @@ final class ObjectCosts implements Section {
             ObjectTransfer.fetch(node.port(), other, OTHER_MEBIBYTES);
             idle = LiveHeap.bytes(node);
             List<String> stored = new ArrayList<>();
-            in = most(node, () -> stored.add(ObjectTransfer.store(node.port(), mebibytes)));
+            in = peakHeap(node, () -> stored.add(ObjectTransfer.store(node.port(), mebibytes)));
             large = stored.get(0);
-            out = most(node, () -> ObjectTransfer.fetch(node.port(), large, mebibytes));
+            out = peakHeap(node, () -> ObjectTransfer.fetch(node.port(), large, mebibytes));
         }
         List<Double> cold = new ArrayList<>();
         List<Double> warm = new ArrayList<>();
@@ -83,21 +83,23 @@ final class ObjectCosts implements Section {
     }
 
     private String table(double in, double out, List<Double> cold, List<Double> warm) {
-        double later = Statistics.median(cold) - Statistics.median(warm);
+        double coldDelay = Statistics.median(cold) - Statistics.median(warm);
         return "### An object of " + plan.objectMebibytes() + " MiB\n\n" + new Markdown("what", "value", "target")
-                .row("live heap above that of a node at rest while it is put, MB", format("%.1f", in / 1e6), atMost(MOST_HEAP_MB, in / 1e6, "%.0f"))
-                .row("the same while it is got", format("%.1f", out / 1e6), atMost(MOST_HEAP_MB, out / 1e6, "%.0f"))
+                .row("extra live heap during the upload, MB", format("%.1f", in / 1e6),
+                        atMost(MAX_HEAP_MB, in / 1e6, "%.0f"))
+                .row("extra live heap during the download, MB", format("%.1f", out / 1e6),
+                        atMost(MAX_HEAP_MB, out / 1e6, "%.0f"))
                 .row("first byte, node just started and warm from another object, ms", spread(cold, "%.1f"), "")
                 .row("first byte once it has been read, ms", spread(warm, "%.1f"), "")
-                .row("the former after the latter, ms", format("%.1f", later), atMost(MOST_LATER_MS, later, "%.0f"));
+                .row("difference, ms", format("%.1f", coldDelay), atMost(MAX_COLD_DELAY_MS, coldDelay, "%.0f"));
     }
 
     private NodeProcess node(Path folder, String... options) throws Exception {
-        return new NodeProcess(folder, stage.databases().with(NAME), NAME, stage.options(options));
+        return new NodeProcess(folder, testbed.databases().with(NAME), NAME, testbed.options(options));
     }
 
-    /** The most that lives in the heap, looked at over and over, while the work is done. */
-    private static double most(NodeProcess node, Background.Work work) throws Exception {
+    /** Samples the live heap while the work runs, and returns its maximum. */
+    private static double peakHeap(NodeProcess node, BackgroundLoad.Work work) throws Exception {
         CompletableFuture<Void> done = CompletableFuture.runAsync(() -> {
             try {
                 work.run();
@@ -105,25 +107,27 @@ final class ObjectCosts implements Section {
                 throw new IllegalStateException(e);
             }
         });
-        double most = 0;
+        double peak = 0;
         while (!done.isDone()) {
-            most = Math.max(most, LiveHeap.bytes(node));
+            peak = Math.max(peak, LiveHeap.bytes(node));
         }
         done.get();
-        return most;
+        return peak;
     }
 
-    /** Milliseconds until the first byte of a leaf is here, behind the fields of the answer that begins there. */
+    /** Requests the range that starts at a leaf; returns the milliseconds until the first byte of the body. */
     private static double firstByte(NodeProcess node, String path, int leaf) throws IOException {
         long began = System.nanoTime();
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), node.port())) {
-            socket.getOutputStream().write(("GET " + path + " HTTP/1.1\r\nHost: localhost\r\nRange: bytes=" + (long) leaf * Block.BYTES
+            socket.getOutputStream().write(
+                    ("GET " + path + " HTTP/1.1\r\nHost: localhost\r\nRange: bytes=" + (long) leaf * RandomBlock.BYTES
                     + "-\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
             InputStream in = new BufferedInputStream(socket.getInputStream(), HttpConnection.SMALL);
             int lineEnds = 0;
             while (lineEnds < 4) {
                 int next = in.read();
-                lineEnds = next == (lineEnds % 2 == 0 ? '\r' : '\n') ? lineEnds + 1 : 0;
+                char expected = lineEnds % 2 == 0 ? '\r' : '\n';
+                lineEnds = next == expected ? lineEnds + 1 : 0;
                 requireMore(next);
             }
             requireMore(in.read());

@@ -5,23 +5,22 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Many who read parts of one object at the same time, as players of one film do. */
+/** Reads ranges of one object with many concurrent clients, like viewers of one video. */
 final class ObjectReaders implements Contender {
-    /** Readers at once, which a node allows that was told so. */
+    /** Concurrent readers. */
     static final int READERS = 100;
-    /** An option for a node that serves them. */
+    /** The option that lets a node serve this many readers. */
     static final String OPTION = "--downloads=" + READERS;
-    private static final int PART = 1 << 20;
+    private static final int RANGE_BYTES = 1 << 20;
 
     private final int mebibytes;
     private final NodeHost node;
-    private final Lazy<String> kept;
+    private final Lazy<String> objectPath;
 
-    /** {@code kept} is the path of the object. */
-    ObjectReaders(int mebibytes, NodeHost node, Lazy<String> kept) {
+    ObjectReaders(int mebibytes, NodeHost node, Lazy<String> objectPath) {
         this.mebibytes = mebibytes;
         this.node = node;
-        this.kept = kept;
+        this.objectPath = objectPath;
     }
 
     @Override
@@ -36,7 +35,7 @@ final class ObjectReaders implements Contender {
 
     @Override
     public void prepare() throws Exception {
-        kept.get();
+        objectPath.get();
     }
 
     @Override
@@ -47,17 +46,18 @@ final class ObjectReaders implements Contender {
     @Override
     public Worker worker(int number) throws Exception {
         HttpConnection connection = node.connect();
-        String path = kept.get();
+        String path = objectPath.get();
         return new Worker() {
             @Override
             public int exchange() throws IOException {
-                long from = (long) ThreadLocalRandom.current().nextInt(mebibytes) * PART;
-                connection.exchange(("GET " + path + " HTTP/1.1\r\nHost: localhost\r\nRange: bytes=" + from + "-" + (from + PART - 1)
+                long from = (long) ThreadLocalRandom.current().nextInt(mebibytes) * RANGE_BYTES;
+                connection.exchange(("GET " + path + " HTTP/1.1\r\nHost: localhost\r\nRange: bytes=" + from + "-"
+                        + (from + RANGE_BYTES - 1)
                         + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
-                if (connection.bodyLength() != PART) {
+                if (connection.bodyLength() != RANGE_BYTES) {
                     throw new IllegalStateException("a part of " + connection.bodyLength() + " bytes");
                 }
-                return ObjectTransfer.CHUNKS_A_MIB;
+                return ObjectTransfer.CHUNKS_PER_MIB;
             }
 
             @Override

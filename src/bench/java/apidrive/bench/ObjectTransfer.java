@@ -7,36 +7,36 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.util.List;
 
-/** An object put into a node, or got from it, as one stream of bytes that are made on the way and counted when they come back. */
+/** Uploads or downloads an object as one stream. Uploads generate their bytes; downloads count them. */
 final class ObjectTransfer implements Contender {
     private static final String PATH = "/api/drive/object";
-    static final int CHUNKS_A_MIB = 16;
-    private static final int BLOCKS_AT_ONCE = 16;  // that differ, so that a chunk is not made while it is sent
+    static final int CHUNKS_PER_MIB = 16;
+    private static final int BLOCKS_AT_ONCE = 16;  // used in rotation, so that none changes while it is sent
     private static final int CREATED = 201;
 
     private final int mebibytes;
     private final NodeHost node;
-    private final Lazy<String> kept;
+    private final Lazy<String> objectPath;
 
-    private ObjectTransfer(int mebibytes, NodeHost node, Lazy<String> kept) {
+    private ObjectTransfer(int mebibytes, NodeHost node, Lazy<String> objectPath) {
         this.mebibytes = mebibytes;
         this.node = node;
-        this.kept = kept;
+        this.objectPath = objectPath;
     }
 
-    /** A new object each time; the node forgets its chunks. */
+    /** Uploads a new object in each turn, and empties the node afterwards. */
     static ObjectTransfer put(int mebibytes, NodeHost node) {
         return new ObjectTransfer(mebibytes, node, null);
     }
 
-    /** The same object each time, whose path is {@code kept}. */
-    static ObjectTransfer get(int mebibytes, NodeHost node, Lazy<String> kept) {
-        return new ObjectTransfer(mebibytes, node, kept);
+    /** Downloads the same object in each turn. */
+    static ObjectTransfer get(int mebibytes, NodeHost node, Lazy<String> objectPath) {
+        return new ObjectTransfer(mebibytes, node, objectPath);
     }
 
     @Override
     public String name() {
-        return "object: " + (kept == null ? "PUT" : "GET") + " of " + mebibytes + " MiB, one stream";
+        return "object: " + (objectPath == null ? "PUT" : "GET") + " of " + mebibytes + " MiB, one stream";
     }
 
     @Override
@@ -47,8 +47,8 @@ final class ObjectTransfer implements Contender {
     @Override
     public void prepare() throws Exception {
         node.server().get();
-        if (kept != null) {
-            kept.get();
+        if (objectPath != null) {
+            objectPath.get();
         }
     }
 
@@ -58,58 +58,58 @@ final class ObjectTransfer implements Contender {
     }
 
     @Override
-    public boolean isOnce() {
+    public boolean isSingleExchange() {
         return true;
     }
 
     @Override
     public Worker worker(int number) {
         return () -> {
-            if (kept == null) {
+            if (objectPath == null) {
                 store(node.port(), mebibytes);
             } else {
-                fetch(node.port(), kept.get(), mebibytes);
+                fetch(node.port(), objectPath.get(), mebibytes);
             }
-            return mebibytes * CHUNKS_A_MIB;
+            return mebibytes * CHUNKS_PER_MIB;
         };
     }
 
     @Override
     public void cleanUp() throws Exception {
-        node.forget().run();
+        node.clear().run();
     }
 
-    /** The path of a new object. */
+    /** Uploads a new object and returns its path. */
     static String store(int port, int mebibytes) throws IOException {
         HttpURLConnection connection = open(port, PATH);
         connection.setRequestMethod("PUT");
         connection.setDoOutput(true);
         connection.setFixedLengthStreamingMode(bytes(mebibytes));
-        Block[] blocks = new Block[BLOCKS_AT_ONCE];
+        RandomBlock[] blocks = new RandomBlock[BLOCKS_AT_ONCE];
         try (OutputStream out = connection.getOutputStream()) {
-            for (int i = 0; i < mebibytes * CHUNKS_A_MIB; i++) {
+            for (int i = 0; i < mebibytes * CHUNKS_PER_MIB; i++) {
                 int slot = i % BLOCKS_AT_ONCE;
-                blocks[slot] = blocks[slot] == null ? new Block() : blocks[slot];
+                blocks[slot] = blocks[slot] == null ? new RandomBlock() : blocks[slot];
                 out.write(blocks[slot].next());
             }
         }
         if (connection.getResponseCode() != CREATED) {
-            throw new IOException("the object was answered " + connection.getResponseCode());
+            throw new IOException("the upload failed with status " + connection.getResponseCode());
         }
         return connection.getHeaderField("Location");
     }
 
-    /** Reads all of it. */
+    /** Downloads an object and checks its length. */
     static void fetch(int port, String path, int mebibytes) throws IOException {
-        long came = 0;
-        byte[] buffer = new byte[Block.BYTES];
+        long received = 0;
+        byte[] buffer = new byte[RandomBlock.BYTES];
         try (InputStream in = open(port, path).getInputStream()) {
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-                came += read;
+                received += read;
             }
         }
-        if (came != bytes(mebibytes)) {
-            throw new IOException("of the object came " + came + " bytes");
+        if (received != bytes(mebibytes)) {
+            throw new IOException("wrong object length: received " + received + " bytes");
         }
     }
 

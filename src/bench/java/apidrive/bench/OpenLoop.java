@@ -12,18 +12,18 @@ import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
 
 /**
- * Requests that arrive at a fixed rate, however slow the answers are. A request's latency begins when it was due, not when
- * a connection was free for it, so that an answer that hangs counts for all that had to wait behind it.
+ * The result of sending requests at a fixed rate, however slow the answers are. Latency counts from the scheduled
+ * time, not from when a connection became free, so a stalled request also counts against those queued behind it.
  *
  * @param latencies in nanoseconds
- * @param offered   arrivals a second
- * @param achieved  answers a second, until the last
+ * @param offered   arrivals per second
+ * @param achieved  answers per second, up to the last answer
  */
 record OpenLoop(Histogram latencies, double offered, double achieved) {
-    static final int DIGITS = 3;  // of a latency, which are kept
-    private static final long LEAD_NANOS = 10_000_000;  // until the first arrival: every thread runs by then
+    static final int DIGITS = 3;  // significant digits of a latency
+    private static final long LEAD_NANOS = 10_000_000;  // time for all threads to start before the first arrival
 
-    /** Uses the contender's workers, each taking the next arrival; the contender moves one chunk an exchange. */
+    /** Runs the schedule on the contender's workers. Each exchange must transfer one chunk. */
     static OpenLoop run(Contender contender, Arrivals arrivals) throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(contender.clients());
         List<Contender.Worker> workers = new ArrayList<>();
@@ -33,7 +33,8 @@ record OpenLoop(Histogram latencies, double offered, double achieved) {
             }
             long start = System.nanoTime() + LEAD_NANOS;
             arrivals.begin(start);
-            List<Future<Histogram>> parts = workers.stream().map(worker -> threads.submit(loop(worker, arrivals))).toList();
+            List<Future<Histogram>> parts = workers.stream()
+                    .map(worker -> threads.submit(loop(worker, arrivals))).toList();
             Histogram all = new Histogram(DIGITS);
             for (Future<Histogram> part : parts) {
                 all.add(part.get());
@@ -57,7 +58,8 @@ record OpenLoop(Histogram latencies, double offered, double achieved) {
         return () -> {
             Histogram latencies = new Histogram(DIGITS);
             for (OptionalLong due = arrivals.next(); due.isPresent(); due = arrivals.next()) {
-                for (long early = due.getAsLong() - System.nanoTime(); early > 0; early = due.getAsLong() - System.nanoTime()) {
+                for (long early = due.getAsLong() - System.nanoTime(); early > 0;
+                        early = due.getAsLong() - System.nanoTime()) {
                     LockSupport.parkNanos(early);
                 }
                 worker.exchange();

@@ -8,19 +8,21 @@ import java.util.regex.Pattern;
 
 import picocli.CommandLine.Option;
 
-/** What was asked for on the command line. */
+/** The command-line options of a benchmark run. */
 final class Plan {
-    @Option(names = "--seconds", defaultValue = "5", description = "Length of one measurement. Default: ${DEFAULT-VALUE}")
+    @Option(names = "--seconds", defaultValue = "5",
+            description = "Length of one measurement. Default: ${DEFAULT-VALUE}")
     private int seconds;
     @Option(names = "--rounds", defaultValue = "5", description = "Turns of each contender. Default: ${DEFAULT-VALUE}")
     private int rounds;
     @Option(names = "--warm-up", defaultValue = "15", paramLabel = "seconds",
-            description = "Length of a first turn that does not count; eight of them at most, while Java compiles. "
+            description = "Length of a warm-up turn; it is repeated up to eight times while the JIT compiler is busy. "
                     + "Default: ${DEFAULT-VALUE}")
     private int warmUp;
     @Option(names = "--clients", defaultValue = "16", description = "Clients at once. Default: ${DEFAULT-VALUE}")
     private int clients;
-    @Option(names = "--chunks", defaultValue = "8192", description = "Chunks to retrieve from. Default: ${DEFAULT-VALUE}")
+    @Option(names = "--chunks", defaultValue = "8192",
+            description = "Chunks to retrieve from. Default: ${DEFAULT-VALUE}")
     private int chunks;
     @Option(names = "--file-mib", defaultValue = "4096",
             description = "Size of the file to put and get, 0 for none. Default: ${DEFAULT-VALUE}")
@@ -32,48 +34,52 @@ final class Plan {
             description = "Objects of 1 KiB to create and list, 0 for none. Default: ${DEFAULT-VALUE}")
     private int smallObjects;
     @Option(names = "--loads", split = ",", defaultValue = "0.5,0.8", paramLabel = "fraction",
-            description = "Arrival rates for latencies, as parts of what the contender did at most in the same round. "
+            description = "Arrival rates for latencies, as fractions of the contender's peak in the same round. "
                     + "Default: ${DEFAULT-VALUE}")
     private List<Double> loads;
     @Option(names = "--arrivals", split = ",", paramLabel = "per-second",
-            description = "Arrival rates for latencies as they are, for every contender, instead of --loads")
+            description = "Absolute arrival rates for latencies, for every contender, instead of --loads")
     private List<Double> arrivals = List.of();
     @Option(names = "--idle-connections", defaultValue = "10000",
             description = "Connections held without a request. Default: ${DEFAULT-VALUE}")
     private int idleConnections;
     @Option(names = "--expiry-chunks", defaultValue = "100000",
-            description = "Chunks whose lease runs out at once; takes 15 GiB of disk for 100000. Default: ${DEFAULT-VALUE}")
+            description = "Chunks that expire at once; 100000 need 15 GiB of disk. Default: ${DEFAULT-VALUE}")
     private int expiryChunks;
     @Option(names = "--many", defaultValue = "1000000", paramLabel = "chunks",
-            description = "Small chunks in one node, beside a tenth of them in another. Default: ${DEFAULT-VALUE}")
+            description = "Small chunks in the large node; the small node gets a tenth. Default: ${DEFAULT-VALUE}")
     private int many;
     @Option(names = "--network-chunks", defaultValue = "4096", paramLabel = "chunks",
             description = "Chunks in the network of five nodes, three copies of each. Default: ${DEFAULT-VALUE}")
     private int networkChunks;
     @Option(names = "--network-file-mib", defaultValue = "1024",
-            description = "Size of the file to get from it, 0 for none. Default: ${DEFAULT-VALUE}")
+            description = "Size of the file to download from the network, 0 for none. Default: ${DEFAULT-VALUE}")
     private int networkFileMebibytes;
-    @Option(names = "--foreign", paramLabel = "URL", description = "Another server to measure, on loopback; it is left "
-            + "running, with what was stored there")
+    @Option(names = "--foreign", paramLabel = "URL",
+            description = "Another server to measure, on loopback; it is left running and keeps the test data")
     private URI foreign;
     @Option(names = "--foreign-kind", defaultValue = "plain", paramLabel = "KIND",
-            description = "plain: PUT and GET URL/{name}; sos: POST and GET URL/blob/{SHA-1}. Default: ${DEFAULT-VALUE}")
+            description = "plain: PUT and GET URL/{name}; sos: POST and GET URL/blob/{SHA-1}. Default: "
+                    + "${DEFAULT-VALUE}")
     private FileKind foreignKind;
     @Option(names = "--foreign-pid", defaultValue = "0", paramLabel = "PID",
-            description = "Its first process, so that its processor time can be told")
+            description = "The main process of that server, for measuring its CPU time")
     private long foreignPid;
-    @Option(names = "--node", paramLabel = "OPTION", description = "An option for every node, as --node=--store-writers=2")
+    @Option(names = "--node", paramLabel = "OPTION",
+            description = "An option for every node, such as --node=--store-writers=2")
     private List<String> nodeOptions = List.of();
-    @Option(names = "--only", defaultValue = "", paramLabel = "REGEX", description = "Measures what has this in its name, "
-            + "as --list shows it, and what that is compared with")
+    @Option(names = "--only", defaultValue = "", paramLabel = "REGEX",
+            description = "Runs only the benchmarks whose name matches (see --list), and their baselines")
     private Pattern only;
-    @Option(names = "--profile", paramLabel = "FOLDER", description = "After the rounds of rates, a turn more of each contender "
-            + "under async-profiler and pg_stat_statements: flame graphs and statements are written into this folder")
+    @Option(names = "--profile", paramLabel = "FOLDER",
+            description = "After measuring rates, runs each contender once more with async-profiler and "
+                    + "pg_stat_statements, and writes flame graphs and statements into this folder")
     private Path profile;
-    @Option(names = "--list", description = "Prints the names of all that can be measured here, and measures nothing")
+    @Option(names = "--list", description = "Prints the names of all available benchmarks and exits")
     private boolean list;
     @Option(names = "--write", arity = "0..1", fallbackValue = "ops/bench/RESULTS.md", paramLabel = "FILE",
-            description = "Also writes the report into this file, between the lines '<!-- bench -->' and '<!-- /bench -->'. "
+            description = "Also writes the report into this file, between the lines "
+                    + "'<!-- bench -->' and '<!-- /bench -->'. "
                     + "Without a name: ${FALLBACK-VALUE}")
     private Path write;
 
@@ -137,7 +143,7 @@ final class Plan {
         return networkFileMebibytes;
     }
 
-    /** Null where none was named. */
+    /** Returns the URL of {@code --foreign}, or null. */
     URI foreign() {
         return foreign;
     }
@@ -158,7 +164,7 @@ final class Plan {
         return only.matcher(name).find();
     }
 
-    /** Null where nothing is profiled. */
+    /** Returns the folder for profiles; null if profiling is off. */
     Path profile() {
         return profile;
     }
@@ -167,7 +173,7 @@ final class Plan {
         return list;
     }
 
-    /** Null where the report goes to standard output alone. */
+    /** Returns the file for the report; null if it goes only to standard output. */
     Path write() {
         return write;
     }

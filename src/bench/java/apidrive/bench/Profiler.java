@@ -16,12 +16,12 @@ import com.sun.tools.attach.VirtualMachine;
 import apidrive.sql.EmbeddedDatabase;
 
 /**
- * Where the time of a contender goes: a flame graph of every Java that takes part in a turn, by async-profiler, and the statements
- * that its databases ran, by {@code pg_stat_statements}. Timers of the process are sampled ({@code itimer}), for the kernel's own
- * counters are seldom open to users.
+ * Profiles a contender: async-profiler draws a flame graph of each JVM, and {@code pg_stat_statements} lists the
+ * statements. Sampling uses {@code itimer}, because users can rarely access the kernel's performance counters.
  */
 final class Profiler {
-    private static final String LIBRARY = "linux-" + (System.getProperty("os.arch").equals("aarch64") ? "arm64" : "x64")
+    private static final String LIBRARY = "linux-"
+            + (System.getProperty("os.arch").equals("aarch64") ? "arm64" : "x64")
             + "/libasyncProfiler.so";
     private static final String START = "start,event=itimer,interval=1ms";
     private static final String STATEMENTS = """
@@ -37,58 +37,62 @@ final class Profiler {
     private final Path library;
     private final Databases databases;
 
-    /** {@code databases} count their statements. */
+    /** {@link Databases#countStatements} must have been called on {@code databases}. */
     Profiler(Path folder, Databases databases) throws Exception {
         this.folder = Files.createDirectories(folder).toAbsolutePath();
         this.library = this.folder.resolve("libasyncProfiler.so");
         this.databases = databases;
         try (InputStream in = Profiler.class.getClassLoader().getResourceAsStream(LIBRARY)) {
             if (in == null) {
-                throw new IOException("async-profiler has nothing for this machine: " + LIBRARY);
+                throw new IOException("async-profiler has no library for this machine: " + LIBRARY);
             }
             Files.write(library, in.readAllBytes());
         }
     }
 
     /**
-     * Runs a turn, and writes {@code NAME.html}, its stacks with the number of samples of each as {@code NAME.collapsed},
-     * {@code NAME-program.html} where it starts a program of its own, and the statements as {@code NAME.md}.
+     * Runs a turn and writes the flame graph {@code NAME.html}, the sampled stacks {@code NAME.collapsed} and the
+     * statements {@code NAME.md}. If the contender starts a program, its graph is {@code NAME-program.html}.
      */
     void run(Contender contender, Duration time) throws Exception {
         String name = contender.name().replaceAll("[^\\w.-]+", "-");
         List<Long> processes = contender.servers().stream().filter(Server::isJava).map(Server::pid).toList();
         databases.execute(EmbeddedDatabase.NAME, "SELECT pg_stat_statements_reset()");
-        contender.withJava(List.of("-agentpath:" + library + "=" + START + ",file=" + folder.resolve(name + "-program.html")));
+        contender.setJvmOptions(
+                List.of("-agentpath:" + library + "=" + START + ",file=" + folder.resolve(name + "-program.html")));
         for (long process : processes) {
-            tell(process, START);
+            sendCommand(process, START);
         }
         Turn turn = Turn.run(contender, time, databases.pid());
-        contender.withJava(List.of());
+        contender.setJvmOptions(List.of());
         for (int i = 0; i < processes.size(); i++) {
             Path stacks = folder.resolve(name + (i == 0 ? "" : "-" + i));
-            tell(processes.get(i), "dump,collapsed,file=" + stacks + ".collapsed");
-            tell(processes.get(i), "stop,file=" + stacks + ".html");
+            sendCommand(processes.get(i), "dump,collapsed,file=" + stacks + ".collapsed");
+            sendCommand(processes.get(i), "stop,file=" + stacks + ".html");
         }
         Files.writeString(folder.resolve(name + ".md"), report(contender, turn));
         System.err.printf("profiled: %s: %.0f/s%n", contender.name(), turn.perSecond());
     }
 
     private String report(Contender contender, Turn turn) throws SQLException {
-        Markdown table = new Markdown("calls a chunk", "ms to plan", "ms to run", "rows", "buffers", "WAL KiB", "statement");
-        try (Connection connection = databases.superuser(EmbeddedDatabase.NAME); Statement statement = connection.createStatement();
+        Markdown table = new Markdown("calls per chunk", "ms to plan", "ms to run", "rows", "buffers", "WAL KiB",
+                "statement");
+        try (Connection connection = databases.superuser(EmbeddedDatabase.NAME);
+                Statement statement = connection.createStatement();
              ResultSet row = statement.executeQuery(STATEMENTS)) {
             while (row.next()) {
-                table.row(Markdown.format("%.3f", row.getDouble(1) / turn.chunks()), Markdown.format("%.3f", row.getDouble(2)),
+                table.row(Markdown.format("%.3f", row.getDouble(1) / turn.chunks()),
+                        Markdown.format("%.3f", row.getDouble(2)),
                         Markdown.format("%.3f", row.getDouble(3)), Markdown.format("%.1f", row.getDouble(4)),
                         Markdown.format("%.1f", row.getDouble(5)), Markdown.format("%.1f", row.getDouble(6)),
                         "`" + row.getString(7).replace("|", "\\|") + "`");
             }
         }
-        return Markdown.format("%s: %.0f chunks/s while it was sampled; ms, rows, buffers and WAL are those of a call%n%n%s",
+        return Markdown.format("%s: %.0f chunks/s while profiled; ms, rows, buffers and WAL are per call%n%n%s",
                 contender.name(), turn.perSecond(), table);
     }
 
-    private void tell(long process, String command) throws Exception {
+    private void sendCommand(long process, String command) throws Exception {
         VirtualMachine machine = VirtualMachine.attach(Long.toString(process));
         try {
             machine.loadAgentPath(library.toString(), command);

@@ -6,33 +6,36 @@ import static apidrive.bench.Markdown.spread;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/** What the rounds showed: a table of rates, and one of ratios with their targets. */
+/** Formats the results of all rounds: a table of rates, and a table of ratios with their targets. */
 final class RateTables {
-    private static final double CHUNKS_A_MIB = 16;
-    private static final double MICROS_A_MILLI = 1_000;  // a µs for one chunk is a ms for 1,000: divided again, seconds
+    private static final double CHUNKS_PER_MIB = 16;
+    private static final double MICROS_PER_MILLI = 1_000;  // ms per chunk equal seconds per 1,000 chunks
 
     private RateTables() {
     }
 
-    static String of(List<Entry> entries, List<String> leftOut) {
-        Markdown rates = new Markdown("what", "clients", "chunks/s", "MiB/s", "CPU s a 1,000 chunks: client, server, PostgreSQL",
+    static String of(List<Entry> entries, List<String> skipped) {
+        Markdown rates = new Markdown("what", "clients", "chunks/s", "MiB/s",
+                "CPU s per 1,000 chunks: client, server, PostgreSQL",
                 "fairness");
-        Markdown ratios = new Markdown("what", "beside", "ratio", "target");
+        Markdown ratios = new Markdown("what", "compared with", "ratio", "target");
         for (Entry entry : entries) {
             rates.row(entry.name(), Integer.toString(entry.contender().clients()), spread(entry.rates(), "%.0f"),
-                    format("%.0f", Statistics.median(entry.rates()) / CHUNKS_A_MIB), cpu(entry.turns()),
+                    format("%.0f", Statistics.median(entry.rates()) / CHUNKS_PER_MIB), cpu(entry.turns()),
                     fairness(entry));
             for (Entry.Comparison comparison : entry.comparisons()) {
                 List<Double> each = entry.ratios(comparison);
                 if (each.isEmpty()) {
-                    continue;  // it was not asked for
+                    continue;  // the baseline was not measured
                 }
-                ratios.row(entry.name(), comparison.reference().name(), spread(each, "%.2f"), comparison.target() == 0 ? ""
+                ratios.row(entry.name(), comparison.reference().name(), spread(each, "%.2f"), comparison.target() == 0
+                        ? ""
                         : Markdown.atLeast(comparison.target(), Statistics.median(each), "%.2f"));
             }
         }
-        return "### Rates\n\n" + rates + "\nFairness is Jain's index over the clients' shares: 1 when all got the same.\n\n"
-                + ratios + String.join("", leftOut.stream().map(why -> "\nLeft out: " + why + ".\n").toList());
+        return "### Rates\n\n" + rates
+                + "\nFairness is Jain's index over the clients' shares: 1 when all got the same.\n\n"
+                + ratios + String.join("", skipped.stream().map(why -> "\nLeft out: " + why + ".\n").toList());
     }
 
     private static String fairness(Entry entry) {
@@ -50,6 +53,7 @@ final class RateTables {
 
     private static String seconds(List<Turn> turns, ToLongFunction<Cpu> part) {
         double chunks = Math.max(1, turns.stream().mapToLong(Turn::chunks).sum());
-        return format("%.3f", turns.stream().mapToLong(turn -> part.applyAsLong(turn.cpu())).sum() / chunks / MICROS_A_MILLI);
+        return format("%.3f",
+                turns.stream().mapToLong(turn -> part.applyAsLong(turn.cpu())).sum() / chunks / MICROS_PER_MILLI);
     }
 }

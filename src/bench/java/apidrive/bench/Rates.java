@@ -2,16 +2,16 @@ package apidrive.bench;
 
 import java.util.List;
 
-/** What each contender does at most: clients that send the next request when the last was answered. */
+/** Measures peak throughput: each client sends its next request as soon as the last one is answered. */
 final class Rates implements Section {
     private static final String PREFIX = "rates: ";
 
-    private final Stage stage;
+    private final Testbed testbed;
     private final Plan plan;
     private final Catalogue catalogue;
 
-    Rates(Stage stage, Plan plan, Catalogue catalogue) {
-        this.stage = stage;
+    Rates(Testbed testbed, Plan plan, Catalogue catalogue) {
+        this.testbed = testbed;
         this.plan = plan;
         this.catalogue = catalogue;
     }
@@ -27,7 +27,7 @@ final class Rates implements Section {
         for (Entry entry : entries) {
             entry.contender().prepare();
         }
-        new Rounds(stage, plan, () -> { }).run(entries);
-        return RateTables.of(entries, catalogue.leftOut());
+        new Rounds(testbed, plan, () -> { }).run(entries);
+        return RateTables.of(entries, catalogue.skipped());
     }
 }

@@ -1,6 +1,6 @@
 package apidrive.bench;
 
-/** Where in a document the report stands. */
+/** Inserts a report into a document. */
 final class Report {
     static final String BEGIN = "<!-- bench -->\n";
     static final String END = "<!-- /bench -->";
@@ -8,7 +8,7 @@ final class Report {
     private Report() {
     }
 
-    /** The document with {@code report} between the two marks; throws where it has them not, or in another order. */
+    /** Returns the document with {@code report} between the markers; throws if they are missing or swapped. */
     static String put(String document, String report) {
         int begin = document.indexOf(BEGIN);
         int end = document.indexOf(END, Math.max(0, begin));

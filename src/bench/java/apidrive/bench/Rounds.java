@@ -7,25 +7,25 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** The turns of contenders that are compared: all of them round after round, and at the end one more of each that is profiled. */
+/** Gives each contender one turn per round, and a last turn under the profiler if profiling is on. */
 final class Rounds {
-    /** What is to hold before each turn. */
+    /** A condition to wait for before each turn. */
     @FunctionalInterface
-    interface Calm {
+    interface Precondition {
         void await() throws Exception;
     }
 
-    private final Stage stage;
+    private final Testbed testbed;
     private final Plan plan;
-    private final Calm calm;
+    private final Precondition precondition;
 
-    Rounds(Stage stage, Plan plan, Calm calm) {
-        this.stage = stage;
+    Rounds(Testbed testbed, Plan plan, Precondition precondition) {
+        this.testbed = testbed;
         this.plan = plan;
-        this.calm = calm;
+        this.precondition = precondition;
     }
 
-    /** Those that are {@code wanted}, and all that they are compared with, in their order. */
+    /** Returns the {@code wanted} entries and their baselines, in the original order. */
     static List<Entry> chosen(List<Entry> entries, Predicate<Entry> wanted) {
         Set<Entry> chosen = new LinkedHashSet<>();
         entries.stream().filter(wanted).forEach(entry -> {
@@ -35,7 +35,7 @@ final class Rounds {
         return entries.stream().filter(chosen::contains).toList();
     }
 
-    /** Runs them all, each round in the other direction, so that no contender always follows the same one. */
+    /** Runs all rounds, in alternating order, so that no contender always follows the same one. */
     void run(List<Entry> entries) throws Exception {
         for (int round = 0; round <= plan.rounds(); round++) {
             List<Entry> order = new ArrayList<>(entries);
@@ -43,24 +43,24 @@ final class Rounds {
                 Collections.reverse(order);
             }
             for (Entry entry : order) {
-                if (round == 0 && entry.contender().isOnce()) {
-                    continue;  // it starts a program of its own, and its node is warm from the others or was warmed before
+                if (round == 0 && entry.contender().isSingleExchange()) {
+                    continue;  // it starts a new JVM each time, and its node is already warm
                 }
-                calm();
-                entry.run(round, plan, stage.databases().pid());
+                prepareTurn();
+                entry.run(round, plan, testbed.databases().pid());
             }
         }
         if (plan.profile() != null) {
-            Profiler profiler = new Profiler(plan.profile(), stage.databases());
+            Profiler profiler = new Profiler(plan.profile(), testbed.databases());
             for (Entry entry : entries) {
-                calm();
+                prepareTurn();
                 profiler.run(entry.contender(), plan.turn());
             }
         }
     }
 
-    private void calm() throws Exception {
-        calm.await();
-        stage.databases().checkpoint();
+    private void prepareTurn() throws Exception {
+        precondition.await();
+        testbed.databases().checkpoint();
     }
 }

@@ -1,11 +1,11 @@
 package apidrive.bench;
 
-/** How long something takes. */
+/** Times a piece of work. */
 final class Seconds {
     private Seconds() {
     }
 
-    static double of(Background.Work work) throws Exception {
+    static double of(BackgroundLoad.Work work) throws Exception {
         long began = System.nanoTime();
         work.run();
         return (System.nanoTime() - began) / 1e9;

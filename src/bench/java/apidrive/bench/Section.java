@@ -4,9 +4,9 @@ import java.util.List;
 
 /** A part of the report. */
 interface Section {
-    /** What it can measure, each as {@code section: what}; {@code --only} picks among them. */
+    /** Returns the names of its benchmarks, as {@code section: what}; {@code --only} selects among them. */
     List<String> names();
 
-    /** Measures what the plan wants of it, and returns it as Markdown. */
+    /** Runs the selected benchmarks and returns the results as Markdown. */
     String measure() throws Exception;
 }

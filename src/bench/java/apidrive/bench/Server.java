@@ -12,15 +12,15 @@ interface Server extends AutoCloseable {
 
     int port();
 
-    /** Its first process; the processes that this one started count as its own. */
+    /** Returns the id of the main process; its child processes are measured with it. */
     long pid();
 
-    /** Whether that process is a Java. */
+    /** Whether the main process is a JVM. */
     default boolean isJava() {
         return false;
     }
 
-    /** Bytes of memory that its first process holds now. */
+    /** Returns the resident memory of the main process, in bytes. */
     default long residentBytes() throws IOException {
         Matcher line = RESIDENT.matcher(Files.readString(Path.of("/proc", Long.toString(pid()), "status")));
         if (!line.find()) {

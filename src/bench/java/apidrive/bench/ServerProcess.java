@@ -11,11 +11,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A process that was started to serve, its output in a file, and that is stopped by its own id. */
+/** A child process that runs a server and writes its output to a file. */
 final class ServerProcess implements AutoCloseable {
-    private static final Duration START_PATIENCE = Duration.ofMinutes(3);
-    private static final Duration STOP_PATIENCE = Duration.ofSeconds(30);
-    private static final long LOOK_MILLIS = 10;
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
+    private static final long POLL_MILLIS = 10;
 
     private final Process process;
     private final Path log;
@@ -40,7 +40,7 @@ final class ServerProcess implements AutoCloseable {
         return Duration.ofNanos(System.nanoTime() - began);
     }
 
-    /** The port that the process writes as the first group of {@code line}. */
+    /** Waits until the output matches {@code line}, and returns its first group as the port. */
     int awaitPort(Pattern line) throws Exception {
         return await(() -> {
             Matcher found = line.matcher(Files.readString(log));
@@ -63,23 +63,23 @@ final class ServerProcess implements AutoCloseable {
     @Override
     public void close() throws InterruptedException {
         process.destroy();
-        if (!process.waitFor(STOP_PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+        if (!process.waitFor(STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
             process.destroyForcibly().waitFor();
         }
     }
 
-    private interface Look<T> {
-        Optional<T> once() throws Exception;
+    private interface Probe<T> {
+        Optional<T> poll() throws Exception;
     }
 
-    private <T> T await(Look<T> look) throws Exception {
-        long until = began + START_PATIENCE.toNanos();
+    private <T> T await(Probe<T> probe) throws Exception {
+        long until = began + START_TIMEOUT.toNanos();
         while (process.isAlive() && System.nanoTime() < until) {
-            Optional<T> seen = look.once();
+            Optional<T> seen = probe.poll();
             if (seen.isPresent()) {
                 return seen.get();
             }
-            Thread.sleep(LOOK_MILLIS);
+            Thread.sleep(POLL_MILLIS);
         }
         close();
         throw new IllegalStateException("a server did not start:\n" + Files.readString(log));

@@ -9,19 +9,19 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a node takes besides time: room in the database, its start, its memory. */
+/** Measures a node's database size, start time and memory. */
 final class Sizes implements Section {
     private static final Duration QUIET = Duration.ofSeconds(10);
     private static final int STARTS = 3;
-    private static final double DATABASE_RATIO = 1.06;  // wanted at most, as those below
+    private static final double DATABASE_RATIO = 1.06;  // this and the next two are targets (upper limits)
     private static final double START_SECONDS = 6;
     private static final double RESIDENT_MEGABYTES = 250;
 
-    private final Stage stage;
+    private final Testbed testbed;
     private final Hosts hosts;
 
-    Sizes(Stage stage, Hosts hosts) {
-        this.stage = stage;
+    Sizes(Testbed testbed, Hosts hosts) {
+        this.testbed = testbed;
         this.hosts = hosts;
     }
 
@@ -30,16 +30,16 @@ final class Sizes implements Section {
         return List.of("sizes: database, start, memory");
     }
 
-    /** Starts nodes on a migrated database, one after another; the one that stores had its requests before and has none now. */
+    /** Starts nodes one after another on a migrated database. The storing node was under load and is idle now. */
     @Override
     public String measure() throws Exception {
-        double databaseRatio = hosts.kept.get().databaseRatio();
+        double databaseRatio = hosts.preloaded.get().databaseRatio();
         Server busy = hosts.storing.server().get();
         List<Double> seconds = new ArrayList<>();
         double idle = 0;
         for (int i = 0; i < STARTS; i++) {
-            Path folder = stage.folder().resolve("start-" + i);
-            try (NodeProcess node = new NodeProcess(folder, stage.databases(), Stage.KEPT, List.of())) {
+            Path folder = testbed.folder().resolve("start-" + i);
+            try (NodeProcess node = new NodeProcess(folder, testbed.databases(), Testbed.PRELOADED, List.of())) {
                 seconds.add(node.startTime().toMillis() / 1e3);
                 if (i == STARTS - 1) {
                     Thread.sleep(QUIET.toMillis());
@@ -52,8 +52,9 @@ final class Sizes implements Section {
                         atMost(DATABASE_RATIO, databaseRatio, "%.2f"))
                 .row("start to first answer, external database, s", spread(seconds, "%.1f"),
                         atMost(START_SECONDS, Statistics.median(seconds), "%.0f"))
-                .row("resident, fresh, after " + QUIET.toSeconds() + " s of quiet, MB", format("%.0f", idle),
+                .row("resident, fresh, after " + QUIET.toSeconds() + " s idle, MB", format("%.0f", idle),
                         atMost(RESIDENT_MEGABYTES, idle, "%.0f"))
-                .row("resident, after load and as much quiet, MB", format("%.0f", busy.residentBytes() / 1e6), "");
+                .row("resident, after load and the same idle time, MB", format("%.0f", busy.residentBytes() / 1e6),
+                        "");
     }
 }

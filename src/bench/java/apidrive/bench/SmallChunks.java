@@ -12,11 +12,11 @@ import apidrive.wire.Chunk;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 
-/** A node with a great many chunks of 16 bytes, so that rows and look-ups count and bytes do not. */
+/** Fills a node with very many chunks of 16 bytes, to measure rows and look-ups rather than bytes. */
 final class SmallChunks {
     private static final int BYTES = 16;
     private static final int FILL_BATCH = 1_024;
-    private static final int TOGETHER = 32;  // as the command-line client retrieves them
+    private static final int RETRIEVE_BATCH = 32;  // as the command-line client retrieves them
     private static final long RUN = System.nanoTime();
 
     private final NodeHost host;
@@ -24,7 +24,7 @@ final class SmallChunks {
     private final int count;
     private final AtomicInteger next;
 
-    /** {@code count} of them, numbered from 0; none is stored yet. */
+    /** Defines {@code count} chunks, numbered from 0, without storing them. */
     SmallChunks(NodeHost host, int clients, int count) {
         this.host = host;
         this.clients = clients;
@@ -36,7 +36,7 @@ final class SmallChunks {
         fill(0);
     }
 
-    /** Stores those from number {@code first} on. */
+    /** Stores the chunks from number {@code first} on. */
     void fill(int first) throws Exception {
         try (HttpConnection connection = host.connect()) {
             for (int from = first; from < count; from += FILL_BATCH) {
@@ -49,35 +49,36 @@ final class SmallChunks {
         }
     }
 
-    /** Random ones of those that were filled in. */
+    /** Returns a contender that retrieves random chunks, one per request. */
     Contender retrieve() {
         return contender("retrieve", connection -> {
             byte[] bytes = bytes(ThreadLocalRandom.current().nextInt(count));
             connection.exchange(HttpConnection.get("/api/drive/chunk/" + Chunk.of(bytes).id()));
             if (!Arrays.equals(bytes, connection.body())) {
-                throw new IllegalStateException("other bytes came back");
+                throw new IllegalStateException("the node returned wrong bytes");
             }
         });
     }
 
-    /** Random ones, many in an exchange. */
+    /** Returns a contender that retrieves random chunks in batches. */
     Contender retrieveMany() {
-        return contender("retrieve " + TOGETHER + " at once", connection -> {
-            ByteArrayOutputStream contracts = new ByteArrayOutputStream();
+        return contender("retrieve " + RETRIEVE_BATCH + " at once", connection -> {
+            ByteArrayOutputStream requests = new ByteArrayOutputStream();
             ByteArrayOutputStream results = new ByteArrayOutputStream();
-            for (int i = 0; i < TOGETHER; i++) {
+            for (int i = 0; i < RETRIEVE_BATCH; i++) {
                 Chunk chunk = Chunk.of(bytes(ThreadLocalRandom.current().nextInt(count)));
-                Format.BSON.write(new Document().with("Id", chunk.id()), contracts);
+                Format.BSON.write(new Document().with("Id", chunk.id()), requests);
                 Format.BSON.write(new Document().with("Id", chunk.id()).with("Data", chunk.data()), results);
             }
-            connection.exchange(HttpConnection.request("POST", "/api/drive/batch/retrieve", Format.BSON_TYPE, contracts.toByteArray()));
+            connection.exchange(HttpConnection.request("POST", "/api/drive/batch/retrieve", Format.BSON_TYPE,
+                    requests.toByteArray()));
             if (!Arrays.equals(results.toByteArray(), connection.body())) {
-                throw new IllegalStateException("other chunks came back");
+                throw new IllegalStateException("the node returned wrong chunks");
             }
         });
     }
 
-    /** New ones, which stay. */
+    /** Returns a contender that stores new chunks and does not delete them. */
     Contender store() {
         return contender("store", connection -> connection.exchange(
                 HttpConnection.request("PUT", "/api/drive/chunk", FileStore.TYPE, bytes(next.getAndIncrement()))));

@@ -10,18 +10,18 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 
-/** A file system of its own within a file, so that it can be filled to the last byte; needs root. */
+/** A file system inside a file, which a benchmark can fill completely. Needs root. */
 final class SmallDisk implements AutoCloseable {
     private static final List<String> PROGRAMS = List.of("/usr/sbin/mkfs.ext4", "/usr/bin/mount", "/usr/bin/umount");
-    private static final int STEP = 1 << 20;  // bytes of ballast at a time, halved where no more of them fit
+    private static final int STEP = 1 << 20;  // bytes of ballast per write; halved when a write fails
 
     private final Path image;
     private final Path folder;
     private final Path ballast;
 
-    SmallDisk(Path place, long bytes) throws Exception {
-        image = place.resolve("disk.image");
-        folder = Files.createDirectories(place.resolve("disk"));
+    SmallDisk(Path directory, long bytes) throws Exception {
+        image = directory.resolve("disk.image");
+        folder = Files.createDirectories(directory.resolve("disk"));
         ballast = folder.resolve("ballast");
         try (RandomAccessFile file = new RandomAccessFile(image.toFile(), "rw")) {
             file.setLength(bytes);
@@ -30,7 +30,7 @@ final class SmallDisk implements AutoCloseable {
         run("mount", "-o", "loop", image.toString(), folder.toString());
     }
 
-    /** Why there can be none here; empty where there can. */
+    /** Returns the reason why no such disk can be created; empty if one can. */
     static Optional<String> missing() {
         boolean able = "root".equals(System.getProperty("user.name"))
                 && PROGRAMS.stream().allMatch(program -> Files.isExecutable(Path.of(program)));
@@ -45,7 +45,7 @@ final class SmallDisk implements AutoCloseable {
         return Files.getFileStore(folder).getUsableSpace();
     }
 
-    /** Takes all that is free. */
+    /** Uses up all free space. */
     void fill() throws IOException {
         ByteBuffer zeros = ByteBuffer.allocate(STEP);
         try (FileChannel out = FileChannel.open(ballast, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
@@ -53,7 +53,7 @@ final class SmallDisk implements AutoCloseable {
                 try {
                     out.write(zeros.clear().limit(step));
                 } catch (IOException e) {
-                    step /= 2;  // no such piece fits any more
+                    step /= 2;  // less than this is free
                 }
             }
         }
@@ -67,9 +67,9 @@ final class SmallDisk implements AutoCloseable {
 
     private static void run(String... command) throws Exception {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String said = new String(process.getInputStream().readAllBytes());
+        String output = new String(process.getInputStream().readAllBytes());
         if (process.waitFor() != 0) {
-            throw new IOException(String.join(" ", command) + ": " + said);
+            throw new IOException(String.join(" ", command) + ": " + output);
         }
     }
 }

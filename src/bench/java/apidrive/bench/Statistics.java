@@ -3,19 +3,19 @@ package apidrive.bench;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Of a few numbers. */
+/** Median, ratios and fairness of small samples. */
 final class Statistics {
     private Statistics() {
     }
 
-    /** The middle one; the mean of the two in the middle where their count is even. */
+    /** Returns the middle value, or the mean of the two middle values. */
     static double median(List<Double> values) {
         double[] sorted = values.stream().mapToDouble(Double::doubleValue).sorted().toArray();
         int middle = sorted.length / 2;
         return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
     }
 
-    /** Each divided by its fellow in the other list, as far as both go. */
+    /** Divides the lists element by element, up to the end of the shorter one. */
     static List<Double> ratios(List<Double> of, List<Double> to) {
         return IntStream.range(0, Math.min(of.size(), to.size()))
                 .mapToObj(i -> of.get(i) / to.get(i)).toList();

@@ -12,8 +12,8 @@ import apidrive.Ports;
 import apidrive.sql.EmbeddedDatabase;
 
 /**
- * A node as the same WAR in Debian's Tomcat, which has a base folder of its own; settings come from the environment.
- * Tomcat closes a connection after 100 requests unless told otherwise, and it is told, since no other contender does.
+ * A node in Debian's Tomcat, with its own base folder and with settings from the environment. Tomcat's limit of 100
+ * requests per connection is turned off, because no other contender has one.
  */
 final class TomcatProcess implements Server {
     private static final Path HOME = Path.of("/usr/share/tomcat10");
@@ -29,7 +29,7 @@ final class TomcatProcess implements Server {
     private final ServerProcess process;
     private final int port = Ports.next();
 
-    /** Returns when the node has given its first answer. {@code settings} are as the options of {@code serve}. */
+    /** Starts Tomcat and waits until the node is ready. {@code settings} are options of {@code serve}. */
     TomcatProcess(Path folder, Databases databases, String database, List<String> settings) throws Exception {
         for (String part : List.of("conf", "lib", "logs", "temp", "webapps", "work")) {
             Files.createDirectories(folder.resolve(part));
@@ -45,14 +45,15 @@ final class TomcatProcess implements Server {
                 "APIDRIVE_JDBC_URL", databases.jdbcUrl(database), "APIDRIVE_JDBC_USER", EmbeddedDatabase.RUNNER,
                 "APIDRIVE_JDBC_PASSWORD_FILE", databases.passwordFile(EmbeddedDatabase.RUNNER).toString()));
         environment.put("APIDRIVE_JDBC_OWNER", EmbeddedDatabase.OWNER);
-        environment.put("APIDRIVE_JDBC_OWNER_PASSWORD_FILE", databases.passwordFile(EmbeddedDatabase.OWNER).toString());
+        environment.put("APIDRIVE_JDBC_OWNER_PASSWORD_FILE",
+                databases.passwordFile(EmbeddedDatabase.OWNER).toString());
         settings.forEach(setting -> environment.put(key(setting), setting.substring(setting.indexOf('=') + 1)));
         process = new ServerProcess(folder.resolve("log"), environment,
                 List.of(HOME.resolve("bin/catalina.sh").toString(), "run"));
         process.awaitAnswer(port, NodeProcess.READY);
     }
 
-    /** Why there is none here; empty where there is one. */
+    /** Returns the reason why Tomcat is unavailable; empty if it is installed. */
     static Optional<String> missing() {
         return Files.isExecutable(HOME.resolve("bin/catalina.sh")) ? Optional.empty()
                 : Optional.of("Tomcat is not installed (Debian's package tomcat10)");

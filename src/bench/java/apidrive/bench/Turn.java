@@ -10,14 +10,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * What one contender did in one turn.
+ * The result of one timed run of a contender.
  *
- * @param perSecond chunks a second
- * @param cpu       processor time that went by
- * @param shares    chunks moved, one number a client
+ * @param perSecond chunks per second
+ * @param cpu       the CPU time used
+ * @param shares    the chunks that each client transferred
  */
 record Turn(double perSecond, Cpu cpu, List<Long> shares) {
-    /** Runs all clients of {@code contender} for {@code time}, and a little longer until each has ended its exchange. */
+    /** Runs all clients of {@code contender} for {@code time}, and lets each finish its last exchange. */
     static Turn run(Contender contender, Duration time, long postmaster) throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(contender.clients());
         List<Contender.Worker> workers = new ArrayList<>();
@@ -28,7 +28,7 @@ record Turn(double perSecond, Cpu cpu, List<Long> shares) {
             for (int i = 0; i < contender.clients(); i++) {
                 Contender.Worker worker = contender.worker(i);
                 workers.add(worker);
-                counts.add(threads.submit(loop(worker, contender.isOnce() ? Duration.ZERO : time, go)));
+                counts.add(threads.submit(loop(worker, contender.isSingleExchange() ? Duration.ZERO : time, go)));
             }
             Cpu before = meter.read();
             long began = System.nanoTime();

@@ -1,22 +1,21 @@
 /**
- * How fast and how small a node is, beside what its database could do alone and beside servers of plain files:
- * {@code ops/bench/run}.
+ * The benchmarks of {@code ops/bench/run}. They compare a node's speed and size with bare PostgreSQL and file servers.
  *
- * <p>{@link apidrive.bench.Bench} asks each {@link apidrive.bench.Section} for its part of the report. The
- * {@link apidrive.bench.Stage} starts what they need when it is first needed: one PostgreSQL, configured as the embedded
- * one, and every {@link apidrive.bench.Server} as a process of its own. The {@link apidrive.bench.Catalogue} lists the
- * contenders; each {@link apidrive.bench.Contender} has its turn in every round, so that whatever else the machine does
- * meets all of them, and ratios are taken within a round.
+ * <p>{@link apidrive.bench.Bench} runs each {@link apidrive.bench.Section} of the report. The
+ * {@link apidrive.bench.Testbed} starts one embedded PostgreSQL, and each {@link apidrive.bench.Server} as a separate
+ * process, on first use. The {@link apidrive.bench.Catalogue} lists the operations to measure. Each such
+ * {@link apidrive.bench.Contender} runs once per round, and ratios are computed within a round, so other load on the
+ * machine affects all contenders alike.
  *
- * <p>{@link apidrive.bench.Rates} are those of closed loops, in which a slow answer delays the next question and so hides
- * itself. {@link apidrive.bench.Latencies} therefore come from an {@link apidrive.bench.OpenLoop}: requests are due at a
- * fixed rate, and wait at their own expense. {@link apidrive.bench.HttpConnection} writes requests by hand: client, servers
- * and database share the cores, and what the client spends is missing elsewhere. It is shown for each. A load generator
- * made for it (wrk, k6) would cost less or more but could not make every chunk a new one and check what comes back.
+ * <p>{@link apidrive.bench.Rates} come from closed loops, where a slow answer delays the next request and so hides
+ * latency (coordinated omission). {@link apidrive.bench.Latencies} therefore come from an
+ * {@link apidrive.bench.OpenLoop}, which schedules requests at a fixed rate. {@link apidrive.bench.HttpConnection} is
+ * a minimal client, because it shares the cores with the servers and the database; the report shows the CPU time of
+ * each. A load generator such as wrk or k6 could not make every chunk unique and check the answers.
  *
- * <p>A {@link apidrive.bench.NodeNetwork} is measured as its users see it ({@link apidrive.bench.NetworkStores},
- * {@link apidrive.bench.NetworkRetrievals}), those that know its list of servers ({@link apidrive.bench.HolderStore}) and those that do
- * not, and at what it does for itself ({@link apidrive.bench.NetworkHeal}, {@link apidrive.bench.NetworkCompare}); its nodes share the
- * machine with each other, so that every copy costs the same cores again.
+ * <p>A {@link apidrive.bench.NodeNetwork} is measured with client requests ({@link apidrive.bench.NetworkStores},
+ * {@link apidrive.bench.NetworkRetrievals}), with and without the server list ({@link apidrive.bench.DirectStore}),
+ * and with background work ({@link apidrive.bench.NetworkHeal}, {@link apidrive.bench.NetworkSync}). All nodes run on
+ * one machine, so every copy uses the same cores.
  */
 package apidrive.bench;

@@ -13,13 +13,13 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
 
-/** A WAR, and the options that its {@code serve} knows: an earlier one knows fewer. */
+/** A WAR and the help text of its {@code serve} command, which shows the options that it supports. */
 record Build(Path war, String help) {
     private static final int HELP_SECONDS = 60;
     private static final Pattern OWN_CLASSES = Pattern.compile("WEB-INF/lib/apidrive-[^/]*\\.jar");
     private static final Pattern MIGRATION = Pattern.compile("db-migrations/V\\d+__[^/]*");
 
-    /** Asks the WAR itself; its answer is kept in {@code folder} meanwhile. */
+    /** Runs the WAR to get its help text, using a temporary file in {@code folder}. */
     static Build of(Path war, Path folder) throws Exception {
         Path help = Files.createTempFile(folder, "help", null);
         Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -30,18 +30,18 @@ record Build(Path war, String help) {
         }
         String text = Files.readString(help);
         if (!text.contains("--port")) {
-            throw new IllegalArgumentException(war + " is no build of API Drive:\n" + text);
+            throw new IllegalArgumentException(war + " is not a build of API Drive:\n" + text);
         }
         return new Build(war, text);
     }
 
-    /** Whether its nodes know of others at all. */
+    /** Whether this build can join a network. */
     boolean isNetworked() {
         return help.contains("--join=");
     }
 
-    /** Whether the other build's nodes can use a database that this one's have migrated: they refuse one that is ahead of them. */
-    boolean isSchemaOf(Build other) throws IOException {
+    /** Whether both builds have the same migrations. A node refuses a database with a newer schema. */
+    boolean hasSameSchemaAs(Build other) throws IOException {
         return migrations().equals(other.migrations());
     }
 
@@ -61,8 +61,8 @@ record Build(Path war, String help) {
         }
     }
 
-    /** Of these settings, by option, those that it knows, as arguments. */
-    String[] known(Map<String, String> options) {
+    /** Returns those of the options that this build supports, as command-line arguments. */
+    String[] supportedArguments(Map<String, String> options) {
         return options.entrySet().stream().filter(option -> help.contains(option.getKey() + "="))
                 .flatMap(option -> Stream.of(option.getKey(), option.getValue())).toArray(String[]::new);
     }

@@ -22,39 +22,40 @@ import java.util.stream.Collectors;
 import apidrive.wire.Format;
 import apidrive.wire.NodeId;
 
-/** A network of real processes in three zones, each node with its own folder and database, a {@link PeerProxy} before each. */
+/** A network of real processes in three zones. Each node has its own folder, database and {@link PeerProxy}. */
 final class Cluster implements AutoCloseable {
-    /** Copies that every chunk is to have. */
+    /** The required copies of each chunk. */
     static final int COPIES = 3;
     /** How long a node may be dead before its chunks are copied elsewhere. */
     static final Duration HEAL_DELAY = Duration.ofSeconds(5);
-    /** Within this a node that does not answer is called dead by the others, with these settings. */
-    static final Duration DEATH = Duration.ofSeconds(8);
+    /** With these settings, peers declare a silent node dead within this time. */
+    static final Duration DETECTION_TIME = Duration.ofSeconds(8);
     private static final int ZONES = 3;
     private static final int KEY_BYTES = 32;
     private static final int UNKNOWN = -1;
-    private static final long LOOK_MILLIS = 500;
+    private static final long POLL_MILLIS = 500;
     private static final Duration SYNC_AFTER = Duration.ofSeconds(8);
 
     private final Path folder;
     private final Build build;
-    private final Ways ways;
+    private final PeerLinks links;
     private final List<ClusterNode> nodes = new ArrayList<>();
     private final Map<String, Integer> numbers = new ConcurrentHashMap<>();
-    private final Thread atExit = new Thread(this::endAndDelete, "cluster-exit");
+    private final Thread atExit = new Thread(this::shutDownAndDelete, "cluster-exit");
 
-    /** Of {@code size} nodes that share a key when {@code isClosed}; none runs yet. */
+    /** Defines {@code size} nodes without starting them. They share a network key if {@code isClosed}. */
     Cluster(Path folder, int size, boolean isClosed, Build build) throws IOException {
         this.folder = folder;
         this.build = build;
-        this.ways = new Ways(size);
+        this.links = new PeerLinks(size);
         for (int number = 0; number < size; number++) {
-            nodes.add(new ClusterNode(number, folder.resolve("node-" + number), build, ways,
+            nodes.add(new ClusterNode(number, folder.resolve("node-" + number), build, links,
                     key -> key.isEmpty() ? UNKNOWN : numbers.getOrDefault(
                             NodeId.of(Base64.getUrlDecoder().decode(key)).toString(), UNKNOWN)));
         }
         Map<String, String> common = new TreeMap<>(Map.of("--network", "failures", "--allow-private-peers", "true",
-                "--gossip-period", "PT0.2S", "--heal-delay", HEAL_DELAY.toString(), "--copies", Integer.toString(COPIES),
+                "--gossip-period", "PT0.2S", "--heal-delay", HEAL_DELAY.toString(), "--copies",
+                Integer.toString(COPIES),
                 "--ack", "2", "--slots", "1000000", "--weight", "1000", "--cache-bytes", "0", "--rate-chunks", "0"));
         if (isClosed) {
             byte[] key = new byte[KEY_BYTES];
@@ -67,21 +68,21 @@ final class Cluster implements AutoCloseable {
             own.put("--zone", "zone-" + node.number() % ZONES);
             own.put("--join", nodes.stream().filter(other -> other != node).map(other -> other.url().toString())
                     .collect(Collectors.joining(",")));
-            node.told(own);
+            node.setOptions(own);
         }
         Runtime.getRuntime().addShutdownHook(atExit);
     }
 
-    /** Starts all, and returns when each knows each, where the build knows of others. */
+    /** Starts all nodes and, if the build supports networks, waits until they know each other. */
     void start() throws Exception {
         for (ClusterNode node : nodes) {
-            node.begin();
+            node.start();
         }
         for (ClusterNode node : nodes) {
-            awaitBack(node);
+            awaitStarted(node);
         }
         if (build.isNetworked()) {
-            awaitKnown(Duration.ofSeconds(60));
+            awaitMembership(Duration.ofSeconds(60));
         }
     }
 
@@ -89,71 +90,72 @@ final class Cluster implements AutoCloseable {
         return List.copyOf(nodes);
     }
 
-    Ways ways() {
-        return ways;
+    PeerLinks links() {
+        return links;
     }
 
-    /** Where clients reach the nodes. */
-    URI[] protocols() {
-        return nodes.stream().map(ClusterNode::protocol).toArray(URI[]::new);
+    /** Returns the URLs that clients use. */
+    URI[] clientUrls() {
+        return nodes.stream().map(ClusterNode::clientUrl).toArray(URI[]::new);
     }
 
-    /** Returns when a node that was started is ready; from now on its calls are known as its own. */
-    void awaitBack(ClusterNode node) throws Exception {
+    /** Waits until a started node is ready, and registers its id so that the proxies recognise its calls. */
+    void awaitStarted(ClusterNode node) throws Exception {
         node.awaitReady();
-        numbers.put(Stock.idOf(node), node.number());
+        numbers.put(StoredCopies.idOf(node), node.number());
     }
 
-    /** Returns when every node lists every other as active under its present id. */
-    void awaitKnown(Duration patience) throws Exception {
-        long until = System.nanoTime() + patience.toNanos();
+    /** Waits until every node lists all others as active under their current ids. */
+    void awaitMembership(Duration timeout) throws Exception {
+        long until = System.nanoTime() + timeout.toNanos();
         List<String> wanted = new ArrayList<>();
         for (ClusterNode node : nodes) {
-            wanted.add(Stock.idOf(node));
+            wanted.add(StoredCopies.idOf(node));
         }
         for (ClusterNode node : nodes) {
             List<String> active = active(node);
             while (!active.containsAll(wanted)) {
                 if (System.nanoTime() > until) {
-                    throw new IllegalStateException("node " + node.number() + " knows only " + active + " of " + wanted + ":\n"
-                            + node.lastWords());
+                    throw new IllegalStateException("node " + node.number() + " knows only " + active + " of " + wanted
+                            + ":\n"
+                            + node.logTail());
                 }
-                Thread.sleep(LOOK_MILLIS);
+                Thread.sleep(POLL_MILLIS);
                 active = active(node);
             }
         }
     }
 
     /**
-     * Returns what the nodes keep once none of these chunks lacks a copy, or the time is over. As long as one does, the nodes
-     * are asked now and then to compare what they keep, as they would every ten minutes on their own.
+     * Waits until all these chunks have their copies or the time is up, and returns the stored copies. Meanwhile it
+     * triggers syncs, which the nodes would otherwise run only every ten minutes.
      */
-    Stock awaitCopies(Collection<String> chunks, Duration patience) throws Exception {
+    StoredCopies awaitCopies(Collection<String> chunks, Duration timeout) throws Exception {
         long began = System.nanoTime();
-        long askAt = began + SYNC_AFTER.toNanos();
-        Stock stock = Stock.of(nodes);
-        while (stock.lacking(chunks, COPIES) > 0 && System.nanoTime() - began < patience.toNanos()) {
-            if (System.nanoTime() > askAt) {
+        long nextSync = began + SYNC_AFTER.toNanos();
+        StoredCopies stored = StoredCopies.of(nodes);
+        while (stored.countUnderReplicated(chunks, COPIES) > 0 && System.nanoTime() - began < timeout.toNanos()) {
+            if (System.nanoTime() > nextSync) {
                 for (ClusterNode node : nodes) {
-                    node.askToSync();
+                    node.requestSync();
                 }
-                askAt += SYNC_AFTER.toNanos();
+                nextSync += SYNC_AFTER.toNanos();
             }
-            Thread.sleep(LOOK_MILLIS);
-            stock = Stock.of(nodes);
+            Thread.sleep(POLL_MILLIS);
+            stored = StoredCopies.of(nodes);
         }
-        return stock;
+        return stored;
     }
 
-    /** Ends every process and deletes the folder. */
+    /** Stops all processes and deletes the folder. */
     @Override
     public void close() {
         try {
             Runtime.getRuntime().removeShutdownHook(atExit);
         } catch (IllegalStateException e) {
-            return;  // the process is ending: its hook sees to it
+            return;  // the JVM is exiting, and the hook cleans up
         }
-        endAndDelete();
+        shutDownAndDelete();
     }
 
     private static List<String> active(ClusterNode node) throws Exception {
@@ -162,35 +164,35 @@ final class Cluster implements AutoCloseable {
                     .filter(server -> server.text("State").filter("active"::equals).isPresent())
                     .map(server -> server.text("Id").orElse("")).toList();
         } catch (IOException e) {
-            return List.of();  // it is busy; it is asked again
+            return List.of();  // the node is busy; the caller retries
         }
     }
 
-    private void endAndDelete() {
-        endAll();
+    private void shutDownAndDelete() {
+        shutDownAll();
         try {
             ClusterNode.deleteRecursively(folder);
         } catch (IOException e) {
-            System.err.println("not all of " + folder + " was deleted: " + e);
+            System.err.println("could not delete all of " + folder + ": " + e);
         }
     }
 
-    private void endAll() {
-        ExecutorService each = Executors.newCachedThreadPool();
-        List<Future<?>> ends = new ArrayList<>();
+    private void shutDownAll() {
+        ExecutorService threads = Executors.newCachedThreadPool();
+        List<Future<?>> futures = new ArrayList<>();
         for (ClusterNode node : nodes) {
-            ends.add(each.submit(() -> {
-                node.end();
+            futures.add(threads.submit(() -> {
+                node.shutDown();
                 return null;
             }));
         }
-        for (Future<?> end : ends) {
+        for (Future<?> future : futures) {
             try {
-                end.get();
+                future.get();
             } catch (Exception e) {
-                System.err.println("a node was not ended: " + e);
+                System.err.println("could not stop a node: " + e);
             }
         }
-        each.shutdown();
+        threads.shutdown();
     }
 }

@@ -24,14 +24,14 @@ import apidrive.launch.WarProcess;
 import apidrive.sql.EmbeddedDatabase;
 
 /**
- * One node as its operator runs it: a process of the packaged WAR with a folder, and so a PostgreSQL, of its own. Every way
- * to end it is one that happens: in order, by SIGKILL, by that of its database, with its disk.
+ * A process of the packaged WAR, with its own folder and PostgreSQL. A test can stop it, kill it, kill its database or
+ * wipe its disk.
  */
 final class ClusterNode {
-    private static final Duration READY_PATIENCE = Duration.ofMinutes(3);
-    private static final Duration ANSWER_PATIENCE = Duration.ofSeconds(5);
-    private static final Duration END_PATIENCE = Duration.ofSeconds(20);
-    private static final long LOOK_MILLIS = 100;
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration END_TIMEOUT = Duration.ofSeconds(20);
+    private static final long POLL_MILLIS = 100;
     private static final String DATABASE = "pgdata-15";
 
     private final int number;
@@ -39,74 +39,75 @@ final class ClusterNode {
     private final int port;
     private final PeerProxy proxy;
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(ANSWER_PATIENCE).build();
+            .connectTimeout(ANSWER_TIMEOUT).build();
     private Build build;
     private Map<String, String> options = Map.of();
     private volatile WarProcess process;
-    private boolean isEnded;
+    private boolean isShutDown;
     private int starts;
 
-    /** Node {@code number} of those that the ways lead between; the rest of what it is told comes by {@link #told}. */
-    ClusterNode(int number, Path folder, Build build, Ways ways, ToIntFunction<String> numberOf)
+    /** Defines node {@code number} and starts its proxy. Further settings come from {@link #setOptions}. */
+    ClusterNode(int number, Path folder, Build build, PeerLinks links, ToIntFunction<String> numberOf)
             throws IOException {
         this.number = number;
         this.folder = Files.createDirectories(folder);
         this.build = build;
         this.port = Ports.next();
-        this.proxy = new PeerProxy(number, port, ways, numberOf);
+        this.proxy = new PeerProxy(number, port, links, numberOf);
     }
 
     int number() {
         return number;
     }
 
-    /** Where other nodes reach it. */
+    /** Returns the URL that peers use: that of the proxy. */
     URI url() {
         return proxy.url();
     }
 
-    /** Where clients reach it, past everything that is between nodes. */
-    URI protocol() {
+    /** Returns the URL that clients use, which bypasses the proxy. */
+    URI clientUrl() {
         return URI.create("http://127.0.0.1:" + port);
     }
 
-    /** The settings that it begins with from now on, by option. */
-    void told(Map<String, String> options) {
+    /** Sets the command-line options for future starts. */
+    void setOptions(Map<String, String> options) {
         this.options = Map.copyOf(options);
     }
 
-    /** The WAR that it begins with from now on. */
+    /** Sets the WAR for future starts. */
     void use(Build other) {
         build = other;
     }
 
     /** Starts the process. */
-    void begin() throws IOException {
-        begin(Map.of());
+    void start() throws IOException {
+        start(Map.of());
     }
 
-    /** As {@link #begin()}, with settings that hold this once. Throws after its {@link #end}. */
-    synchronized void begin(Map<String, String> once) throws IOException {
-        if (isEnded) {
-            throw new IllegalStateException("all is being ended");
+    /** Starts the process with extra options for this start only. Throws after {@link #shutDown}. */
+    synchronized void start(Map<String, String> overrides) throws IOException {
+        if (isShutDown) {
+            throw new IllegalStateException("the cluster is shutting down");
         }
         Map<String, String> all = new TreeMap<>(options);
         all.putAll(Map.of("--host", "127.0.0.1", "--port", Integer.toString(port), "--url", url().toString(),
                 "--data", data().toString()));
-        all.putAll(once);
+        all.putAll(overrides);
         starts++;
-        process = WarProcess.begin(List.of(), folder.resolve("log-" + starts), build.war(), build.known(all));
+        process = WarProcess.begin(List.of(), folder.resolve("log-" + starts), build.war(),
+                build.supportedArguments(all));
     }
 
-    /** Returns when it says that it is ready. */
+    /** Waits until the node reports that it is ready. */
     void awaitReady() throws Exception {
         process.awaitUrl();
-        long until = System.nanoTime() + READY_PATIENCE.toNanos();
+        long until = System.nanoTime() + READY_TIMEOUT.toNanos();
         while (!isReady()) {
             if (System.nanoTime() > until) {
-                throw new IllegalStateException("node " + number + " does not become ready:\n" + lastWords());
+                throw new IllegalStateException("node " + number + " does not become ready:\n" + logTail());
             }
-            Thread.sleep(LOOK_MILLIS);
+            Thread.sleep(POLL_MILLIS);
         }
     }
 
@@ -119,32 +120,34 @@ final class ClusterNode {
     }
 
     HttpResponse<byte[]> get(String path) throws IOException, InterruptedException {
-        return http.send(HttpRequest.newBuilder(URI.create(protocol() + path)).header("Accept", "application/json")
-                .timeout(ANSWER_PATIENCE).build(), HttpResponse.BodyHandlers.ofByteArray());
+        return http.send(HttpRequest.newBuilder(URI.create(clientUrl() + path)).header("Accept", "application/json")
+                .timeout(ANSWER_TIMEOUT).build(), HttpResponse.BodyHandlers.ofByteArray());
     }
 
-    /** Presses the button that makes it compare its chunks with every other node's. */
-    void askToSync() throws Exception {
-        String token = Stock.adminToken(this);
-        HttpResponse<String> answer = http.send(HttpRequest.newBuilder(URI.create(protocol() + "/api/admin/network/sync"))
-                .header("Authorization", "Bearer " + token).timeout(ANSWER_PATIENCE)
+    /** Starts a sync with all peers through the admin API. */
+    void requestSync() throws Exception {
+        String token = StoredCopies.adminToken(this);
+        HttpResponse<String> answer =
+                http.send(HttpRequest.newBuilder(URI.create(clientUrl() + "/api/admin/network/sync"))
+                .header("Authorization", "Bearer " + token).timeout(ANSWER_TIMEOUT)
                 .POST(HttpRequest.BodyPublishers.noBody()).build(), HttpResponse.BodyHandlers.ofString());
         if (answer.statusCode() / 100 != 2) {
-            throw new IllegalStateException("node " + number + " does not compare: " + answer.statusCode() + " " + answer.body());
+            throw new IllegalStateException("node " + number + " refused to sync: " + answer.statusCode() + " "
+                    + answer.body());
         }
     }
 
-    /** SIGTERM, and waits for the end. */
+    /** Sends SIGTERM and waits until the process exits. */
     void stop() throws InterruptedException {
         process.stop();
     }
 
-    /** SIGKILL of the WAR; its PostgreSQL stays. */
+    /** Sends SIGKILL to the node; its PostgreSQL keeps running. */
     void kill() throws InterruptedException {
         process.kill();
     }
 
-    /** SIGKILL of every process of its PostgreSQL: each is the leader of a group of its own. */
+    /** Sends SIGKILL to each PostgreSQL process separately, because each has its own process group. */
     void killPostgres() throws Exception {
         Optional<ProcessHandle> postmaster = postmaster();
         if (postmaster.isPresent()) {
@@ -152,7 +155,7 @@ final class ClusterNode {
             postmaster.get().descendants().forEach(all::add);
             all.forEach(ProcessHandle::destroyForcibly);
             for (ProcessHandle one : all) {
-                one.onExit().get(END_PATIENCE.toSeconds(), TimeUnit.SECONDS);
+                one.onExit().get(END_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             }
         }
     }
@@ -171,25 +174,24 @@ final class ClusterNode {
         process.signal("CONT");
     }
 
-    /** Everything it ever kept is gone; to be called when it does not run. */
+    /** Deletes all data of the node, which must be stopped. */
     void wipe() throws IOException {
         deleteRecursively(data());
     }
 
-    /** How to ask its PostgreSQL; empty while the node does not run. */
+    /** Returns the connection details of its PostgreSQL; empty while the node is stopped. */
     Optional<EmbeddedDatabase.Running> database() {
         return EmbeddedDatabase.ofRunningNode(data());
     }
 
-    /** The end of its log. */
-    String lastWords() throws IOException {
+    String logTail() throws IOException {
         String log = Files.readString(folder.resolve("log-" + starts));
         return log.substring(Math.max(0, log.length() - 4_000));
     }
 
-    /** Ends it however it is, and leaves no process behind. */
-    synchronized void end() throws Exception {
-        isEnded = true;  // whoever was about to start it, in another thread, is too late
+    /** Stops the node permanently, in any state, and leaves no process behind. */
+    synchronized void shutDown() throws Exception {
+        isShutDown = true;  // prevents a concurrent start
         proxy.close();
         if (process != null) {
             resume();
@@ -212,7 +214,7 @@ final class ClusterNode {
         return folder.resolve("data");
     }
 
-    /** By the file that it leaves; a process that got its number since is not taken for it. */
+    /** Finds the postmaster through its pid file, ignoring another process that has reused the id. */
     private Optional<ProcessHandle> postmaster() {
         Path pidFile = data().resolve(DATABASE).resolve("postmaster.pid");
         if (!Files.exists(pidFile)) {

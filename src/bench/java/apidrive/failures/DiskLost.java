@@ -3,8 +3,8 @@ package apidrive.failures;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
-/** A node is gone for good, with its key and all of its chunks; later a fresh one stands at the same address. */
-final class DiskLost implements Nemesis {
+/** Destroys a node with its key and all its chunks, and later starts an empty one at the same address. */
+final class DiskLost implements Fault {
     @Override
     public String name() {
         return "node lost with its disk";
@@ -16,14 +16,14 @@ final class DiskLost implements Nemesis {
     }
 
     @Override
-    public String strike(Cluster cluster, RandomGenerator random, Duration hold) throws Exception {
-        ClusterNode node = Nemesis.any(cluster, random);
+    public String inject(Cluster cluster, RandomGenerator random, Duration hold) throws Exception {
+        ClusterNode node = Fault.randomNode(cluster, random);
         node.kill();
         node.killPostgres();
         node.wipe();
         Thread.sleep(hold.plus(Cluster.HEAL_DELAY).toMillis());
-        node.begin();
-        cluster.awaitBack(node);
+        node.start();
+        cluster.awaitStarted(node);
         return "node " + node.number() + ", then a fresh one in its place";
     }
 }

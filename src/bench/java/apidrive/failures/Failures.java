@@ -12,26 +12,28 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** The long form: everything that can fail, over and over, for as long as one likes. */
+/** The command behind {@code ops/failures/try}: injects all faults repeatedly, for a given time. */
 @Command(name = "ops/failures/try", mixinStandardHelpOptions = true, sortOptions = false, description = {
-        "Starts a network of nodes, each a process with a PostgreSQL of its own, and lets it fail in every way known here while "
-                + "clients store and retrieve. Fails when an acknowledged chunk is lost or lacks a copy at the end, or a wrong "
-                + "byte was ever returned."})
+        "Starts a network of nodes, each with its own process and PostgreSQL, and injects faults while clients store "
+                + "and retrieve. Fails if an acknowledged chunk is lost or lacks a copy at the end, or if a node ever "
+                + "returned wrong bytes."})
 public final class Failures implements Callable<Integer> {
     private static final Duration HOLD = Duration.ofSeconds(10);
     private static final Duration PAUSE = Duration.ofMillis(40);
 
-    @Option(names = "--minutes", defaultValue = "10", description = "How long new failures are begun. Default: ${DEFAULT-VALUE}")
+    @Option(names = "--minutes", defaultValue = "10",
+            description = "How long to inject new faults. Default: ${DEFAULT-VALUE}")
     private int minutes;
-    @Option(names = "--seed", description = "Decides order and victims, and whether the nodes share a key (even) or not. "
-            + "Default: the time")
+    @Option(names = "--seed", description = "Determines the order of faults and the affected nodes. With an even "
+            + "seed, the nodes share a key. Default: the current time")
     private long seed = System.nanoTime();
     @Option(names = "--nodes", defaultValue = "5", description = "3 to 9. Default: ${DEFAULT-VALUE}")
     private int nodes;
-    @Option(names = "--war", defaultValue = "target/apidrive.war", description = "The build. Default: ${DEFAULT-VALUE}")
+    @Option(names = "--war", defaultValue = "target/apidrive.war",
+            description = "The build. Default: ${DEFAULT-VALUE}")
     private Path war;
-    @Option(names = "--previous", paramLabel = "WAR", description = "An earlier build: the network begins with it, and is moved "
-            + "to this one, node by node, at work. Default: none, and the rolling restart is with the same build")
+    @Option(names = "--previous", paramLabel = "WAR", description = "An earlier build to start with; the nodes are "
+            + "then upgraded one by one under load. Default: none; rolling restarts use the same build")
     private Path previous;
 
     public static void main(String[] arguments) {
@@ -50,30 +52,32 @@ public final class Failures implements Callable<Integer> {
         boolean isUpgrade = previous != null;
         Build first = isUpgrade ? Build.of(previous.toAbsolutePath(), folder) : build;
         if (!isUpgrade) {
-            System.out.println("no previous build was named (--previous): the rolling restart is with the same build");
-        } else if (!build.isSchemaOf(first)) {
-            System.out.println("the previous build refuses databases that this one has migrated: no node goes back to it");
+            System.out.println("no --previous build: rolling restarts use the same build");
+        } else if (!build.hasSameSchemaAs(first)) {
+            System.out.println("the previous build has another schema: downgrades are skipped");
         }
         try (Cluster cluster = new Cluster(folder, nodes, seed % 2 == 0, first)) {
             cluster.start();
-            try (Ordeal ordeal = new Ordeal(cluster, seed, HOLD, PAUSE, System.out)) {
-                ordeal.begin();
+            try (FaultRun run = new FaultRun(cluster, seed, HOLD, PAUSE, System.out)) {
+                run.start();
                 if (isUpgrade) {
-                    ordeal.strike(RollingRestart.to(build));
+                    run.inject(RollingRestart.to(build));
                 }
-                while (ordeal.age().toMinutes() < minutes) {
-                    ordeal.strike(all(build, first), Duration.ofMinutes(minutes));
+                while (run.age().toMinutes() < minutes) {
+                    run.inject(all(build, first), Duration.ofMinutes(minutes));
                 }
-                return ordeal.judge().isEmpty() ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
+                return run.verify().isEmpty() ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
             }
         }
     }
 
-    private static List<Nemesis> all(Build build, Build first) throws IOException {
-        List<Nemesis> all = new ArrayList<>(List.of(new NodeKilled(), new PostgresKilled(), new DiskLost(), new NodePaused(), new NetworkCut(),
-                PeerMisbehaves.wrongly(), PeerMisbehaves.withoutEnd(), PeerMisbehaves.never(), PeerMisbehaves.slowly(),
-                PeerMisbehaves.byClosing(), new NodeFull(), RollingRestart.of(build)));
-        if (first != build && build.isSchemaOf(first)) {
+    private static List<Fault> all(Build build, Build first) throws IOException {
+        List<Fault> all = new ArrayList<>(List.of(new NodeKilled(), new PostgresKilled(), new DiskLost(),
+                new NodePaused(), new NetworkCut(),
+                PeerMisbehaves.wrongBytes(), PeerMisbehaves.endlessAnswers(), PeerMisbehaves.noAnswers(),
+                PeerMisbehaves.slowAnswers(),
+                PeerMisbehaves.closedConnections(), new NodeFull(), RollingRestart.of(build)));
+        if (first != build && build.hasSameSchemaAs(first)) {
             all.add(RollingRestart.backTo(first, build));
         }
         return all;

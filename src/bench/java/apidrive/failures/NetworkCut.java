@@ -9,21 +9,21 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
-/** Two halves that cannot reach each other, while clients reach both, for long enough to call each other dead; then joined. */
-final class NetworkCut implements Nemesis {
+/** Splits the network until its halves declare each other dead, then reconnects them. Clients reach both halves. */
+final class NetworkCut implements Fault {
     @Override
     public String name() {
         return "network cut in two";
     }
 
     @Override
-    public String strike(Cluster cluster, RandomGenerator random, Duration hold) throws Exception {
+    public String inject(Cluster cluster, RandomGenerator random, Duration hold) throws Exception {
         List<Integer> order = new ArrayList<>(cluster.nodes().stream().map(ClusterNode::number).toList());
         Collections.shuffle(order, new Random(random.nextLong()));
         Set<Integer> half = new TreeSet<>(order.subList(0, order.size() / 2));
-        cluster.ways().make(Ways.Way.CUT, (from, to) -> half.contains(from) != half.contains(to));
-        Thread.sleep(hold.compareTo(Cluster.DEATH) > 0 ? hold.toMillis() : Cluster.DEATH.toMillis());
-        cluster.ways().mend();
+        cluster.links().set(PeerLinks.State.CUT, (from, to) -> half.contains(from) != half.contains(to));
+        Thread.sleep(hold.compareTo(Cluster.DETECTION_TIME) > 0 ? hold.toMillis() : Cluster.DETECTION_TIME.toMillis());
+        cluster.links().openAll();
         return half + " from the others";
     }
 }

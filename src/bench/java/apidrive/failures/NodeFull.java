@@ -4,23 +4,23 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
-/** A node that has no slot left, though the network counts on it as on the others; later it is given room again. */
-final class NodeFull implements Nemesis {
+/** Leaves a node without free slots for a while, although its weight in the network stays the same. */
+final class NodeFull implements Fault {
     @Override
     public String name() {
         return "node without free slots";
     }
 
     @Override
-    public String strike(Cluster cluster, RandomGenerator random, Duration hold) throws Exception {
-        ClusterNode node = Nemesis.any(cluster, random);
+    public String inject(Cluster cluster, RandomGenerator random, Duration hold) throws Exception {
+        ClusterNode node = Fault.randomNode(cluster, random);
         node.stop();
-        node.begin(Map.of("--slots", "1"));
-        cluster.awaitBack(node);
+        node.start(Map.of("--slots", "1"));
+        cluster.awaitStarted(node);
         Thread.sleep(hold.toMillis());
         node.stop();
-        node.begin();
-        cluster.awaitBack(node);
+        node.start();
+        cluster.awaitStarted(node);
         return "node " + node.number();
     }
 }

@@ -3,20 +3,20 @@ package apidrive.failures;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
-/** SIGKILL of a node; its PostgreSQL runs on, and the next start of the node finds it. */
-final class NodeKilled implements Nemesis {
+/** Kills a node with SIGKILL. Its PostgreSQL keeps running, and the restarted node finds it. */
+final class NodeKilled implements Fault {
     @Override
     public String name() {
         return "kill -9 of a node";
     }
 
     @Override
-    public String strike(Cluster cluster, RandomGenerator random, Duration hold) throws Exception {
-        ClusterNode node = Nemesis.any(cluster, random);
+    public String inject(Cluster cluster, RandomGenerator random, Duration hold) throws Exception {
+        ClusterNode node = Fault.randomNode(cluster, random);
         node.kill();
         Thread.sleep(hold.toMillis());
-        node.begin();
-        cluster.awaitBack(node);
+        node.start();
+        cluster.awaitStarted(node);
         return "node " + node.number();
     }
 }

@@ -3,17 +3,17 @@ package apidrive.failures;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
-/** SIGSTOP for longer than it takes to be called dead, then SIGCONT: it wakes among nodes that have gone on without it. */
-final class NodePaused implements Nemesis {
+/** Pauses a node with SIGSTOP until its peers declare it dead, then resumes it with SIGCONT. */
+final class NodePaused implements Fault {
     @Override
     public String name() {
         return "SIGSTOP of a node";
     }
 
     @Override
-    public String strike(Cluster cluster, RandomGenerator random, Duration hold) throws Exception {
-        ClusterNode node = Nemesis.any(cluster, random);
-        Duration stopped = hold.compareTo(Cluster.DEATH) > 0 ? hold : Cluster.DEATH;
+    public String inject(Cluster cluster, RandomGenerator random, Duration hold) throws Exception {
+        ClusterNode node = Fault.randomNode(cluster, random);
+        Duration stopped = hold.compareTo(Cluster.DETECTION_TIME) > 0 ? hold : Cluster.DETECTION_TIME;
         node.pause();
         Thread.sleep(stopped.toMillis());
         node.resume();

@@ -3,34 +3,34 @@ package apidrive.failures;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
-/** A node of which every other gets no sound answer, though clients do. */
-final class PeerMisbehaves implements Nemesis {
+/** Disturbs all answers of one node to its peers. Clients still get correct answers. */
+final class PeerMisbehaves implements Fault {
     private final String name;
-    private final Ways.Way way;
+    private final PeerLinks.State state;
 
-    private PeerMisbehaves(String name, Ways.Way way) {
+    private PeerMisbehaves(String name, PeerLinks.State state) {
         this.name = name;
-        this.way = way;
+        this.state = state;
     }
 
-    static Nemesis wrongly() {
-        return new PeerMisbehaves("peer answers with wrong bytes", Ways.Way.GARBLED);
+    static Fault wrongBytes() {
+        return new PeerMisbehaves("peer answers with wrong bytes", PeerLinks.State.GARBLED);
     }
 
-    static Nemesis withoutEnd() {
-        return new PeerMisbehaves("peer answers without end", Ways.Way.ENDLESS);
+    static Fault endlessAnswers() {
+        return new PeerMisbehaves("peer answers without end", PeerLinks.State.ENDLESS);
     }
 
-    static Nemesis never() {
-        return new PeerMisbehaves("peer never answers", Ways.Way.UNANSWERED);
+    static Fault noAnswers() {
+        return new PeerMisbehaves("peer never answers", PeerLinks.State.UNANSWERED);
     }
 
-    static Nemesis slowly() {
-        return new PeerMisbehaves("peer answers late", Ways.Way.SLOW);
+    static Fault slowAnswers() {
+        return new PeerMisbehaves("peer answers late", PeerLinks.State.SLOW);
     }
 
-    static Nemesis byClosing() {
-        return new PeerMisbehaves("peer closes connections", Ways.Way.CLOSED);
+    static Fault closedConnections() {
+        return new PeerMisbehaves("peer closes connections", PeerLinks.State.CLOSED);
     }
 
     @Override
@@ -39,11 +39,11 @@ final class PeerMisbehaves implements Nemesis {
     }
 
     @Override
-    public String strike(Cluster cluster, RandomGenerator random, Duration hold) throws Exception {
-        int number = Nemesis.any(cluster, random).number();
-        cluster.ways().make(way, (from, to) -> to == number);
+    public String inject(Cluster cluster, RandomGenerator random, Duration hold) throws Exception {
+        int number = Fault.randomNode(cluster, random).number();
+        cluster.links().set(state, (from, to) -> to == number);
         Thread.sleep(hold.toMillis());
-        cluster.ways().mend();
+        cluster.links().openAll();
         return "node " + number;
     }
 }

@@ -20,27 +20,28 @@ import java.util.function.ToIntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import apidrive.failures.Ways.Way;
+import apidrive.failures.PeerLinks.State;
 
 /**
- * Stands before one node: its address is the one that the node announces, so that whatever other nodes say to it passes here
- * and can go wrong. Who calls is told by the first request of a connection; the ways may change while connections are open.
+ * A TCP proxy that injects faults into peer calls to one node, which announces the proxy's address as its own. The
+ * first request of a connection identifies the caller. A link's state may change while connections are open.
  */
 final class PeerProxy implements AutoCloseable {
     private static final Pattern CALLER = Pattern.compile("(?i)\r\nApidrive-Node: *([^\r]*)\r\n");
     private static final byte[] HEAD_END = "\r\n\r\n".getBytes(StandardCharsets.ISO_8859_1);
-    private static final byte[] CHUNKED = "\r\nTransfer-Encoding: chunked\r\n\r\n".getBytes(StandardCharsets.ISO_8859_1);
-    private static final int MOST_HEAD_BYTES = 16_384;
+    private static final byte[] CHUNKED =
+            "\r\nTransfer-Encoding: chunked\r\n\r\n".getBytes(StandardCharsets.ISO_8859_1);
+    private static final int MAX_HEAD_BYTES = 16_384;
     private static final int BUFFER = 65_536;
-    private static final int TURNED_EVERY = 500;  // bytes, on average, so that an answer of a few hundred may come through
-    private static final Duration LONGER = Duration.ofMillis(250);  // each way
-    private static final Duration BETWEEN_CHUNKS = Duration.ofMillis(5);  // of a body without end: 13 MB/s
+    private static final int FLIP_DISTANCE = 500;  // average bytes between bit flips: short answers may stay intact
+    private static final Duration DELAY = Duration.ofMillis(250);  // in each direction
+    private static final Duration BETWEEN_CHUNKS = Duration.ofMillis(5);  // an endless body flows at 13 MB/s
 
     private final int node;
     private final int port;
-    private final Ways ways;
+    private final PeerLinks links;
     private final ToIntFunction<String> numberOf;
-    private final ServerSocket protocol;
+    private final ServerSocket listener;
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
         Thread thread = new Thread(task, "peer-proxy");
@@ -49,49 +50,49 @@ final class PeerProxy implements AutoCloseable {
     });
 
     /**
-     * Takes calls to {@code node}, which listens on {@code port} of loopback. {@code numberOf} turns what a caller
-     * sends as Apidrive-Node into its number.
+     * Starts a proxy for {@code node}, which listens on the loopback {@code port}. {@code numberOf} maps a caller's
+     * Apidrive-Node header to its node number.
      */
-    PeerProxy(int node, int port, Ways ways, ToIntFunction<String> numberOf) throws IOException {
+    PeerProxy(int node, int port, PeerLinks links, ToIntFunction<String> numberOf) throws IOException {
         this.node = node;
         this.port = port;
-        this.ways = ways;
+        this.links = links;
         this.numberOf = numberOf;
-        this.protocol = new ServerSocket(0, 256, InetAddress.getLoopbackAddress());
-        ways.onChange(() -> connections.forEach(Connection::changed));
+        this.listener = new ServerSocket(0, 256, InetAddress.getLoopbackAddress());
+        links.onChange(() -> connections.forEach(Connection::onLinkChange));
         threads.execute(this::accept);
     }
 
     URI url() {
-        return URI.create("http://127.0.0.1:" + protocol.getLocalPort());
+        return URI.create("http://127.0.0.1:" + listener.getLocalPort());
     }
 
     @Override
     public void close() throws IOException {
-        protocol.close();
+        listener.close();
         connections.forEach(Connection::close);
         threads.shutdownNow();
     }
 
     private void accept() {
-        while (!protocol.isClosed()) {
+        while (!listener.isClosed()) {
             try {
-                Connection connection = new Connection(protocol.accept());
+                Connection connection = new Connection(listener.accept());
                 connections.add(connection);
                 threads.execute(connection::run);
             } catch (IOException e) {
-                Thread.onSpinWait();  // the protocol is closed, or whoever knocked has gone
+                Thread.onSpinWait();  // the listener is closed, or the caller has disconnected
             }
         }
     }
 
-    /** One connection of a caller, and the one to the node behind it. */
+    /** A connection from a caller, paired with a connection to the node. */
     private final class Connection {
         private final Socket caller;
         private final Random random = new Random();
         private volatile Socket callee;
         private volatile String id = "";
-        private volatile boolean spoilt;
+        private volatile boolean isCorrupted;
 
         private Connection(Socket caller) {
             this.caller = caller;
@@ -101,22 +102,22 @@ final class PeerProxy implements AutoCloseable {
             try {
                 caller.setTcpNoDelay(true);
                 byte[] first = head(caller.getInputStream());
-                Matcher told = CALLER.matcher(new String(first, StandardCharsets.ISO_8859_1));
-                id = told.find() ? told.group(1).strip() : "";
-                if (way() == Way.CLOSED) {
+                Matcher header = CALLER.matcher(new String(first, StandardCharsets.ISO_8859_1));
+                id = header.find() ? header.group(1).strip() : "";
+                if (state() == State.CLOSED) {
                     close();
                     return;
                 }
                 callee = new Socket(InetAddress.getLoopbackAddress(), port);
                 callee.setTcpNoDelay(true);
-                threads.execute(() -> pump(this::answer));
+                threads.execute(() -> pump(this::forwardResponses));
                 OutputStream out = callee.getOutputStream();
-                request(first, first.length, out);
+                forwardRequest(first, first.length, out);
                 pump(() -> {
                     InputStream in = caller.getInputStream();
                     byte[] buffer = new byte[BUFFER];
                     for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-                        request(buffer, read, out);
+                        forwardRequest(buffer, read, out);
                     }
                 });
             } catch (IOException | InterruptedException e) {
@@ -124,46 +125,48 @@ final class PeerProxy implements AutoCloseable {
             }
         }
 
-        private Way way() {
-            return ways.between(numberOf.applyAsInt(id), node);  // a fresh node's number is known only after its first calls
+        private State state() {
+            // Not cached: a new node's number is known only after its first calls.
+            return links.between(numberOf.applyAsInt(id), node);
         }
 
-        /** What went wrong on it cannot be made good on it: callers are to begin anew. */
-        private void changed() {
-            if (spoilt || way() == Way.CLOSED) {
+        /** Closes the connection if its link is closed or its stream was corrupted, so that the caller reconnects. */
+        private void onLinkChange() {
+            if (isCorrupted || state() == State.CLOSED) {
                 close();
             }
         }
 
-        private void request(byte[] bytes, int length, OutputStream out) throws IOException, InterruptedException {
-            switch (way()) {
-                case CUT -> spoilt = true;
+        private void forwardRequest(byte[] bytes, int length, OutputStream out) throws IOException,
+                InterruptedException {
+            switch (state()) {
+                case CUT -> isCorrupted = true;
                 case SLOW -> {
-                    Thread.sleep(LONGER.toMillis());
+                    Thread.sleep(DELAY.toMillis());
                     out.write(bytes, 0, length);
                 }
                 default -> out.write(bytes, 0, length);
             }
         }
 
-        private void answer() throws IOException, InterruptedException {
+        private void forwardResponses() throws IOException, InterruptedException {
             InputStream in = callee.getInputStream();
             OutputStream out = caller.getOutputStream();
             byte[] buffer = new byte[BUFFER];
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-                switch (way()) {
-                    case CUT, UNANSWERED -> spoilt = true;
+                switch (state()) {
+                    case CUT, UNANSWERED -> isCorrupted = true;
                     case GARBLED -> {
-                        spoilt = true;
+                        isCorrupted = true;
                         garble(buffer, read);
                         out.write(buffer, 0, read);
                     }
                     case ENDLESS -> {
-                        spoilt = true;
-                        goOnWithoutEnd(Arrays.copyOf(buffer, read), out);
+                        isCorrupted = true;
+                        sendEndlessBody(Arrays.copyOf(buffer, read), out);
                     }
                     case SLOW -> {
-                        Thread.sleep(LONGER.toMillis());
+                        Thread.sleep(DELAY.toMillis());
                         out.write(buffer, 0, read);
                     }
                     default -> out.write(buffer, 0, read);
@@ -171,25 +174,26 @@ final class PeerProxy implements AutoCloseable {
             }
         }
 
-        /** Leaves the head of the first answer in these bytes as it is, so that what follows is taken for its body. */
+        /** Flips random bits, but not in the first response head, so that the caller accepts the body. */
         private void garble(byte[] bytes, int length) {
-            int body = Math.max(0, bodyOf(bytes, length));
-            for (int at = body + random.nextInt(TURNED_EVERY); at < length; at += 1 + random.nextInt(2 * TURNED_EVERY)) {
+            int body = Math.max(0, bodyOffset(bytes, length));
+            for (int at = body + random.nextInt(FLIP_DISTANCE); at < length;
+                    at += 1 + random.nextInt(2 * FLIP_DISTANCE)) {
                 bytes[at] ^= (byte) (1 << random.nextInt(Byte.SIZE));
             }
         }
 
-        private void goOnWithoutEnd(byte[] begun, OutputStream out) throws IOException, InterruptedException {
-            int body = bodyOf(begun, begun.length);
+        private void sendEndlessBody(byte[] firstBytes, OutputStream out) throws IOException, InterruptedException {
+            int body = bodyOffset(firstBytes, firstBytes.length);
             if (body >= 0) {
-                String head = new String(begun, 0, body - HEAD_END.length, StandardCharsets.ISO_8859_1)
+                String head = new String(firstBytes, 0, body - HEAD_END.length, StandardCharsets.ISO_8859_1)
                         .replaceAll("(?i)\r\n(Content-Length|Transfer-Encoding):[^\r]*", "");
                 out.write(head.getBytes(StandardCharsets.ISO_8859_1));
                 out.write(CHUNKED);
             }
             byte[] garbage = new byte[BUFFER];
             random.nextBytes(garbage);
-            while (way() == Way.ENDLESS) {
+            while (state() == State.ENDLESS) {
                 out.write((Integer.toHexString(BUFFER) + "\r\n").getBytes(StandardCharsets.ISO_8859_1));
                 out.write(garbage);
                 out.write("\r\n".getBytes(StandardCharsets.ISO_8859_1));
@@ -203,10 +207,10 @@ final class PeerProxy implements AutoCloseable {
             try {
                 flow.run();
             } catch (IOException | InterruptedException e) {
-                Thread.onSpinWait();  // one of the two has gone: so does the other
+                Thread.onSpinWait();  // one side has disconnected; the other is closed below
             }
-            if (way() == Way.CUT) {
-                spoilt = true;  // where nothing arrives, an end does not either
+            if (state() == State.CUT) {
+                isCorrupted = true;  // a cut link does not deliver the close either
             } else {
                 close();
             }
@@ -220,7 +224,7 @@ final class PeerProxy implements AutoCloseable {
                     callee.close();
                 }
             } catch (IOException e) {
-                Thread.onSpinWait();  // closed is closed
+                Thread.onSpinWait();  // the socket is unusable anyway
             }
         }
     }
@@ -229,25 +233,25 @@ final class PeerProxy implements AutoCloseable {
         void run() throws IOException, InterruptedException;
     }
 
-    /** A request's first bytes, to the end of its head or beyond. */
+    /** Reads a request at least to the end of its head. */
     private static byte[] head(InputStream in) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        byte[] buffer = new byte[MOST_HEAD_BYTES];
-        while (bytes.size() < MOST_HEAD_BYTES) {
+        byte[] buffer = new byte[MAX_HEAD_BYTES];
+        while (bytes.size() < MAX_HEAD_BYTES) {
             int read = in.read(buffer);
             if (read < 0) {
-                throw new IOException("no whole request");
+                throw new IOException("incomplete request");
             }
             bytes.write(buffer, 0, read);
-            if (bodyOf(bytes.toByteArray(), bytes.size()) >= 0) {
+            if (bodyOffset(bytes.toByteArray(), bytes.size()) >= 0) {
                 break;
             }
         }
         return bytes.toByteArray();
     }
 
-    /** Where the body begins; -1 where the head has no end. */
-    private static int bodyOf(byte[] bytes, int length) {
+    /** Returns the offset of the body; -1 if the head is incomplete. */
+    private static int bodyOffset(byte[] bytes, int length) {
         for (int at = 0; at <= length - HEAD_END.length; at++) {
             if (Arrays.equals(bytes, at, at + HEAD_END.length, HEAD_END, 0, HEAD_END.length)) {
                 return at + HEAD_END.length;

@@ -3,24 +3,24 @@ package apidrive.failures;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
-/** SIGKILL of every process of a node's PostgreSQL; the node stays, may start another meanwhile, and is started anew at the end. */
-final class PostgresKilled implements Nemesis {
+/** Kills all PostgreSQL processes of a node. The node may start a new server, and is restarted at the end. */
+final class PostgresKilled implements Fault {
     @Override
     public String name() {
         return "kill -9 of a PostgreSQL";
     }
 
     @Override
-    public String strike(Cluster cluster, RandomGenerator random, Duration hold) throws Exception {
-        ClusterNode node = Nemesis.any(cluster, random);
+    public String inject(Cluster cluster, RandomGenerator random, Duration hold) throws Exception {
+        ClusterNode node = Fault.randomNode(cluster, random);
         node.killPostgres();
         Thread.sleep(hold.toMillis());
         if (node.isReady() && !node.runsPostgres()) {
             throw new IllegalStateException("node " + node.number() + " says that it is ready, without a database");
         }
         node.stop();
-        node.begin();
-        cluster.awaitBack(node);
-        return "that of node " + node.number();
+        node.start();
+        cluster.awaitStarted(node);
+        return "database of node " + node.number();
     }
 }

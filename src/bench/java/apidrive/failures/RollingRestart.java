@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** One node after the other is stopped in good order and begins again, with each of the builds that are to follow. */
-final class RollingRestart implements Nemesis {
+/** Stops and restarts the nodes one by one, once with each of the given builds. */
+final class RollingRestart implements Fault {
     private final List<Build> next;
     private final String name;
 
@@ -14,19 +14,19 @@ final class RollingRestart implements Nemesis {
         this.name = name;
     }
 
-    /** With the build that runs. */
+    /** Restarts the nodes with the running build. */
     static RollingRestart of(Build build) {
         return new RollingRestart("rolling restart", build);
     }
 
-    /** From an earlier build to this one: for a while nodes of both are one network. */
+    /** Upgrades the nodes to {@code build}; for a while, the network runs both builds. */
     static RollingRestart to(Build build) {
         return new RollingRestart("rolling upgrade", build);
     }
 
-    /** Each goes back to an earlier build for a while, as when an upgrade is undone, and forward again. */
+    /** Downgrades each node to the previous build, then upgrades it again. */
     static RollingRestart backTo(Build previous, Build build) {
-        return new RollingRestart("back to the build before", previous, build);
+        return new RollingRestart("rolling downgrade", previous, build);
     }
 
     @Override
@@ -35,13 +35,13 @@ final class RollingRestart implements Nemesis {
     }
 
     @Override
-    public String strike(Cluster cluster, RandomGenerator random, Duration hold) throws Exception {
+    public String inject(Cluster cluster, RandomGenerator random, Duration hold) throws Exception {
         for (ClusterNode node : cluster.nodes()) {
             for (Build build : next) {
                 node.stop();
                 node.use(build);
-                node.begin();
-                cluster.awaitBack(node);
+                node.start();
+                cluster.awaitStarted(node);
             }
         }
         return "all " + cluster.nodes().size();

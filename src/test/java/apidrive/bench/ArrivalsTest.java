@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class ArrivalsTest {
     @Test
-    void are_evenly_apart_from_the_start_on() {
+    void are_evenly_spaced_from_the_start() {
         Arrivals arrivals = new Arrivals(4, 3);
         arrivals.begin(1_000);
 
@@ -19,17 +19,17 @@ class ArrivalsTest {
     }
 
     @Test
-    void are_as_many_as_are_due_within_the_time() {
+    void fill_the_given_time_at_the_given_rate() {
         assertThat(all(Arrivals.within(Duration.ofSeconds(2), 1.5))).hasSize(3);
     }
 
     @Test
-    void are_one_at_least() {
+    void include_at_least_one_request() {
         assertThat(all(Arrivals.within(Duration.ofSeconds(1), 0.01))).hasSize(1);
     }
 
     @Test
-    void do_not_drift_where_the_interval_is_no_whole_nanosecond() {
+    void do_not_drift_with_a_fractional_interval() {
         Arrivals arrivals = new Arrivals(3, 3_001);
 
         List<Long> due = all(arrivals);

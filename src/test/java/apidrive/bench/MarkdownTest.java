@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class MarkdownTest {
     @Test
-    void a_table_has_a_line_below_its_heads() {
+    void a_table_has_a_separator_below_its_header() {
         assertThat(new Markdown("what", "ms").row("store", "3")).hasToString("""
                 | what | ms |
                 | --- | --- |
@@ -17,7 +17,7 @@ class MarkdownTest {
     }
 
     @Test
-    void a_spread_shows_median_least_and_most() {
+    void a_spread_shows_median_minimum_and_maximum() {
         assertThat(Markdown.spread(List.of(3.0, 1.0, 2.5), "%.1f")).isEqualTo("2.5 (1.0–3.0)");
     }
 
@@ -28,7 +28,7 @@ class MarkdownTest {
     }
 
     @Test
-    void a_target_is_met_by_its_own_value_and_missed_beyond() {
+    void a_value_exactly_at_the_target_meets_it() {
         assertThat(Markdown.atLeast(0.75, 0.75, "%.2f")).isEqualTo("≥ 0.75: met");
         assertThat(Markdown.atLeast(0.75, 0.7499, "%.2f")).isEqualTo("≥ 0.75: **missed**");
         assertThat(Markdown.atMost(25, 25, "%.0f")).isEqualTo("≤ 25: met");

@@ -13,7 +13,7 @@ class OpenLoopTest {
     private static final int HANG_MILLIS = 100;
 
     @Test
-    void an_answer_that_hangs_counts_for_all_that_wait_behind_it() throws Exception {
+    void a_stalled_request_adds_latency_to_queued_requests() throws Exception {
         AtomicBoolean hung = new AtomicBoolean();
         OneConnection server = new OneConnection(() -> {
             if (hung.compareAndSet(false, true)) {
@@ -23,25 +23,26 @@ class OpenLoopTest {
 
         OpenLoop result = OpenLoop.run(server, Arrivals.within(TIME, 500));
 
-        // A closed loop would see one slow answer of a hundred; the first half of the arrivals fell into the time it hung.
+        // A closed loop would see one slow answer in a hundred; here, half of the requests arrive during the stall.
         assertThat(result.millis(75)).isGreaterThan(HANG_MILLIS / 10.0);
         assertThat(result.millis(100)).isGreaterThan(HANG_MILLIS * 0.9);
     }
 
     @Test
-    void every_arrival_is_asked_once_and_the_rate_is_held() throws Exception {
-        AtomicInteger asked = new AtomicInteger();
+    void sends_each_request_once_at_the_given_rate() throws Exception {
+        AtomicInteger requests = new AtomicInteger();
 
-        OpenLoop result = OpenLoop.run(new OneConnection(asked::incrementAndGet), Arrivals.within(TIME, 500));
+        OpenLoop result = OpenLoop.run(new OneConnection(requests::incrementAndGet), Arrivals.within(TIME, 500));
 
-        assertThat(asked).hasValue(100);
+        assertThat(requests).hasValue(100);
         assertThat(result.latencies().getTotalCount()).isEqualTo(100);
         assertThat(result.achieved()).isBetween(25.0, 510.0);
     }
 
     @Test
-    void a_rate_beyond_the_contender_shows_as_not_achieved() throws Exception {
-        OpenLoop result = OpenLoop.run(new OneConnection(() -> Thread.sleep(5)), Arrivals.within(Duration.ofMillis(50), 1_000));
+    void reports_a_lower_rate_for_an_overloaded_contender() throws Exception {
+        OpenLoop result = OpenLoop.run(new OneConnection(() -> Thread.sleep(5)),
+                Arrivals.within(Duration.ofMillis(50), 1_000));
 
         assertThat(result.achieved()).isLessThan(250);
     }
@@ -50,7 +51,7 @@ class OpenLoopTest {
         void give() throws Exception;
     }
 
-    /** One connection to what answers as it was told. */
+    /** A contender with one client, whose exchange runs the given action. */
     private record OneConnection(Answer answer) implements Contender {
         @Override
         public String name() {

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 
 import org.junit.jupiter.api.Test;
 
-/** How servers are addressed and told what to do. */
+/** How the benchmark addresses and configures servers. */
 class ServersTest {
     @Test
     void a_foreign_server_is_found_by_its_url() throws Exception {
@@ -19,7 +19,8 @@ class ServersTest {
 
     @Test
     void only_loopback_is_called() {
-        assertThatIllegalArgumentException().isThrownBy(() -> ForeignServer.at(URI.create("http://192.0.2.1:3001/"), 0));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> ForeignServer.at(URI.create("http://192.0.2.1:3001/"), 0));
         assertThatIllegalArgumentException().isThrownBy(() -> ForeignServer.at(URI.create("https://127.0.0.1/"), 0));
         assertThatIllegalArgumentException().isThrownBy(() -> ForeignServer.at(URI.create("mailto:a@127.0.0.1"), 0));
     }
@@ -33,14 +34,14 @@ class ServersTest {
     }
 
     @Test
-    void plain_names_are_as_long_and_never_the_same() {
+    void plain_names_are_unique_and_have_a_fixed_length() {
         byte[] first = FileKind.PLAIN.name(new byte[1], 0, 1);
 
         assertThat(first).hasSize(FileKind.NAME_LENGTH).isNotEqualTo(FileKind.PLAIN.name(new byte[1], 0, 1));
     }
 
     @Test
-    void an_option_of_serve_is_a_variable_of_tomcat() {
+    void converts_an_option_to_an_environment_variable() {
         assertThat(TomcatProcess.key("--cache-bytes=0")).isEqualTo("APIDRIVE_CACHE_BYTES");
     }
 }

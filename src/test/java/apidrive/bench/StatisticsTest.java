@@ -14,7 +14,7 @@ class StatisticsTest {
     }
 
     @Test
-    void the_median_of_an_even_count_is_the_mean_of_the_two_in_the_middle() {
+    void the_median_of_an_even_count_averages_the_middle_values() {
         assertThat(Statistics.median(List.of(8.0, 1.0, 2.0, 100.0))).isEqualTo(5);
     }
 
@@ -29,17 +29,17 @@ class StatisticsTest {
     }
 
     @Test
-    void equal_shares_are_wholly_fair() {
+    void equal_shares_have_a_fairness_of_one() {
         assertThat(Statistics.fairness(List.of(7L, 7L, 7L))).isEqualTo(1, within(1e-9));
     }
 
     @Test
-    void one_client_that_gets_everything_is_as_unfair_as_can_be() {
+    void fairness_is_lowest_if_one_client_gets_everything() {
         assertThat(Statistics.fairness(List.of(0L, 12L, 0L, 0L))).isEqualTo(0.25, within(1e-9));
     }
 
     @Test
-    void nobody_is_wronged_where_nothing_was_shared_out() {
+    void fairness_is_one_if_all_shares_are_zero() {
         assertThat(Statistics.fairness(List.of(0L, 0L))).isEqualTo(1);
     }
 }

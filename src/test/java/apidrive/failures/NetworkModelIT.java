@@ -32,51 +32,53 @@ import apidrive.wire.Document;
 import apidrive.wire.Format;
 
 /**
- * Random operations at random nodes of a network, compared with a set in memory: every node returns the chunks that are in it, and no
- * others. Nodes end and come back meanwhile; while one is away no chunk is blocked or unblocked, because it would learn of that only
- * with the next comparison.
+ * Runs random operations on random nodes and compares the results with a model in memory. Nodes stop and restart
+ * meanwhile. While a node is stopped, no chunk is blocked or unblocked, because that node would learn of it only at
+ * the next sync.
  */
 class NetworkModelIT {
     private static final int NODES = 3;
     private static final int NUMBERS = 400;  // few, so that most are stored, blocked, unblocked and stored again
     private static final int BATCH = 40;
-    private static final int LEAST_STEPS = 100;
+    private static final int MIN_STEPS = 100;
     private static final Duration LENGTH = Duration.ofSeconds(12);
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final long PAUSE_MILLIS = 100;
     private static final int UNAVAILABLE = 503;
-    private static final int NOBODY = -1;
+    private static final int NONE = -1;
 
     @TempDir
     private Path folder;
 
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private final Set<Integer> kept = new HashSet<>();
+    private final Set<Integer> stored = new HashSet<>();
     private final Set<Integer> blocked = new HashSet<>();
     private final List<String> history = new ArrayList<>();
     private Random random;
     private TestNetwork network;
     private List<AdminCaller> admins;
-    private int away = NOBODY;
+    private int stoppedNode = NONE;
 
     @Test
-    void every_node_gives_back_what_a_set_in_memory_holds_and_nothing_else() throws Exception {
+    void every_node_returns_exactly_the_chunks_of_the_model() throws Exception {
         long seed = Long.getLong("apidrive-test.seed", System.nanoTime());
         random = new Random(seed);
         Path key = Files.writeString(folder.resolve("key"), "a key that all of them share");
         try (TestNetwork started = TestNetwork.start(NODES, TestNetwork.closed(key))) {
             network = started;
-            admins = new ArrayList<>(IntStream.range(0, NODES).mapToObj(node -> new AdminCaller(started.node(node)).signedIn()).toList());
+            admins = new ArrayList<>(IntStream.range(0, NODES)
+                    .mapToObj(node -> new AdminCaller(started.node(node)).signedIn()).toList());
             long until = System.nanoTime() + LENGTH.toNanos();
-            for (int step = 0; step < LEAST_STEPS || System.nanoTime() < until; step++) {
+            for (int step = 0; step < MIN_STEPS || System.nanoTime() < until; step++) {
                 step();
             }
-            comeBack();
+            restartNode();
             for (int number = 0; number < NUMBERS; number++) {
                 retrieve(number);
             }
         } catch (AssertionError | Exception e) {
-            throw new AssertionError("-Dapidrive-test.seed=" + seed + " after " + history.size() + " steps, the last of them:\n"
+            throw new AssertionError("-Dapidrive-test.seed=" + seed + " after " + history.size()
+                    + " steps, the last of them:\n"
                     + String.join("\n", history.subList(Math.max(0, history.size() - 20), history.size())), e);
         }
     }
@@ -87,14 +89,14 @@ class NetworkModelIT {
             case 0, 1, 2, 3, 4 -> store(number);
             case 5, 6, 7 -> block(number);
             case 8, 9, 10 -> renew(List.of(number));
-            case 11 -> storeTogether(numbers());
+            case 11 -> storeBatch(numbers());
             case 12 -> renew(numbers());
-            case 13 -> retrieveTogether(numbers());
+            case 13 -> retrieveBatch(numbers());
             case 14 -> {
-                if (away == NOBODY) {
-                    leave();
+                if (stoppedNode == NONE) {
+                    stopNode();
                 } else {
-                    comeBack();
+                    restartNode();
                 }
             }
             default -> retrieve(number);
@@ -102,70 +104,74 @@ class NetworkModelIT {
     }
 
     private void store(int number) throws Exception {
-        int node = anyone();
+        int node = randomRunningNode();
         note("store", number, node);
         HttpResponse<byte[]> answer = sendUntilServed(node, "PUT", number, chunk(number).data());
         assertThat(answer.statusCode()).as(new String(answer.body())).isEqualTo(blocked.contains(number) ? 403 : 200);
-        keep(number);
+        addToModel(number);
     }
 
-    /** Blocks the chunk, or unblocks it: then it is there again, for its bytes stay for a day. */
+    /** Blocks or unblocks the chunk. An unblocked chunk is readable again, because its bytes stay for a day. */
     private void block(int number) {
-        if (away != NOBODY) {
+        if (stoppedNode != NONE) {
             return;
         }
-        int node = anyone();
+        int node = randomRunningNode();
         boolean isBlocked = blocked.contains(number);
         note(isBlocked ? "unblock" : "block", number, node);
         String path = "blocks/" + chunk(number).id();
-        assertThat((isBlocked ? admins.get(node).delete(path) : admins.get(node).put(path, new Document())).statusCode()).isEqualTo(204);
+        assertThat((isBlocked ? admins.get(node).delete(path) : admins.get(node).put(path, new Document()))
+                .statusCode()).isEqualTo(204);
         if (!blocked.remove(number)) {
             blocked.add(number);
         }
     }
 
-    private void keep(int number) {
+    private void addToModel(int number) {
         if (!blocked.contains(number)) {
-            kept.add(number);
+            stored.add(number);
         }
     }
 
     private boolean isServed(int number) {
-        return kept.contains(number) && !blocked.contains(number);
+        return stored.contains(number) && !blocked.contains(number);
     }
 
     private void retrieve(int number) throws Exception {
         for (int node = 0; node < NODES; node++) {
-            if (node != away) {
+            if (node != stoppedNode) {
                 note("retrieve", number, node);
                 HttpResponse<byte[]> answer = isServed(number) ? sendUntilServed(node, "GET", number, null)
                         : send(node, "GET", path(number), null);
-                assertGiven(number, answer.statusCode(), answer.body());
+                assertMatchesModel(number, answer.statusCode(), answer.body());
             }
         }
     }
 
-    private void retrieveTogether(List<Integer> numbers) throws Exception {
+    private void retrieveBatch(List<Integer> numbers) throws Exception {
         for (int node = 0; node < NODES; node++) {
-            if (node != away) {
+            if (node != stoppedNode) {
                 note("retrieve together", numbers, node);
-                List<Document> results = batch(node, "retrieve", numbers, number -> new Document().with("Id", chunk(number).id()));
+                List<Document> results = batch(node, "retrieve", numbers,
+                        number -> new Document().with("Id", chunk(number).id()));
                 for (int i = 0; i < numbers.size(); i++) {
                     int status = (int) results.get(i).number("status").orElse(200);
                     if (status == UNAVAILABLE) {
                         retrieve(numbers.get(i));
                     } else {
-                        assertGiven(numbers.get(i), status, results.get(i).bytes("Data").orElse(null));
+                        assertMatchesModel(numbers.get(i), status, results.get(i).bytes("Data").orElse(null));
                     }
                 }
             }
         }
     }
 
-    private void storeTogether(List<Integer> numbers) throws Exception {
-        int node = anyone();
+    private void storeBatch(List<Integer> numbers) throws Exception {
+        int node = randomRunningNode();
         note("store together", numbers, node);
-        List<Document> results = batch(node, "store", numbers, number -> new Document().with("Data", chunk(number).data()).with("Ack", away == NOBODY ? "all" : null));
+        String ack = stoppedNode == NONE ? "all" : null;
+        List<Document> results = batch(node, "store", numbers,
+                number -> new Document().with("Data", chunk(number).data()).with("Ack", ack));
         for (int i = 0; i < numbers.size(); i++) {
             long status = results.get(i).number("status").orElse(200);
             assertThat(status).as("%s", results.get(i).members())
@@ -173,57 +179,61 @@ class NetworkModelIT {
             if (status == UNAVAILABLE) {
                 store(numbers.get(i));
             }
-            keep(numbers.get(i));
+            addToModel(numbers.get(i));
         }
     }
 
     /** A node that misses a blocked chunk gets no copy, so it need not know the lease. */
     private void renew(List<Integer> numbers) throws Exception {
-        int node = anyone();
+        int node = randomRunningNode();
         note("renew", numbers, node);
-        List<Document> results = batch(node, "renew", numbers, number -> new Document().with("Id", chunk(number).id()));
+        List<Document> results = batch(node, "renew", numbers,
+                number -> new Document().with("Id", chunk(number).id()));
         for (int i = 0; i < numbers.size(); i++) {
             if (!blocked.contains(numbers.get(i))) {
-                assertThat(results.get(i).get("ExpiresAt").isPresent()).as("whether chunk %s has a lease", numbers.get(i))
-                        .isEqualTo(kept.contains(numbers.get(i)));
+                assertThat(results.get(i).get("ExpiresAt").isPresent())
+                        .as("whether chunk %s has a lease", numbers.get(i))
+                        .isEqualTo(stored.contains(numbers.get(i)));
             }
         }
     }
 
-    private void leave() {
-        away = random.nextInt(NODES);
-        note("ends", "", away);
-        network.stop(away);
+    private void stopNode() {
+        stoppedNode = random.nextInt(NODES);
+        note("stop", "", stoppedNode);
+        network.stop(stoppedNode);
     }
 
-    private void comeBack() {
-        if (away != NOBODY) {
-            note("begins", "", away);
-            network.startAgain(away);
-            admins.set(away, new AdminCaller(network.node(away)).signedIn());
-            away = NOBODY;
+    private void restartNode() {
+        if (stoppedNode != NONE) {
+            note("restart", "", stoppedNode);
+            network.startAgain(stoppedNode);
+            admins.set(stoppedNode, new AdminCaller(network.node(stoppedNode)).signedIn());
+            stoppedNode = NONE;
             network.awaitWhole();
         }
     }
 
-    /** Of what is not kept a node may say that it cannot know, while another does not answer. */
-    private void assertGiven(int number, int status, byte[] body) {
+    /** Checks an answer against the model. A missing chunk may give 503 while a peer does not answer. */
+    private void assertMatchesModel(int number, int status, byte[] body) {
         if (isServed(number)) {
-            assertThat(status).as("of chunk %s, which is kept", number).isEqualTo(200);
+            assertThat(status).as("status of stored chunk %s", number).isEqualTo(200);
             assertThat(body).as("chunk %s", number).isEqualTo(chunk(number).data());
         } else {
-            assertThat(status).as("of chunk %s, which is not kept", number).isIn(blocked.contains(number) ? 403 : 404, UNAVAILABLE);
+            assertThat(status).as("status of missing or blocked chunk %s", number)
+                    .isIn(blocked.contains(number) ? 403 : 404, UNAVAILABLE);
         }
     }
 
-    private interface Contract {
+    private interface RequestBuilder {
         Document of(int number);
     }
 
-    private List<Document> batch(int node, String what, List<Integer> numbers, Contract contract) throws Exception {
+    private List<Document> batch(int node, String what, List<Integer> numbers, RequestBuilder request)
+            throws Exception {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         for (int number : numbers) {
-            Format.BSON.write(contract.of(number), body);
+            Format.BSON.write(request.of(number), body);
         }
         HttpResponse<byte[]> answer = send(node, "POST", "batch/" + what, body.toByteArray());
         assertThat(answer.statusCode()).isEqualTo(200);
@@ -237,15 +247,15 @@ class NetworkModelIT {
     }
 
     private HttpResponse<byte[]> send(int node, String method, String path, byte[] body) throws Exception {
-        return http.send(HttpRequest.newBuilder(network.node(node).uri("/api/drive/" + path)).timeout(PATIENCE)
+        return http.send(HttpRequest.newBuilder(network.node(node).uri("/api/drive/" + path)).timeout(TIMEOUT)
                 .header("Content-Type", path.startsWith("batch") ? Format.BSON_TYPE : "application/octet-stream")
                 .method(method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body)).build(),
                 BodyHandlers.ofByteArray());
     }
 
-    /** A busy machine may answer 503: a client then asks again, and is to be served before long. */
+    /** Sends a request and retries after 503, which a node on a busy machine may answer. */
     private HttpResponse<byte[]> sendUntilServed(int node, String method, int number, byte[] body) throws Exception {
-        long until = System.nanoTime() + PATIENCE.toNanos();
+        long until = System.nanoTime() + TIMEOUT.toNanos();
         HttpResponse<byte[]> answer = send(node, method, path(number), body);
         while (answer.statusCode() == UNAVAILABLE && System.nanoTime() < until) {
             Thread.sleep(PAUSE_MILLIS);
@@ -258,9 +268,9 @@ class NetworkModelIT {
         return "chunk/" + chunk(number).id();
     }
 
-    private int anyone() {
+    private int randomRunningNode() {
         int node = random.nextInt(NODES);
-        return node == away ? (node + 1) % NODES : node;
+        return node == stoppedNode ? (node + 1) % NODES : node;
     }
 
     private List<Integer> numbers() {
@@ -273,7 +283,8 @@ class NetworkModelIT {
 
     private static Chunk chunk(int number) {
         Random random = new Random(number);
-        byte[] data = new byte[Integer.BYTES + random.nextInt(number % 10 == 0 ? Chunk.MAX_BYTES - Integer.BYTES : 1_000)];
+        byte[] data = new byte[Integer.BYTES
+                + random.nextInt(number % 10 == 0 ? Chunk.MAX_BYTES - Integer.BYTES : 1_000)];
         random.nextBytes(data);
         ByteBuffer.wrap(data).putInt(number);
         return Chunk.of(data);

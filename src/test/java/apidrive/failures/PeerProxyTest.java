@@ -22,14 +22,14 @@ import org.junit.jupiter.api.Test;
 
 import com.sun.net.httpserver.HttpServer;
 
-import apidrive.failures.Ways.Way;
+import apidrive.failures.PeerLinks.State;
 
 class PeerProxyTest {
     private static final byte[] BODY = new byte[100_000];
     private static final int CALLER = 1;
 
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private final Ways ways = new Ways(3);
+    private final PeerLinks links = new PeerLinks(3);
     private final AtomicInteger arrived = new AtomicInteger();
     private HttpServer node;
     private PeerProxy proxy;
@@ -46,7 +46,7 @@ class PeerProxyTest {
             exchange.close();
         });
         node.start();
-        proxy = new PeerProxy(0, node.getAddress().getPort(), ways, id -> id.isEmpty() ? -1 : Integer.parseInt(id));
+        proxy = new PeerProxy(0, node.getAddress().getPort(), links, id -> id.isEmpty() ? -1 : Integer.parseInt(id));
     }
 
     @AfterEach
@@ -56,14 +56,14 @@ class PeerProxyTest {
     }
 
     @Test
-    void an_open_way_changes_nothing() throws Exception {
+    void an_open_link_changes_nothing() throws Exception {
         assertThat(call(CALLER)).isEqualTo(BODY);
     }
 
     @Test
-    void a_closed_way_breaks_the_calls_of_that_caller_alone_also_on_a_connection_that_was_open() throws Exception {
+    void a_closed_link_breaks_only_that_callers_connections() throws Exception {
         call(CALLER);
-        ways.make(Way.CLOSED, (from, to) -> from == CALLER && to == 0);
+        links.set(State.CLOSED, (from, to) -> from == CALLER && to == 0);
 
         assertThatThrownBy(() -> call(CALLER)).isInstanceOf(IOException.class);
         assertThat(call(2)).isEqualTo(BODY);
@@ -71,34 +71,34 @@ class PeerProxyTest {
     }
 
     @Test
-    void over_a_cut_way_nothing_arrives_and_nothing_says_so_until_it_is_mended() throws Exception {
+    void a_cut_link_silently_drops_calls_until_reopened() throws Exception {
         call(CALLER);
-        ways.make(Way.CUT, (from, to) -> true);
+        links.set(State.CUT, (from, to) -> true);
 
         assertThatThrownBy(() -> call(CALLER)).isInstanceOf(HttpTimeoutException.class);
         assertThat(arrived).hasValue(1);
-        ways.mend();
+        links.openAll();
         assertThat(call(CALLER)).isEqualTo(BODY);
     }
 
     @Test
-    void a_call_without_an_answer_has_arrived() throws Exception {
-        ways.make(Way.UNANSWERED, (from, to) -> true);
+    void an_unanswered_call_still_reaches_the_node() throws Exception {
+        links.set(State.UNANSWERED, (from, to) -> true);
 
         assertThatThrownBy(() -> call(CALLER)).isInstanceOf(HttpTimeoutException.class);
         assertThat(arrived).hasValue(1);
     }
 
     @Test
-    void a_garbled_answer_has_the_length_and_other_bytes() throws Exception {
-        ways.make(Way.GARBLED, (from, to) -> true);
+    void a_garbled_answer_keeps_its_length() throws Exception {
+        links.set(State.GARBLED, (from, to) -> true);
 
         assertThat(call(CALLER)).hasSameSizeAs(BODY).isNotEqualTo(BODY);
     }
 
     @Test
-    void an_answer_without_end_has_more_bytes_than_the_node_sent() throws Exception {
-        ways.make(Way.ENDLESS, (from, to) -> true);
+    void an_endless_answer_is_longer_than_the_original() throws Exception {
+        links.set(State.ENDLESS, (from, to) -> true);
         HttpResponse<InputStream> answer = http.send(request(CALLER), HttpResponse.BodyHandlers.ofInputStream());
 
         try (InputStream body = answer.body()) {
@@ -107,8 +107,8 @@ class PeerProxyTest {
     }
 
     @Test
-    void a_slow_way_takes_longer() throws Exception {
-        ways.make(Way.SLOW, (from, to) -> true);
+    void a_slow_link_delays_the_call() throws Exception {
+        links.set(State.SLOW, (from, to) -> true);
         long start = System.nanoTime();
 
         assertThat(call(CALLER)).isEqualTo(BODY);
@@ -120,7 +120,8 @@ class PeerProxyTest {
     }
 
     private HttpRequest request(int caller) {
-        return HttpRequest.newBuilder(URI.create(proxy.url() + "/call")).header("Apidrive-Node", Integer.toString(caller))
+        return HttpRequest.newBuilder(URI.create(proxy.url() + "/call"))
+                .header("Apidrive-Node", Integer.toString(caller))
                 .timeout(Duration.ofSeconds(2)).POST(HttpRequest.BodyPublishers.ofString("question")).build();
     }
 }

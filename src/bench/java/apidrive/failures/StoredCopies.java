@@ -18,44 +18,44 @@ import apidrive.directory.account.Credentials;
 import apidrive.sql.EmbeddedDatabase;
 
 /**
- * What each node keeps, asked of its PostgreSQL: not through anything that the nodes themselves compute. A row counts as a
- * copy when its bytes hash to its digest and the digest to its id, whatever the row says of itself.
+ * The copies on each node, read directly from its PostgreSQL so that the check does not rely on the node's code. A
+ * copy is intact if its bytes match its digest and the digest matches its id.
  */
-record Stock(List<Set<String>> sound, long unsound, long owed) {
-    private static final String SOUND = """
+record StoredCopies(List<Set<String>> intact, long damaged, long hints) {
+    private static final String CHECK_COPIES = """
             SELECT chunk.id,
                    sha256(chunk_data.data) = chunk.digest
-                   AND left(encode(chunk.digest, 'hex'), 12) = left(replace(chunk.id::text, '-', ''), 12) AS sound
+                   AND left(encode(chunk.digest, 'hex'), 12) = left(replace(chunk.id::text, '-', ''), 12) AS intact
               FROM apidrive.chunk LEFT JOIN apidrive.chunk_data USING (id, expiry_partition)
              WHERE (chunk.is_pinned OR chunk.leased_until > now()) AND chunk.damaged_at IS NULL""";
-    private static final String OWED = "SELECT count(*) FROM apidrive.heal";
+    private static final String COUNT_HINTS = "SELECT count(*) FROM apidrive.heal";
     private static final String SELF = "SELECT id FROM apidrive.node";
 
-    /** Of all nodes; each must be running on a database that answers. */
-    static Stock of(Collection<ClusterNode> nodes) throws SQLException {
-        List<Set<String>> sound = new ArrayList<>();
-        long unsound = 0;
-        long owed = 0;
+    /** Reads the copies of all nodes; each node and its database must be running. */
+    static StoredCopies of(Collection<ClusterNode> nodes) throws SQLException {
+        List<Set<String>> intact = new ArrayList<>();
+        long damaged = 0;
+        long hints = 0;
         for (ClusterNode node : nodes) {
             Set<String> ids = new HashSet<>();
             try (Connection connection = connect(node); Statement statement = connection.createStatement()) {
-                try (ResultSet rows = statement.executeQuery(SOUND)) {
+                try (ResultSet rows = statement.executeQuery(CHECK_COPIES)) {
                     while (rows.next()) {
-                        if (rows.getBoolean("sound")) {
+                        if (rows.getBoolean("intact")) {
                             ids.add(rows.getString("id"));
                         } else {
-                            unsound++;
+                            damaged++;
                         }
                     }
                 }
-                try (ResultSet row = statement.executeQuery(OWED)) {
+                try (ResultSet row = statement.executeQuery(COUNT_HINTS)) {
                     row.next();
-                    owed += row.getLong(1);
+                    hints += row.getLong(1);
                 }
             }
-            sound.add(ids);
+            intact.add(ids);
         }
-        return new Stock(sound, unsound, owed);
+        return new StoredCopies(intact, damaged, hints);
     }
 
     /** The node's own id. */
@@ -67,17 +67,17 @@ record Stock(List<Set<String>> sound, long unsound, long owed) {
         }
     }
 
-    /** A token for the node's administration, made as the command line makes one: in its database. */
+    /** Creates an administrator's token directly in the database, as the command line does. */
     static String adminToken(ClusterNode node) throws SQLException {
         try (Connection connection = connect(node)) {
             return Credentials.create(connection, Credential.Draft.nodeToken("failures", true)).text();
         }
     }
 
-    /** Of these chunks, how many there are sound copies of fewer than {@code wanted} on all nodes together. */
-    long lacking(Collection<String> chunks, int wanted) {
+    /** Counts the given chunks that have fewer than {@code wanted} intact copies in the cluster. */
+    long countUnderReplicated(Collection<String> chunks, int wanted) {
         Map<String, Integer> copies = new HashMap<>();
-        sound.forEach(ids -> ids.forEach(id -> copies.merge(id, 1, Integer::sum)));
+        intact.forEach(ids -> ids.forEach(id -> copies.merge(id, 1, Integer::sum)));
         return chunks.stream().filter(id -> copies.getOrDefault(id, 0) < wanted).count();
     }
 

@@ -2,8 +2,8 @@ package apidrive.bench;
 
 import java.util.List;
 
-/** Another contender under a name that tells its connections, for they are what is compared. */
-record Connections(Contender contender) implements Contender {
+/** Wraps a contender to add its number of connections to its name, and to set a fairness target. */
+record WithConnectionCount(Contender contender) implements Contender {
     private static final double FAIR = 0.9;
 
     @Override

@@ -20,8 +20,8 @@ import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 import com.zaxxer.hikari.HikariDataSource;
 
-/** What it costs a node to keep objects: the WAL of a month, in which the scrub reads all bytes once, and the disk space of pins. */
-final class KeptObjects implements Section {
+/** Measures the cost of keeping objects: the WAL of a month with one full scrub, and the disk space of pins. */
+final class RetentionCost implements Section {
     private static final String NAME = "bench_kept";
     private static final int GIB = 16_384;  // chunks
     private static final int BATCH = 16;
@@ -31,17 +31,18 @@ final class KeptObjects implements Section {
     private static final String WAL = "SELECT pg_current_wal_lsn() - '0/0'::pg_lsn";
     private static final String CHUNKS = """
             INSERT INTO apidrive.chunk (id, stored_at, leased_until, expiry_partition, size, is_pinned, digest)
-            SELECT gen_random_uuid(), now(), 'epoch', 0, 1, true, sha256('') FROM generate_series(1, %d)""".formatted(PINS / 10);
+            SELECT gen_random_uuid(), now(), 'epoch', 0, 1, true, sha256('')
+            FROM generate_series(1, %d)""".formatted(PINS / 10);
     /** Each chunk is in ten objects, and each object has a thousand chunks. */
     private static final String ADD_PINS = """
             INSERT INTO apidrive.pin (pin, chunk)
             SELECT md5(((row_number() OVER () + copy) / 1000 * 10 + copy)::text)::uuid, id
               FROM apidrive.chunk, generate_series(0, 9) AS copy WHERE size = 1""";
 
-    private final Stage stage;
+    private final Testbed testbed;
 
-    KeptObjects(Stage stage) {
-        this.stage = stage;
+    RetentionCost(Testbed testbed) {
+        this.testbed = testbed;
     }
 
     @Override
@@ -51,24 +52,25 @@ final class KeptObjects implements Section {
 
     @Override
     public String measure() throws Exception {
-        Databases databases = stage.databases().with(NAME);
-        Path folder = stage.folder().resolve("kept");
-        new NodeProcess(folder, databases, NAME, stage.options()).close();  // creates the tables
+        Databases databases = testbed.databases().with(NAME);
+        Path folder = testbed.folder().resolve("kept");
+        new NodeProcess(folder, databases, NAME, testbed.options()).close();  // creates the tables
         try (HikariDataSource pool = databases.pool(NAME, 2)) {
             Database database = new Database(pool);
             PostgresChunkStore store = new PostgresChunkStore(database, Long.MAX_VALUE, LEASE);
             List<ChunkId> ids = store(store);
             databases.checkpoint();
             long before = databases.number(NAME, WAL);
-            keep(store, new PostgresInventory(database), ids);
+            simulateMonth(store, new PostgresInventory(database), ids);
             double wal = databases.number(NAME, WAL) - before;
             databases.execute(NAME, CHUNKS, ADD_PINS, "VACUUM apidrive.pin");
             double pins = databases.number(NAME, "SELECT pg_total_relation_size('apidrive.pin')");
             Markdown table = new Markdown("what", "MB", "target");
             table.row("WAL of 1 GiB of objects in a month", format("%.1f", wal / 1e6), "next to none");
-            table.row("disk space of " + databases.number(NAME, "SELECT count(*) FROM apidrive.pin") + " pins", format("%.0f", pins / 1e6),
+            table.row("disk space of " + databases.number(NAME, "SELECT count(*) FROM apidrive.pin") + " pins",
+                    format("%.0f", pins / 1e6),
                     "< 4000: " + (pins < 4e9 ? "met" : "**missed**"));
-            return "### Objects that are kept\n\n" + table;
+            return "### Cost of keeping objects\n\n" + table;
         } finally {
             databases.drop(NAME);
         }
@@ -92,8 +94,8 @@ final class KeptObjects implements Section {
         return ids;
     }
 
-    /** The work of each day: partitions are made and dropped, and a thirtieth of the chunks is checked. */
-    private static void keep(PostgresChunkStore store, PostgresInventory inventory, List<ChunkId> ids) {
+    /** Does each day's work: creates and drops expiry partitions, and scrubs a thirtieth of the chunks. */
+    private static void simulateMonth(PostgresChunkStore store, PostgresInventory inventory, List<ChunkId> ids) {
         Instant now = Instant.now();
         for (int day = 0; day < DAYS; day++) {
             now = now.plus(Duration.ofDays(1));
@@ -102,11 +104,11 @@ final class KeptObjects implements Section {
             }
             List<ChunkId> checked = ids.subList(ids.size() * day / DAYS, ids.size() * (day + 1) / DAYS);
             for (int from = 0; from < checked.size(); from += BATCH) {
-                List<ChunkId> some = checked.subList(from, Math.min(checked.size(), from + BATCH));
-                if (store.get(some, now).size() < some.size()) {
+                List<ChunkId> batch = checked.subList(from, Math.min(checked.size(), from + BATCH));
+                if (store.get(batch, now).size() < batch.size()) {
                     throw new IllegalStateException("a chunk of an object is lost");
                 }
-                inventory.checked(some, now);
+                inventory.checked(batch, now);
             }
         }
     }

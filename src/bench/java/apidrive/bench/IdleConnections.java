@@ -8,40 +8,42 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Clients that keep their connection and ask nothing: what they cost, and whether others notice. */
-final class Idle implements Section {
+/** Measures the memory that idle connections use, and whether they slow other clients down. */
+final class IdleConnections implements Section {
     private static final byte[] LIVE = HttpConnection.get("/health/live");
-    private static final Duration HELD = Duration.ofSeconds(20);  // below the 30 s after which Jetty closes an idle one
+    // below the 30 s after which Jetty closes an idle one
+    private static final Duration HELD = Duration.ofSeconds(20);
     private static final double AS_FAST = 0.9;
 
-    private final Stage stage;
+    private final Testbed testbed;
     private final Plan plan;
 
-    Idle(Stage stage, Plan plan) {
-        this.stage = stage;
+    IdleConnections(Testbed testbed, Plan plan) {
+        this.testbed = testbed;
         this.plan = plan;
     }
 
     @Override
     public List<String> names() {
-        return List.of("idle: keep-alive connections held, memory, stores beside them");
+        return List.of("idle: memory of keep-alive connections, and their effect on stores");
     }
 
     @Override
     public String measure() throws Exception {
-        try (NodeProcess node = new NodeProcess(stage.folder().resolve("idle"), stage.databases().with(Stage.STORED),
-                Stage.STORED, stage.options())) {
+        try (NodeProcess node = new NodeProcess(testbed.folder().resolve("idle"),
+                testbed.databases().with(Testbed.STORED),
+                Testbed.STORED, testbed.options())) {
             NodeHost host = new NodeHost("node", new Lazy<>(() -> node));
-            Contender stores = new NodeStore(NodeStore.Way.RAW, host, plan.clients());
+            Contender stores = new NodeStore(NodeStore.Encoding.RAW, host, plan.clients());
             turn(stores, plan.warmUp());
-            double alone = turn(stores, plan.turn());
+            double withoutIdle = turn(stores, plan.turn());
             double heapBefore = LiveHeap.bytes(node);
             double residentBefore = node.residentBytes();
-            return measure(node, stores, alone, heapBefore, residentBefore);
+            return measure(node, stores, withoutIdle, heapBefore, residentBefore);
         }
     }
 
-    private String measure(Server node, Contender stores, double alone, double heapBefore, double residentBefore)
+    private String measure(Server node, Contender stores, double withoutIdle, double heapBefore, double residentBefore)
             throws Exception {
         List<HttpConnection> connections = new ArrayList<>();
         try {
@@ -54,7 +56,7 @@ final class Idle implements Section {
             long opened = System.nanoTime();
             double heap = LiveHeap.bytes(node) - heapBefore;
             double resident = node.residentBytes() - residentBefore;
-            double beside = turn(stores, min(plan.turn(), HELD.dividedBy(2)));
+            double withIdle = turn(stores, min(plan.turn(), HELD.dividedBy(2)));
             Thread.sleep(Math.max(0, HELD.minusNanos(System.nanoTime() - began).toMillis()));
             int held = 0;
             for (HttpConnection connection : connections) {
@@ -62,13 +64,15 @@ final class Idle implements Section {
             }
             int count = Math.max(1, connections.size());
             return "### Idle connections\n\n" + new Markdown("what", "value", "target")
-                    .row("connections that still answer after up to " + HELD.toSeconds() + " s of quiet", Integer.toString(held),
+                    .row("connections that still answer after up to " + HELD.toSeconds() + " s idle",
+                            Integer.toString(held),
                             atLeast(plan.idleConnections(), held, "%.0f"))
-                    .row("opened, each with one request, a second", format("%.0f", count / ((opened - began) / 1e9)), "")
+                    .row("opened per second, each with one request", format("%.0f", count / ((opened - began) / 1e9)),
+                            "")
                     .row("live heap for each, KiB", format("%.1f", heap / count / 1024), "")
                     .row("resident memory for each, KiB", format("%.1f", resident / count / 1024), "")
-                    .row("stores beside them, of those without", format("%.2f", beside / alone),
-                            atLeast(AS_FAST, beside / alone, "%.2f"));
+                    .row("store rate relative to no idle connections", format("%.2f", withIdle / withoutIdle),
+                            atLeast(AS_FAST, withIdle / withoutIdle, "%.2f"));
         } finally {
             for (HttpConnection connection : connections) {
                 connection.close();
@@ -77,8 +81,8 @@ final class Idle implements Section {
     }
 
     private double turn(Contender contender, Duration time) throws Exception {
-        stage.databases().checkpoint();
-        return Turn.run(contender, time, stage.databases().pid()).perSecond();
+        testbed.databases().checkpoint();
+        return Turn.run(contender, time, testbed.databases().pid()).perSecond();
     }
 
     private static boolean answers(HttpConnection connection) {

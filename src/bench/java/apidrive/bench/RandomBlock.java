@@ -5,20 +5,20 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * 64 KiB of bytes that nothing compresses, different each time from all others of this run: a random block made once, in
- * which a number counts up at several places. For one thread.
+ * Generates unique, incompressible blocks of 64 KiB by writing a counter to several places of one random block. Not
+ * thread-safe.
  */
-final class Block {
+final class RandomBlock {
     static final int BYTES = 65_536;
-    private static final int EVERY = 8_192;  // bytes between stamps
+    private static final int STAMP_DISTANCE = 8_192;  // bytes between stamps
     private static final long RUN = System.nanoTime() << 24;
     private static final AtomicLong COUNT = new AtomicLong();
 
     private final byte[] bytes;
     private final int offset;
 
-    /** A block within {@code bytes}, from {@code offset}. */
-    Block(byte[] bytes, int offset) {
+    /** Creates a block inside {@code bytes}, starting at {@code offset}. */
+    RandomBlock(byte[] bytes, int offset) {
         this.bytes = bytes;
         this.offset = offset;
         byte[] random = new byte[BYTES];
@@ -26,15 +26,15 @@ final class Block {
         System.arraycopy(random, 0, bytes, offset, BYTES);
     }
 
-    Block() {
+    RandomBlock() {
         this(new byte[BYTES], 0);
     }
 
-    /** Makes it another one, and returns the array it stands in. */
+    /** Changes the block to a new value, and returns the backing array. */
     byte[] next() {
         long number = RUN + COUNT.incrementAndGet();
         ByteBuffer buffer = ByteBuffer.wrap(bytes, offset, BYTES);
-        for (int at = 0; at < BYTES; at += EVERY) {
+        for (int at = 0; at < BYTES; at += STAMP_DISTANCE) {
             buffer.putLong(offset + at, number);
         }
         return bytes;

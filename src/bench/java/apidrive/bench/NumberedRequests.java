@@ -8,9 +8,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Requests to one server that each say something else, by their numbers from 0 on. */
-final class Numbered implements Contender {
-    /** The whole request of a number. */
+/** Sends distinct requests to one server, each built from a sequence number that starts at 0. */
+final class NumberedRequests implements Contender {
+    /** Builds the complete request for a number. */
     @FunctionalInterface
     interface Request {
         byte[] of(int number);
@@ -22,7 +22,7 @@ final class Numbered implements Contender {
     private final Request request;
     private final AtomicInteger next = new AtomicInteger();
 
-    Numbered(String name, Server server, int clients, Request request) {
+    NumberedRequests(String name, Server server, int clients, Request request) {
         this.name = name;
         this.server = server;
         this.clients = clients;
@@ -61,8 +61,8 @@ final class Numbered implements Contender {
         };
     }
 
-    /** All numbers below {@code count}, each client the next that no other has made. */
-    void makeAll(int count) throws Exception {
+    /** Sends each request below {@code count} once, shared among the clients. */
+    void sendAll(int count) throws Exception {
         Callable<Void> client = () -> {
             try (HttpConnection connection = new HttpConnection(server.port())) {
                 for (int number = next.getAndIncrement(); number < count; number = next.getAndIncrement()) {

@@ -14,18 +14,18 @@ import apidrive.wire.Format;
 import apidrive.wire.NodeId;
 
 /**
- * Chunks stored by clients that know the list of servers: each goes straight to the first of those that are to keep it, for which its
- * client computes its id. A node alone is a list of one, so that what clients do is the same beside it.
+ * Stores chunks as a client that knows the server list does: it computes each id and sends the chunk to its first
+ * replica. A single node counts as a list of one, so the client does the same work in the baseline.
  */
-final class HolderStore implements Contender {
+final class DirectStore implements Contender {
     private final String name;
     private final List<NodeHost> listed;
     private final int clients;
     private final Map<NodeId, NodeHost> hosts = new HashMap<>();
     private Placement placement;
 
-    /** {@code listed} are a network, all of it. */
-    HolderStore(String name, List<NodeHost> listed, int clients) {
+    /** {@code listed} must be all nodes of one network. */
+    DirectStore(String name, List<NodeHost> listed, int clients) {
         this.name = name;
         this.listed = listed;
         this.clients = clients;
@@ -41,7 +41,7 @@ final class HolderStore implements Contender {
         return clients;
     }
 
-    /** Reads the list, once all have been heard of. */
+    /** Reads the server list; all nodes must have joined by now. */
     @Override
     public void prepare() throws Exception {
         Map<Integer, NodeHost> ports = new HashMap<>();
@@ -52,7 +52,8 @@ final class HolderStore implements Contender {
         for (Document server : list()) {
             NodeId id = server.text("Id").flatMap(NodeId::parse).orElseThrow();
             int port = server.text("Url").map(URI::create).orElseThrow().getPort();
-            hosts.put(id, listed.size() == 1 ? listed.get(0) : ports.get(port));  // a node alone need not know its address
+            // A single node need not know its own address.
+            hosts.put(id, listed.size() == 1 ? listed.get(0) : ports.get(port));
             double weight = server.get("Weight", Number.class).orElseThrow().doubleValue();
             servers.add(new Placement.Server(id, server.text("Zone").orElseThrow(), weight));
         }
@@ -66,9 +67,10 @@ final class HolderStore implements Contender {
 
     @Override
     public Worker worker(int number) throws Exception {
-        byte[] request = HttpConnection.request(NodeStore.Way.RAW.method, NodeStore.Way.RAW.path, NodeStore.Way.RAW.type, new byte[Block.BYTES]);
-        int bodyAt = request.length - Block.BYTES;
-        Block block = new Block(request, bodyAt);
+        byte[] request = HttpConnection.request(NodeStore.Encoding.RAW.method, NodeStore.Encoding.RAW.path,
+                NodeStore.Encoding.RAW.type, new byte[RandomBlock.BYTES]);
+        int bodyAt = request.length - RandomBlock.BYTES;
+        RandomBlock block = new RandomBlock(request, bodyAt);
         Map<NodeId, HttpConnection> connections = new HashMap<>();
         for (Map.Entry<NodeId, NodeHost> host : hosts.entrySet()) {
             connections.put(host.getKey(), host.getValue().connect());
@@ -77,7 +79,7 @@ final class HolderStore implements Contender {
             @Override
             public int exchange() throws Exception {
                 block.next();
-                Digest digest = Digest.of(request, bodyAt, Block.BYTES);
+                Digest digest = Digest.of(request, bodyAt, RandomBlock.BYTES);
                 HttpConnection connection = connections.get(placement.holders(ChunkId.of(digest), 1).get(0));
                 connection.exchange(request);
                 NodeStore.requireDigest(connection.body(), digest);

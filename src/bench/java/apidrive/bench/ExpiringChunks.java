@@ -10,10 +10,10 @@ import apidrive.chunk.postgres.PostgresChunkStore;
 import apidrive.sql.Database;
 import com.zaxxer.hikari.HikariDataSource;
 
-/** Many chunks of one database whose leases run out at once, and a plain table with the same bytes. */
-final class DueChunks implements AutoCloseable {
+/** Test data: many chunks that expire at once, and a plain table with the same bytes. */
+final class ExpiringChunks implements AutoCloseable {
     static final String NAME = "bench_expiry";
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final long PAUSE_MILLIS = 20;  // between steps that found a table in use
     private static final Lease LEASE = new Lease(Duration.ofDays(30));
     private static final String COPY = """
@@ -21,25 +21,28 @@ final class DueChunks implements AutoCloseable {
             ALTER TABLE plain ALTER COLUMN data SET STORAGE EXTERNAL;
             CREATE INDEX plain_by_expiry ON plain (expires_at);
             INSERT INTO plain SELECT id, now() - interval '1 hour', data FROM apidrive.chunk_data""";
-    /** Chunks of twice the lifetime are in expiry partitions of their own; a hundred days earlier those are due. */
-    private static final String MAKE_DUE = """
+    /** Chunks with twice the usual lifetime have their own expiry partitions; this moves them 100 days back. */
+    private static final String EXPIRE = """
             UPDATE apidrive.chunk SET leased_until = leased_until - interval '100 days'
              WHERE leased_until > now() + interval '45 days';
-            UPDATE apidrive.expiry_partition SET starts_at = starts_at - interval '100 days', ends_at = ends_at - interval '100 days'
+            UPDATE apidrive.expiry_partition
+            SET starts_at = starts_at - interval '100 days', ends_at = ends_at - interval '100 days'
              WHERE expiry_partition IN (SELECT expiry_partition FROM apidrive.chunk WHERE leased_until < now())""";
-    private static final String DUE_CHUNKS = """
-            SELECT count(*) FROM apidrive.chunk JOIN apidrive.expiry_partition USING (expiry_partition) WHERE ends_at <= now()""";
-    private static final String DUE_EXPIRY_PARTITIONS = "SELECT count(*) FROM apidrive.expiry_partition WHERE ends_at <= now()";
+    private static final String EXPIRED_CHUNKS = """
+            SELECT count(*) FROM apidrive.chunk JOIN apidrive.expiry_partition USING (expiry_partition)
+            WHERE ends_at <= now()""";
+    private static final String EXPIRED_PARTITIONS =
+            "SELECT count(*) FROM apidrive.expiry_partition WHERE ends_at <= now()";
     private static final String WAL = "SELECT pg_current_wal_lsn() - '0/0'::pg_lsn";
 
-    private final Stage stage;
+    private final Testbed testbed;
     private final Databases databases;
     private final int count;
     private final HikariDataSource pool;
 
     /** Stores {@code count} chunks through a node, in a folder of its own below {@code folder}. */
-    DueChunks(Stage stage, Databases databases, Path folder, int count) throws Exception {
-        this.stage = stage;
+    ExpiringChunks(Testbed testbed, Databases databases, Path folder, int count) throws Exception {
+        this.testbed = testbed;
         this.databases = databases.with(NAME);
         this.count = count;
         try (NodeProcess node = node(folder.resolve("long"), "--lifetime=P60D")) {
@@ -49,35 +52,35 @@ final class DueChunks implements AutoCloseable {
         this.pool = databases.pool(NAME, 2);
     }
 
-    /** A node that stores into other expiry partitions and retrieves from the database. */
+    /** Starts a node that has no cache and writes to other expiry partitions. */
     NodeProcess node(Path folder) throws Exception {
         return node(folder, "--lifetime=P30D", "--cache-bytes=0");
     }
 
-    /** From now on all of them may go. */
-    void makeDue() throws SQLException {
-        databases.execute(NAME, MAKE_DUE, "VACUUM ANALYZE apidrive.chunk");
+    /** Makes all test chunks expire. */
+    void expire() throws SQLException {
+        databases.execute(NAME, EXPIRE, "VACUUM ANALYZE apidrive.chunk");
         databases.checkpoint();
-        if (databases.number(NAME, DUE_CHUNKS) != count) {
-            throw new IllegalStateException("other chunks are due than those that were stored for it");
+        if (databases.number(NAME, EXPIRED_CHUNKS) != count) {
+            throw new IllegalStateException("the number of expired chunks differs from the number stored");
         }
     }
 
-    /** The node's way: what its own job does, without the pause between its looks. */
+    /** Drops the expired partitions as the node's expiry job does, but without its pauses. */
     void sweep() throws Exception {
         PostgresChunkStore store = new PostgresChunkStore(new Database(pool), Long.MAX_VALUE, LEASE);
-        Instant until = Instant.now().plus(PATIENCE);
-        while (databases.number(NAME, DUE_EXPIRY_PARTITIONS) > 0) {
+        Instant until = Instant.now().plus(TIMEOUT);
+        while (databases.number(NAME, EXPIRED_PARTITIONS) > 0) {
             if (!store.sweep(Instant.now())) {
                 Thread.sleep(PAUSE_MILLIS);
             }
             if (Instant.now().isAfter(until)) {
-                throw new IllegalStateException("expiry_partitions that are due are still there");
+                throw new IllegalStateException("expired partitions were not dropped in time");
             }
         }
     }
 
-    /** The plain table's way. */
+    /** Removes the expired rows from the plain table. */
     void deleteAndVacuum() throws SQLException {
         databases.execute(NAME, "DELETE FROM plain WHERE expires_at <= now()", "VACUUM plain");
     }
@@ -97,6 +100,6 @@ final class DueChunks implements AutoCloseable {
     }
 
     private NodeProcess node(Path folder, String... options) throws Exception {
-        return new NodeProcess(folder, databases, NAME, stage.options(options));
+        return new NodeProcess(folder, databases, NAME, testbed.options(options));
     }
 }

@@ -7,12 +7,12 @@ import java.util.concurrent.CompletionException;
 import apidrive.wire.ChunkId;
 
 /** Stores and retrievals that arrive at a modest rate while something else is measured. */
-final class Background {
-    static final double STORES = 100;  // a second, as below: a few hundredths of what a node can do
+final class BackgroundLoad {
+    static final double STORES = 100;  // both per second: a few percent of a node's capacity
     static final double RETRIEVALS = 300;
     private static final int CLIENTS = 8;
 
-    /** The 99th percentiles in milliseconds; 0 where there were none. */
+    /** The 99th percentiles in milliseconds; 0 if there were no requests. */
     record Latencies(double store, double retrieve) {
     }
 
@@ -24,14 +24,14 @@ final class Background {
     private final Contender stores;
     private final Contender retrievals;
 
-    /** {@code storing} says whether it stores as well. */
-    Background(NodeHost node, List<ChunkId> ids, boolean storing) {
+    /** Creates a load that retrieves {@code ids} and, if {@code storing}, also stores new chunks. */
+    BackgroundLoad(NodeHost node, List<ChunkId> ids, boolean storing) {
         this.storing = storing;
-        this.stores = new NodeStore(NodeStore.Way.RAW, node, CLIENTS);
-        this.retrievals = new NodeRetrieve(NodeRetrieve.Way.RAW, "cold", node, CLIENTS, new Lazy<>(() -> ids));
+        this.stores = new NodeStore(NodeStore.Encoding.RAW, node, CLIENTS);
+        this.retrievals = new NodeRetrieve(NodeRetrieve.Encoding.RAW, "cold", node, CLIENTS, new Lazy<>(() -> ids));
     }
 
-    /** Goes on for as long as {@code work} does. */
+    /** Runs the load until {@code work} returns. */
     Latencies during(Work work) throws Exception {
         Arrivals toStore = new Arrivals(STORES, storing ? Arrivals.UNTIL_STOPPED : 0);
         Arrivals toRetrieve = new Arrivals(RETRIEVALS, Arrivals.UNTIL_STOPPED);

@@ -13,21 +13,21 @@ import java.util.stream.Stream;
 
 import com.zaxxer.hikari.HikariDataSource;
 
-/** What a run starts, each when it is first needed; all of it is stopped and removed at the end. */
-final class Stage implements AutoCloseable {
-    /** Databases: of bare JDBC, of nodes that store, of nodes that hold what is retrieved. */
+/** Starts the servers and databases of a run on first use, and stops and deletes them at the end. */
+final class Testbed implements AutoCloseable {
+    /** The databases for bare JDBC, for write benchmarks and for read benchmarks. */
     static final String BARE = "bench_bare";
     static final String STORED = "bench_stored";
-    static final String KEPT = "bench_kept";
+    static final String PRELOADED = "bench_kept";
 
     private static final String MANY_SLOTS = "100000000";
-    private static final String NO_NEAR_RATE = "1000000000";  // counted as ever, but no run comes near it
+    private static final String UNREACHED_RATE = "1000000000";  // the throttle counts, but never refuses
     private static final int DELETE_ATTEMPTS = 10;
     private static final long DELETE_PAUSE_MILLIS = 1_000;
 
-    /** How a server is made in a folder of its own. */
-    interface Maker<T> {
-        T make(Path folder) throws Exception;
+    /** Creates a server in the given folder. */
+    interface Factory<T> {
+        T create(Path folder) throws Exception;
     }
 
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
@@ -36,7 +36,7 @@ final class Stage implements AutoCloseable {
     private final Lazy<Databases> databases;
     private final Lazy<HikariDataSource> pool;
 
-    Stage(Plan plan) throws IOException {
+    Testbed(Plan plan) throws IOException {
         this.plan = plan;
         this.folder = Files.createTempDirectory("apidrive-bench-");
         push(() -> delete(folder));
@@ -55,50 +55,52 @@ final class Stage implements AutoCloseable {
         return databases.get();
     }
 
-    /** Connections for bare JDBC, all opened ahead, on a database of their own. */
+    /** Returns the connection pool for bare JDBC, which has its own database. */
     Lazy<HikariDataSource> pool() {
         return pool;
     }
 
-    /** A node behind the launcher's Jetty; its database is made where it lacks. */
+    /** Returns a node in the launcher's Jetty; its database is created if it is missing. */
     Lazy<Server> jetty(String name, String database, String... options) {
-        return lazy(name, place -> new NodeProcess(place, databases().with(database), database, options(options)));
+        return lazy(name,
+                directory -> new NodeProcess(directory, databases().with(database), database, options(options)));
     }
 
     Lazy<Server> tomcat(String name, String database, String... options) {
-        return lazy(name, place -> new TomcatProcess(place, databases().with(database), database, options(options)));
+        return lazy(name,
+                directory -> new TomcatProcess(directory, databases().with(database), database, options(options)));
     }
 
-    <T extends Server> Lazy<Server> lazy(String name, Maker<T> maker) {
-        return new Lazy<>(() -> push(maker.make(folder.resolve(name))));
+    <T extends Server> Lazy<Server> lazy(String name, Factory<T> factory) {
+        return new Lazy<>(() -> push(factory.create(folder.resolve(name))));
     }
 
-    /** Every node's options: room and rate enough, what the command line says, and {@code own}. */
+    /** Returns a node's options: generous limits, {@code own}, and those from the command line. */
     List<String> options(String... own) {
-        List<String> options = new ArrayList<>(List.of("--slots=" + MANY_SLOTS, "--rate-chunks=" + NO_NEAR_RATE));
+        List<String> options = new ArrayList<>(List.of("--slots=" + MANY_SLOTS, "--rate-chunks=" + UNREACHED_RATE));
         options.addAll(List.of(own));
         options.addAll(plan.nodeOptions());
         return options;
     }
 
-    /** Will be closed at the end, before what was there earlier. */
-    <T extends AutoCloseable> T push(T one) {
+    /** Registers a resource to be closed at the end, in reverse order. */
+    <T extends AutoCloseable> T push(T resource) {
         synchronized (started) {
-            started.push(one);
+            started.push(resource);
         }
-        return one;
+        return resource;
     }
 
-    /** Stops all but the database, whose connections are few; no one may ask for these servers any more. */
-    void endAct() {
+    /** Stops all servers but PostgreSQL, to free its limited connections. They cannot be used afterwards. */
+    void stopServers() {
         synchronized (started) {
             List<AutoCloseable> servers = started.stream().filter(Server.class::isInstance).toList();
-            servers.forEach(Stage::stop);
+            servers.forEach(Testbed::stop);
             started.removeAll(servers);
         }
     }
 
-    /** The last started first, whatever fails. */
+    /** Closes all resources in reverse order, even if some fail. */
     @Override
     public void close() {
         synchronized (started) {
@@ -108,15 +110,15 @@ final class Stage implements AutoCloseable {
         }
     }
 
-    private static void stop(AutoCloseable one) {
+    private static void stop(AutoCloseable resource) {
         try {
-            one.close();
+            resource.close();
         } catch (Exception e) {
-            System.err.println("not stopped in good order: " + e);
+            System.err.println("could not stop cleanly: " + e);
         }
     }
 
-    /** Tried again for a while: a server on a busy machine may write its last files after its stop was answered. */
+    /** Deletes the folder, with retries: on a busy machine, a server may still write files after it was stopped. */
     private static void delete(Path folder) throws Exception {
         for (int attempt = 1; Files.exists(folder); attempt++) {
             try {
