@@ -1,16 +1,16 @@
--- Checks that a node's database is whole: every chunk has its partition and, unless it is known to be damaged, its bytes with
--- the right SHA-256; chunks and pins agree; and the count of slots is right. Fails with a list of what is wrong.
+-- Checks that a node's database is consistent: every chunk has its partition and, unless it is marked as damaged,
+-- bytes with the right SHA-256; chunks and pins agree; the slot count is right. Fails with a list of the problems.
 -- Reads every byte and writes nothing; a node may be running on the database:
 --   psql -X -d "CONNINFO options='-c role=apidrive'" -v ON_ERROR_STOP=1 -f ops/backup/check.sql
--- (The role that the node runs as is needed only where ops/spread laid partitions out on other servers.)
--- Tried by ops/backup/try, ops/failover/try and ops/spread/try.
+-- (The node's role is needed only if ops/spread has moved partitions to other servers.)
+-- Tested by ops/backup/try, ops/failover/try and ops/spread/try.
 BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY;
 DO $$
 DECLARE
     number integer;
-    lacking bigint;
-    false_bytes bigint;
-    astray bigint;
+    affected bigint;
+    wrong_bytes bigint;
+    orphans bigint;
     faults text[] := '{}';
     chunks bigint;
     counted bigint;
@@ -20,37 +20,37 @@ BEGIN
     IF chunks <> counted THEN
         faults := faults || format('%s chunks, but %s slots are counted', chunks, counted);
     END IF;
-    SELECT count(*) INTO lacking FROM apidrive.chunk
+    SELECT count(*) INTO affected FROM apidrive.chunk
      WHERE damaged_at IS NULL AND expiry_partition <> 0 AND expiry_partition NOT IN (SELECT expiry_partition FROM apidrive.expiry_partition);
-    IF lacking > 0 THEN
-        faults := faults || format('%s chunks name an expiry_partition that is not there', lacking);
+    IF affected > 0 THEN
+        faults := faults || format('%s chunks refer to a missing expiry partition', affected);
     END IF;
-    SELECT count(*) INTO lacking FROM apidrive.chunk
+    SELECT count(*) INTO affected FROM apidrive.chunk
      WHERE is_pinned <> EXISTS (SELECT FROM apidrive.pin WHERE pin.chunk = chunk.id);
-    IF lacking > 0 THEN
-        faults := faults || format('%s chunks are not marked as their pins say', lacking);
+    IF affected > 0 THEN
+        faults := faults || format('%s chunks have a wrong is_pinned flag', affected);
     END IF;
-    -- The partition 0 has the bytes of pinned chunks.
+    -- Partition 0 holds the bytes of pinned chunks.
     FOR number IN SELECT 0 UNION ALL SELECT expiry_partition FROM apidrive.expiry_partition ORDER BY 1 LOOP
         EXECUTE format('SELECT count(*) FILTER (WHERE bytes.id IS NULL),
                                count(*) FILTER (WHERE bytes.id IS NOT NULL AND sha256(bytes.data) <> chunk.digest)
                           FROM apidrive.chunk LEFT JOIN apidrive.chunk_data_%s AS bytes USING (id)
                          WHERE chunk.expiry_partition = %s AND chunk.damaged_at IS NULL', number, number)
-           INTO lacking, false_bytes;
-        IF lacking > 0 OR false_bytes > 0 THEN
-            faults := faults || format('expiry_partition %s: %s chunks lack their bytes, %s have others', number, lacking, false_bytes);
+           INTO affected, wrong_bytes;
+        IF affected > 0 OR wrong_bytes > 0 THEN
+            faults := faults || format('partition %s: %s chunks have no bytes, %s have wrong bytes', number, affected, wrong_bytes);
         END IF;
         EXECUTE format('SELECT count(*) FROM apidrive.chunk_data_%s AS bytes
                          WHERE NOT EXISTS (SELECT FROM apidrive.chunk WHERE chunk.id = bytes.id)
-                           AND NOT EXISTS (SELECT FROM apidrive.deferred_delete WHERE deferred_delete.id = bytes.id)', number) INTO astray;
-        IF astray > 0 THEN
-            RAISE NOTICE 'expiry_partition %: % bytes rows belong to no chunk; they are of no use', number, astray;
+                           AND NOT EXISTS (SELECT FROM apidrive.deferred_delete WHERE deferred_delete.id = bytes.id)', number) INTO orphans;
+        IF orphans > 0 THEN
+            RAISE NOTICE 'partition %: % data rows belong to no chunk and are unused', number, orphans;
         END IF;
     END LOOP;
     IF faults <> '{}' THEN
-        RAISE EXCEPTION 'not whole: %', array_to_string(faults, '; ');
+        RAISE EXCEPTION 'inconsistent: %', array_to_string(faults, '; ');
     END IF;
-    RAISE NOTICE 'whole: % chunks, as many slots counted, all bytes as their digests say', chunks;
+    RAISE NOTICE 'consistent: % chunks; the slot count and all digests match', chunks;
 END
 $$;
 COMMIT;

@@ -1,5 +1,5 @@
-# A node and its PostgreSQL: podman-compose or docker compose, from this folder, after mvn package. Brought up by
-# ops/container/try. Make the three passwords first:
+# A node and its PostgreSQL. Run podman-compose or docker compose in this folder, after mvn package. Tested by
+# ops/container/try. Create the three passwords first:
 #   mkdir -m 700 secrets; for name in postgres owner runner; do (umask 077; head -c 18 /dev/urandom | base64 > secrets/$name); done
 #   chmod 644 secrets/*      the folder keeps others out, and the containers' users can read them
 name: apidrive
@@ -39,7 +39,7 @@ services:
       APIDRIVE_JDBC_OWNER: apidrive_owner
       APIDRIVE_JDBC_OWNER_PASSWORD_FILE: /run/secrets/owner
     secrets: [owner, runner]
-    ports: ["127.0.0.1:8080:8080"]   # this machine only; ops/nginx stands in front
+    ports: ["127.0.0.1:8080:8080"]   # this machine only; put ops/nginx in front
     volumes:
       - node:/var/lib/apidrive
     read_only: true

@@ -2,7 +2,7 @@
 # Starts the node in the container; with the argument "health", checks whether it is ready.
 set -eu
 
-# With Hifadhi's key, the container replaces one of Hifadhi: that listens on port 80, and lets no stranger store files.
+# With SHARD_KEY, behave like a Hifadhi container: listen on port 80, and refuse anonymous uploads.
 if [ -n "${SHARD_KEY:-}" ]; then
   export APIDRIVE_PORT=${APIDRIVE_PORT:-${HOST_PORT:-80}} APIDRIVE_PUBLIC_ACCESS=${APIDRIVE_PUBLIC_ACCESS:-read}
 fi
@@ -13,6 +13,6 @@ if [ "${1:-}" = health ]; then
   printf 'GET /health/ready HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n' >&3
   head -n 1 <&3 | grep -q ' 200 '
 else
-  # The heap is a part of the container's memory, the rest is for threads, buffers and compiled code.
+  # The heap gets half of the container's memory; the rest is for threads, buffers and compiled code.
   exec java -XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError -jar /usr/share/apidrive/apidrive.war serve "$@"
 fi

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Run once by the postgres image in an empty database: the settings of ops/postgresql, and the roles of a node with the
-# passwords that compose hands in. Run by ops/container/try.
+# The postgres image runs this once, on an empty database. It applies the settings of ops/postgresql, and creates the
+# node's roles with the passwords from compose. Tested by ops/container/try.
 set -eu
 echo "include_dir = '/etc/postgresql/conf.d'" >> "$PGDATA/postgresql.conf"
 OWNER_PASSWORD=$(cat /run/secrets/owner) RUNNER_PASSWORD=$(cat /run/secrets/runner) \

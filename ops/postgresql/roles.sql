@@ -1,6 +1,6 @@
 -- Creates the database and the two roles of a node, on PostgreSQL 13 or newer. Run it as a superuser, for example:
 --   OWNER_PASSWORD=... RUNNER_PASSWORD=... psql -f ops/postgresql/roles.sql
--- The passwords come from the environment, so that they stand neither in the list of processes nor in the server's log.
+-- The passwords come from the environment, so that they appear neither in the process list nor in the server's log.
 -- Run it again to change them.
 --
 -- For another node on the same server, choose other names:
@@ -10,7 +10,7 @@
 -- runner  reads and writes rows, and can create, alter or drop nothing; the node runs as this role (APIDRIVE_JDBC_USER)
 --
 -- Other databases of the server let every role connect unless a DBA revokes that: REVOKE CONNECT ON DATABASE ... FROM PUBLIC.
--- Tried by ops/postgresql/try, ops/tomcat/try and ops/jetty/try.
+-- Tested by ops/postgresql/try, ops/tomcat/try and ops/jetty/try.
 \set ON_ERROR_STOP on
 \if :{?database} \else \set database apidrive \endif
 \if :{?owner} \else \set owner apidrive_owner \endif
@@ -39,10 +39,10 @@ SELECT format('CREATE DATABASE %I OWNER %I ENCODING ''UTF8'' TEMPLATE template0'
 REVOKE ALL ON DATABASE :"database" FROM PUBLIC;
 GRANT CONNECT ON DATABASE :"database" TO :"runner";
 
--- What the node needs of the server is set for its role and database alone; others on this server keep their own settings.
-ALTER ROLE :"owner" IN DATABASE :"database" SET lock_timeout = '60s';             -- others wait behind a migration that waits
+-- These settings apply only to the node's roles and database, not to other users of the server.
+ALTER ROLE :"owner" IN DATABASE :"database" SET lock_timeout = '60s';             -- a waiting migration blocks other sessions
 ALTER ROLE :"runner" IN DATABASE :"database" SET statement_timeout = '60s';       -- by then the client has already received a 503
-ALTER ROLE :"runner" IN DATABASE :"database" SET jit = off;                       -- no statement runs long enough to earn compilation
+ALTER ROLE :"runner" IN DATABASE :"database" SET jit = off;                       -- no statement runs long enough to benefit from JIT
 ALTER ROLE :"runner" IN DATABASE :"database" SET random_page_cost = 1.1;          -- for SSDs; on spinning disks: 4
 ALTER ROLE :"runner" IN DATABASE :"database" SET idle_in_transaction_session_timeout = '5min';  -- transactions take seconds
 ALTER ROLE :"runner" IN DATABASE :"database" SET log_parameter_max_length = 0;    -- parameters are bytes and ids of chunks

@@ -39,7 +39,7 @@ tests:
           - exp_labels: {job: apidrive, node: a, severity: page}
             exp_annotations:
               summary: a cannot store or serve files
-              action: "GET /health/ready says what is missing. Mostly PostgreSQL is down or does not answer: look at its service and log."
+              action: "GET /health/ready says what is missing. Usually PostgreSQL is down or not responding: check its service and log."
 
   - name: two WARs on one database that is nearly full
     interval: 1m
@@ -59,7 +59,7 @@ tests:
           - exp_labels: {job: apidrive, node: a, severity: ticket}
             exp_annotations:
               summary: a has 5% of its slots free
-              action: "Raise APIDRIVE_SLOTS if the disk has room (about 69 KB a slot), or add a node."
+              action: "Raise APIDRIVE_SLOTS if the disk has room (about 69 KB per slot), or add a node."
 
   - name: a large node gets its second node, which takes hours to fill
     interval: 1m
@@ -95,8 +95,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: apidrive, node: a, severity: page}
             exp_annotations:
-              summary: 4700 chunks would be lost with one server, as a knows
-              action: "Switch off no server that apidrive_risk_chunks names, and bring back those that are away. The others heal what they can."
+              summary: 4700 chunks have only one copy left, according to a
+              action: "Do not stop any server listed in apidrive_risk_chunks, and restart those that are down. The others heal what they can."
 
   - name: a node without a name in prometheus.yml
     interval: 1m
@@ -109,10 +109,10 @@ tests:
         exp_alerts:
           - exp_labels: {job: apidrive, instance: a, severity: ticket}
             exp_annotations:
-              summary: a has no label node, so that its alerts are mixed with those of other nodes
+              summary: a has no node label, so its alerts are mixed with those of other nodes
               action: "Add the label in prometheus.yml, as ops/prometheus/prometheus.yml does."
 
-  - name: errors among good answers
+  - name: errors among successful answers
     interval: 1m
     input_series:
       - series: apidrive_http_requests_seconds_count{job="apidrive", instance="a", node="a", method="PUT", status="200"}
@@ -140,14 +140,14 @@ tests:
           - exp_labels: {job: apidrive, instance: a, node: a, severity: page}
             exp_annotations:
               summary: a has answered 500 for five minutes
-              action: Each answer's instance id stands in the log beside the stack trace.
+              action: Search the log for the instance id of an answer to find its stack trace.
       - eval_time: 25m
         alertname: ApiDriveRefusing
         exp_alerts:
           - exp_labels: {job: apidrive, instance: a, node: a, severity: page}
             exp_annotations:
               summary: a answers 503 to 9.077% of its requests
-              action: "A queue is full or the database is away: GET /health/ready says which; then PostgreSQL's log and disks."
+              action: "A queue is full or the database is down: GET /health/ready shows which. Then check PostgreSQL's log and disks."
 
   - name: slots that run out
     interval: 1m
@@ -173,14 +173,14 @@ tests:
           - exp_labels: {job: apidrive, node: full, severity: ticket}
             exp_annotations:
               summary: full has 0% of its slots free
-              action: Raise APIDRIVE_SLOTS if the disk has room (about 69 KB a slot), or add a node.
+              action: Raise APIDRIVE_SLOTS if the disk has room (about 69 KB per slot), or add a node.
       - eval_time: 9h
         alertname: ApiDriveFull
         exp_alerts:
           - exp_labels: {job: apidrive, node: full, severity: page}
             exp_annotations:
               summary: "full has no free slot: new chunks are answered 507"
-              action: Raise APIDRIVE_SLOTS if the disk has room, or add a node. Retrieving and expiry go on.
+              action: Raise APIDRIVE_SLOTS if the disk has room, or add a node. Reads and expiry continue.
       - eval_time: 9h
         alertname: ApiDriveSlotsFullSoon
         exp_alerts:
@@ -228,15 +228,15 @@ tests:
         exp_alerts:
           - exp_labels: {job: apidrive, instance: a, node: a, severity: ticket}
             exp_annotations:
-              summary: 300 chunks wait to be stored at a, and have for five minutes
-              action: "PostgreSQL writes more slowly than clients send: look at its disk. At STORE_QUEUE (1024) stores are refused."
+              summary: 300 or more chunks have been waiting to be stored at a for five minutes
+              action: "PostgreSQL writes more slowly than clients send: check its disk. At STORE_QUEUE (1024) stores are refused."
       - eval_time: 15m
         alertname: ApiDriveRetrieveQueueLong
         exp_alerts:
           - exp_labels: {job: apidrive, instance: a, node: a, severity: ticket}
             exp_annotations:
-              summary: 100 retrievals wait for the database at a, and have for five minutes
-              action: "More memory for PostgreSQL or a larger APIDRIVE_CACHE_BYTES. At READ_QUEUE (256) retrievals are refused."
+              summary: 100 or more retrievals have been waiting for the database at a for five minutes
+              action: "Give PostgreSQL more memory, or raise APIDRIVE_CACHE_BYTES. At READ_QUEUE (256) retrievals are refused."
 
   - name: slow stores and retrievals, a quick node, and one that is idle
     interval: 1m
@@ -264,16 +264,16 @@ tests:
           - exp_labels: {job: apidrive, instance: slow, node: slow, severity: ticket}
             exp_annotations:
               summary: A store at slow takes 2s on average
-              action: "Waiting for a flush: look at PostgreSQL's disk and at checkpoints (ops/postgresql/apidrive.conf)."
+              action: "Writes are waiting for flushes: check PostgreSQL's disk and checkpoints (ops/postgresql/apidrive.conf)."
       - eval_time: 30m
         alertname: ApiDriveRetrievalsSlow
         exp_alerts:
           - exp_labels: {job: apidrive, instance: slow, node: slow, severity: ticket}
             exp_annotations:
               summary: A retrieval at slow takes 1s on average
-              action: "PostgreSQL reads from a busy disk: more memory for it, or a larger APIDRIVE_CACHE_BYTES."
+              action: "PostgreSQL reads from a busy disk: give it more memory, or raise APIDRIVE_CACHE_BYTES."
 
-  - name: a job that fails always, and one that fails now and then
+  - name: a job that always fails, and one that sometimes fails
     interval: 1m
     input_series:
       - series: apidrive_job_failures_total{job="apidrive", instance="a", node="a", exported_job="expiry"}
@@ -291,7 +291,7 @@ tests:
           - exp_labels: {job: apidrive, instance: a, node: a, exported_job: expiry, severity: page}
             exp_annotations:
               summary: Every step of job expiry at a has failed for half an hour
-              action: The log names the cause. Without the job expiry, expired chunks keep their slots and no new partition is made.
+              action: The log names the cause. While the expiry job fails, expired chunks keep their slots and no new partition is made.
 
   - name: a heap that is nearly full, and one without a limit
     interval: 1m
@@ -313,7 +313,7 @@ tests:
               summary: a uses 95% of its heap
               action: Raise -Xmx, or lower APIDRIVE_CACHE_BYTES and the queues.
 
-  - name: copies that lack, of a network of three and of one with a dead server; some on their way; a node alone
+  - name: missing copies with three servers, with a dead server, in transit, and on a single node
     interval: 1m
     input_series:
       - series: apidrive_peers{job="apidrive", instance="lacks", node="lacks", observed="alive"}
@@ -364,10 +364,10 @@ tests:
         exp_alerts:
           - exp_labels: {job: apidrive, node: lacks, severity: ticket}
             exp_annotations:
-              summary: 42 chunks have fewer copies than wanted, as lacks knows, and some have for an hour
-              action: "Bring back servers that are away, or forget them. If none is: free slots, APIDRIVE_REPAIR_RATE, the page's heal queue."
+              summary: 42 chunks have fewer copies than wanted, according to lacks; copies have been missing for an hour
+              action: "Restart or forget servers that are down. If all are up, check free slots, APIDRIVE_REPAIR_RATE and the heal queue on the admin page."
 
-  - name: every number of copies that lacks one
+  - name: one missing copy for each number of wanted copies
     interval: 1m
     input_series:
       - series: apidrive_peers{job="apidrive", instance="a", node="a", observed="alive"}
@@ -398,7 +398,7 @@ tests:
         exp_samples:
           - {labels: 'apidrive:chunks_lacking_copies:sum{job="apidrive", instance="a", node="a"}', value: 11111111}
 
-  - name: chunks that one server more would take along, and chunks that are away
+  - name: chunks with only one copy, and chunks with no reachable copy
     interval: 1m
     input_series:
       - series: apidrive_peers{job="apidrive", instance="a", node="a", observed="alive"}
@@ -423,17 +423,17 @@ tests:
         exp_alerts:
           - exp_labels: {job: apidrive, node: a, severity: page}
             exp_annotations:
-              summary: 77 chunks would be lost with one server, as a knows
-              action: "Switch off no server that apidrive_risk_chunks names, and bring back those that are away. The others heal what they can."
+              summary: 77 chunks have only one copy left, according to a
+              action: "Do not stop any server listed in apidrive_risk_chunks, and restart those that are down. The others heal what they can."
       - eval_time: 30m
         alertname: ApiDriveNoCopyReachable
         exp_alerts:
           - exp_labels: {job: apidrive, node: a, severity: page}
             exp_annotations:
               summary: 3 chunks are on no server that a can reach
-              action: "Bring back the servers that are away: nobody else has these chunks. Forget none of them before."
+              action: "Restart the servers that are down: they have the only copies. Do not remove (forget) any of them."
 
-  - name: a replication_status that is old, one that is as old with millions of chunks, one of no chunk, and none yet
+  - name: an old replication status with few, millions of and no chunks, and no status yet
     interval: 1m
     input_series:
       - series: apidrive_replication_status_age_seconds{job="apidrive", instance="few", node="few"}
@@ -461,9 +461,9 @@ tests:
         exp_alerts:
           - exp_labels: {job: apidrive, node: few, severity: ticket}
             exp_annotations:
-              summary: What few tells of copies is 1m 40s old
-              action: "Alerts of copies see nothing newer. The job replication-status in the admin page, and the log, tell why; a busy PostgreSQL may be all."
+              summary: The replication status of few is 1m 40s old
+              action: "Alerts about copies use stale data. Check the job replication-status on the admin page, and the log; PostgreSQL may just be busy."
           - exp_labels: {job: apidrive, node: empty, severity: ticket}
             exp_annotations:
-              summary: What empty tells of copies is 1m 40s old
-              action: "Alerts of copies see nothing newer. The job replication-status in the admin page, and the log, tell why; a busy PostgreSQL may be all."
+              summary: The replication status of empty is 1m 40s old
+              action: "Alerts about copies use stale data. Check the job replication-status on the admin page, and the log; PostgreSQL may just be busy."

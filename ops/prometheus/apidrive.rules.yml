@@ -1,6 +1,6 @@
-# Alerts for nodes of API Drive, each with what to do. severity: page wakes somebody, ticket is looked at tomorrow.
-# Alerts about data in a database have the label node, which prometheus.yml sets, so that several WARs on one database alert once.
-# Checked by promtool, with the cases of apidrive.rules.test.yml, and loaded beside a real node by ops/prometheus/try.
+# Alerts for API Drive, each with the action to take. Severity page wakes an operator; ticket can wait until tomorrow.
+# Alerts about a database are grouped by the label node (set in prometheus.yml), so that several WARs on one database
+# alert once. ops/prometheus/try runs the tests in apidrive.rules.test.yml, and loads the rules with a real node.
 
 groups:
   - name: apidrive
@@ -11,11 +11,11 @@ groups:
       - record: apidrive:requests:rate5m
         expr: sum by (job, node, instance) (rate(apidrive_http_requests_seconds_count{job="apidrive"}[5m]))
 
-      # Those that have left or are dead are among them until they are forgotten: what was kept there is missed till then.
+      # Includes dead and departed servers until they are forgotten, because their copies count as missing until then.
       - record: apidrive:servers:sum
         expr: sum by (job, node, instance) (apidrive_peers{job="apidrive"})
 
-      # More copies than there are servers are nowhere to be had, so that a node alone lacks none.
+      # A chunk cannot have more copies than there are servers, so a single node lacks none.
       - record: apidrive:chunks_lacking_copies:sum
         expr: >-
           sum by (job, node, instance) (
@@ -36,7 +36,7 @@ groups:
             apidrive_copies_chunks{job="apidrive", known="7", wanted=~"8|unknown"} and on (job, node, instance) apidrive:servers:sum > 7
           )
 
-      # Without those that were stored to have one copy, and without a node that is alone.
+      # Excludes chunks that are meant to have one copy, and nodes without peers.
       - record: apidrive:chunks_with_one_copy:sum
         expr: >-
           sum by (job, node, instance) (apidrive_copies_chunks{job="apidrive", known="1", wanted!="1"})
@@ -55,7 +55,7 @@ groups:
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} has no label node, so that its alerts are mixed with those of other nodes"
+          summary: "{{ $labels.instance }} has no node label, so its alerts are mixed with those of other nodes"
           action: "Add the label in prometheus.yml, as ops/prometheus/prometheus.yml does."
 
       - alert: ApiDriveNotReady
@@ -64,7 +64,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.node }} cannot store or serve files"
-          action: "GET /health/ready says what is missing. Mostly PostgreSQL is down or does not answer: look at its service and log."
+          action: "GET /health/ready says what is missing. Usually PostgreSQL is down or not responding: check its service and log."
 
       - alert: ApiDriveInternalErrors
         expr: sum by (job, node, instance) (rate(apidrive_http_requests_seconds_count{job="apidrive", status="500"}[5m])) > 0
@@ -72,7 +72,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }} has answered 500 for five minutes"
-          action: "Each answer's instance id stands in the log beside the stack trace."
+          action: "Search the log for the instance id of an answer to find its stack trace."
 
       - alert: ApiDriveRefusing
         expr: >-
@@ -82,7 +82,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }} answers 503 to {{ $value | humanizePercentage }} of its requests"
-          action: "A queue is full or the database is away: GET /health/ready says which; then PostgreSQL's log and disks."
+          action: "A queue is full or the database is down: GET /health/ready shows which. Then check PostgreSQL's log and disks."
 
       - alert: ApiDriveSlotsLow
         expr: max by (job, node) (apidrive:slots_free:ratio < 0.1)
@@ -90,7 +90,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.node }} has {{ $value | humanizePercentage }} of its slots free"
-          action: "Raise APIDRIVE_SLOTS if the disk has room (about 69 KB a slot), or add a node."
+          action: "Raise APIDRIVE_SLOTS if the disk has room (about 69 KB per slot), or add a node."
 
       - alert: ApiDriveSlotsFullSoon
         expr: >-
@@ -111,7 +111,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.node }} has no free slot: new chunks are answered 507"
-          action: "Raise APIDRIVE_SLOTS if the disk has room, or add a node. Retrieving and expiry go on."
+          action: "Raise APIDRIVE_SLOTS if the disk has room, or add a node. Reads and expiry continue."
 
       - alert: ApiDriveChunksDamaged
         expr: increase(apidrive_chunks_damaged_total{job="apidrive"}[1h]) > 0
@@ -124,15 +124,15 @@ groups:
         expr: min_over_time(apidrive_store_queue{job="apidrive"}[5m]) > 256
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $value }} chunks wait to be stored at {{ $labels.instance }}, and have for five minutes"
-          action: "PostgreSQL writes more slowly than clients send: look at its disk. At STORE_QUEUE (1024) stores are refused."
+          summary: "{{ $value }} or more chunks have been waiting to be stored at {{ $labels.instance }} for five minutes"
+          action: "PostgreSQL writes more slowly than clients send: check its disk. At STORE_QUEUE (1024) stores are refused."
 
       - alert: ApiDriveRetrieveQueueLong
         expr: min_over_time(apidrive_retrieve_queue{job="apidrive"}[5m]) > 64
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $value }} retrievals wait for the database at {{ $labels.instance }}, and have for five minutes"
-          action: "More memory for PostgreSQL or a larger APIDRIVE_CACHE_BYTES. At READ_QUEUE (256) retrievals are refused."
+          summary: "{{ $value }} or more retrievals have been waiting for the database at {{ $labels.instance }} for five minutes"
+          action: "Give PostgreSQL more memory, or raise APIDRIVE_CACHE_BYTES. At READ_QUEUE (256) retrievals are refused."
 
       - alert: ApiDriveStoresSlow
         expr: >-
@@ -142,7 +142,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "A store at {{ $labels.instance }} takes {{ $value | humanizeDuration }} on average"
-          action: "Waiting for a flush: look at PostgreSQL's disk and at checkpoints (ops/postgresql/apidrive.conf)."
+          action: "Writes are waiting for flushes: check PostgreSQL's disk and checkpoints (ops/postgresql/apidrive.conf)."
 
       - alert: ApiDriveRetrievalsSlow
         expr: >-
@@ -152,7 +152,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "A retrieval at {{ $labels.instance }} takes {{ $value | humanizeDuration }} on average"
-          action: "PostgreSQL reads from a busy disk: more memory for it, or a larger APIDRIVE_CACHE_BYTES."
+          action: "PostgreSQL reads from a busy disk: give it more memory, or raise APIDRIVE_CACHE_BYTES."
 
       - alert: ApiDriveJobFailing
         expr: >-
@@ -162,7 +162,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "Every step of job {{ $labels.exported_job }} at {{ $labels.instance }} has failed for half an hour"
-          action: "The log names the cause. Without the job expiry, expired chunks keep their slots and no new partition is made."
+          action: "The log names the cause. While the expiry job fails, expired chunks keep their slots and no new partition is made."
 
       - alert: ApiDriveHeapFull
         expr: >-
@@ -174,7 +174,7 @@ groups:
           summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its heap"
           action: "Raise -Xmx, or lower APIDRIVE_CACHE_BYTES and the queues."
 
-      # What was stored within the last ten seconds may still be on its way: it is no cause.
+      # Tolerates ten seconds' worth of writes, whose copies may still be in transit.
       - alert: ApiDriveCopiesLacking
         expr: >-
           max by (job, node) (
@@ -184,10 +184,10 @@ groups:
         for: 1h
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $value }} chunks have fewer copies than wanted, as {{ $labels.node }} knows, and some have for an hour"
-          action: "Bring back servers that are away, or forget them. If none is: free slots, APIDRIVE_REPAIR_RATE, the page's heal queue."
+          summary: "{{ $value }} chunks have fewer copies than wanted, according to {{ $labels.node }}; copies have been missing for an hour"
+          action: "Restart or forget servers that are down. If all are up, check free slots, APIDRIVE_REPAIR_RATE and the heal queue on the admin page."
 
-      # Not while copies are being made, for example onto a second node that has just joined.
+      # Does not fire while copies are being made, for example on a second node that has just joined.
       - alert: ApiDriveOneCopyLeft
         expr: >-
           max by (job, node) (
@@ -198,8 +198,8 @@ groups:
         for: 15m
         labels: {severity: page}
         annotations:
-          summary: "{{ $value }} chunks would be lost with one server, as {{ $labels.node }} knows"
-          action: "Switch off no server that apidrive_risk_chunks names, and bring back those that are away. The others heal what they can."
+          summary: "{{ $value }} chunks have only one copy left, according to {{ $labels.node }}"
+          action: "Do not stop any server listed in apidrive_risk_chunks, and restart those that are down. The others heal what they can."
 
       - alert: ApiDriveNoCopyReachable
         expr: max by (job, node) (sum by (job, node, instance) (apidrive_copies_chunks{job="apidrive", known="0"}) > 0)
@@ -207,9 +207,10 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $value }} chunks are on no server that {{ $labels.node }} can reach"
-          action: "Bring back the servers that are away: nobody else has these chunks. Forget none of them before."
+          action: "Restart the servers that are down: they have the only copies. Do not remove (forget) any of them."
 
-      # The replication_status runs every 10 seconds, plus 30 seconds for each million chunks. The alert allows 90 seconds, plus 90 for each full million.
+      # The status is computed every 10 seconds, plus 30 seconds for each million chunks. The alert allows 90 seconds, plus
+      # 90 for each full million.
       - alert: ApiDriveReplicationStatusOld
         expr: >-
           max by (job, node) (
@@ -219,5 +220,5 @@ groups:
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: "What {{ $labels.node }} tells of copies is {{ $value | humanizeDuration }} old"
-          action: "Alerts of copies see nothing newer. The job replication-status in the admin page, and the log, tell why; a busy PostgreSQL may be all."
+          summary: "The replication status of {{ $labels.node }} is {{ $value | humanizeDuration }} old"
+          action: "Alerts about copies use stale data. Check the job replication-status on the admin page, and the log; PostgreSQL may just be busy."

@@ -5,7 +5,7 @@
 # Scrape each node itself, not its public address: ops/nginx closes /metrics to others.
 
 global:
-  scrape_interval: 15s      # the alerts count on at least one sample a minute
+  scrape_interval: 15s      # the alerts need at least one sample a minute
   scrape_timeout: 10s
   evaluation_interval: 15s
 

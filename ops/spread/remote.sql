@@ -1,13 +1,13 @@
--- Makes ready a further PostgreSQL for partitions of a node's chunk_data. On that server ops/postgresql/roles.sql ran before;
--- then, as a superuser, in its database apidrive:
+-- Prepares a remote PostgreSQL server for partitions of a node's chunk_data. Run ops/postgresql/roles.sql there first,
+-- then this file as a superuser in its database apidrive:
 --   psql -X -v ON_ERROR_STOP=1 -d "REMOTE_CONNINFO" -f ops/spread/remote.sql
--- Tried by ops/spread/try.
+-- Tested by ops/spread/try.
 CREATE SCHEMA IF NOT EXISTS apidrive_spread AUTHORIZATION apidrive_owner;
 GRANT USAGE ON SCHEMA apidrive_spread TO apidrive;
 
--- The bytes are committed here a moment before the chunk's own row is on the node's server. A crash between the two leaves
--- bytes of a chunk that was never acknowledged; when it is stored again they are in the way, and make way.
-CREATE OR REPLACE FUNCTION apidrive_spread.replace_deferred_delete() RETURNS trigger
+-- The bytes are committed here just before the chunk's row is committed on the main server. A crash in between leaves
+-- orphaned bytes of an unacknowledged chunk. This trigger deletes them when the chunk is stored again.
+CREATE OR REPLACE FUNCTION apidrive_spread.replace_orphan() RETURNS trigger
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 BEGIN
     EXECUTE format('DELETE FROM apidrive_spread.%I WHERE id = $1', TG_TABLE_NAME) USING NEW.id;

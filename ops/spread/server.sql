@@ -1,8 +1,8 @@
--- Makes a further PostgreSQL known to the node's own one under a name. As a superuser in the node's database:
+-- Registers a remote PostgreSQL server under a name. Run it as a superuser in the node's database:
 --   psql -X -v ON_ERROR_STOP=1 -d "CONNINFO" -v name=db2 -v host=db2.example.org -v port=5432 \
 --     -v runner_password="$(cat runner.password)" -f ops/spread/server.sql
--- fetch_size covers what a read asks for; batch_size lets reWriteBatchedInserts (README) send rows together; the time-outs
--- let a lost server be noticed before the node gives up (socketTimeout, 90 s). Tried by ops/spread/try.
+-- fetch_size is enough for one read. batch_size lets reWriteBatchedInserts (see README) send rows together. The
+-- timeouts detect a lost server before the node gives up (socketTimeout, 90 s). Tested by ops/spread/try.
 SET client_min_messages = warning;
 CREATE EXTENSION IF NOT EXISTS postgres_fdw;
 CREATE SERVER :"name" FOREIGN DATA WRAPPER postgres_fdw OPTIONS (

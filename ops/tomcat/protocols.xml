@@ -1,9 +1,9 @@
     <!--
-      Connectors of API Drive's protocols, each for a kind of client that a firewall can then tell from others. Copy them into <Service> of
-      conf/server.xml, leave out what you do not want, and set the node's
+      Separate ports for the SOS protocols, so that a firewall can treat their clients differently. Copy the connectors
+      that you need into <Service> of conf/server.xml, and give the node this setting:
         APIDRIVE_PORT_PROTOCOLS=9991=sos-upload,9992=sos-download,3001=sos-blob
-      or the whole of the node would answer on them too; APIDRIVE_PROTOCOLS=none takes the protocols off the other connectors. Without one name
-      the address to serve on. The rest is as server.xml explains it. Tried by ops/tomcat/try.
+      Without it, these ports serve all routes. APIDRIVE_PROTOCOLS=none removes the protocols from the other ports.
+      Without a proxy, set the address to listen on. server.xml explains the other attributes. Tested by ops/tomcat/try.
     -->
     <Connector port="9991" address="127.0.0.1" protocol="org.apache.coyote.http11.Http11NioProtocol"
                maxThreads="50" minSpareThreads="2" acceptCount="200" maxConnections="2048"

@@ -1,26 +1,27 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
   Tomcat 10.1 or newer for API Drive alone. Copy to conf/server.xml; the WAR is webapps/ROOT.war, its database
-  conf/Catalina/localhost/ROOT.xml (context.xml beside this file). Tried by ops/tomcat/try.
+  conf/Catalina/localhost/ROOT.xml (context.xml beside this file). Tested by ops/tomcat/try.
 
   No RemoteIpValve: the node itself finds the client behind the proxies that APIDRIVE_TRUSTED_PROXIES names.
-  No access log: ops/nginx writes one, without the ids of chunks, which are all that it takes to fetch them.
+  No access log: ops/nginx writes one that omits chunk ids, because an id is enough to fetch a chunk.
 -->
-<Server port="-1"><!-- no shutdown port: stop it by SIGTERM -->
+<Server port="-1"><!-- no shutdown port: stop it with SIGTERM -->
   <Listener className="org.apache.catalina.core.JreMemoryLeakPreventionListener"/>
   <Listener className="org.apache.catalina.core.ThreadLocalLeakPreventionListener"/>
   <Service name="Catalina">
-    <!-- nginx stands in front; without one name the address to serve on. What stands in front must close an idle
-         connection before Tomcat does at 20 s, as ops/nginx does at 15 s. A body that is refused is read on for 2 MiB at
-         most, so that its sender sees the answer. bindOnInit="false": connections are accepted when the WAR is ready, so that nginx
-         sends requests to another WAR until then. encodedSolidusHandling="passthrough": paths of files may have %2F for a slash.
-         continueResponseTiming="onRead": a client that asks first gets a refusal before it sends its file. -->
+    <!-- For use behind nginx. Without a proxy, set the address to listen on.
+         keepAliveTimeout: a proxy must close idle connections sooner than these 20 s; ops/nginx does after 15 s.
+         maxSwallowSize: Tomcat reads up to 2 MiB of a refused body, so that the client sees the answer.
+         bindOnInit: the port opens only when the WAR is ready; until then nginx uses another WAR.
+         encodedSolidusHandling: file paths may contain %2F for a slash.
+         continueResponseTiming: a client that expects 100-continue is refused before it sends its file. -->
     <Connector port="8080" address="127.0.0.1" protocol="org.apache.coyote.http11.Http11NioProtocol"
                maxThreads="200" minSpareThreads="8" bindOnInit="false" acceptCount="200" maxConnections="8192"
                connectionTimeout="20000" keepAliveTimeout="20000" maxKeepAliveRequests="-1" continueResponseTiming="onRead"
                maxSwallowSize="2097152" URIEncoding="UTF-8" rejectIllegalHeader="true" encodedSolidusHandling="passthrough"/>
     <Engine name="Catalina" defaultHost="localhost">
-      <!-- The WAR is deployed at the start and left alone. -->
+      <!-- The WAR is deployed once, at startup. -->
       <Host name="localhost" appBase="webapps" unpackWARs="true" autoDeploy="false" deployOnStartup="true">
         <Valve className="org.apache.catalina.valves.ErrorReportValve" showReport="false" showServerInfo="false"/>
       </Host>
