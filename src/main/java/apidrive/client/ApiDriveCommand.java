@@ -44,16 +44,16 @@ public final class ApiDriveCommand {
     private ApiDriveCommand() {
     }
 
-    /** All commands of the client; further ones may be added. Exit codes are in its help. */
+    /** Returns all commands of the client. The caller may add more. */
     public static CommandLine commandLine() {
         CommandLine commands = new CommandLine(new ApiDriveCommand());
-        commands.registerConverter(ServerUrl.class, text -> converted(text, ServerUrl::parse));
-        commands.registerConverter(DrivePath.class, text -> converted(text, DrivePath::parse));
+        commands.registerConverter(ServerUrl.class, text -> convert(text, ServerUrl::parse));
+        commands.registerConverter(DrivePath.class, text -> convert(text, DrivePath::parse));
         commands.getCommandSpec().usageMessage().exitCodeList(exitCodes());
-        commands.setParameterExceptionHandler((wrong, arguments) -> {
-            CommandLine command = wrong.getCommandLine();
-            command.getErr().println("apidrive: " + wrong.getMessage());
-            UnmatchedArgumentException.printSuggestions(wrong, command.getErr());
+        commands.setParameterExceptionHandler((error, arguments) -> {
+            CommandLine command = error.getCommandLine();
+            command.getErr().println("apidrive: " + error.getMessage());
+            UnmatchedArgumentException.printSuggestions(error, command.getErr());
             command.getErr().println("Try '" + command.getCommandSpec().qualifiedName() + " --help'.");
             return ExitCode.USAGE;
         });
@@ -64,7 +64,7 @@ public final class ApiDriveCommand {
         return commands;
     }
 
-    private static <T> T converted(String text, Function<String, T> parser) {
+    private static <T> T convert(String text, Function<String, T> parser) {
         try {
             return parser.apply(text);
         } catch (IllegalArgumentException e) {
@@ -77,8 +77,8 @@ public final class ApiDriveCommand {
         codes.put(" " + ExitCode.DONE, "done");
         codes.put(" " + ExitCode.FAILED, "failed");
         codes.put(" " + ExitCode.USAGE, "the command line is wrong");
-        codes.put(" " + ExitCode.INCOMPLETE, "not everything is done; the same command goes on from there");
-        codes.put(" " + ExitCode.COPIES_MISSING, "a chunk has fewer live copies than asked for, or none to renew");
+        codes.put(" " + ExitCode.INCOMPLETE, "not everything is done; run the same command again");
+        codes.put(" " + ExitCode.COPIES_MISSING, "a chunk has fewer live copies than requested, or none to renew");
         return codes;
     }
 }

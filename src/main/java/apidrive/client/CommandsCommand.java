@@ -7,8 +7,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code commands}: names all commands. */
-@Command(name = "commands", description = "Names all commands, one a line.", mixinStandardHelpOptions = true)
+/** {@code commands}: lists all commands. */
+@Command(name = "commands", description = "Lists all commands, one per line.", mixinStandardHelpOptions = true)
 final class CommandsCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;

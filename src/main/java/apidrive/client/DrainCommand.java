@@ -9,9 +9,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code drain}: has a server hand over what it has. */
-@Command(name = "drain", description = "Has a server hand over what it has, so that it can be switched off; the same as state "
-        + StateCommand.DRAINING + ".", mixinStandardHelpOptions = true)
+/** {@code drain}: makes a server move its chunks to other servers. */
+@Command(name = "drain", description = "Moves the chunks of a server to other servers, so that it can be switched "
+        + "off. Same as: state " + StateCommand.DRAINING + ".", mixinStandardHelpOptions = true)
 final class DrainCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
@@ -21,7 +21,7 @@ final class DrainCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        StateCommand.tell(admin, StateCommand.DRAINING, spec);
+        StateCommand.setState(admin, StateCommand.DRAINING, spec);
         return ExitCode.DONE;
     }
 }

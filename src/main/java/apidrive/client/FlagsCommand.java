@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code flags}: lists the options of a command. */
-@Command(name = "flags", description = "Lists the options of a command, or those that need none, one a line.",
+@Command(name = "flags", description = "Lists the options of a command, or the global options, one per line.",
         mixinStandardHelpOptions = true)
 final class FlagsCommand implements Callable<Integer> {
     @Spec
@@ -25,22 +25,23 @@ final class FlagsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         PrintWriter out = spec.commandLine().getOut();
-        for (OptionSpec option : described().options()) {
-            out.println(String.join(", ", option.names()) + (option.arity().max() == 0 ? "" : "=" + option.paramLabel()) + "\t"
+        for (OptionSpec option : selectedCommand().options()) {
+            out.println(String.join(", ", option.names())
+                    + (option.arity().max() == 0 ? "" : "=" + option.paramLabel()) + "\t"
                     + String.join(" ", option.description()).replace("%%", "%"));
         }
         out.flush();
         return ExitCode.DONE;
     }
 
-    private CommandSpec described() {
+    private CommandSpec selectedCommand() {
         if (command == null) {
             return spec.root();
         }
-        CommandLine named = spec.root().subcommands().get(command);
-        if (named == null) {
+        CommandLine subcommand = spec.root().subcommands().get(command);
+        if (subcommand == null) {
             throw new ParameterException(spec.commandLine(), "there is no command '" + command + "'");
         }
-        return named.getCommandSpec();
+        return subcommand.getCommandSpec();
     }
 }

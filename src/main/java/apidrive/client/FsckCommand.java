@@ -29,9 +29,9 @@ import picocli.CommandLine.Spec;
         "Exit code 0: no fault is left; 3: faults are left, or a server did not answer."},
         mixinStandardHelpOptions = true)
 final class FsckCommand implements Callable<Integer> {
-    /** In this order: repairing files and objects changes the pins that the part chunks checks. */
+    /** The order matters: repairing files and objects changes pins, which "chunks" then checks. */
     private static final List<String> PARTS = List.of("files", "objects", "chunks", "slots");
-    private static final Duration LIMIT = Duration.ofMinutes(10);  // for a page in which everything is repaired
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);  // for a page in which everything is repaired
 
     @Spec
     private CommandSpec spec;
@@ -47,7 +47,7 @@ final class FsckCommand implements Callable<Integer> {
     private boolean isQuiet;
 
     private final Map<String, Long> checked = new LinkedHashMap<>();
-    private final Set<String> silent = new HashSet<>();
+    private final Set<String> unreachable = new HashSet<>();
     private long found;
     private long repaired;
     private long unknown;
@@ -55,8 +55,9 @@ final class FsckCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         PrintWriter out = spec.commandLine().getOut();
-        try (Progress progress = new Progress(spec.commandLine().getErr(), isQuiet, Progress.isTerminal(), "fsck " + admin.server(),
-                PARTS.size(), Progress.THINGS)) {
+        try (Progress progress = new Progress(spec.commandLine().getErr(), isQuiet, Progress.isTerminal(),
+                "fsck " + admin.server(),
+                PARTS.size(), Progress.PLAIN_COUNT)) {
             for (String part : PARTS) {
                 check(part, out);
                 progress.advance(1);
@@ -64,19 +65,20 @@ final class FsckCommand implements Callable<Integer> {
         }
         out.println(summary());
         out.flush();
-        return found == repaired && unknown == 0 && silent.isEmpty() ? ExitCode.DONE : ExitCode.INCOMPLETE;
+        return found == repaired && unknown == 0 && unreachable.isEmpty() ? ExitCode.DONE : ExitCode.INCOMPLETE;
     }
 
     private void check(String part, PrintWriter out) throws InterruptedException {
         Optional<String> after = Optional.of("");
         while (after.isPresent()) {
-            Document page = admin.fsck(new Document().with("Part", part).with("After", after.get()).with("Repair", repairs), LIMIT);
+            Document page = admin.fsck(new Document().with("Part", part).with("After", after.get())
+                    .with("Repair", repairs), TIMEOUT);
             checked.merge(part, count(page, "Checked"), Long::sum);
             unknown += count(page, "Unknown");
             for (Object finding : list(page, "Findings")) {
                 print((Document) finding, out);
             }
-            list(page, "Silent").forEach(server -> silent.add(Table.printable(server.toString())));
+            list(page, "Silent").forEach(server -> unreachable.add(Table.printable(server.toString())));
             Optional<String> next = page.text("Next");
             if (next.equals(after)) {
                 throw new CommandFailure(ExitCode.FAILED, admin.server() + ": it repeats the same page");
@@ -89,16 +91,18 @@ final class FsckCommand implements Callable<Integer> {
         boolean isRepaired = finding.get("Repaired", Boolean.class).orElse(false);
         found++;
         repaired += isRepaired ? 1 : 0;
-        out.println(Table.value(finding, "Kind") + " " + Table.value(finding, "Subject") + ": " + Table.value(finding, "Detail")
-                + (isRepaired ? "; repaired" : ""));
+        out.println(Table.value(finding, "Kind") + " " + Table.value(finding, "Subject") + ": "
+                + Table.value(finding, "Detail") + (isRepaired ? "; repaired" : ""));
         out.flush();
     }
 
     private String summary() {
-        String counts = checked.entrySet().stream().map(part -> part.getKey() + " " + part.getValue()).collect(Collectors.joining(", "));
-        return "checked: " + counts + "; found: " + found + ", repaired: " + repaired + (unknown == 0 ? "" : ", unknown: " + unknown)
-                + (silent.isEmpty() ? "" : "; no answer from: "
-                + silent.stream().sorted().collect(Collectors.joining(", ")));
+        String counts = checked.entrySet().stream().map(part -> part.getKey() + " " + part.getValue())
+                .collect(Collectors.joining(", "));
+        return "checked: " + counts + "; found: " + found + ", repaired: " + repaired
+                + (unknown == 0 ? "" : ", unknown: " + unknown)
+                + (unreachable.isEmpty() ? "" : "; no answer from: "
+                + unreachable.stream().sorted().collect(Collectors.joining(", ")));
     }
 
     private static long count(Document page, String member) {

@@ -37,22 +37,24 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code get}: brings the files of a manifest back. */
-@Command(name = "get", description = "Brings back the files that a manifest names, or an object.", mixinStandardHelpOptions = true)
+/** {@code get}: downloads the files of a manifest. */
+@Command(name = "get", description = "Downloads the files of a manifest, or an object.",
+        mixinStandardHelpOptions = true)
 final class GetCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "FILE.apidrive|ROOT", description = "The manifest; or an object's root, to be asked for "
-            + "at --server or the server of your login.")
+    @Parameters(paramLabel = "FILE.apidrive|ROOT", description = "The manifest, or the root of an object "
+            + "on --server or the server of your login.")
     private Path manifestPath;
 
-    @Option(names = "--out", paramLabel = "PATH", description = "Where to write: a file, or a folder. Default: the names in "
+    @Option(names = "--out", paramLabel = "PATH",
+            description = "Where to write: a file, or a folder. Default: the names in "
             + "the manifest, in the current folder.")
     private Path out;
 
-    @Option(names = "--force", description = "Replace a file that stands where one is to be written.")
+    @Option(names = "--force", description = "Overwrite existing files.")
     private boolean force;
 
     @Mixin
-    private ReadOptions others;
+    private ReadOptions options;
 
     @Mixin
     private TransferOptions transfer;
@@ -62,17 +64,17 @@ final class GetCommand implements Callable<Integer> {
         Report report = new Report(transfer);
         Map<Path, Manifest> wanted = new LinkedHashMap<>();
         Optional<ChunkId> root = root();
-        List<ServerUrl> servers = root.isPresent() ? others.serversOrDefault() : List.of();
-        try (Http http = transfer.http(others.tokens())) {
+        List<ServerUrl> servers = root.isPresent() ? options.serversOrDefault() : List.of();
+        try (Http http = transfer.http(options.tokens())) {
             report.attempt(manifestPath.toString(), () -> wanted.putAll(targets(manifests(root, servers, http))));
-            for (Map.Entry<Path, Manifest> one : wanted.entrySet()) {
-                report.attempt(one.getKey().toString(), () -> get(one.getValue(), one.getKey(), http, report));
+            for (Map.Entry<Path, Manifest> entry : wanted.entrySet()) {
+                report.attempt(entry.getKey().toString(), () -> get(entry.getValue(), entry.getKey(), http, report));
             }
         }
-        return report.end();
+        return report.finish();
     }
 
-    /** What was named, where that is an object and no file. */
+    /** Returns the argument as the root of an object; empty if it is a file or not an id. */
     private Optional<ChunkId> root() {
         return Files.exists(manifestPath) ? Optional.empty() : ChunkId.parse(manifestPath.toString());
     }
@@ -108,54 +110,58 @@ final class GetCommand implements Callable<Integer> {
         try {
             return FileName.of(file.name());
         } catch (ProblemException e) {
-            throw new CommandFailure(ExitCode.FAILED, e.detail() + "; name one with --out");
+            throw new CommandFailure(ExitCode.FAILED, e.detail() + "; choose a name with --out");
         }
     }
 
-    private void get(Manifest manifest, Path target, Http http, Report report) throws IOException, InterruptedException {
-        long began = System.nanoTime();
+    private void get(Manifest manifest, Path target, Http http, Report report)
+            throws IOException, InterruptedException {
+        long startNanos = System.nanoTime();
         if (Files.exists(target, LinkOption.NOFOLLOW_LINKS) && !force) {
             if (!isSame(manifest, target)) {
                 throw new FileAlreadyExistsException(target.toString());
             }
-            report.done(result(manifest, target, manifest.length(), 0, began), target + ": is there already", ExitCode.DONE);
+            report.addResult(result(manifest, target, manifest.length(), 0, startNanos),
+                    target + ": already downloaded", ExitCode.DONE);
             return;
         }
         Path folder = target.toAbsolutePath().getParent();
         if (!Files.isDirectory(folder)) {
             throw new CommandFailure(ExitCode.FAILED, "there is no folder " + folder);
         }
-        try (PartialFile assembly = PartialFile.open(manifest, target)) {
-            if (assembly.heldChunks() > 0) {
-                transfer.note(target + ": " + assembly.heldChunks() + " of " + manifest.count()
-                        + " chunks are there from an interrupted run");
+        try (PartialFile partialFile = PartialFile.open(manifest, target)) {
+            if (partialFile.heldChunks() > 0) {
+                transfer.note(target + ": " + partialFile.heldChunks() + " of " + manifest.count()
+                        + " chunks remain from an interrupted run");
             }
             long total = manifest.isSized() ? manifest.length() : (long) manifest.count() * Chunk.MAX_BYTES;
             int fetched;
-            try (Progress progress = transfer.progress("get " + target.getFileName(), total, assembly.heldBytes())) {
-                fetched = new ManifestDownload(http, manifest, assembly, others.servers(), transfer, progress)
+            try (Progress progress = transfer.progress("get " + target.getFileName(), total,
+                    partialFile.heldBytes())) {
+                fetched = new ManifestDownload(http, manifest, partialFile, options.servers(), transfer, progress)
                         .run(transfer.connections(manifest.places().size()));
-                assembly.finish(force);
+                partialFile.finish(force);
             } catch (FileAlreadyExistsException e) {
                 throw e;
             } catch (IOException e) {
-                throw new CommandFailure(ExitCode.INCOMPLETE, Report.words(e) + ". What has come is kept; the same command "
-                        + "goes on from there");
+                throw new CommandFailure(ExitCode.INCOMPLETE,
+                        Report.describe(e) + ". Run the same command again to resume");
             }
-            long bytes = assembly.heldBytes();
-            report.done(result(manifest, target, bytes, fetched, began), target + ": " + Progress.bytes(bytes) + " in "
+            long bytes = partialFile.heldBytes();
+            report.addResult(result(manifest, target, bytes, fetched, startNanos),
+                    target + ": " + Progress.bytes(bytes) + " in "
                     + manifest.count() + " chunks from " + manifest.places().size() + " servers in "
-                    + Progress.words(Duration.ofNanos(System.nanoTime() - began)), ExitCode.DONE);
+                    + Progress.duration(Duration.ofNanos(System.nanoTime() - startNanos)), ExitCode.DONE);
         }
     }
 
-    private static Document result(Manifest manifest, Path target, long bytes, int fetched, long began) {
+    private static Document result(Manifest manifest, Path target, long bytes, int fetched, long startNanos) {
         return new Document().with("File", target.toString()).with("Name", manifest.name()).with("Bytes", bytes)
                 .with("Chunks", manifest.count()).with("ChunksFetched", fetched)
-                .with("Seconds", (System.nanoTime() - began) / 1e9);
+                .with("Seconds", (System.nanoTime() - startNanos) / 1e9);
     }
 
-    /** Whether the file that is there is what the manifest describes, as far as that can be told for every chunk. */
+    /** Whether the existing file matches the manifest. False if a chunk cannot be verified. */
     private static boolean isSame(Manifest manifest, Path target) throws IOException {
         if (!Files.isRegularFile(target) || !manifest.isSized() || Files.size(target) != manifest.length()) {
             return false;

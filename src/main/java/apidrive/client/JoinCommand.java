@@ -19,15 +19,17 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code join}: has a server join a network by others. */
-@Command(name = "join", description = "Has a server join a network by servers that are in it.", mixinStandardHelpOptions = true)
+/** {@code join}: makes a server join a network. */
+@Command(name = "join", description = "Makes a server join the network of other servers.",
+        mixinStandardHelpOptions = true)
 final class JoinCommand implements Callable<Integer> {
-    private static final Duration LIMIT = Duration.ofMinutes(6);  // the server gives each of up to 16 its time
+    private static final Duration TIMEOUT = Duration.ofMinutes(6);  // the server may wait for each of up to 16 URLs
 
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "URL", arity = "1..16", description = "Servers of the network; one that answers is enough.")
+    @Parameters(paramLabel = "URL", arity = "1..16",
+            description = "Servers of the network; one that answers is enough.")
     private List<ServerUrl> urls;
 
     @Mixin
@@ -38,8 +40,9 @@ final class JoinCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        Document answer = admin.tell("POST", "join", new Document().with("Urls", urls.stream().map(ServerUrl::toString).toList()),
-                LIMIT);
+        Document answer = admin.send("POST", "join",
+                new Document().with("Urls", urls.stream().map(ServerUrl::toString).toList()),
+                TIMEOUT);
         List<?> listed = answer.get("Servers", List.class).orElseGet(List::of);
         List<Document> servers = listed.stream()
                 .filter(Document.class::isInstance).map(Document.class::cast).toList();
@@ -48,10 +51,14 @@ final class JoinCommand implements Callable<Integer> {
         if (isJson) {
             out.println(new String(Format.JSON.write(answer), StandardCharsets.UTF_8));
         } else {
-            servers.forEach(server -> out.println(Table.value(server, "Url") + server.text("Id").map(id -> " joined, server "
+            servers.forEach(server ->
+                    out.println(Table.value(server, "Url") + server.text("Id").map(id -> " joined, server "
                     + Table.printable(id)).orElse(" not joined: " + Table.value(server, "Failure"))));
         }
         out.flush();
-        return joined == urls.size() ? ExitCode.DONE : joined > 0 ? ExitCode.INCOMPLETE : ExitCode.FAILED;
+        if (joined == urls.size()) {
+            return ExitCode.DONE;
+        }
+        return joined > 0 ? ExitCode.INCOMPLETE : ExitCode.FAILED;
     }
 }

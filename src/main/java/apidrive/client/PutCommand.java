@@ -48,20 +48,19 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code put}: stores files and writes their manifests. */
-@Command(name = "put", description = "Stores files and writes FILE.apidrive, by which get brings them back.",
+@Command(name = "put", description = "Stores files and writes FILE.apidrive, which get needs to download them.",
         mixinStandardHelpOptions = true)
 final class PutCommand implements Callable<Integer> {
     private static final String MANIFEST = ".apidrive";
     private static final String JOURNAL = ".part";
     private static final String OBJECT_JOURNAL = ".object.part";
-    private static final int USUAL_COPIES = 3;
+    private static final int DEFAULT_COPIES = 3;
 
-    /** Where all files go; {@code network} is empty where the servers named are none. */
-    private record Course(Optional<NetworkView> network, Destination destination) {
+    /** Where all files go. {@code network} is empty if the given servers do not form a network. */
+    private record Target(Optional<NetworkView> network, Destination destination) {
     }
 
-    /** A file that is stored. */
-    private record Done(Path file, Path manifestPath, Manifest manifest, ManifestUpload storing, Duration took) {
+    private record Done(Path file, Path manifestPath, Manifest manifest, ManifestUpload upload, Duration took) {
     }
 
     @Spec
@@ -71,79 +70,81 @@ final class PutCommand implements Callable<Integer> {
     private List<Path> files;
 
     @Option(names = "--server", paramLabel = "URL", split = ",", description = "A server to store on; "
-            + "give it several times, or several with commas. Default: the server of your login.")
+            + "repeat the option or use commas for several. Default: the server of your login.")
     private List<ServerUrl> servers;
 
-    @Option(names = "--copies", paramLabel = "N", description = "On how many of the servers each chunk is kept. Default: what "
-            + "the servers' network says; 3 where they are in none.")
+    @Option(names = "--copies", paramLabel = "N", description = "Copies of each chunk. Default: the setting of the "
+            + "network, or 3 if the servers are not in a network.")
     private Integer copies;
 
-    @Option(names = "--ack", paramLabel = "N", description = "How many copies the network makes before it answers, 1 to 8 or "
-            + "all; the others follow. Default: what the network says.")
+    @Option(names = "--ack", paramLabel = "N",
+            description = "How many copies the network makes before it answers, 1 to 8 or "
+            + "all; it makes the rest later. Default: the setting of the network.")
     private String ack;
 
-    @Option(names = "--direct", description = "Send every copy of a chunk to one of the servers named, whatever network they "
-            + "are in.")
+    @Option(names = "--direct", description = "Send every copy directly to one of the given servers, even if they "
+            + "are in a network.")
     private boolean direct;
 
-    @Option(names = "--object", description = "Store each file as an object on the first server, and print its root, by which get brings "
-            + "it back from any server of the network. Writes no manifest.")
+    @Option(names = "--object", description = "Store each file as an object on the first server, and print its root. "
+            + "With the root, get downloads the file from any server of the network. Writes no manifest.")
     private boolean asObject;
 
     @Option(names = "--lifetime", paramLabel = "TIME", description = "With --object: how long the object is kept: "
             + "seconds, or a duration such as P30D or PT12H. Default: until it is deleted.")
     private String lifetime;
 
-    @Option(names = "--out", paramLabel = "PATH", description = "Where to write the manifest: a file, or a folder for those "
-            + "of several files. Default: FILE.apidrive.")
+    @Option(names = "--out", paramLabel = "PATH", description = "The file for the manifest, or a folder for several "
+            + "manifests. Default: FILE.apidrive.")
     private Path out;
 
-    @Option(names = "--force", description = "Replace a file that stands where the manifest is to be written.")
+    @Option(names = "--force", description = "Overwrite any file at the path of the manifest.")
     private boolean force;
 
-    @Option(names = "--token-file", paramLabel = "FILE", description = "File with a token that lets write, where servers demand one; - "
-            + "reads it from standard input. Every server that is stored on learns it.")
+    @Option(names = "--token-file", paramLabel = "FILE", description = "File with a write token, if servers require "
+            + "one; - reads it from standard input. The token is sent to every server that gets chunks.")
     private String tokenFile;
 
     @Mixin
     private TransferOptions transfer;
 
-    private Course course;
+    private Target target;
 
     @Override
     public Integer call() throws InterruptedException {
         if (copies != null && copies < 1) {
-            throw new ParameterException(spec.commandLine(), "--copies is at least 1");
+            throw new ParameterException(spec.commandLine(), "--copies must be at least 1");
         }
-        Integer acknowledged = ack == null ? null : acknowledgements(ack);
+        Integer ackCount = ack == null ? null : acknowledgements(ack);
         if (out != null && files.size() > 1 && !Files.isDirectory(out)) {
-            throw new ParameterException(spec.commandLine(), "--out is to be a folder, for there are several files");
+            throw new ParameterException(spec.commandLine(), "--out must be a folder if there are several files");
         }
         if (asObject && (out != null || direct)) {
-            throw new ParameterException(spec.commandLine(), "an object has no manifest to be written with --out, and its server sees to "
-                    + "the copies, without --direct");
+            throw new ParameterException(spec.commandLine(), "--object cannot be used with --out or --direct: "
+                    + "an object has no manifest, and its server makes the copies");
         }
-        requireLawfulLifetime();
+        validateLifetime();
         servers = servers == null ? List.of(Login.defaultServer()) : servers;
         List<ServerUrl> distinct = servers.stream().distinct().toList();
-        transfer.requireLawful();
+        transfer.validate();
         Report report = new Report(transfer);
         try (Http http = transfer.http(Tokens.forAll(Optional.ofNullable(tokenFile).map(AdminToken::read)))) {
             for (Path file : files) {
                 report.attempt(file.toString(), asObject ? () -> putObject(file, http, report) : () -> {
                     Path manifestPath = manifestPath(file);
-                    refuseForeign(manifestPath, file);
-                    course = course != null ? course : course(http, distinct, acknowledged);
+                    checkOverwrite(manifestPath, file);
+                    target = target != null ? target : target(http, distinct, ackCount);
                     put(file, manifestPath, http, report);
                 });
             }
         }
-        return report.end();
+        return report.finish();
     }
 
-    private void requireLawfulLifetime() {
+    private void validateLifetime() {
         if (lifetime != null && !asObject) {
-            throw new ParameterException(spec.commandLine(), "--lifetime goes with --object: chunks live as long as their lease");
+            throw new ParameterException(spec.commandLine(),
+                    "--lifetime requires --object: chunks live as long as their lease");
         }
         try {
             Optional.ofNullable(lifetime).ifPresent(Lifetime::parse);
@@ -153,115 +154,123 @@ final class PutCommand implements Callable<Integer> {
     }
 
     private void putObject(Path file, Http http, Report report) throws IOException, InterruptedException {
-        long began = System.nanoTime();
+        long startNanos = System.nanoTime();
         Path journal = file.resolveSibling(file.getFileName() + OBJECT_JOURNAL);
-        String writeConcerns = Stream.of(copies == null ? "" : "copies=" + copies, ack == null ? "" : "ack=" + ack)
-                .filter(writeConcern -> !writeConcern.isEmpty()).collect(Collectors.joining("&"));
-        ObjectPut.Options options = new ObjectPut.Options(writeConcerns.isEmpty() ? "" : "?" + writeConcerns,
+        String query = Stream.of(copies == null ? "" : "copies=" + copies, ack == null ? "" : "ack=" + ack)
+                .filter(parameter -> !parameter.isEmpty()).collect(Collectors.joining("&"));
+        ObjectPut.Options options = new ObjectPut.Options(query.isEmpty() ? "" : "?" + query,
                 Optional.ofNullable(lifetime), false);
         ObjectPut.Done done;
         try (Progress progress = transfer.progress("put " + file.getFileName(), Files.size(file), 0)) {
             done = new ObjectPut(http, servers.get(0), options, transfer.patience()).put(file, journal, progress);
         }
         Files.delete(journal);
-        Duration took = Duration.ofNanos(System.nanoTime() - began);
-        report.done(new Document().with("File", file.toString()).with("Root", done.root().toString())
+        Duration took = Duration.ofNanos(System.nanoTime() - startNanos);
+        report.addResult(new Document().with("File", file.toString()).with("Root", done.root().toString())
                 .with("Url", done.url().toString())
                 .with("Bytes", done.bytes()).with("Sha256", done.sha256()).with("Seconds", took.toNanos() / 1e9),
-                file + ": " + Progress.bytes(done.bytes()) + " in " + Progress.words(took) + ", object " + done.root()
-                + " " + done.url(),
+                file + ": " + Progress.bytes(done.bytes()) + " in " + Progress.duration(took) + ", object "
+                + done.root() + " " + done.url(),
                 ExitCode.DONE);
     }
 
-    private Course course(Http http, List<ServerUrl> named, Integer acknowledged) {
+    private Target target(Http http, List<ServerUrl> named, Integer ackCount) {
         Optional<NetworkView> network = direct ? Optional.empty() : new Discovery(http).common(named);
-        return new Course(network, network.<Destination>map(known -> inNetwork(known, named, acknowledged))
-                .orElseGet(() -> onNamed(named)));
+        return new Target(network, network.<Destination>map(known -> networkDestination(known, named, ackCount))
+                .orElseGet(() -> directDestination(named)));
     }
 
     private int acknowledgements(String text) {
         try {
             return DriveRequest.ack(text);
         } catch (ProblemException e) {
-            throw new ParameterException(spec.commandLine(), "--ack is 1 to " + DriveRequest.MOST_COPIES + " or all");
+            throw new ParameterException(spec.commandLine(),
+                    "--ack must be 1 to " + DriveRequest.MOST_COPIES + " or all");
         }
     }
 
-    private Destination inNetwork(NetworkView network, List<ServerUrl> named, Integer acknowledged) {
+    private Destination networkDestination(NetworkView network, List<ServerUrl> named, Integer ackCount) {
         if (copies != null && copies > DriveRequest.MOST_COPIES) {
-            throw new ParameterException(spec.commandLine(), "--copies is at most " + DriveRequest.MOST_COPIES
+            throw new ParameterException(spec.commandLine(), "--copies must be at most " + DriveRequest.MOST_COPIES
                     + " in a network; --direct stores on more servers");
         }
-        int wanted = wanted(network);
-        if (network.size() < wanted) {
-            transfer.note("warning: " + wanted + " copies are wanted but the network " + network.name() + " has "
-                    + network.size() + " servers that take chunks");
+        int requestedCopies = requestedCopies(network);
+        if (network.size() < requestedCopies) {
+            transfer.note("warning: " + requestedCopies + " copies requested, but the network " + network.name()
+                    + " has " + network.size() + " servers that accept chunks");
         }
-        Destination all = new NetworkServers(network, named, copies, acknowledged);
+        Destination all = new NetworkServers(network, named, copies, ackCount);
         boolean usesLogin = tokenFile == null && named.size() == 1 && Login.at(named.get(0)).isPresent();
         return usesLogin ? new GatewayServer(named.get(0), all) : all;
     }
 
-    private int wanted(NetworkView network) {
+    private int requestedCopies(NetworkView network) {
         return copies == null ? network.copies() : copies;
     }
 
-    private Destination onNamed(List<ServerUrl> named) {
-        int wanted = copies == null ? USUAL_COPIES : copies;
-        if (named.size() < wanted) {
-            transfer.note("warning: " + wanted + " copies are wanted but " + (named.size() == 1 ? "one server is"
-                    : named.size() + " servers are") + " named: each chunk is stored "
-                    + (named.size() == 1 ? "once" : named.size() + " times"));
+    private Destination directDestination(List<ServerUrl> named) {
+        int requestedCopies = copies == null ? DEFAULT_COPIES : copies;
+        if (named.size() < requestedCopies) {
+            String reason = named.size() == 1 ? "one server is given: each chunk is stored once"
+                    : named.size() + " servers are given: each chunk is stored " + named.size() + " times";
+            transfer.note("warning: " + requestedCopies + " copies requested, but only " + reason);
         }
         if (ack != null) {
-            transfer.note("warning: --ack means nothing to servers that are in no network, or with --direct");
+            transfer.note("warning: --ack is ignored with --direct, or if the servers are not in a network");
         }
-        return new NamedServers(named, wanted);
+        return new NamedServers(named, requestedCopies);
     }
 
     private void put(Path file, Path manifestPath, Http http, Report report) throws IOException, InterruptedException {
-        long began = System.nanoTime();
-        Destination destination = course.destination();
+        long startNanos = System.nanoTime();
+        Destination destination = target.destination();
         Path journalPath = manifestPath.resolveSibling(manifestPath.getFileName() + JOURNAL);
         try (ChunkedFile source = ChunkedFile.open(file);
-             PutJournal journal = PutJournal.open(journalPath, destination.servers().stream().map(ServerUrl::toString).toList(),
+             PutJournal journal = PutJournal.open(journalPath,
+                     destination.servers().stream().map(ServerUrl::toString).toList(),
                      source.count(), Instant.now())) {
-            ManifestUpload storing;
+            ManifestUpload upload;
             Manifest manifest;
             try (Progress progress = transfer.progress("put " + file.getFileName(), source.length(), 0)) {
-                storing = new ManifestUpload(http, destination, transfer.patience(), progress);
-                manifest = storing.run(source, file.getFileName().toString(), journal,
+                upload = new ManifestUpload(http, destination, transfer.patience(), progress);
+                manifest = upload.run(source, file.getFileName().toString(), journal,
                         transfer.connections(destination.servers().size()));
             }
             if (!source.isUnchanged()) {
-                throw new CommandFailure(ExitCode.INCOMPLETE, "the file was changed while it was stored; the same command "
-                        + "stores what is new");
+                throw new CommandFailure(ExitCode.INCOMPLETE,
+                        "the file changed during the upload; run the same command again to store the changes");
             }
             ManifestFile.write(List.of(manifest), manifestPath);
             journal.discard();
-            tell(new Done(file, manifestPath, manifest, storing, Duration.ofNanos(System.nanoTime() - began)), report);
+            reportStored(new Done(file, manifestPath, manifest, upload,
+                    Duration.ofNanos(System.nanoTime() - startNanos)), report);
         }
     }
 
-    private void tell(Done done, Report report) {
-        Optional<NetworkView> network = course.network();
-        int times = network.map(this::wanted).orElse(course.destination().acknowledgements());
+    private void reportStored(Done done, Report report) {
+        Optional<NetworkView> network = target.network();
+        int times = network.map(this::requestedCopies).orElse(target.destination().acknowledgements());
         Manifest manifest = done.manifest();
-        ManifestUpload storing = done.storing();
-        if (storing.fewer() > 0) {
-            transfer.note("warning: " + storing.fewer() + " of " + manifest.count() + " chunks have fewer copies than "
-                    + times + ": servers gave the same chunk different ids, which one entry cannot name");
+        ManifestUpload upload = done.upload();
+        if (upload.underReplicated() > 0) {
+            transfer.note("warning: " + upload.underReplicated() + " of " + manifest.count()
+                    + " chunks have fewer copies than "
+                    + times + ": servers gave the same chunk different ids, and a manifest can list only one");
         }
-        String copied = network.map(known -> " chunks stored in the network " + known.name() + ", by now on at least "
-                + storing.fewest() + " of " + times + " servers each, in ")
+        String copied = network.map(known -> " chunks stored in the network " + known.name() + ", so far on at least "
+                + upload.minReplicas() + " of " + times + " servers each, in ")
                 .orElse(" chunks stored " + times + (times == 1 ? " time in " : " times in "));
-        report.done(new Document().with("File", done.file().toString()).with("Manifest", done.manifestPath().toString())
+        report.addResult(new Document().with("File", done.file().toString())
+                .with("Manifest", done.manifestPath().toString())
                 .with("Bytes", manifest.length()).with("Chunks", manifest.count())
                 .with("Network", network.map(NetworkView::name).orElse(null)).with("Copies", times)
-                .with("FewestHolders", storing.fewest())
-                .with("CopiesStoredBefore", storing.recalled()).with("ChunksWithFewerCopies", storing.fewer())
-                .with("Seconds", done.took().toNanos() / 1e9), done.file() + ": " + Progress.bytes(manifest.length()) + " in "
-                + manifest.count() + copied + Progress.words(done.took()) + ", manifest " + done.manifestPath(), ExitCode.DONE);
+                .with("FewestHolders", upload.minReplicas())
+                .with("CopiesStoredBefore", upload.resumedCopies())
+                .with("ChunksWithFewerCopies", upload.underReplicated())
+                .with("Seconds", done.took().toNanos() / 1e9),
+                done.file() + ": " + Progress.bytes(manifest.length()) + " in "
+                + manifest.count() + copied + Progress.duration(done.took()) + ", manifest " + done.manifestPath(),
+                ExitCode.DONE);
     }
 
     private Path manifestPath(Path file) {
@@ -272,8 +281,8 @@ final class PutCommand implements Callable<Integer> {
         return out != null ? out.resolve(name) : file.resolveSibling(name);
     }
 
-    /** A manifest of the same file is replaced, anything else only when told so. */
-    private void refuseForeign(Path manifestPath, Path file) throws IOException {
+    /** Without {@code --force}, allows overwriting only a manifest of the same file. */
+    private void checkOverwrite(Path manifestPath, Path file) throws IOException {
         if (force || !Files.exists(manifestPath)) {
             return;
         }

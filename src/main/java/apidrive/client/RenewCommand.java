@@ -29,7 +29,7 @@ final class RenewCommand implements Callable<Integer> {
     private Path manifestPath;
 
     @Mixin
-    private ReadOptions others;
+    private ReadOptions options;
 
     @Mixin
     private TransferOptions transfer;
@@ -39,35 +39,54 @@ final class RenewCommand implements Callable<Integer> {
         Report report = new Report(transfer);
         report.attempt(manifestPath.toString(), () -> {
             List<Manifest> files = ManifestReader.read(Files.newInputStream(manifestPath));
-            try (Http http = transfer.http(others.tokens())) {
+            try (Http http = transfer.http(options.tokens())) {
                 for (Manifest file : files) {
                     report.attempt(file.name(), () -> renew(file, http, report));
                 }
             }
         });
-        return report.end();
+        return report.finish();
     }
 
     private void renew(Manifest manifest, Http http, Report report) throws IOException, InterruptedException {
-        LeaseRenewer renewal;
-        long named = IntStream.range(0, manifest.count()).mapToLong(order -> manifest.placesOf(order).length).sum();
-        try (Progress progress = transfer.counting("renew " + manifest.name(), named)) {
-            renewal = new LeaseRenewer(http, manifest, others.servers(), transfer, progress);
-            renewal.run(transfer.connections(manifest.places().size()));
+        LeaseRenewer renewer;
+        long listedCopies = IntStream.range(0, manifest.count())
+                .mapToLong(order -> manifest.placesOf(order).length).sum();
+        try (Progress progress = transfer.counting("renew " + manifest.name(), listedCopies)) {
+            renewer = new LeaseRenewer(http, manifest, options.servers(), transfer, progress);
+            renewer.run(transfer.connections(manifest.places().size()));
         }
-        String until = renewal.earliest().map(Instant::toString).orElse("");
-        int code = renewal.isIncomplete() ? ExitCode.INCOMPLETE
-                : renewal.chunks() < manifest.count() ? ExitCode.COPIES_MISSING : ExitCode.DONE;
-        report.done(new Document().with("File", manifest.name()).with("Chunks", manifest.count())
-                .with("ChunksRenewed", renewal.chunks()).with("CopiesRenewed", renewal.copies())
-                .with("ChunksRenewedElsewhere", renewal.elsewhere()).with("CopiesMissing", renewal.missing()).with("CopiesNotReached", renewal.unreached())
-                .with("ExpiresAt", until.isEmpty() ? null : until), manifest.name() + ": " + renewal.copies()
-                + " copies of " + renewal.chunks() + " of " + manifest.count() + " chunks renewed"
-                + (until.isEmpty() ? "" : ", kept at least until " + until)
-                + (renewal.elsewhere() == 0 ? "" : "; " + renewal.elsewhere()
-                + " chunks by another server of the network than the manifest names for them")
-                + (renewal.missing() == 0 ? "" : "; " + renewal.missing() + " copies are missing")
-                + (renewal.unreached() == 0 ? "" : "; " + renewal.unreached() + " copies could not be asked for: "
-                + renewal.complaint()), code);
+        report.addResult(document(manifest, renewer), text(manifest, renewer), exitCode(manifest, renewer));
+    }
+
+    private static int exitCode(Manifest manifest, LeaseRenewer renewer) {
+        if (renewer.isIncomplete()) {
+            return ExitCode.INCOMPLETE;
+        }
+        return renewer.chunks() < manifest.count() ? ExitCode.COPIES_MISSING : ExitCode.DONE;
+    }
+
+    private static Document document(Manifest manifest, LeaseRenewer renewer) {
+        return new Document().with("File", manifest.name()).with("Chunks", manifest.count())
+                .with("ChunksRenewed", renewer.chunks()).with("CopiesRenewed", renewer.copies())
+                .with("ChunksRenewedElsewhere", renewer.renewedElsewhere()).with("CopiesMissing", renewer.missing())
+                .with("CopiesNotReached", renewer.unreached())
+                .with("ExpiresAt", renewer.earliest().map(Instant::toString).orElse(null));
+    }
+
+    private static String text(Manifest manifest, LeaseRenewer renewer) {
+        String text = manifest.name() + ": " + renewer.copies() + " copies of " + renewer.chunks() + " of "
+                + manifest.count() + " chunks renewed";
+        text += renewer.earliest().map(until -> ", kept at least until " + until).orElse("");
+        if (renewer.renewedElsewhere() > 0) {
+            text += "; " + renewer.renewedElsewhere() + " chunks were renewed through other servers of the network";
+        }
+        if (renewer.missing() > 0) {
+            text += "; " + renewer.missing() + " copies are missing";
+        }
+        if (renewer.unreached() > 0) {
+            text += "; " + renewer.unreached() + " copies are unreachable: " + renewer.lastError();
+        }
+        return text;
     }
 }

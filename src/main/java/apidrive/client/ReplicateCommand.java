@@ -35,19 +35,20 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code replicate}: copies what has too few copies; for cron, or as a daemon. */
-@Command(name = "replicate", description = {"Copies chunks that have too few copies to further servers: those of their network, "
-        + "else those of the manifest and of --server.", "Exit code 0 only when every chunk has them in the end, 4 when one has "
-        + "fewer. Where the servers are no network, new ones are written into the manifest.",
-        "With --daemon it does so again and again until the process is told to end.",
-        "With --all it goes through every chunk that each --server keeps, a thousand at a time."},
+/** {@code replicate}: copies chunks that have too few copies. Runs from cron or as a daemon. */
+@Command(name = "replicate", description = {
+        "Copies chunks that have too few copies to more servers of their network. Without a network, uses the "
+                + "servers of the manifest and of --server, and adds new servers to the manifest.",
+        "Exit code 0: every chunk has enough copies; 4: a chunk still has too few.",
+        "With --daemon, repeats until the process is stopped.",
+        "With --all, checks every chunk of each --server, a thousand at a time."},
         mixinStandardHelpOptions = true)
 final class ReplicateCommand implements Callable<Integer> {
-    private static final int MOST_COPIES = 8;
-    private static final int MOST_SECONDS = 31_536_000;  // a year
+    private static final int MAX_COPIES = 8;
+    private static final int MAX_SECONDS = 31_536_000;  // a year
 
-    /** Whom a manifest names may be anybody's server: a token goes only to --server and with copies. */
-    private record Ways(Http reading, Http writing) {
+    /** A manifest can list any server, so reads carry the token only to {@code --server}. All writes carry it. */
+    private record HttpClients(Http reading, Http writing) {
     }
 
     @Spec
@@ -56,143 +57,146 @@ final class ReplicateCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE.apidrive", arity = "0..*", description = "The manifests.")
     private List<Path> manifestPaths = List.of();
 
-    @Option(names = "--min-copies", paramLabel = "N", required = true, description = "How many copies each chunk is to have at "
-            + "least, 1 to 8.")
+    @Option(names = "--min-copies", paramLabel = "N", required = true,
+            description = "How many copies each chunk needs, 1 to 8.")
     private int copies;
 
-    @Option(names = "--all", description = "Instead of manifests: every chunk that the servers named by --server keep.")
+    @Option(names = "--all", description = "Check every chunk of each --server instead of manifests.")
     private boolean isAll;
 
-    @Option(names = "--token-file", paramLabel = "FILE", description = "File with a token that lets write, where servers demand one; - "
-            + "reads it from standard input. Every server that gets copies learns it. With --all: an admin token of the servers named, "
-            + "which they alone learn.")
+    @Option(names = "--token-file", paramLabel = "FILE", description = "File with a write token, if servers require "
+            + "one; - reads it from standard input. The token is sent to every server that gets copies. With --all: "
+            + "an admin token, which is sent only to --server.")
     private String tokenFile;
 
-    @Option(names = "--writer-token-file", paramLabel = "FILE", description = "With --all: file with a token that lets write, where "
-            + "servers demand one. Every server that gets copies learns it.")
+    @Option(names = "--writer-token-file", paramLabel = "FILE", description = "With --all: file with a write token, "
+            + "if servers require one. The token is sent to every server that gets copies.")
     private String writerTokenFile;
 
-    @Option(names = "--daemon", paramLabel = "SECONDS", description = "Go on for ever, so long after each round is over, 1 to 31536000. "
-            + "What a round could not do the next tries again.")
-    private Integer pause;
+    @Option(names = "--daemon", paramLabel = "SECONDS", description = "Repeat forever, with this pause between "
+            + "rounds, 1 to 31536000. Each round retries earlier failures.")
+    private Integer pauseSeconds;
 
-    @Option(names = {"-v", "--verbose", "-verbose"}, description = "Tell on stderr of each chunk that had "
-            + "too few copies where it was and is.")
+    @Option(names = {"-v", "--verbose", "-verbose"}, description = "Print on stderr the old and new servers of each "
+            + "chunk that had too few copies.")
     private boolean isVerbose;
 
     @Mixin
-    private ExtraServerOptions others;
+    private ExtraServerOptions options;
 
     @Mixin
     private TransferOptions transfer;
 
     @Override
     public Integer call() throws InterruptedException {
-        requireLawful();
+        validate();
         Optional<String> token = Optional.ofNullable(tokenFile).map(AdminToken::read);
         Optional<String> writer = isAll ? Optional.ofNullable(writerTokenFile).map(AdminToken::read) : token;
-        Tokens named = Tokens.forServers(isAll ? others.serversOrDefault() : others.servers(), token);
+        Tokens named = Tokens.forServers(isAll ? options.serversOrDefault() : options.servers(), token);
         try (Http reading = transfer.http(named); Http writing = transfer.http(Tokens.forAll(writer))) {
-            Ways ways = new Ways(reading, writing);
-            int code = round(named, ways);
-            while (pause != null) {
-                TimeUnit.SECONDS.sleep(pause);
-                code = round(named, ways);
+            HttpClients clients = new HttpClients(reading, writing);
+            int code = runRound(named, clients);
+            while (pauseSeconds != null) {
+                TimeUnit.SECONDS.sleep(pauseSeconds);
+                code = runRound(named, clients);
             }
             return code;
         }
     }
 
-    /** Once through all; the exit code if it is the last. */
-    private int round(Tokens tokens, Ways ways) throws InterruptedException {
+    /** Processes all manifests or servers once; returns the exit code. */
+    private int runRound(Tokens tokens, HttpClients clients) throws InterruptedException {
         Report report = new Report(transfer);
         if (isAll) {
-            for (ServerUrl server : others.serversOrDefault()) {
-                report.attempt(server.toString(), () -> replicate(new NodeQuery(server, tokens), ways, report));
+            for (ServerUrl server : options.serversOrDefault()) {
+                report.attempt(server.toString(), () -> replicate(new NodeQuery(server, tokens), clients, report));
             }
         }
         for (Path path : manifestPaths) {
-            report.attempt(path.toString(), () -> replicate(path, ways, report));
+            report.attempt(path.toString(), () -> replicate(path, clients, report));
         }
-        return report.end();
+        return report.finish();
     }
 
-    private void requireLawful() {
-        if (copies < 1 || copies > MOST_COPIES) {
-            throw new ParameterException(spec.commandLine(), "--min-copies is 1 to " + MOST_COPIES);
+    private void validate() {
+        if (copies < 1 || copies > MAX_COPIES) {
+            throw new ParameterException(spec.commandLine(), "--min-copies must be 1 to " + MAX_COPIES);
         }
         if (isAll == !manifestPaths.isEmpty()) {
-            throw new ParameterException(spec.commandLine(), "name manifests, or --all and servers");
+            throw new ParameterException(spec.commandLine(), "give either manifests or --all");
         }
-        if (isAll && (tokenFile == null || others.servers().isEmpty()) && Login.read().isEmpty()) {
-            throw new ParameterException(spec.commandLine(), "--all goes with --server and --token-file, or a login");
+        boolean hasServerAndToken = tokenFile != null && !options.servers().isEmpty();
+        if (isAll && !hasServerAndToken && Login.read().isEmpty()) {
+            throw new ParameterException(spec.commandLine(), "--all requires --server and --token-file, or a login");
         }
         if (writerTokenFile != null && !isAll) {
-            throw new ParameterException(spec.commandLine(), "--writer-token-file goes with --all");
+            throw new ParameterException(spec.commandLine(), "--writer-token-file requires --all");
         }
-        if (pause != null && (pause < 1 || pause > MOST_SECONDS)) {
-            throw new ParameterException(spec.commandLine(), "--daemon is 1 to " + MOST_SECONDS);
+        if (pauseSeconds != null && (pauseSeconds < 1 || pauseSeconds > MAX_SECONDS)) {
+            throw new ParameterException(spec.commandLine(), "--daemon must be 1 to " + MAX_SECONDS);
         }
     }
 
-    /** What it cannot list to the end it fails with, so that nobody takes a part for the whole. */
-    private void replicate(NodeQuery query, Ways ways, Report report) throws InterruptedException {
+    /** Replicates all chunks of a server. Fails if the list breaks off, so a partial run never looks complete. */
+    private void replicate(NodeQuery query, HttpClients clients, Report report) throws InterruptedException {
         ServerUrl server = query.server();
-        ReplicationResult tally = new ReplicationResult(server.toString(), copies);
-        long kept = query.get(server.slots()).number("Used").orElse(0);
+        ReplicationResult result = new ReplicationResult(server.toString(), copies);
+        long usedSlots = query.get(server.slots()).number("Used").orElse(0);
         ServerChunkList pages = new ServerChunkList(query);
-        try (Progress progress = transfer.counting("replicate " + server, kept)) {
+        try (Progress progress = transfer.counting("replicate " + server, usedSlots)) {
             for (Optional<Manifest> page = pages.next(); page.isPresent(); page = pages.next()) {
                 if (page.get().count() > 0) {
-                    tally.add(replicate(page.get(), ways, progress, tally.isEmpty()));
+                    result.add(replicate(page.get(), clients, progress, result.isEmpty()));
                 }
             }
         } catch (CommandFailure e) {
-            if (!tally.isEmpty()) {
-                tally.tell(report);
+            if (!result.isEmpty()) {
+                result.addTo(report);
             }
             throw e;
         }
-        tally.tell(report);
+        result.addTo(report);
     }
 
-    private void replicate(Path path, Ways ways, Report report) throws IOException, InterruptedException {
+    private void replicate(Path path, HttpClients clients, Report report) throws IOException, InterruptedException {
         List<Manifest> files = new ArrayList<>(ManifestReader.read(Files.newInputStream(path)));
         boolean isChanged = false;
         for (int i = 0; i < files.size(); i++) {
-            Replicator replication = replicate(files.get(i), ways, report);
-            isChanged |= replication.renamed().isPresent();
-            files.set(i, replication.renamed().orElse(files.get(i)));
+            Replicator replicator = replicate(files.get(i), clients, report);
+            isChanged |= replicator.updatedManifest().isPresent();
+            files.set(i, replicator.updatedManifest().orElse(files.get(i)));
         }
         if (isChanged) {
             ManifestFile.write(files, path);
-            transfer.note(path + ": names the servers now that have the new copies");
+            transfer.note(path + ": added the servers that have the new copies");
         }
     }
 
-    private Replicator replicate(Manifest manifest, Ways ways, Report report) throws InterruptedException {
+    private Replicator replicate(Manifest manifest, HttpClients clients, Report report) throws InterruptedException {
         long named = IntStream.range(0, manifest.count()).mapToLong(order -> manifest.placesOf(order).length).sum();
-        Replicator replication;
+        Replicator replicator;
         try (Progress progress = transfer.counting("replicate " + manifest.name(), named)) {
-            replication = replicate(manifest, ways, progress, true);
+            replicator = replicate(manifest, clients, progress, true);
         }
-        ReplicationResult tally = new ReplicationResult(manifest.name(), copies);
-        tally.add(replication);
-        tally.tell(report);
-        return replication;
+        ReplicationResult result = new ReplicationResult(manifest.name(), copies);
+        result.add(replicator);
+        result.addTo(report);
+        return replicator;
     }
 
-    private Replicator replicate(Manifest manifest, Ways ways, Progress progress, boolean warns) throws InterruptedException {
-        Replicator replication = new Replicator(ways.reading(), ways.writing(), manifest, copies, others.servers(), transfer,
+    private Replicator replicate(Manifest manifest, HttpClients clients, Progress progress, boolean warns)
+            throws InterruptedException {
+        Replicator replicator = new Replicator(clients.reading(), clients.writing(), manifest, copies,
+                options.servers(), transfer,
                 progress);
-        if (warns && replication.servers() < copies) {
-            transfer.note("warning: " + copies + " copies are wanted but only " + replication.servers()
-                    + (replication.servers() == 1 ? " server is known" : " servers are known"));
+        if (warns && replicator.servers() < copies) {
+            transfer.note("warning: " + copies + " copies requested, but only " + replicator.servers()
+                    + (replicator.servers() == 1 ? " server is known" : " servers are known"));
         }
-        replication.run(transfer.connections(replication.servers()));
+        replicator.run(transfer.connections(replicator.servers()));
         if (isVerbose) {
-            replication.deeds().forEach(transfer::note);
+            replicator.describeCopies().forEach(transfer::note);
         }
-        return replication;
+        return replicator;
     }
 }

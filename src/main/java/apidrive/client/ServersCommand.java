@@ -22,10 +22,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code servers}: lists the network as a server sees it. */
-@Command(name = "servers", description = "Lists the servers of a network as one of them sees it.", mixinStandardHelpOptions = true)
+@Command(name = "servers", description = "Lists the servers of a network as one of them sees it.",
+        mixinStandardHelpOptions = true)
 final class ServersCommand implements Callable<Integer> {
     private static final String ROW = "%-44s %-12s %-12s %-10s %14s %6s %8s  %s%n";
-    private static final int MOST_PAGES = 10_000;
+    private static final int MAX_PAGES = 10_000;
 
     @Spec
     private CommandSpec spec;
@@ -36,12 +37,14 @@ final class ServersCommand implements Callable<Integer> {
     @Option(names = "--zone", paramLabel = "ZONE", description = "Only servers of this zone.")
     private String zone;
 
-    @Option(names = "--state", paramLabel = "STATE", description = "Only servers in this state: active, read-only, draining, "
+    @Option(names = "--state", paramLabel = "STATE",
+            description = "Only servers in this state: active, read-only, draining, "
             + "suspect, dead or left.")
     private String state;
 
-    @Option(names = "--near", paramLabel = "ZONE", arity = "0..1", fallbackValue = "", description = "Only some servers of this "
-            + "zone, by default the asked server's, and some links outside it.")
+    @Option(names = "--near", paramLabel = "ZONE", arity = "0..1", fallbackValue = "",
+            description = "Only some servers of this "
+            + "zone and a few of other zones. Default: the zone of --server.")
     private String near;
 
     @Option(names = "--json", description = "Print the answer as JSON.")
@@ -60,9 +63,9 @@ final class ServersCommand implements Callable<Integer> {
         }
         Optional<URI> next = Optional.of(ServerPage.first(server,
                 parameter("zone", zone) + parameter("state", state) + parameter("near", near)));
-        for (int pages = 0; next.isPresent() && pages < MOST_PAGES; pages++) {
+        for (int pages = 0; next.isPresent() && pages < MAX_PAGES; pages++) {
             ServerPage page = options.query().get(next.get(), ServerPage::of);
-            page.servers().forEach(one -> print(one, out));
+            page.servers().forEach(entry -> print(entry, out));
             next = page.next(server);
         }
         if (isJson) {
@@ -72,15 +75,16 @@ final class ServersCommand implements Callable<Integer> {
         return ExitCode.DONE;
     }
 
-    private void print(Document one, PrintWriter out) {
+    private void print(Document server, PrintWriter out) {
         if (isJson) {
-            out.print((printed++ == 0 ? "" : ",") + new String(Format.JSON.write(one), UTF_8));
+            out.print((printed++ == 0 ? "" : ",") + new String(Format.JSON.write(server), UTF_8));
             return;
         }
-        Document slots = one.get("Slots", Document.class).orElseGet(Document::new);
-        String heard = one.number("LastHeard").isPresent() ? one.number("LastHeard").getAsLong() + " s" : "-";
-        out.printf(ROW, Table.value(one, "Url"), Table.value(one, "Zone"), Table.value(one, "Group"), Table.value(one, "State"),
-                Table.value(slots, "Free"), Table.value(one, "Load"), heard, Table.value(one, "Version"));
+        Document slots = server.get("Slots", Document.class).orElseGet(Document::new);
+        String heard = server.number("LastHeard").isPresent() ? server.number("LastHeard").getAsLong() + " s" : "-";
+        out.printf(ROW, Table.value(server, "Url"), Table.value(server, "Zone"), Table.value(server, "Group"),
+                Table.value(server, "State"),
+                Table.value(slots, "Free"), Table.value(server, "Load"), heard, Table.value(server, "Version"));
     }
 
     private static String parameter(String name, String value) {

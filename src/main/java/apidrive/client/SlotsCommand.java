@@ -13,8 +13,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code slots}: tells how much room a server has. */
-@Command(name = "slots", description = "Tells how much room a server has.", mixinStandardHelpOptions = true)
+/** {@code slots}: shows the used and free slots of a server. */
+@Command(name = "slots", description = "Shows the used and free slots of a server.", mixinStandardHelpOptions = true)
 final class SlotsCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
@@ -29,7 +29,8 @@ final class SlotsCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         Document slots = options.query().get(options.server().slots());
         spec.commandLine().getOut().println(isJson ? new String(Format.JSON.write(slots), StandardCharsets.UTF_8)
-                : "total " + value(slots, "Total") + "\nused " + value(slots, "Used") + "\nfree " + value(slots, "Free")
+                : "total " + value(slots, "Total") + "\nused " + value(slots, "Used") + "\nfree "
+                + value(slots, "Free")
                 + "\nchunk size " + value(slots, "ChunkSize") + "\nlifetime " + value(slots, "Lifetime"));
         spec.commandLine().getOut().flush();
         return ExitCode.DONE;

@@ -16,15 +16,15 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code state}: tells a server what it is to be in its network. */
-@Command(name = "state", description = "Tells a server what it is to be in its network; kept over restarts.",
+/** {@code state}: sets the state of a server in its network. */
+@Command(name = "state", description = "Sets the state of a server in its network. The state survives restarts.",
         mixinStandardHelpOptions = true)
 final class StateCommand implements Callable<Integer> {
     static final String DRAINING = "draining";
     private static final List<String> STATES = List.of("active", "read-only", DRAINING, "left");
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /** What may be asked for. */
+    /** The states that shell completion offers. */
     static final class States implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
@@ -35,8 +35,9 @@ final class StateCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "STATE", completionCandidates = States.class, description = "active: stores and serves. read-only: "
-            + "takes nothing new. draining: hands over what it has. left: is no longer part of the network.")
+    @Parameters(paramLabel = "STATE", completionCandidates = States.class, description = "active: stores and serves "
+            + "chunks. read-only: accepts no new chunks. draining: moves its chunks to other servers. left: is no "
+            + "longer part of the network.")
     private String state;
 
     @Mixin
@@ -45,14 +46,14 @@ final class StateCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (!STATES.contains(state)) {
-            throw new CommandFailure(ExitCode.USAGE, "a state is one of " + String.join(", ", STATES));
+            throw new CommandFailure(ExitCode.USAGE, "the state must be one of " + String.join(", ", STATES));
         }
-        tell(admin, state, spec);
+        setState(admin, state, spec);
         return ExitCode.DONE;
     }
 
-    static void tell(AdminOptions admin, String state, CommandSpec spec) throws InterruptedException {
-        Document answer = admin.tell("PUT", "state", new Document().with("State", state), LIMIT);
+    static void setState(AdminOptions admin, String state, CommandSpec spec) throws InterruptedException {
+        Document answer = admin.send("PUT", "state", new Document().with("State", state), TIMEOUT);
         spec.commandLine().getOut().println(Table.value(answer, "State"));
         spec.commandLine().getOut().flush();
     }

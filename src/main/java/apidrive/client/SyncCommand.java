@@ -14,12 +14,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code sync}: has a server compare its chunks with every other's. */
-@Command(name = "sync", description = "Has a server compare its chunks with every other's now, and fetch what it lacks.",
+/** {@code sync}: makes a server compare its chunks with all peers. */
+@Command(name = "sync", description = "Makes a server compare its chunks with all peers and fetch missing ones.",
         mixinStandardHelpOptions = true)
 final class SyncCommand implements Callable<Integer> {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
-    private static final Duration LOOK = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Document NOTHING = new Document();
 
     @Spec
@@ -28,47 +28,48 @@ final class SyncCommand implements Callable<Integer> {
     @Mixin
     private AdminOptions admin;
 
-    @Option(names = "--wait", paramLabel = "SECONDS", description = "Wait so long for the comparison with every server that "
-            + "answers and for the last copy; exit code 3 when that is not enough.")
-    private Integer patience;
+    @Option(names = "--wait", paramLabel = "SECONDS", description = "Wait this long for the server to sync with all "
+            + "reachable peers and make all copies. Exit code 3 if it takes longer.")
+    private Integer waitSeconds;
 
     @Override
     public Integer call() throws InterruptedException {
-        List<String> before = comparisons(look());
-        admin.tell("POST", "sync", NOTHING, LIMIT);
-        Document seen = look();
-        if (patience != null) {
-            long until = System.nanoTime() + Duration.ofSeconds(patience).toNanos();
-            while (!isDone(seen, before) && System.nanoTime() < until) {
-                Thread.sleep(LOOK.toMillis());
-                seen = look();
+        List<String> before = lastSyncs(fetchStatus());
+        admin.send("POST", "sync", NOTHING, TIMEOUT);
+        Document status = fetchStatus();
+        if (waitSeconds != null) {
+            long until = System.nanoTime() + Duration.ofSeconds(waitSeconds).toNanos();
+            while (!isDone(status, before) && System.nanoTime() < until) {
+                Thread.sleep(POLL_INTERVAL.toMillis());
+                status = fetchStatus();
             }
         }
-        spec.commandLine().getOut().println(copies(seen) + " copies are to be made, " + Table.value(heal(seen), "Failing")
-                + " of them failed when last tried");
+        spec.commandLine().getOut()
+                .println(pendingCopies(status) + " copies are pending, " + Table.value(heal(status), "Failing")
+                + " of them failed on the last attempt");
         spec.commandLine().getOut().flush();
-        return patience == null || isDone(seen, before) ? ExitCode.DONE : ExitCode.INCOMPLETE;
+        return waitSeconds == null || isDone(status, before) ? ExitCode.DONE : ExitCode.INCOMPLETE;
     }
 
-    private Document look() throws InterruptedException {
-        return admin.tell("GET", "repair", NOTHING, LIMIT);
+    private Document fetchStatus() throws InterruptedException {
+        return admin.send("GET", "repair", NOTHING, TIMEOUT);
     }
 
-    private static boolean isDone(Document seen, List<String> before) {
-        return copies(seen) == 0 && comparisons(seen).stream().noneMatch(before::contains);
+    private static boolean isDone(Document status, List<String> before) {
+        return pendingCopies(status) == 0 && lastSyncs(status).stream().noneMatch(before::contains);
     }
 
-    /** Each server with the time of its last comparison: another text after the next. */
-    private static List<String> comparisons(Document seen) {
-        return seen.get("Sync", List.class).map(all -> ((List<?>) all).stream().map(Document.class::cast)
+    /** Returns one text per peer, with its id and the time of the last sync. Each sync changes the text. */
+    private static List<String> lastSyncs(Document status) {
+        return status.get("Sync", List.class).map(all -> ((List<?>) all).stream().map(Document.class::cast)
                 .map(one -> Table.value(one, "Id") + " " + Table.value(one, "At")).toList()).orElse(List.of());
     }
 
-    private static long copies(Document seen) {
-        return heal(seen).number("Copies").orElse(0);
+    private static long pendingCopies(Document status) {
+        return heal(status).number("Copies").orElse(0);
     }
 
-    private static Document heal(Document seen) {
-        return seen.get("Heal", Document.class).orElse(NOTHING);
+    private static Document heal(Document status) {
+        return status.get("Heal", Document.class).orElse(NOTHING);
     }
 }

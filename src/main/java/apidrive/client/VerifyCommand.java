@@ -28,10 +28,10 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code verify}: tells how many live copies each chunk has. */
-@Command(name = "verify", description = {"Tells how many live copies each chunk has; exit code 4 when one has too few.",
-        "It asks for each chunk without its bytes where the server can tell; that renews no lease. Copies count on every server of "
-        + "the network, not only on those that the manifest names."},
+/** {@code verify}: counts the live copies of each chunk. */
+@Command(name = "verify", description = {"Counts the live copies of each chunk. Exit code 4 if one has too few.",
+        "Downloads no chunks and renews no leases, unless a server supports no other check. Counts the copies on "
+                + "all servers of the network, not only on those in the manifest."},
         mixinStandardHelpOptions = true)
 final class VerifyCommand implements Callable<Integer> {
     private static final int WORST_SHOWN = 10;
@@ -50,7 +50,7 @@ final class VerifyCommand implements Callable<Integer> {
     private int copies;
 
     @Mixin
-    private ReadOptions others;
+    private ReadOptions options;
 
     @Mixin
     private TransferOptions transfer;
@@ -58,55 +58,60 @@ final class VerifyCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (copies < 1) {
-            throw new ParameterException(spec.commandLine(), "--copies is at least 1");
+            throw new ParameterException(spec.commandLine(), "--copies must be at least 1");
         }
         Report report = new Report(transfer);
         report.attempt(manifestPath.toString(), () -> {
             List<Manifest> files = ManifestReader.read(Files.newInputStream(manifestPath));
-            try (Http http = transfer.http(others.tokens())) {
+            try (Http http = transfer.http(options.tokens())) {
                 for (Manifest file : files) {
                     report.attempt(file.name(), () -> verify(file, http, report));
                 }
             }
         });
-        return report.end();
+        return report.finish();
     }
 
     private void verify(Manifest manifest, Http http, Report report) throws IOException, InterruptedException {
-        ReplicaCounter census;
-        long named = IntStream.range(0, manifest.count()).mapToLong(order -> manifest.placesOf(order).length).sum();
-        try (Progress progress = transfer.counting("verify " + manifest.name(), named)) {
-            census = new ReplicaCounter(http, manifest, deep, others.servers(), transfer, progress);
-            census.run(Placement.MAX_RANKED, transfer.connections(manifest.places().size()));
+        ReplicaCounter counter;
+        long listedCopies = IntStream.range(0, manifest.count())
+                .mapToLong(order -> manifest.placesOf(order).length).sum();
+        try (Progress progress = transfer.counting("verify " + manifest.name(), listedCopies)) {
+            counter = new ReplicaCounter(http, manifest, deep, options.servers(), transfer, progress);
+            counter.run(Placement.MAX_RANKED, transfer.connections(manifest.places().size()));
         }
         Map<Integer, Integer> histogram = new TreeMap<>();
-        IntStream.range(0, manifest.count()).forEach(order -> histogram.merge(census.live(order), 1, Integer::sum));
-        List<Integer> worst = IntStream.range(0, manifest.count()).filter(order -> census.live(order) < copies).boxed()
-                .sorted((one, other) -> census.live(one) - census.live(other)).limit(WORST_SHOWN).toList();
+        IntStream.range(0, manifest.count()).forEach(order -> histogram.merge(counter.live(order), 1, Integer::sum));
+        List<Integer> worst = IntStream.range(0, manifest.count())
+                .filter(order -> counter.live(order) < copies).boxed()
+                .sorted((one, other) -> counter.live(one) - counter.live(other)).limit(WORST_SHOWN).toList();
         int code = worst.isEmpty() ? ExitCode.DONE : ExitCode.COPIES_MISSING;
-        report.done(document(manifest, census, histogram, worst), text(manifest, census, histogram, worst), code);
+        report.addResult(document(manifest, counter, histogram, worst), text(manifest, counter, histogram, worst),
+                code);
     }
 
-    private Document document(Manifest manifest, ReplicaCounter census, Map<Integer, Integer> histogram, List<Integer> worst) {
+    private Document document(Manifest manifest, ReplicaCounter counter, Map<Integer, Integer> histogram,
+            List<Integer> worst) {
         List<Document> counts = new ArrayList<>();
         histogram.forEach((live, chunks) -> counts.add(new Document().with("Copies", live).with("Chunks", chunks)));
         return new Document().with("File", manifest.name()).with("Chunks", manifest.count()).with("Wanted", copies)
                 .with("LiveCopies", counts)
                 .with("Worst", worst.stream().map(order -> new Document().with("Order", order)
-                        .with("Id", manifest.id(order)).with("Copies", census.live(order))
+                        .with("Id", manifest.id(order)).with("Copies", counter.live(order))
                         .with("Named", manifest.placesOf(order).length)).toList())
-                .with("Servers", census.counts().stream().map(count -> new Document().with("Url", count.server())
+                .with("Servers", counter.counts().stream().map(count -> new Document().with("Url", count.server())
                         .with("Live", count.live()).with("Missing", count.missing())).toList());
     }
 
-    private String text(Manifest manifest, ReplicaCounter census, Map<Integer, Integer> histogram, List<Integer> worst) {
+    private String text(Manifest manifest, ReplicaCounter counter, Map<Integer, Integer> histogram,
+            List<Integer> worst) {
         StringBuilder text = new StringBuilder(manifest.name() + ": " + manifest.count() + " chunks");
         histogram.forEach((live, chunks) -> text.append(String.format("%n  %d with %d live %s", chunks, live,
                 live == 1 ? "copy" : "copies")));
-        census.counts().forEach(count -> text.append(String.format("%n  %s: %d live, %d missing", count.server(),
+        counter.counts().forEach(count -> text.append(String.format("%n  %s: %d live, %d missing", count.server(),
                 count.live(), count.missing())));
         worst.forEach(order -> text.append(String.format("%n  worst: chunk %d, %s: %d of %d copies live", order,
-                manifest.id(order), census.live(order), copies)));
+                manifest.id(order), counter.live(order), copies)));
         return text.toString();
     }
 }

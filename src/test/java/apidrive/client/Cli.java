@@ -13,7 +13,7 @@ import apidrive.wire.Document;
 import apidrive.wire.Format;
 import picocli.CommandLine;
 
-/** Runs a command line in this JVM, or by {@link #main} in one of its own. */
+/** Runs a command line in this JVM, or through {@link #main} in a separate one. */
 public final class Cli {
     /** How a command ended and what it printed. */
     public record Run(int code, String out, String err) {
@@ -40,9 +40,10 @@ public final class Cli {
         return new Run(code, out.toString(), err.toString());
     }
 
-    /** The same command in a process of its own, which may be killed. */
+    /** Runs a command in a separate process, which a test can kill. */
     static Process process(Path log, Object... arguments) throws Exception {
-        List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        List<String> command =
+                new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx128m", "-cp", System.getProperty("java.class.path"), Cli.class.getName()));
         Arrays.stream(arguments).map(Object::toString).forEach(command::add);
         return new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();

@@ -17,11 +17,11 @@ import apidrive.wire.Document;
 import apidrive.wire.DriveRequest;
 import apidrive.wire.NodeId;
 
-/** Servers that do as those of a network: whoever gets a chunk brings it to its holders, whoever is asked fetches it. */
+/** Fake servers that act as a network: each sends new chunks to their replicas, and fetches chunks from the others. */
 public final class FakeNetwork implements AutoCloseable {
     static final int COPIES = 3;
 
-    /** In the order of the list. */
+    /** The servers, in the order of {@code GET servers}. */
     public final List<FakeServer> servers = new ArrayList<>();
     /** The members Copies and Ack of every store. */
     public final Queue<String> writeConcerns = new ConcurrentLinkedQueue<>();
@@ -39,7 +39,7 @@ public final class FakeNetwork implements AutoCloseable {
         }
     }
 
-    /** Ends a server; the list tells so only where {@code isKnown}. */
+    /** Stops a server. The list of servers shows it as dead only if {@code isKnown} is set. */
     public void kill(FakeServer server, boolean isKnown) {
         server.close();
         server.chunks.clear();
@@ -48,14 +48,15 @@ public final class FakeNetwork implements AutoCloseable {
         }
     }
 
-    /** Brings every chunk to those that are its holders now. */
+    /** Copies every chunk to its current replicas. */
     public void heal() {
         for (FakeServer from : List.copyOf(servers)) {
-            from.chunks.forEach((id, data) -> ranking(id).stream().limit(COPIES).forEach(to -> to.chunks.put(id, data)));
+            from.chunks.forEach((id, data) ->
+                    ranking(id).stream().limit(COPIES).forEach(to -> to.chunks.put(id, data)));
         }
     }
 
-    /** As a client is to compute it. */
+    /** The ranking that a client should compute. */
     public List<FakeServer> ranking(ChunkId id) {
         List<Placement.Server> alive = new ArrayList<>();
         byId.forEach((node, server) -> {
@@ -67,30 +68,34 @@ public final class FakeNetwork implements AutoCloseable {
         return placement.ranking(placement.part(id)).stream().map(byId::get).toList();
     }
 
-    Document facts() {
-        return new Document().with("Network", name).with("PartitionBits", Placement.DEFAULT_BITS).with("Copies", COPIES)
+    Document info() {
+        return new Document().with("Network", name).with("PartitionBits", Placement.DEFAULT_BITS)
+                .with("Copies", COPIES)
                 .with("Ack", 2).with("Closed", false);
     }
 
     List<Document> list() {
         List<Document> list = new ArrayList<>();
         byId.forEach((node, server) -> list.add(new Document().with("Id", node.toString()).with("Url", server.url())
-                .with("Zone", zone(server)).with("State", dead.contains(server) ? "dead" : "active").with("Weight", 100)));
+                .with("Zone", zone(server)).with("State", dead.contains(server) ? "dead" : "active")
+                .with("Weight", 100)));
         return list;
     }
 
-    void spread(ChunkId id, byte[] data, DriveRequest request) {
+    void replicate(ChunkId id, byte[] data, DriveRequest request) {
         writeConcerns.add(request.copies() + "/" + request.ack());
-        ranking(id).stream().limit(request.copies() == null ? COPIES : request.copies()).forEach(to -> to.chunks.put(id, data));
+        ranking(id).stream().limit(request.copies() == null ? COPIES : request.copies())
+                .forEach(to -> to.chunks.put(id, data));
     }
 
-    List<String> holders(ChunkId id) {
+    List<String> replicas(ChunkId id) {
         return servers.stream().filter(server -> server.chunks.containsKey(id)).map(FakeServer::url).toList();
     }
 
-    /** Null where no server has it. */
+    /** Returns the bytes of a chunk; null if no server has it. */
     public byte[] find(ChunkId id) {
-        return servers.stream().map(server -> server.chunks.get(id)).filter(data -> data != null).findAny().orElse(null);
+        return servers.stream().map(server -> server.chunks.get(id)).filter(data -> data != null)
+                .findAny().orElse(null);
     }
 
     @Override

@@ -29,33 +29,33 @@ import apidrive.wire.Format;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
-/** A server that speaks the contract over real HTTP, and misbehaves as a test tells it to. */
+/** A server that speaks the chunk API over real HTTP. Tests can inject faults. */
 public final class FakeServer implements AutoCloseable {
-    /** Answers a request in the server's place; returns false to leave it to the server. */
-    public interface Mischief {
+    /** Answers a request instead of the server; returns false to let the server answer. */
+    public interface Interceptor {
         boolean on(String route, HttpExchange exchange) throws IOException, InterruptedException;
     }
 
-    /** What it keeps; a test may change it. */
+    /** The stored chunks; a test may change them. */
     public final Map<ChunkId, byte[]> chunks = new ConcurrentHashMap<>();
-    /** Chunks of which it says that a server is away that may keep them, and after how many seconds to ask again. */
+    /** Chunks that get the answer CHUNK_AWAY, with their Retry-After in seconds. */
     public final Map<ChunkId, Integer> away = new ConcurrentHashMap<>();
-    /** The ids asked for by retrieve, in order. */
+    /** The ids of all retrieve requests, in order. */
     final Queue<ChunkId> retrieved = new ConcurrentLinkedQueue<>();
-    /** The ids of what was stored, in order. */
+    /** The ids of all stored chunks, in order. */
     public final Queue<ChunkId> stored = new ConcurrentLinkedQueue<>();
-    /** Every route asked for, such as "POST store". */
+    /** The route of every request, such as "POST store". */
     public final Queue<String> requests = new ConcurrentLinkedQueue<>();
-    /** The other end of every connection that brought a request. */
+    /** The client address of every connection. */
     public final Set<InetSocketAddress> connections = ConcurrentHashMap.newKeySet();
 
-    /** It warns of every lawful answer to HEAD; held so that the level stays. */
-    private static final Logger TALKER = Logger.getLogger("com.sun.net.httpserver");
+    /** Warns about every valid answer to HEAD. The strong reference preserves its level. */
+    private static final Logger SERVER_LOG = Logger.getLogger("com.sun.net.httpserver");
 
     private final HttpServer server;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final String context;
-    private volatile Mischief mischief = (route, exchange) -> false;
+    private volatile Interceptor interceptor = (route, exchange) -> false;
     private volatile boolean hasRandomIds;
     private volatile boolean isOriginal;
     private volatile boolean hasBatches;
@@ -63,7 +63,7 @@ public final class FakeServer implements AutoCloseable {
 
     private FakeServer(String context) {
         this.context = context;
-        TALKER.setLevel(Level.SEVERE);
+        SERVER_LOG.setLevel(Level.SEVERE);
         try {
             server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 100);
         } catch (IOException e) {
@@ -82,32 +82,32 @@ public final class FakeServer implements AutoCloseable {
         return new FakeServer(context);
     }
 
-    public FakeServer with(Mischief own) {
-        mischief = own;
+    public FakeServer with(Interceptor value) {
+        interceptor = value;
         return this;
     }
 
-    /** As the original does, each stored chunk gets a new random id. */
+    /** Gives each stored chunk a random id, as the original API Drive does. */
     FakeServer withRandomIds() {
         hasRandomIds = true;
         return this;
     }
 
-    /** Only the original's two routes are there; everything else is 404. */
+    /** Offers only the two routes of the original API Drive; all others answer 404. */
     FakeServer asOriginal() {
         isOriginal = true;
         return this;
     }
 
-    /** The routes for many contracts are there too. */
+    /** Enables the batch routes. */
     public FakeServer withBatches() {
         hasBatches = true;
         return this;
     }
 
-    /** It is part of a network, and has the routes for many contracts. */
-    FakeServer in(FakeNetwork own) {
-        network = own;
+    /** Joins a network and enables the batch routes. */
+    FakeServer in(FakeNetwork value) {
+        network = value;
         return withBatches();
     }
 
@@ -119,7 +119,7 @@ public final class FakeServer implements AutoCloseable {
         return URI.create(url() + "/api/drive/retrieve");
     }
 
-    ChunkId keep(byte[] data) {
+    ChunkId addChunk(byte[] data) {
         Chunk chunk = Chunk.of(data);
         chunks.put(chunk.id(), data);
         return chunk.id();
@@ -142,8 +142,8 @@ public final class FakeServer implements AutoCloseable {
         answer(exchange, 200, Format.BSON.write(document));
     }
 
-    public static void refuse(HttpExchange exchange, int status, String why) throws IOException {
-        answer(exchange, status, Format.BSON.write(new Document().with("status", status).with("detail", why)));
+    public static void refuse(HttpExchange exchange, int status, String message) throws IOException {
+        answer(exchange, status, Format.BSON.write(new Document().with("status", status).with("detail", message)));
     }
 
     private void handle(HttpExchange exchange) throws IOException {
@@ -151,10 +151,11 @@ public final class FakeServer implements AutoCloseable {
             byte[] body = exchange.getRequestBody().readAllBytes();
             String path = exchange.getRequestURI().getPath();
             String prefix = context + "/api/drive/";
-            String route = exchange.getRequestMethod() + " " + (path.startsWith(prefix) ? path.substring(prefix.length()) : path);
+            String route = exchange.getRequestMethod() + " "
+                    + (path.startsWith(prefix) ? path.substring(prefix.length()) : path);
             requests.add(route);
             connections.add(exchange.getRemoteAddress());
-            if (!mischief.on(route, exchange)) {
+            if (!interceptor.on(route, exchange)) {
                 route(route, body, exchange);
             }
         } catch (InterruptedException e) {
@@ -167,23 +168,24 @@ public final class FakeServer implements AutoCloseable {
 
     private void route(String route, byte[] body, HttpExchange exchange) throws IOException {
         if (network != null && route.equals("GET network")) {
-            answer(exchange, network.facts());
+            answer(exchange, network.info());
         } else if (network != null && route.equals("GET servers")) {
             answer(exchange, 200, Format.BSON.write(network.list()));
         } else if (route.equals("POST store")) {
             Document stored = store(Format.BSON.readRequest(body));
             if (network != null) {
-                exchange.getResponseHeaders().set("Chunk-Holders", String.join(", ", network.holders(stored.id("Id").orElseThrow())));
+                exchange.getResponseHeaders()
+                        .set("Chunk-Holders", String.join(", ", network.replicas(stored.id("Id").orElseThrow())));
             }
             answer(exchange, stored);
         } else if (hasBatches && route.equals("POST batch/store")) {
             answer(exchange, 200, Format.BSON.write(Format.BSON.readDocuments(body).stream()
-                    .map(contract -> store(Format.BSON.readRequest(Format.BSON.write(contract))))
+                    .map(requestBody -> store(Format.BSON.readRequest(Format.BSON.write(requestBody))))
                     .map(stored -> network == null ? stored
-                            : stored.with("Holders", network.holders(stored.id("Id").orElseThrow()))).toList()));
+                            : stored.with("Holders", network.replicas(stored.id("Id").orElseThrow()))).toList()));
         } else if (hasBatches && route.equals("POST batch/retrieve")) {
             answer(exchange, 200, Format.BSON.write(Format.BSON.readDocuments(body).stream()
-                    .map(contract -> retrieve(contract.id("Id").orElseThrow())).toList()));
+                    .map(requestBody -> retrieve(requestBody.id("Id").orElseThrow())).toList()));
         } else if (route.equals("POST retrieve")) {
             ChunkId id = Format.BSON.readRequest(body).requireId();
             retrieved.add(id);
@@ -219,18 +221,18 @@ public final class FakeServer implements AutoCloseable {
         if (network == null) {
             chunks.put(id, data);
         } else {
-            network.spread(id, data, request);
+            network.replicate(id, data, request);
         }
         stored.add(Chunk.of(data).id());
         return new Document().with("Id", id).with("Data", null);
     }
 
-    /** The bytes; in a network also what another server has. */
+    /** Returns the bytes of a chunk, from a peer if necessary. */
     private byte[] find(ChunkId id) {
         return chunks.containsKey(id) || network == null ? chunks.get(id) : network.find(id);
     }
 
-    /** One result of many. */
+    /** Returns one result of a batch. */
     private Document retrieve(ChunkId id) {
         retrieved.add(id);
         if (away.containsKey(id)) {
@@ -242,13 +244,13 @@ public final class FakeServer implements AutoCloseable {
 
     private static Document away(ChunkId id) {
         return new Document().with("Id", id).with("type", Problem.CHUNK_AWAY.type()).with("status", 503)
-                .with("detail", "one that may keep it is away");
+                .with("detail", "a replica is unreachable");
     }
 
     private byte[] renew(byte[] body) {
         List<Document> results = new ArrayList<>();
-        for (Document contract : Format.BSON.readDocuments(body)) {
-            ChunkId id = contract.id("Id").orElseThrow();
+        for (Document requestBody : Format.BSON.readDocuments(body)) {
+            ChunkId id = requestBody.id("Id").orElseThrow();
             results.add(find(id) != null
                     ? new Document().with("Id", id).with("ExpiresAt", Instant.parse("2027-01-01T00:00:00Z"))
                     : new Document().with("Id", id).with("status", 404).with("title", "No such chunk"));

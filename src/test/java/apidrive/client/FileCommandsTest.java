@@ -70,7 +70,7 @@ class FileCommandsTest {
     }
 
     @Test
-    void the_target_decides_about_the_name_as_with_cp() throws Exception {
+    void the_target_determines_the_name_as_with_cp() throws Exception {
         Path file = write(folder.resolve("a.txt"), "a");
         Path photos = write(folder.resolve("photos/cat"), "cat").getParent();
         run("cp", file, "drive:/as/new");
@@ -91,7 +91,7 @@ class FileCommandsTest {
     }
 
     @Test
-    void a_copy_of_a_folder_under_a_new_name_continues_there_after_an_interruption() throws Exception {
+    void an_interrupted_copy_of_a_renamed_folder_resumes() throws Exception {
         Path photos = write(folder.resolve("photos/1"), "one").getParent();
         run("cp", "-r", photos, "drive:/interrupted");
         write(photos.resolve("2"), "two");
@@ -143,7 +143,7 @@ class FileCommandsTest {
     }
 
     @Test
-    void a_download_continues_after_a_broken_connection_and_from_the_partial_file() throws Exception {
+    void a_download_resumes_from_the_partial_file_and_after_disconnects() throws Exception {
         byte[] data = Cli.bytes(300_000, 6);
         String sha256 = Digest.of(data).toString();
         Files.write(folder.resolve("film.part-" + sha256.substring(0, 8)), Arrays.copyOf(data, 100_000));
@@ -194,7 +194,7 @@ class FileCommandsTest {
     }
 
     @Test
-    void no_name_of_a_listing_leads_out_of_the_target_folder() throws Exception {
+    void listed_names_cannot_escape_the_target_folder() throws Exception {
         List<String> evil = List.of("../out", "..", "/etc/out", "a/../../out", "a//b", "back\\slash", "line\nbreak",
                 "x".repeat(300), "link/out");
         Path target = Files.createDirectories(folder.resolve("target/evil"));
@@ -221,7 +221,7 @@ class FileCommandsTest {
     }
 
     @Test
-    void removed_files_are_in_the_trash_unless_they_are_deleted_forever() throws Exception {
+    void rm_uses_the_trash_unless_forever_is_set() throws Exception {
         run("cp", write(folder.resolve("a"), "a"), write(folder.resolve("b"), "b"), "drive:/removed/");
         assertThat(run("rm", "drive:/removed/a").code()).isZero();
         assertThat(run("rm", "--forever", "drive:/removed/b").code()).isZero();
@@ -262,7 +262,7 @@ class FileCommandsTest {
     }
 
     @Test
-    void the_secret_is_readable_by_its_user_alone_and_never_printed() throws Exception {
+    void the_secret_is_private_and_never_printed() throws Exception {
         SecretFile secret = new SecretFile(folder.resolve("new/secret"));
         assertThat(secret.read()).isEmpty();
         assertThat(secret.readOrCreate()).matches("[\\w-]{43}").isEqualTo(secret.readOrCreate());

@@ -62,7 +62,8 @@ class FsckIT {
 
     @BeforeAll
     static void start() throws Exception {
-        Path key = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share, and long enough");
+        Path key = Files.writeString(folder.resolve("key"),
+                "a key that the nodes of this test share, and long enough");
         network = TestNetwork.start(NODES, TestNetwork.closed(key));
         Database database = new Database(database(0).runner());
         token = Files.writeString(folder.resolve("token"), database.inTransaction(connection ->
@@ -94,7 +95,7 @@ class FsckIT {
         for (int node : new int[] {0, 2}) {
             lose(node, root);
             assertRepairs("copies-missing " + root);
-            Awaitility.await().atMost(SOON).untilAsserted(FsckIT::assertSound);
+            Awaitility.await().atMost(SOON).untilAsserted(FsckIT::assertNoFaults);
             assertThat(database(node).number("SELECT count(*) FROM apidrive.chunk WHERE id = '" + root + "'")).isOne();
         }
     }
@@ -123,7 +124,7 @@ class FsckIT {
     }
 
     @Test
-    void checks_a_large_file_to_its_end_although_a_node_of_its_tree_is_missing() throws Exception {
+    void keeps_checking_a_file_after_a_missing_tree_node() throws Exception {
         byte[] tail = Cli.bytes(1_000, 3);
         put("large/a", tail);
         List<Chunk> nodes = new ArrayList<>();
@@ -139,7 +140,7 @@ class FsckIT {
         }
         database(0).execute("UPDATE apidrive.content SET root = '\\x" + root.digest() + "' WHERE size = 1000");
         assertThat(fsck("--repair").out()).as("pins").contains("found: 4, repaired: 4\n");
-        assertSound();
+        assertNoFaults();
 
         ChunkId leaf = Chunk.of(tail).id();
         for (int server = 0; server < NODES; server++) {
@@ -153,7 +154,7 @@ class FsckIT {
     }
 
     @Test
-    void names_a_file_in_the_trash_whose_root_is_no_root() throws Exception {
+    void reports_a_trashed_file_with_an_invalid_root() throws Exception {
         put("broken/a", Cli.bytes(200_000, 11));
         byte[] likeNode = ByteBuffer.wrap(Cli.bytes(100, 12)).putLong(0x8941_4454_5245_450AL).array();
         Chunk other = Chunk.of(likeNode);
@@ -169,20 +170,20 @@ class FsckIT {
     }
 
     @Test
-    void gives_a_chunk_of_an_object_its_pin_again() throws Exception {
+    void restores_the_missing_pin_of_an_object() throws Exception {
         ChunkId root = store("/api/drive/object", BodyPublishers.ofByteArray(Cli.bytes(100, 4)));
         stored.add("/api/drive/object/" + root);
         database(0).execute("DELETE FROM apidrive.pin WHERE chunk = '" + root + "'");
         database(0).execute(WITHOUT_PINS + " WHERE id = '" + root + "'");
         assertRepairs("pin-missing " + root + ": object " + root);
         assertThat(database(0).number("SELECT count(*) FROM apidrive.pin WHERE chunk = '" + root + "'")).isOne();
-        assertSound();
+        assertNoFaults();
         assertThat(database(0).number("SELECT count(*) FROM apidrive.audit WHERE action = 'repair-pin-missing'"
                 + " AND subject = '" + root + "' AND outcome = 'done'")).isOne();
     }
 
     @Test
-    void corrects_the_row_of_a_chunk_that_says_wrongly_whether_it_has_pins() throws Exception {
+    void corrects_a_wrong_pinned_flag_of_a_chunk() throws Exception {
         ChunkId pinned = put("marked/a", Cli.bytes(100, 5));
         database(0).execute(WITHOUT_PINS + " WHERE id = '" + pinned + "'");
         assertRepairs("pin-mark-wrong " + pinned);
@@ -194,7 +195,7 @@ class FsckIT {
         assertRepairs("pin-mark-wrong " + leased);
         assertThat(database(0).number("SELECT count(*) FROM apidrive.chunk"
                 + " WHERE leased_until > now() + interval '29 days' AND id = '" + leased + "'")).isOne();
-        assertSound();
+        assertNoFaults();
     }
 
     @Test
@@ -206,7 +207,7 @@ class FsckIT {
     }
 
     @Test
-    void finds_nothing_wrong_while_clients_write_and_delete_and_repairs_in_several_runs_at_once() throws Exception {
+    void tolerates_concurrent_writes_deletes_and_repairs() throws Exception {
         ExecutorService executor = Executors.newFixedThreadPool(3);
         Future<?> writing = executor.submit(() -> {
             for (int i = 0; i < 40; i++) {
@@ -230,7 +231,7 @@ class FsckIT {
             assertThat(run.get(60, TimeUnit.SECONDS).code()).as(run.get().out() + run.get().err()).isZero();
         }
         executor.shutdown();
-        assertSound();
+        assertNoFaults();
     }
 
     private static void assertRepairs(String finding) {
@@ -240,7 +241,7 @@ class FsckIT {
         assertThat(run.code()).isZero();
     }
 
-    private static void assertSound() {
+    private static void assertNoFaults() {
         Cli.Run run = fsck();
         assertThat(run.out()).as(run.err()).startsWith("checked: files ").contains("found: 0, repaired: 0");
         assertThat(run.code()).isZero();
@@ -260,7 +261,7 @@ class FsckIT {
         return store(url, BodyPublishers.ofByteArray(bytes));
     }
 
-    /** Stores bytes on all nodes, as if that was an hour ago: fsck allows a minute until all copies are made. */
+    /** Stores bytes on all nodes and backdates them by an hour, because fsck gives new copies a minute. */
     private static ChunkId store(String path, BodyPublisher body) throws Exception {
         ChunkId root = Format.JSON.readDocument(call("PUT", path + "?ack=all", body).body()).id("Root").orElseThrow();
         for (String table : List.of("content", "object_pin")) {

@@ -69,7 +69,7 @@ class GetCommandTest {
     }
 
     @Test
-    void a_file_comes_back_byte_for_byte_from_all_its_servers() {
+    void downloads_a_file_intact_from_all_its_servers() {
         Cli.Run run = get("--json");
 
         assertThat(run.code()).isZero();
@@ -80,7 +80,7 @@ class GetCommandTest {
     }
 
     @Test
-    void without_out_the_name_in_the_manifest_is_used_below_a_folder() throws Exception {
+    void uses_the_manifest_name_inside_an_output_folder() throws Exception {
         Path into = Files.createDirectory(folder.resolve("into"));
 
         assertThat(Cli.run("get", manifest, "--out", into).code()).isZero();
@@ -88,7 +88,7 @@ class GetCommandTest {
     }
 
     @Test
-    void an_empty_file_comes_back() throws Exception {
+    void downloads_an_empty_file() throws Exception {
         Files.writeString(manifest, "{\"empty\":[]}");
 
         assertThat(get().code()).isZero();
@@ -103,9 +103,10 @@ class GetCommandTest {
             servers.get(1).chunks.put(random, chunk(order));
             servers.get(2).chunks.put(random, chunk(order));
             String id = order % 2 == 0 ? random.toString() : "{" + random.toString().toUpperCase() + "}";
-            entries.add("{\"url3\":\"" + servers.get(2).retrieveUrl() + "\",\"ORDER\":" + order + ",\"note\":[1,{}],\"id\":\""
-                    + id + "\",\"URL1\":\"" + servers.get(0).retrieveUrl() + "\",\"URL2\":\"" + servers.get(1).retrieveUrl()
-                    + "\"}");
+            entries.add("{\"url3\":\"" + servers.get(2).retrieveUrl() + "\",\"ORDER\":" + order
+                    + ",\"note\":[1,{}],\"id\":\""
+                    + id + "\",\"URL1\":\"" + servers.get(0).retrieveUrl() + "\",\"URL2\":\""
+                    + servers.get(1).retrieveUrl() + "\"}");
         }
         Files.writeString(manifest, "{\"one.bin\":[" + String.join(",", entries) + "],\"two.bin\":[]}");
         Path into = folder.resolve("into");
@@ -122,7 +123,7 @@ class GetCommandTest {
         for (int order = 0; order < 5; order++) {
             byte[] part = Cli.bytes(100 * order, order);
             expected = ByteBuffer.allocate(expected.length + part.length).put(expected).put(part).array();
-            entries.append(order == 0 ? "" : ",").append("{\"Id\":\"").append(servers.get(0).keep(part))
+            entries.append(order == 0 ? "" : ",").append("{\"Id\":\"").append(servers.get(0).addChunk(part))
                     .append("\",\"Order\":").append(order).append(",\"URL1\":\"").append(servers.get(0).retrieveUrl())
                     .append("\"}");
         }
@@ -134,7 +135,7 @@ class GetCommandTest {
     }
 
     @Test
-    void a_server_that_answers_other_bytes_is_overruled() {
+    void ignores_a_server_that_returns_wrong_bytes() {
         servers.get(0).with((route, exchange) -> {
             FakeServer.answer(exchange, new Document().with("Id", null).with("Data", new byte[Chunk.MAX_BYTES]));
             return true;
@@ -149,15 +150,15 @@ class GetCommandTest {
     }
 
     @Test
-    void bytes_that_no_server_has_right_are_never_written_under_the_name() {
+    void never_writes_wrong_bytes_to_the_target_file() {
         ChunkId broken = Chunk.of(chunk(7)).id();
         servers.forEach(server -> server.chunks.put(broken, Cli.bytes(Chunk.MAX_BYTES, 99)));
 
         Cli.Run run = get();
         assertThat(run.code()).isEqualTo(3);
-        assertThat(run.err()).contains("1 of 40 chunks", "chunk 7", "other bytes");
+        assertThat(run.err()).contains("1 of 40 chunks", "chunk 7", "wrong bytes");
         assertThat(target).doesNotExist();
-        servers.get(2).keep(chunk(7));
+        servers.get(2).addChunk(chunk(7));
         servers.forEach(server -> server.retrieved.clear());
 
         assertThat(get().code()).isZero();
@@ -167,7 +168,7 @@ class GetCommandTest {
     }
 
     @Test
-    void a_chunk_that_is_nowhere_leaves_the_others_for_later() {
+    void keeps_the_partial_file_if_a_chunk_is_missing() {
         ChunkId lost = Chunk.of(chunk(5)).id();
         servers.forEach(server -> server.chunks.remove(lost));
 
@@ -179,7 +180,7 @@ class GetCommandTest {
     }
 
     @Test
-    void the_original_answers_500_for_what_it_does_not_have_and_another_server_is_asked() {
+    void tries_another_server_if_the_original_answers_500() {
         servers.get(0).asOriginal().chunks.clear();
         servers.get(1).asOriginal().chunks.clear();
 
@@ -188,7 +189,7 @@ class GetCommandTest {
     }
 
     @Test
-    void an_answer_without_end_is_cut_off() {
+    void aborts_an_endless_response() {
         AtomicInteger sent = new AtomicInteger();
         servers.get(0).with((route, exchange) -> {
             exchange.sendResponseHeaders(200, 0);
@@ -210,18 +211,18 @@ class GetCommandTest {
     }
 
     @Test
-    void a_slow_server_is_overtaken_and_its_exchange_broken_off() throws Exception {
-        AtomicInteger brokenOff = new AtomicInteger();
+    void hedges_and_cancels_a_request_to_a_slow_server() throws Exception {
+        AtomicInteger aborted = new AtomicInteger();
         CountDownLatch over = new CountDownLatch(1);
         servers.get(0).with((route, exchange) -> {
             exchange.sendResponseHeaders(200, 100_000);
             try {
                 while (!over.await(100, TimeUnit.MILLISECONDS)) {
-                    exchange.getResponseBody().write(0);  // a byte now and then: headers and life signs, but no chunk
+                    exchange.getResponseBody().write(0);  // keeps the connection alive, but never completes the chunk
                     exchange.getResponseBody().flush();
                 }
             } catch (IOException e) {
-                brokenOff.incrementAndGet();
+                aborted.incrementAndGet();
             }
             return true;
         });
@@ -229,12 +230,12 @@ class GetCommandTest {
         assertThat(get().code()).isZero();
         assertThat(target).hasBinaryContent(DATA);
         assertThat(servers.get(0).requests).isNotEmpty();
-        await().untilAsserted(() -> assertThat(brokenOff.get()).isPositive());
+        await().untilAsserted(() -> assertThat(aborted.get()).isPositive());
         over.countDown();
     }
 
     @Test
-    void an_exchange_that_never_ends_is_given_up_in_time() {
+    void a_hanging_request_times_out_and_is_retried() {
         CountDownLatch over = new CountDownLatch(1);
         AtomicBoolean hangs = new AtomicBoolean(true);
         servers.get(1).chunks.clear();
@@ -247,7 +248,7 @@ class GetCommandTest {
     }
 
     @Test
-    void dead_servers_are_done_without() {
+    void skips_dead_servers() {
         servers.get(0).close();
         servers.get(1).close();
 
@@ -256,18 +257,19 @@ class GetCommandTest {
     }
 
     @Test
-    void when_all_are_dead_it_ends_soon_and_says_so() {
+    void fails_quickly_if_all_servers_are_dead() {
         servers.forEach(FakeServer::close);
 
         Cli.Run run = get();
         assertThat(run.code()).isEqualTo(3);
-        assertThat(run.err()).contains("is given up");
+        assertThat(run.err()).contains("giving up on");
     }
 
     @Test
-    void an_address_that_cannot_be_is_given_up_like_a_dead_server() throws Exception {
-        ChunkId id = servers.get(0).keep(new byte[] {1});
-        String entry = "{\"x\":[{\"Id\":\"" + id + "\",\"Order\":0,\"URL1\":\"http://127.0.0.1:99999/api/drive/retrieve\"MORE}]}";
+    void treats_an_invalid_address_like_a_dead_server() throws Exception {
+        ChunkId id = servers.get(0).addChunk(new byte[] {1});
+        String entry = "{\"x\":[{\"Id\":\"" + id
+                + "\",\"Order\":0,\"URL1\":\"http://127.0.0.1:99999/api/drive/retrieve\"MORE}]}";
         Files.writeString(manifest, entry.replace("MORE", ""));
         assertThat(get().code()).isEqualTo(3);
         Files.writeString(manifest, entry.replace("MORE", ",\"URL2\":\"" + servers.get(0).retrieveUrl() + "\""));
@@ -277,7 +279,7 @@ class GetCommandTest {
     }
 
     @Test
-    void a_folder_that_is_not_there_is_named() {
+    void reports_a_missing_output_folder() {
         Cli.Run run = Cli.run("get", manifest, "--out", folder.resolve("none/x"));
 
         assertThat(run.code()).isEqualTo(1);
@@ -285,7 +287,7 @@ class GetCommandTest {
     }
 
     @Test
-    void a_busy_server_is_waited_for_until_the_date_it_names() {
+    void waits_for_a_busy_server_until_its_retry_date() {
         String date = DateTimeFormatter.RFC_1123_DATE_TIME.format(ZonedDateTime.now(ZoneOffset.UTC).plusSeconds(2));
         long until = System.nanoTime() + 1_000_000_000;
         servers.get(1).chunks.clear();
@@ -302,7 +304,7 @@ class GetCommandTest {
     }
 
     @Test
-    void after_a_kill_only_what_had_not_come_is_fetched() throws Exception {
+    void fetches_only_missing_chunks_after_a_kill() throws Exception {
         CountDownLatch go = new CountDownLatch(1);
         AtomicInteger answered = new AtomicInteger();
         // Only one server answers: a hedged request to a second one would count the same chunk twice.
@@ -330,14 +332,14 @@ class GetCommandTest {
     }
 
     @Test
-    void bytes_that_were_spoiled_since_the_interruption_are_fetched_again() throws Exception {
+    void fetches_damaged_chunks_of_a_partial_file_again() throws Exception {
         ChunkId lost = Chunk.of(chunk(5)).id();
         servers.forEach(server -> server.chunks.remove(lost));
         assertThat(get().code()).isEqualTo(3);
         try (FileChannel part = FileChannel.open(folder.resolve("back.bin.part"), StandardOpenOption.WRITE)) {
             part.write(ByteBuffer.wrap(new byte[] {1, 2, 3}), 9 * Chunk.MAX_BYTES);
         }
-        servers.get(0).keep(chunk(5));
+        servers.get(0).addChunk(chunk(5));
 
         Cli.Run run = get("--json");
         assertThat(run.code()).isZero();
@@ -346,11 +348,12 @@ class GetCommandTest {
     }
 
     @Test
-    void a_partial_file_of_another_manifest_is_begun_anew() throws Exception {
+    void discards_the_partial_file_of_another_manifest() throws Exception {
         servers.forEach(server -> server.chunks.remove(Chunk.of(chunk(5)).id()));
         assertThat(get().code()).isEqualTo(3);
-        ChunkId other = servers.get(0).keep(new byte[] {1, 2});
-        Files.writeString(manifest, "{\"x\":[{\"Id\":\"" + other + "\",\"Order\":0,\"URL1\":\"" + servers.get(0).retrieveUrl()
+        ChunkId other = servers.get(0).addChunk(new byte[] {1, 2});
+        Files.writeString(manifest,
+                "{\"x\":[{\"Id\":\"" + other + "\",\"Order\":0,\"URL1\":\"" + servers.get(0).retrieveUrl()
                 + "\"}]}");
 
         assertThat(get().code()).isZero();
@@ -366,7 +369,7 @@ class GetCommandTest {
     }
 
     @Test
-    void another_file_of_the_name_is_not_overwritten() throws Exception {
+    void does_not_overwrite_a_different_file() throws Exception {
         Files.writeString(target, "mine");
 
         Cli.Run run = get();
@@ -379,7 +382,7 @@ class GetCommandTest {
     }
 
     @Test
-    void the_same_file_that_is_there_already_is_not_fetched_again() throws Exception {
+    void skips_a_file_that_is_already_downloaded() throws Exception {
         Files.write(target, DATA);
 
         assertThat(get().code()).isZero();
@@ -401,14 +404,15 @@ class GetCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"no json", "[]", "{\"x\":{}}", "{\"x\":[{}]}", "{\"x\":[]", "{\"x\":[]} {}", "{}",
-        "{\"x\":[ID,\"Order\":1,URL}]}", "{\"x\":[ID,\"Order\":-1,URL}]}", "{\"x\":[ID,\"Order\":0,URL},ID,\"Order\":0,URL}]}",
+        "{\"x\":[ID,\"Order\":1,URL}]}", "{\"x\":[ID,\"Order\":-1,URL}]}",
+                "{\"x\":[ID,\"Order\":0,URL},ID,\"Order\":0,URL}]}",
         "{\"x\":[ID,\"Order\":0,URL,\"Size\":65537}]}", "{\"x\":[ID,\"Order\":0,URL,\"Size\":-1}]}",
         "{\"x\":[ID,\"Order\":0,URL,\"Size\":99999999999}]}", "{\"x\":[ID,\"Order\":99999999999,URL}]}",
         "{\"x\":[ID,\"Order\":0}]}", "{\"x\":[ID,\"Order\":0,\"URL1\":\"ftp://a/b\"}]}",
         "{\"x\":[ID,\"Order\":0,\"URL1\":\"file:///etc/passwd\"}]}", "{\"x\":[ID,\"Order\":0,\"URL1\":\"/b\"}]}",
         "{\"x\":[ID,\"Order\":\"0\",URL}]}", "{\"x\":[{\"Id\":\"x\",\"Order\":0,URL}]}",
         "{\"x\":[ID,\"Order\":0,URL,\"Digest\":\"00\"}]}", "{\"x\":[],\"x\":[]}"})
-    void a_manifest_that_makes_no_whole_is_an_error_before_anything_is_fetched(String text) throws Exception {
+    void rejects_an_invalid_manifest_before_any_request(String text) throws Exception {
         Files.writeString(manifest, text.replace("ID", "{\"Id\":\"" + UUID.randomUUID() + "\"")
                 .replace(",URL", ",\"URL1\":\"" + servers.get(0).retrieveUrl() + "\""));
 
@@ -420,7 +424,7 @@ class GetCommandTest {
     }
 
     @Test
-    void a_chunk_that_some_servers_cannot_have_now_comes_from_another_without_a_wait() {
+    void fetches_an_unavailable_chunk_elsewhere_without_waiting() {
         ChunkId id = Chunk.of(chunk(3)).id();
         servers.get(0).away.put(id, 50);
         servers.get(1).away.put(id, 50);
@@ -433,7 +437,7 @@ class GetCommandTest {
     }
 
     @Test
-    void a_chunk_that_may_come_back_is_waited_for_after_all_were_asked_and_it_is_told_what_each_said() throws Exception {
+    void waits_for_an_unavailable_chunk_and_reports_all_errors() throws Exception {
         ChunkId id = Chunk.of(chunk(3)).id();
         servers.get(0).away.put(id, 2);
         servers.get(1).chunks.remove(id);
@@ -449,21 +453,24 @@ class GetCommandTest {
         comeback.join();
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(target).hasBinaryContent(DATA);
-        assertThat(run.err().lines().filter(line -> line.contains("cannot be had now"))).singleElement().asString().contains(
-                "chunk 3", servers.get(0).url() + ": status 503, one that may keep it is away", servers.get(1).url() + ": status 404",
+        assertThat(run.err().lines().filter(line -> line.contains("temporarily unavailable"))).singleElement()
+                .asString().contains(
+                "chunk 3", servers.get(0).url() + ": status 503, a replica is unreachable",
+                servers.get(1).url() + ": status 404",
                 servers.get(2).url() + ": status 404");
     }
 
     @Test
-    void a_chunk_that_does_not_come_back_is_lost_when_patience_ends_and_the_others_are_there_long_before() {
+    void gives_up_only_the_unavailable_chunk_after_the_timeout() {
         ChunkId id = Chunk.of(chunk(3)).id();
         servers.forEach(server -> server.away.put(id, 1));
-        long began = System.nanoTime();
+        long startNanos = System.nanoTime();
 
         Cli.Run run = get("--patience", 3);
 
         assertThat(run.code()).isEqualTo(3);
-        assertThat(Duration.ofNanos(System.nanoTime() - began)).isBetween(Duration.ofSeconds(2), Duration.ofSeconds(15));
+        assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
+                .isBetween(Duration.ofSeconds(2), Duration.ofSeconds(15));
         assertThat(run.err()).contains("1 of 40 chunks could not be fetched").contains(
                 servers.stream().map(server -> server.url() + ": status 503").toArray(String[]::new));
         assertThat(run.err()).doesNotContain("is busy");

@@ -24,7 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code servers}, {@code join}, {@code state} and {@code drain} on two real nodes. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class NetworkCommandsTest {
-    private static final Map<String, String> LAB = Map.of("allow-private-peers", "true", "gossip-period", "PT0.2S", "pool", "6");
+    private static final Map<String, String> SETTINGS = Map.of("allow-private-peers", "true", "gossip-period",
+            "PT0.2S", "pool", "6");
 
     @TempDir
     private static Path folder;
@@ -34,8 +35,8 @@ class NetworkCommandsTest {
 
     @BeforeAll
     static void start() throws IOException {
-        one = TestNode.start(LAB);
-        two = TestNode.start(LAB);
+        one = TestNode.start(SETTINGS);
+        two = TestNode.start(SETTINGS);
         Database database = new Database(one.database().runner());
         token = Files.writeString(folder.resolve("token"),
                 database.inTransaction(connection ->
@@ -65,20 +66,23 @@ class NetworkCommandsTest {
 
         assertThat(Cli.run("drain", "--server", one.uri(""), "--token-file", token).out()).isEqualTo("draining\n");
         soon().untilAsserted(() -> assertThat(listed(two, "draining")).contains(one.uri("").toString()));
-        assertThat(one.database().number("SELECT count(*) FROM apidrive_view.audit WHERE action = 'set-state' AND outcome = 'done'"
+        assertThat(one.database()
+                .number("SELECT count(*) FROM apidrive_view.audit WHERE action = 'set-state' AND outcome = 'done'"
                 + " AND actor = 'test'")).isEqualTo(2);
-        assertThat(one.database().number("SELECT count(*) FROM apidrive.node WHERE declared = 'draining'")).isEqualTo(1);
+        assertThat(one.database()
+                .number("SELECT count(*) FROM apidrive.node WHERE declared = 'draining'")).isEqualTo(1);
         assertThat(Cli.run("state", "active", "--server", one.uri(""), "--token-file", token).code()).isZero();
         soon().untilAsserted(() -> assertThat(listed(two, "active")).contains(one.uri("").toString()));
     }
 
     @Test
-    void what_does_not_come_about_is_told_by_words_and_exit_code() throws IOException {
-        URI nobody = URI.create("http://127.0.0.1:1");
-        assertThat(Cli.run("join", nobody, "--server", one.uri(""), "--token-file", token))
+    void failures_give_a_message_and_an_exit_code() throws IOException {
+        URI unreachable = URI.create("http://127.0.0.1:1");
+        assertThat(Cli.run("join", unreachable, "--server", one.uri(""), "--token-file", token))
                 .satisfies(run -> assertThat(run.code()).isEqualTo(1))
-                .satisfies(run -> assertThat(run.out()).contains(nobody + " not joined"));
-        assertThat(Cli.run("join", nobody, two.uri(""), "--server", one.uri(""), "--token-file", token, "--json").code())
+                .satisfies(run -> assertThat(run.out()).contains(unreachable + " not joined"));
+        assertThat(Cli.run("join", unreachable, two.uri(""), "--server", one.uri(""), "--token-file", token,
+                "--json").code())
                 .isEqualTo(3);
         Cli.Run refused = Cli.run("join", "http://169.254.169.254", "--server", one.uri(""), "--token-file", token);
         assertThat(refused.code()).isEqualTo(1);
@@ -91,15 +95,15 @@ class NetworkCommandsTest {
     }
 
     @Test
-    void a_server_is_told_to_compare_and_is_waited_for() {
+    void sync_starts_a_comparison_and_waits_for_it() {
         Cli.Run run = Cli.run("sync", "--server", one.uri(""), "--token-file", token, "--wait", "60");
 
         assertThat(run.code()).as(run.err()).isZero();
-        assertThat(run.out()).startsWith("0 copies are to be made");
+        assertThat(run.out()).startsWith("0 copies are pending");
     }
 
     @Test
-    void the_list_is_json_for_programs() {
+    void servers_prints_the_list_as_json() {
         Cli.Run run = Cli.run("servers", "--server", one.uri(""), "--near", "--json");
 
         assertThat(run.code()).isZero();

@@ -40,7 +40,7 @@ class ObjectCommandsTest {
     }
 
     @Test
-    void a_file_goes_as_an_object_and_comes_back_under_its_name() throws Exception {
+    void an_object_is_downloaded_under_its_original_name() throws Exception {
         Path file = Files.write(folder.resolve("naïve film.bin"), DATA);
         Cli.Run put = Cli.run("put", "--object", file, "--server", node.uri(""), "--json");
         String root = put.file().text("Root").orElseThrow();
@@ -57,7 +57,7 @@ class ObjectCommandsTest {
     }
 
     @Test
-    void a_blob_of_sos_clients_is_deleted_with_an_administrators_token() throws Exception {
+    void deleting_an_sos_blob_needs_an_admin_token() throws Exception {
         String server = node.uri("").toString();
         Web web = new Web(node);
         web.call("POST", "/blob/one", DATA);
@@ -71,17 +71,20 @@ class ObjectCommandsTest {
     }
 
     @Test
-    void where_a_token_is_demanded_of_whoever_writes_commands_bring_it() throws Exception {
-        try (TestNode shut = TestNode.start(Map.of("public-access", "read"))) {
-            String server = shut.uri("").toString();
+    void commands_send_the_token_that_writes_require() throws Exception {
+        try (TestNode readOnly = TestNode.start(Map.of("public-access", "read"))) {
+            String server = readOnly.uri("").toString();
             Path file = Files.write(folder.resolve("a.bin"), Cli.bytes(200_000, 4));
-            Path token = Files.writeString(folder.resolve("token"), new AdminCaller(shut).signedIn().token("writer"));
+            Path token = Files.writeString(folder.resolve("token"),
+                    new AdminCaller(readOnly).signedIn().token("writer"));
             Cli.Run refused = Cli.run("put", "--object", file, "--server", server);
             assertThat(refused.code()).isEqualTo(1);
             assertThat(refused.err()).contains("token");
             assertThat(Cli.run("put", "--object", file, "--server", server, "--token-file", token).code()).isZero();
-            assertThat(Cli.run("put", file, "--server", server, "--token-file", token, "--direct", "--copies", "1").code()).isZero();
-            assertThat(Cli.run("get", folder.resolve("a.bin.apidrive"), "--out", folder.resolve("back")).code()).isZero();
+            assertThat(Cli.run("put", file, "--server", server, "--token-file", token, "--direct", "--copies", "1")
+                    .code()).isZero();
+            assertThat(Cli.run("get", folder.resolve("a.bin.apidrive"), "--out", folder.resolve("back"))
+                    .code()).isZero();
             assertThat(folder.resolve("back")).hasSameBinaryContentAs(file);
             assertThat(Cli.run("cp", file, "drive:/", "--server", server).code()).isEqualTo(1);
             assertThat(Cli.run("cp", file, "drive:/", "--server", server, "--token-file", token).code()).isZero();
@@ -104,51 +107,59 @@ class ObjectCommandsTest {
     @Test
     void an_empty_file_is_an_object_too() throws Exception {
         Path file = Files.createFile(folder.resolve("empty"));
-        String root = Cli.run("put", "--object", file, "--server", node.uri(""), "--json").file().text("Root").orElseThrow();
+        String root = Cli.run("put", "--object", file, "--server", node.uri(""), "--json").file().text("Root")
+                .orElseThrow();
 
         assertThat(Cli.run("get", root, "--server", node.uri(""), "--out", folder.resolve("back")).code()).isZero();
         assertThat(folder.resolve("back")).isEmptyFile();
     }
 
     @Test
-    void a_put_that_was_killed_goes_on_where_it_ended() throws Exception {
+    void a_killed_put_resumes_where_it_stopped() throws Exception {
         byte[] data = Cli.bytes(80 << 20, 5);
         Path file = Files.write(folder.resolve("film.bin"), data);
         Path journal = folder.resolve("film.bin.object.part");
         Process process = Cli.process(folder.resolve("log"), "put", "--object", file, "--server", node.uri(""));
         await().atMost(60, TimeUnit.SECONDS).pollInterval(Duration.ofMillis(20))
-                .until(() -> node.database().number("SELECT COALESCE(max(received), 0) FROM apidrive.upload WHERE length = 83886080") > 0);
+                .until(() -> node.database()
+                        .number("SELECT COALESCE(max(received), 0) FROM apidrive.upload WHERE length = 83886080") > 0);
         process.destroyForcibly().waitFor();
         assertThat(journal).exists();
-        await().until(() -> node.database().number("SELECT count(*) FROM apidrive.upload WHERE writer IS NOT NULL") == 0);
+        await().until(() -> node.database().number("SELECT count(*) FROM apidrive.upload WHERE writer IS NOT NULL")
+                == 0);
         long received = node.database().number("SELECT received FROM apidrive.upload WHERE length = 83886080");
         assertThat(received).isBetween(1L, data.length - 1L);
 
         Cli.Run put = Cli.run("put", "--object", file, "--server", node.uri(""), "--json");
         assertThat(put.code()).as(put.err()).isZero();
         assertThat(put.file().text("Sha256")).contains(Digest.of(data).toString());
-        assertThat(node.database().number("SELECT count(*) FROM apidrive.upload WHERE length = 83886080")).as("the same upload").isOne();
+        assertThat(node.database().number("SELECT count(*) FROM apidrive.upload WHERE length = 83886080"))
+                .as("the same upload").isOne();
         assertThat(journal).doesNotExist();
     }
 
     @Test
     void any_chunk_can_be_fetched_as_an_object_unless_it_is_missing() throws Exception {
         Path file = Files.write(folder.resolve("a.bin"), Cli.bytes(200_000, 77));
-        String root = Cli.run("put", "--object", file, "--server", node.uri(""), "--json").file().text("Root").orElseThrow();
+        String root = Cli.run("put", "--object", file, "--server", node.uri(""), "--json").file().text("Root")
+                .orElseThrow();
 
-        Cli.Run unknown = Cli.run("get", Chunk.of(new byte[] {3}).id(), "--server", node.uri(""), "--out", folder.resolve("x"));
+        Cli.Run unknown = Cli.run("get", Chunk.of(new byte[] {3}).id(), "--server", node.uri(""), "--out",
+                folder.resolve("x"));
         assertThat(unknown.code()).isEqualTo(1);
-        assertThat(unknown.err()).contains("nowhere to be had");
+        assertThat(unknown.err()).contains("is not available");
         assertThat(Cli.run("get", root, "--out", folder.resolve("x")).code()).isEqualTo(2);
         String chunk = Chunk.of(java.util.Arrays.copyOf(Cli.bytes(200_000, 77), 65_536)).id().toString();
         assertThat(Cli.run("get", chunk, "--server", node.uri(""), "--out", folder.resolve("x")).code()).isZero();
-        assertThat(Cli.run("put", "--object", file, "--server", node.uri(""), "--out", folder.resolve("m")).code()).isEqualTo(2);
+        assertThat(Cli.run("put", "--object", file, "--server", node.uri(""), "--out", folder.resolve("m"))
+                .code()).isEqualTo(2);
     }
 
     @Test
-    void a_server_that_gives_the_root_of_another_object_is_found_out() throws Exception {
+    void detects_a_server_that_returns_the_wrong_root() throws Exception {
         Path file = Files.write(folder.resolve("a.bin"), Cli.bytes(1_000, 78));
-        String other = Cli.run("put", "--object", file, "--server", node.uri(""), "--json").file().text("Root").orElseThrow();
+        String other = Cli.run("put", "--object", file, "--server", node.uri(""), "--json").file().text("Root")
+                .orElseThrow();
         byte[] root;
         try (var in = node.uri("/api/drive/chunk/" + other).toURL().openStream()) {
             root = in.readAllBytes();
@@ -160,16 +171,18 @@ class ObjectCommandsTest {
             }
             return isChunk;
         })) {
-            Cli.Run get = Cli.run("get", Chunk.of(new byte[] {4}).id(), "--server", liar.url(), "--out", folder.resolve("x"));
+            Cli.Run get = Cli.run("get", Chunk.of(new byte[] {4}).id(), "--server", liar.url(), "--out",
+                    folder.resolve("x"));
             assertThat(get.code()).isEqualTo(1);
-            assertThat(get.err()).contains("gave other bytes");
+            assertThat(get.err()).contains("returned the wrong bytes");
         }
     }
 
     @Test
     void get_reads_the_manifest_that_the_node_exports() throws Exception {
         Path file = Files.write(folder.resolve("a.bin"), DATA);
-        String url = Cli.run("put", "--object", file, "--server", node.uri(""), "--json").file().text("Url").orElseThrow();
+        String url = Cli.run("put", "--object", file, "--server", node.uri(""), "--json").file().text("Url")
+                .orElseThrow();
         Path manifest = folder.resolve("a.apidrive");
         try (var in = new java.net.URL(url + ".apidrive").openStream()) {
             Files.copy(in, manifest);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import apidrive.TestNode;
 import apidrive.wire.Chunk;
 
-/** What operators of SOS type, against real nodes that are no network, as its blob servers were none. */
+/** The commands that SOS operators know. The real nodes here form no network, like the blob servers of SOS. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class OriginalWordsTest {
     private static final int CHUNKS = 5;
@@ -28,44 +28,45 @@ class OriginalWordsTest {
     private Path folder;
 
     @Test
-    void sos_17_servers_are_named_on_the_command_line_with_commas_between_them() throws Exception {
+    void sos_17_accepts_a_comma_separated_list_of_servers() throws Exception {
         try (TestNode one = TestNode.start(); TestNode two = TestNode.start(); TestNode three = TestNode.start()) {
             Path manifest = put(one.uri("") + "," + two.uri(""), 2);
             List.of(one, two).forEach(node -> assertThat(node.database().number(COUNT)).isEqualTo(CHUNKS));
 
-            Cli.Run run = Cli.run("replicate", "--min-copies", 4, manifest, "--server", three.uri("") + ",http://127.0.0.1:1");
+            Cli.Run run = Cli.run("replicate", "--min-copies", 4, manifest, "--server",
+                    three.uri("") + ",http://127.0.0.1:1");
             assertThat(run.code()).isEqualTo(4);
             assertThat(three.database().number(COUNT)).as("both were asked").isEqualTo(CHUNKS);
         }
     }
 
     @Test
-    void sos_24_verbose_tells_of_each_copy_and_abbreviates_and_help_is_the_manual() throws Exception {
+    void sos_24_verbose_lists_copies_and_help_lists_options() throws Exception {
         try (TestNode one = TestNode.start(); TestNode two = TestNode.start()) {
             Path manifest = put(one.uri("").toString(), 1);
             Cli.Run quiet = Cli.run("replicate", "--min-copies", 1, "--verbose", manifest);
-            assertThat(quiet.err()).as("where nothing lacks there is nothing to tell").isEmpty();
+            assertThat(quiet.err()).as("no output if no copy is missing").isEmpty();
 
             Cli.Run run = Cli.run("replicate", "--min-copies", 2, "-v", manifest, "--server", two.uri(""));
             assertThat(run.code()).as(run.err()).isZero();
             String[] lines = run.err().lines().filter(line -> line.startsWith("chunk ")).toArray(String[]::new);
             assertThat(lines).hasSize(CHUNKS);
             for (int order = 0; order < CHUNKS; order++) {
-                assertThat(lines[order]).matches("chunk " + order + " \\([0-9a-f-]{36}\\) of file was on " + one.uri("") + "; copied to "
-                        + two.uri(""));
+                assertThat(lines[order]).matches("chunk " + order + " \\([0-9a-f-]{36}\\) of file was on "
+                        + one.uri("") + "; copied to " + two.uri(""));
             }
             assertThat(Cli.run("replicate", "--min-copies", 2, "-v", "-q", manifest).err()).isEmpty();
         }
         assertThat(Cli.run("replicate", "--help")).satisfies(help -> {
             assertThat(help.code()).isZero();
             assertThat(help.out()).contains("--min-copies=N", "-v, -verbose, --verbose", "--daemon=SECONDS");
-            assertThat(Cli.run("help", "replicate").out()).as("which is the manual too").isEqualTo(help.out());
+            assertThat(Cli.run("help", "replicate").out()).as("same as --help").isEqualTo(help.out());
         });
     }
 
     @Test
-    void sos_25_as_a_daemon_it_goes_on_until_it_is_told_to_end_also_past_a_round_that_fails() throws Exception {
-        Map<String, String> uncached = Map.of("cache-bytes", "0");  // else a node has for a while what is lost behind its back
+    void sos_25_the_daemon_survives_failed_rounds_until_stopped() throws Exception {
+        Map<String, String> uncached = Map.of("cache-bytes", "0");  // a cache would hide the deleted rows
         try (TestNode one = TestNode.start(uncached); TestNode two = TestNode.start(uncached)) {
             Path manifest = put(one.uri("") + "," + two.uri(""), 2);
             Path log = folder.resolve("log");
@@ -73,15 +74,19 @@ class OriginalWordsTest {
             try {
                 for (int times = 0; times < 2; times++) {
                     lose(two);
-                    await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(two.database().number(COUNT)).isEqualTo(CHUNKS));
-                    int before = soundRounds(log);
-                    await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(soundRounds(log)).isGreaterThan(before));
+                    await().atMost(Duration.ofSeconds(60))
+                            .untilAsserted(() -> assertThat(two.database().number(COUNT)).isEqualTo(CHUNKS));
+                    int before = idleRounds(log);
+                    await().atMost(Duration.ofSeconds(60))
+                            .untilAsserted(() -> assertThat(idleRounds(log)).isGreaterThan(before));
                 }
                 Path aside = Files.move(manifest, folder.resolve("aside"));
-                await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(log).content().contains("there is no file"));
+                await().atMost(Duration.ofSeconds(60))
+                        .untilAsserted(() -> assertThat(log).content().contains("there is no file"));
                 Files.move(aside, manifest);
                 lose(two);
-                await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(two.database().number(COUNT)).isEqualTo(CHUNKS));
+                await().atMost(Duration.ofSeconds(60))
+                        .untilAsserted(() -> assertThat(two.database().number(COUNT)).isEqualTo(CHUNKS));
                 assertThat(daemon.isAlive()).isTrue();
             } finally {
                 daemon.destroy();
@@ -92,18 +97,21 @@ class OriginalWordsTest {
     }
 
     @Test
-    void sos_36_version_help_flags_and_commands_are_there_and_no_command_is_wrong_usage() {
-        assertThat(Cli.run("version").out().lines()).singleElement().satisfies(line -> assertThat(line).startsWith("apidrive "));
-        for (String verbose : List.of("--verbose", "-v", "-verbose")) {  // the last as Go has it
+    void sos_36_offers_version_help_flags_and_commands() {
+        assertThat(Cli.run("version").out().lines()).singleElement()
+                .satisfies(line -> assertThat(line).startsWith("apidrive "));
+        for (String verbose : List.of("--verbose", "-v", "-verbose")) {  // the last is Go's spelling
             assertThat(Cli.run("version", verbose).out().lines()).hasSize(2).last().satisfies(line ->
                     assertThat(line).startsWith("Runs with Java " + Runtime.version() + " on "));
         }
         assertThat(Cli.run("help").out()).contains("replicate", "Copies chunks that have too few copies");
-        assertThat(Cli.run("commands").out().lines()).isSorted().contains("commands", "flags", "get", "help", "put", "replicate",
+        assertThat(Cli.run("commands").out().lines()).isSorted()
+                .contains("commands", "flags", "get", "help", "put", "replicate",
                 "version");
         assertThat(Cli.run("flags").out().lines()).anyMatch(line -> line.startsWith("-h, --help\t"));
-        assertThat(Cli.run("flags", "replicate").out().lines()).anyMatch(line -> line.startsWith("--min-copies=N\tHow many copies each"))
-                .anyMatch(line -> line.matches("-v, .*verbose\tTell on stderr .*"));
+        assertThat(Cli.run("flags", "replicate").out().lines())
+                .anyMatch(line -> line.startsWith("--min-copies=N\tHow many copies each"))
+                .anyMatch(line -> line.matches("-v, .*verbose\tPrint on stderr .*"));
         assertThat(Cli.run("flags", "nonsense")).satisfies(run -> {
             assertThat(run.code()).isEqualTo(2);
             assertThat(run.err()).contains("there is no command 'nonsense'");
@@ -118,8 +126,8 @@ class OriginalWordsTest {
         return folder.resolve("file.apidrive");
     }
 
-    /** Rounds that found nothing to do: before each the manifest was written, where it had to be. */
-    private static int soundRounds(Path log) throws IOException {
+    /** Counts the rounds that found nothing to do. Any update of the manifest is complete before such a round. */
+    private static int idleRounds(Path log) throws IOException {
         return Files.readString(log).split(" 0 had fewer than 2 copies", -1).length;
     }
 

@@ -55,7 +55,8 @@ class PutCommandTest {
         for (int order = 0; order < CHUNKS; order++) {
             ChunkId id = manifest.id(order);
             assertThat(manifest.urls(order)).containsExactlyInAnyOrderElementsOf(
-                    servers.stream().filter(server -> server.chunks.containsKey(id)).map(FakeServer::retrieveUrl).toList());
+                    servers.stream().filter(server -> server.chunks.containsKey(id))
+                    .map(FakeServer::retrieveUrl).toList());
             assertThat(manifest.urls(order)).hasSize(3);
             assertThat(manifest.digest(order)).contains(Chunk.of(servers.stream()
                     .filter(server -> server.chunks.containsKey(id)).findAny().orElseThrow().chunks.get(id)).digest());
@@ -67,17 +68,18 @@ class PutCommandTest {
     void the_manifest_has_the_shape_of_the_original() throws Exception {
         put(1);
 
-        assertThat(Files.readString(folder.resolve("film.bin.apidrive"))).startsWith("{\"film.bin\":[").containsPattern(
+        assertThat(Files.readString(folder.resolve("film.bin.apidrive"))).startsWith("{\"film.bin\":[")
+                .containsPattern(
                 "\\{\"Id\":\"[0-9A-F]{8}-[0-9A-F]{4}-8[0-9A-F]{3}-[0-9A-F]{4}-[0-9A-F]{12}\",\"Order\":11,\"URL1\":\""
                         + servers.get(0).retrieveUrl() + "\",\"Size\":1000,\"Digest\":\"[0-9a-f]{64}\"}");
     }
 
     @Test
-    void fewer_servers_than_copies_are_all_used_with_a_warning() throws Exception {
+    void warns_if_there_are_fewer_servers_than_copies() throws Exception {
         Cli.Run run = put(2);
 
         assertThat(run.code()).isZero();
-        assertThat(run.err()).contains("warning: 3 copies are wanted but 2 servers are named");
+        assertThat(run.err()).contains("warning: 3 copies requested, but only 2 servers are given");
         assertThat(servers.get(0).stored).hasSize(CHUNKS);
         assertThat(servers.get(1).stored).hasSize(CHUNKS);
     }
@@ -92,7 +94,7 @@ class PutCommandTest {
     }
 
     @Test
-    void a_server_below_a_context_path_is_used_there() throws Exception {
+    void supports_a_server_with_a_context_path() throws Exception {
         try (FakeServer below = FakeServer.startAt("/drive")) {
             Cli.Run run = Cli.run("put", file, "--server", below.url() + "/", "--copies", 1);
 
@@ -103,7 +105,7 @@ class PutCommandTest {
     }
 
     @Test
-    void a_put_that_found_no_room_goes_on_where_it_ended() throws Exception {
+    void a_put_resumes_after_the_server_was_full() throws Exception {
         AtomicInteger room = new AtomicInteger(5);
         FakeServer only = servers.get(0).with((route, exchange) -> {
             if (!route.equals("POST store") || room.getAndDecrement() > 0) {
@@ -115,7 +117,7 @@ class PutCommandTest {
 
         Cli.Run first = put(1, "--connections", 1);
         assertThat(first.code()).isEqualTo(3);
-        assertThat(first.err()).contains("No free slot", "the same command goes on");
+        assertThat(first.err()).contains("No free slot", "again to resume");
         assertThat(folder.resolve("film.bin.apidrive")).doesNotExist();
         assertThat(only.stored).hasSize(5);
         room.set(1_000);
@@ -143,7 +145,7 @@ class PutCommandTest {
     }
 
     @Test
-    void a_chunk_that_changed_since_the_interruption_is_stored_anew_and_no_other() throws Exception {
+    void a_resumed_put_resends_only_the_changed_chunk() throws Exception {
         servers.get(1).with((route, exchange) -> servers.get(1).stored.size() >= 8 && refuse(exchange, 507));
         assertThat(put(2, "--connections", 1).code()).isEqualTo(3);
         int before = servers.get(0).stored.size();
@@ -160,7 +162,7 @@ class PutCommandTest {
     }
 
     @Test
-    void copies_of_what_a_chunk_was_before_it_changed_do_not_count() throws Exception {
+    void old_copies_of_a_changed_chunk_do_not_count() throws Exception {
         servers.get(1).with((route, exchange) -> servers.get(1).stored.size() >= 8 && refuse(exchange, 507));
         assertThat(put(2, "--connections", 1).code()).isEqualTo(3);
         byte[] changed = DATA.clone();
@@ -176,11 +178,12 @@ class PutCommandTest {
     }
 
     @Test
-    void copies_on_a_server_that_is_no_longer_named_do_not_count() throws Exception {
+    void copies_on_a_dropped_server_do_not_count() throws Exception {
         servers.get(1).with((route, exchange) -> servers.get(1).stored.size() >= 4 && refuse(exchange, 507));
         assertThat(put(2, "--connections", 1).code()).isEqualTo(3);
 
-        assertThat(Cli.run("put", file, "--copies", 2, "--server", servers.get(0).url(), "--server", servers.get(2).url())
+        assertThat(Cli.run("put", file, "--copies", 2, "--server", servers.get(0).url(), "--server",
+                servers.get(2).url())
                 .code()).isZero();
         assertThat(servers.get(0).stored).hasSize(CHUNKS).doesNotHaveDuplicates();
         assertThat(servers.get(2).stored).hasSize(CHUNKS);
@@ -197,7 +200,7 @@ class PutCommandTest {
     }
 
     @Test
-    void a_server_that_assigns_ids_is_taken_at_its_word() throws Exception {
+    void uses_the_ids_that_a_server_assigns() throws Exception {
         servers.get(0).withRandomIds();
 
         assertThat(put(1).code()).isZero();
@@ -206,7 +209,7 @@ class PutCommandTest {
     }
 
     @Test
-    void servers_that_give_one_chunk_different_ids_do_not_share_an_entry() throws Exception {
+    void the_manifest_omits_copies_with_a_different_id() throws Exception {
         servers.get(0).withRandomIds();
 
         Cli.Run run = put(3);
@@ -221,7 +224,7 @@ class PutCommandTest {
     }
 
     @Test
-    void a_server_that_acknowledges_other_bytes_is_not_believed() throws Exception {
+    void rejects_an_acknowledgement_of_the_wrong_bytes() throws Exception {
         servers.get(0).with((route, exchange) -> {
             FakeServer.answer(exchange, new Document().with("Id", Chunk.of(new byte[] {1}).id()));
             return true;
@@ -229,12 +232,12 @@ class PutCommandTest {
 
         Cli.Run run = put(1);
         assertThat(run.code()).isEqualTo(3);
-        assertThat(run.err()).contains("acknowledged other bytes");
+        assertThat(run.err()).contains("acknowledged the wrong bytes");
         assertThat(folder).isDirectoryNotContaining("glob:**.apidrive*");
     }
 
     @Test
-    void a_busy_server_is_waited_for_as_long_as_it_asks_and_that_is_said_once() throws Exception {
+    void obeys_retry_after_without_repeating_the_note() throws Exception {
         AtomicLong first = new AtomicLong();
         servers.get(0).with((route, exchange) -> {
             first.compareAndSet(0, System.nanoTime());
@@ -242,16 +245,17 @@ class PutCommandTest {
             return System.nanoTime() - first.get() < 500_000_000L && refuse(exchange, 429);
         });
 
-        long began = System.nanoTime();
+        long startNanos = System.nanoTime();
         Cli.Run run = put(1, "--connections", CHUNKS);
         assertThat(run.code()).isZero();
-        assertThat(System.nanoTime() - began).isGreaterThan(1_000_000_000L);
-        assertThat(run.err().lines().filter(line -> line.contains("is busy (status 429")).toList()).hasSizeBetween(1, 3);
+        assertThat(System.nanoTime() - startNanos).isGreaterThan(1_000_000_000L);
+        assertThat(run.err().lines().filter(line -> line.contains("is busy (status 429")).toList())
+                .hasSizeBetween(1, 3);
         assertThat(servers.get(0).stored).hasSize(CHUNKS);
     }
 
     @Test
-    void a_server_that_asks_for_more_patience_than_there_is_ends_the_command_with_its_words() throws Exception {
+    void fails_if_retry_after_exceeds_the_patience_option() throws Exception {
         servers.get(0).with((route, exchange) -> {
             exchange.getResponseHeaders().set("Retry-After", "7200");
             return refuse(exchange, 429);
@@ -263,7 +267,7 @@ class PutCommandTest {
     }
 
     @Test
-    void a_server_that_is_not_there_is_given_up_soon() throws Exception {
+    void gives_up_quickly_on_an_unreachable_server() throws Exception {
         servers.get(0).close();
 
         assertThat(put(1).code()).isEqualTo(3);
@@ -271,7 +275,7 @@ class PutCommandTest {
     }
 
     @Test
-    void an_address_without_this_api_is_given_up_at_once() throws Exception {
+    void gives_up_at_once_on_a_wrong_url() throws Exception {
         Cli.Run run = Cli.run("put", file, "--server", servers.get(0).url() + "/elsewhere", "--copies", 1);
 
         assertThat(run.code()).isEqualTo(3);
@@ -280,7 +284,7 @@ class PutCommandTest {
     }
 
     @Test
-    void what_stands_in_the_manifests_place_is_not_overwritten() throws Exception {
+    void does_not_overwrite_another_file_with_the_manifest() throws Exception {
         Path mine = Files.writeString(folder.resolve("film.bin.apidrive"), "mine");
 
         assertThat(put(1).code()).isEqualTo(1);
@@ -291,7 +295,7 @@ class PutCommandTest {
     }
 
     @Test
-    void what_is_no_regular_file_is_refused_rather_than_stored_as_empty() {
+    void refuses_folders_and_special_files() {
         Cli.Run run = Cli.run("put", folder, "/dev/null", "--server", servers.get(0).url(), "--out", folder);
 
         assertThat(run.code()).isEqualTo(1);
@@ -299,7 +303,7 @@ class PutCommandTest {
     }
 
     @Test
-    void a_file_that_is_not_there_fails_and_the_others_are_stored() throws Exception {
+    void a_missing_file_does_not_stop_the_others() throws Exception {
         Cli.Run run = Cli.run("put", folder.resolve("none"), file, "--server", servers.get(0).url(), "--json");
 
         assertThat(run.code()).isEqualTo(1);

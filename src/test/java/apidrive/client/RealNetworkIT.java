@@ -50,8 +50,8 @@ class RealNetworkIT {
     private static final int SENDERS = 16;
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final byte[] DATA = Cli.bytes((CHUNKS - 1) * Chunk.MAX_BYTES + 77, 11);
-    /** Stored a minute ago: nodes compare at once what is not so fresh that it may be on its way. */
-    private static final String SETTLE = "UPDATE apidrive.chunk SET stored_at = stored_at - interval '1 minute'";
+    /** Backdates all chunks by a minute, because sync skips new chunks that may still be in flight. */
+    private static final String BACKDATE = "UPDATE apidrive.chunk SET stored_at = stored_at - interval '1 minute'";
     private static final String COUNT = "SELECT count(*) FROM apidrive.chunk";
 
     @TempDir
@@ -72,7 +72,8 @@ class RealNetworkIT {
             }
             nodes.add(TestNode.start(settings));
         }
-        soon().untilAsserted(() -> nodes.forEach(node -> assertThat(Cli.run("servers", "--server", node.uri(""), "--json").out()
+        soon().untilAsserted(() ->
+                nodes.forEach(node -> assertThat(Cli.run("servers", "--server", node.uri(""), "--json").out()
                 .split("\"State\":\"active\"", -1)).hasSize(NODES + 1)));
     }
 
@@ -82,7 +83,7 @@ class RealNetworkIT {
     }
 
     @Test
-    void a_file_put_by_any_node_is_kept_thrice_and_its_manifest_names_who_keeps_it() throws Exception {
+    void put_makes_three_copies_and_lists_their_replicas() throws Exception {
         Cli.Run run = Cli.run("put", file, "--server", nodes.get(3).uri(""), "--json");
 
         assertThat(run.code()).as(run.err()).isZero();
@@ -91,7 +92,8 @@ class RealNetworkIT {
         Manifest manifest = manifest();
         for (int order = 0; order < CHUNKS; order++) {
             for (URI place : manifest.urls(order)) {
-                assertThat(nodeOf(place).database().number(COUNT + " WHERE id = '" + manifest.id(order) + "'")).isOne();
+                assertThat(nodeOf(place).database()
+                        .number(COUNT + " WHERE id = '" + manifest.id(order) + "'")).isOne();
             }
         }
         soon().untilAsserted(() -> assertThat(nodes.stream().mapToLong(node -> node.database().number(COUNT)).sum())
@@ -99,18 +101,20 @@ class RealNetworkIT {
     }
 
     @Test
-    void all_copies_before_the_answer_are_made_where_they_are_write_concerned_for() throws Exception {
-        assertThat(Cli.run("put", file, "--server", nodes.get(0).uri(""), "--copies", 4, "--ack", "all").code()).isZero();
+    void ack_all_makes_every_copy_before_the_answer() throws Exception {
+        assertThat(Cli.run("put", file, "--server", nodes.get(0).uri(""), "--copies", 4, "--ack", "all")
+                .code()).isZero();
 
         assertThat(nodes).allSatisfy(node -> assertThat(node.database().number(COUNT)).isEqualTo(CHUNKS));
         Manifest manifest = manifest();
-        assertThat(IntStream.range(0, CHUNKS).boxed()).allSatisfy(order -> assertThat(manifest.urls(order)).hasSize(4));
+        assertThat(IntStream.range(0, CHUNKS).boxed())
+                .allSatisfy(order -> assertThat(manifest.urls(order)).hasSize(4));
     }
 
     @Test
-    void after_the_loss_of_two_of_four_everything_is_found_checked_and_renewed() throws Exception {
+    void get_verify_and_renew_survive_two_lost_nodes() throws Exception {
         assertThat(Cli.run("put", file, "--server", nodes.get(0).uri(""), "--ack", "all").code()).isZero();
-        nodes.forEach(node -> node.database().execute(SETTLE));
+        nodes.forEach(node -> node.database().execute(BACKDATE));
         nodes.remove(0).close();
         nodes.remove(0).close();
 
@@ -137,31 +141,34 @@ class RealNetworkIT {
     }
 
     @Test
-    void replicate_takes_all_that_a_server_keeps_page_by_page_and_tells_of_each_that_lacks_copies() throws Exception {
+    void replicate_all_covers_every_page_of_chunks() throws Exception {
         storeSmall(nodes.get(1), PAGE + 500);
-        TestNode alone = nodes.get(1);  // in its zone, so that it keeps a copy of everything
+        TestNode alone = nodes.get(1);  // the only node in its zone, so it has a copy of every chunk
         String token = token(alone);
         long kept = alone.database().number(COUNT);
         assertThat(kept).as("more than a page").isGreaterThan(PAGE);
-        String ended = ids(alone).iterator().next();
+        String expired = ids(alone).iterator().next();
         nodes.forEach(node -> node.database().execute(
-                "UPDATE apidrive.chunk SET leased_until = now() - interval '1 minute' WHERE id = '" + ended + "'"));
+                "UPDATE apidrive.chunk SET leased_until = now() - interval '1 minute' WHERE id = '" + expired + "'"));
 
-        Cli.Run run = Cli.run("replicate", "--min-copies", 4, "--all", "--server", alone.uri(""), "--token-file", token, "--json");
+        Cli.Run run = Cli.run("replicate", "--min-copies", 4, "--all", "--server", alone.uri(""), "--token-file",
+                token, "--json");
 
         assertThat(run.code()).as(run.out() + run.err()).isZero();
-        assertThat(run.file().number("Chunks")).as("but for the one whose lease has ended").hasValue(kept - 1);
+        assertThat(run.file().number("Chunks")).as("all except the expired chunk").hasValue(kept - 1);
         for (TestNode node : nodes) {
             assertThat(ids(node)).containsAll(ids(alone));
         }
-        assertThat(Cli.run("replicate", "--min-copies", 5, "--all", "--server", alone.uri(""), "--token-file", token).code())
+        assertThat(Cli.run("replicate", "--min-copies", 5, "--all", "--server", alone.uri(""), "--token-file",
+                token).code())
                 .as("there are four servers").isEqualTo(4);
-        assertThat(Cli.run("replicate", "--min-copies", 1, "--all", "--server", nodes.get(0).uri(""), "--token-file", token))
-                .satisfies(refused -> assertThat(refused.code()).as("its token is another").isEqualTo(1))
+        assertThat(Cli.run("replicate", "--min-copies", 1, "--all", "--server", nodes.get(0).uri(""), "--token-file",
+                token))
+                .satisfies(refused -> assertThat(refused.code()).as("the token belongs to another node").isEqualTo(1))
                 .satisfies(refused -> assertThat(refused.err()).contains("401"));
     }
 
-    /** So many chunks, as many senders as a busy server has. */
+    /** Stores small chunks from many threads. */
     private static void storeSmall(TestNode node, int count) throws Exception {
         ExecutorService senders = Executors.newFixedThreadPool(SENDERS);
         try {
@@ -177,14 +184,17 @@ class RealNetworkIT {
     }
 
     private static void store(TestNode node, String text) throws Exception {
-        assertThat(HTTP.send(HttpRequest.newBuilder(node.uri("/api/drive/chunk?copies=3&ack=all")).PUT(BodyPublishers.ofString(text)).build(),
+        assertThat(HTTP.send(HttpRequest.newBuilder(node.uri("/api/drive/chunk?copies=3&ack=all"))
+                .PUT(BodyPublishers.ofString(text)).build(),
                 BodyHandlers.discarding()).statusCode()).isEqualTo(200);
     }
 
-    /** Of its chunks that are alive. */
+    /** Returns the ids of the node's live chunks. */
     private static Set<String> ids(TestNode node) throws SQLException {
-        try (Connection connection = node.database().runner().getConnection(); Statement statement = connection.createStatement();
-             ResultSet rows = statement.executeQuery("SELECT id FROM apidrive_view.chunks WHERE is_pinned OR leased_until > now()")) {
+        try (Connection connection = node.database().runner().getConnection();
+                Statement statement = connection.createStatement();
+             ResultSet rows = statement.executeQuery(
+                     "SELECT id FROM apidrive_view.chunks WHERE is_pinned OR leased_until > now()")) {
             Set<String> ids = new HashSet<>();
             while (rows.next()) {
                 ids.add(rows.getString(1));

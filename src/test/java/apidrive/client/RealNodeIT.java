@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import apidrive.TestNode;
 import apidrive.wire.Chunk;
 
-/** The whole way through real nodes on a real PostgreSQL. */
+/** End-to-end tests with real nodes on a real PostgreSQL. */
 @Timeout(120)
 class RealNodeIT {
     private static final int CHUNKS = 1_200;
@@ -37,7 +37,8 @@ class RealNodeIT {
                 assertThat(Cli.run("verify", manifest, "--copies", 2).code()).isZero();
                 assertThat(Cli.run("verify", manifest, "--copies", 2, "--deep").code()).isZero();
                 assertThat(Cli.run("renew", manifest).out()).contains(2 * CHUNKS + " copies of " + CHUNKS);
-                assertThat(Cli.run("slots", "--server", one.uri("")).out()).contains("used " + CHUNKS, "lifetime P30D");
+                assertThat(Cli.run("slots", "--server", one.uri("")).out())
+                        .contains("used " + CHUNKS, "lifetime P30D");
                 assertThat(Cli.run("servers", "--server", one.uri("")).out()).contains("active");
             }
             assertThat(Cli.run("get", manifest, "--out", folder.resolve("b")).code()).isZero();
@@ -49,11 +50,12 @@ class RealNodeIT {
     }
 
     @Test
-    void a_put_that_was_killed_goes_on_where_it_ended() throws Exception {
+    void a_killed_put_resumes_where_it_stopped() throws Exception {
         Path file = Files.write(folder.resolve("film.bin"), DATA);
         Path journal = folder.resolve("film.bin.apidrive.part");
         try (TestNode node = TestNode.start()) {
-            Process process = Cli.process(folder.resolve("log"), "put", file, "--server", node.uri(""), "--connections", 1);
+            Process process = Cli.process(folder.resolve("log"), "put", file, "--server", node.uri(""),
+                    "--connections", 1);
             await().atMost(30, TimeUnit.SECONDS).pollInterval(5, TimeUnit.MILLISECONDS)
                     .until(() -> Files.exists(journal) && Files.size(journal) > 1_000);
             process.destroyForcibly().waitFor();
@@ -64,27 +66,29 @@ class RealNodeIT {
             assertThat(run.code()).isZero();
             assertThat(run.file().number("CopiesStoredBefore").getAsLong()).isBetween(kept - 32, kept);
             assertThat(node.database().number("SELECT count(*) FROM apidrive.chunk")).isEqualTo(CHUNKS);
-            assertThat(Cli.run("get", folder.resolve("film.bin.apidrive"), "--out", folder.resolve("a")).code()).isZero();
+            assertThat(Cli.run("get", folder.resolve("film.bin.apidrive"), "--out", folder.resolve("a"))
+                    .code()).isZero();
             assertThat(folder.resolve("a")).hasBinaryContent(DATA);
         }
     }
 
     @Test
-    void a_full_node_ends_the_put_with_its_words_and_nothing_is_lost() throws Exception {
+    void a_put_fails_on_a_full_node_and_resumes_elsewhere() throws Exception {
         Path file = Files.write(folder.resolve("film.bin"), DATA);
         try (TestNode node = TestNode.start(Map.of("slots", "100"))) {
             Cli.Run run = Cli.run("put", file, "--server", node.uri(""));
             assertThat(run.code()).isEqualTo(3);
             assertThat(run.err()).contains("507");
             try (TestNode other = TestNode.start()) {
-                assertThat(Cli.run("put", file, "--copies", 1, "--server", node.uri(""), "--server", other.uri("")).code()).isZero();
+                assertThat(Cli.run("put", file, "--copies", 1, "--server", node.uri(""), "--server", other.uri(""))
+                        .code()).isZero();
                 assertThat(other.database().number("SELECT count(*) FROM apidrive.chunk")).isEqualTo(CHUNKS - 100);
             }
         }
     }
 
     @Test
-    void the_quota_of_a_node_ends_the_put_where_patience_ends() throws Exception {
+    void a_throttled_put_fails_after_the_timeout() throws Exception {
         Path file = Files.write(folder.resolve("film.bin"), DATA);
         try (TestNode node = TestNode.start(Map.of("rate-chunks", "50", "rate-period", "PT1H"))) {
             Cli.Run run = Cli.run("put", file, "--server", node.uri(""), "--patience", 3);

@@ -38,7 +38,7 @@ class RenewCommandTest {
     }
 
     @Test
-    void all_copies_are_renewed_a_thousand_in_an_exchange() {
+    void renews_all_copies_in_batches_of_a_thousand() {
         Cli.Run run = Cli.run("renew", manifest);
 
         assertThat(run.code()).isZero();
@@ -48,7 +48,7 @@ class RenewCommandTest {
     }
 
     @Test
-    void a_missing_copy_is_told_and_a_missing_chunk_is_exit_code_4() {
+    void reports_missing_copies_and_exits_4_for_lost_chunks() {
         ChunkId lost = one.chunks.keySet().iterator().next();
         one.chunks.remove(lost);
 
@@ -60,7 +60,7 @@ class RenewCommandTest {
     }
 
     @Test
-    void a_server_that_cannot_renew_is_asked_for_the_chunks() throws Exception {
+    void retrieves_chunks_if_a_server_cannot_renew() throws Exception {
         write(20);
         two.asOriginal();
 
@@ -83,8 +83,8 @@ class RenewCommandTest {
     private void write(int count) throws Exception {
         Files.writeString(manifest, "{\"film\":[" + IntStream.range(0, count).mapToObj(order -> {
             byte[] data = Cli.bytes(20, order);
-            two.keep(data);
-            return "{\"Id\":\"" + one.keep(data) + "\",\"Order\":" + order + ",\"URL1\":\"" + one.retrieveUrl()
+            two.addChunk(data);
+            return "{\"Id\":\"" + one.addChunk(data) + "\",\"Order\":" + order + ",\"URL1\":\"" + one.retrieveUrl()
                     + "\",\"URL2\":\"" + two.retrieveUrl() + "\"}";
         }).collect(Collectors.joining(",")) + "]}");
     }

@@ -34,7 +34,8 @@ class ReplicateCommandTest {
         Path file = Files.write(folder.resolve("film.bin"), DATA);
         manifestPath = folder.resolve("film.bin.apidrive");
         servers = IntStream.range(0, 4).mapToObj(i -> FakeServer.start()).toList();
-        assertThat(Cli.run("put", file, "--server", servers.get(0).url(), "--server", servers.get(1).url(), "--copies", 2,
+        assertThat(Cli.run("put", file, "--server", servers.get(0).url(), "--server", servers.get(1).url(), "--copies",
+                2,
                 "--quiet").code()).isZero();
     }
 
@@ -57,7 +58,7 @@ class ReplicateCommandTest {
     }
 
     @Test
-    void where_nothing_lacks_nothing_is_moved() throws Exception {
+    void transfers_nothing_if_no_copy_is_missing() throws Exception {
         Cli.Run run = replicate(2);
 
         assertThat(run.code()).isZero();
@@ -66,7 +67,7 @@ class ReplicateCommandTest {
     }
 
     @Test
-    void more_copies_go_to_further_servers_and_the_manifest_names_them() throws Exception {
+    void copies_to_extra_servers_and_updates_the_manifest() throws Exception {
         Cli.Run run = replicate(3, "--server", servers.get(2).url());
 
         assertThat(run.code()).as(run.err()).isZero();
@@ -87,18 +88,18 @@ class ReplicateCommandTest {
     }
 
     @Test
-    void more_copies_than_servers_are_a_warning_and_exit_code_4() throws Exception {
+    void warns_and_exits_4_with_too_few_servers() throws Exception {
         servers.get(1).chunks.clear();
 
         Cli.Run run = replicate(3);
 
         assertThat(run.code()).isEqualTo(4);
-        assertThat(run.err()).contains("3 copies are wanted but only 2 servers are known");
-        assertThat(servers.get(1).chunks).as("what can be done is").hasSize(CHUNKS);
+        assertThat(run.err()).contains("3 copies requested, but only 2 servers are known");
+        assertThat(servers.get(1).chunks).as("the possible copies are made").hasSize(CHUNKS);
     }
 
     @Test
-    void a_copy_that_no_server_takes_is_exit_code_4_with_its_reason() throws Exception {
+    void exits_4_if_no_server_accepts_a_copy() throws Exception {
         FakeServer full = servers.get(2).with((route, exchange) -> {
             if (!route.endsWith("store")) {
                 return false;
@@ -114,7 +115,7 @@ class ReplicateCommandTest {
     }
 
     @Test
-    void a_lost_chunk_is_exit_code_4_and_the_others_are_copied() throws Exception {
+    void exits_4_for_a_lost_chunk_but_copies_others() throws Exception {
         ChunkId lost = manifest().id(0);
         ChunkId lacking = manifest().id(1);
         servers.forEach(server -> server.chunks.remove(lost));
@@ -128,13 +129,13 @@ class ReplicateCommandTest {
     }
 
     @Test
-    void without_any_server_that_answers_it_says_so_and_does_not_succeed() throws Exception {
+    void fails_with_a_message_if_no_server_answers() throws Exception {
         servers.forEach(FakeServer::close);
 
         Cli.Run run = replicate(2);
 
         assertThat(run.code()).isEqualTo(4);
-        assertThat(run.out()).contains("12 of them none", "nowhere to be had");
+        assertThat(run.out()).contains("12 of them none", "failed on all servers");
     }
 
     @Test
@@ -148,7 +149,7 @@ class ReplicateCommandTest {
     }
 
     @Test
-    void a_network_is_asked_once_for_a_chunk_and_makes_all_copies() throws Exception {
+    void sends_a_chunk_to_a_network_only_once() throws Exception {
         try (FakeNetwork network = new FakeNetwork("ours", 5)) {
             Path file = folder.resolve("film.bin");
             assertThat(Cli.run("put", file, "--server", network.servers.get(0).url()).code()).isZero();
@@ -160,16 +161,17 @@ class ReplicateCommandTest {
 
             assertThat(run.code()).as(run.err()).isZero();
             assertThat(network.writeConcerns).containsExactly("3/3");
-            assertThat(network.holders(lost)).hasSize(3);
+            assertThat(network.replicas(lost)).hasSize(3);
             assertThat(run.file().number("CopiesMade")).hasValue(2);
         }
     }
 
     @Test
-    void what_is_to_be_replicated_is_named_by_manifests_or_by_servers_with_a_token() {
+    void requires_manifests_or_servers_with_a_token() {
         String url = servers.get(0).url().toString();
         for (Object[] more : List.of(new Object[] {}, new Object[] {"--all"}, new Object[] {"--all", "--server", url},
-                new Object[] {"--all", "--token-file", manifestPath}, new Object[] {manifestPath, "--writer-token-file", manifestPath},
+                new Object[] {"--all", "--token-file", manifestPath}, new Object[] {manifestPath,
+                "--writer-token-file", manifestPath},
                 new Object[] {manifestPath, "--all", "--server", url, "--token-file", manifestPath})) {
             List<Object> arguments = new ArrayList<>(List.of("replicate", "--min-copies", 1));
             arguments.addAll(List.of(more));

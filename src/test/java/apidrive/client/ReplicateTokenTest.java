@@ -21,7 +21,7 @@ import apidrive.admin.AdminCaller;
 import apidrive.wire.Chunk;
 import apidrive.wire.Document;
 
-/** Copies of what two real nodes keep that demand a token of whoever writes. */
+/** {@code replicate} on two real nodes that require a token for writes. */
 @Timeout(120)
 class ReplicateTokenTest {
     private static final int CHUNKS = 20;
@@ -44,7 +44,8 @@ class ReplicateTokenTest {
         two = TestNode.start(joining);
         List<TestNode> nodes = List.of(one, two);
         await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(nodes).allSatisfy(node ->
-                assertThat(Cli.run("servers", "--server", node.uri(""), "--json").out().split("\"State\":\"active\"", -1)).hasSize(3)));
+                assertThat(Cli.run("servers", "--server", node.uri(""), "--json").out()
+                        .split("\"State\":\"active\"", -1)).hasSize(3)));
         String token = new AdminCaller(one).signedIn().token("writer");
         assertThat(new AdminCaller(two).signedIn().send("POST", "tokens", new Document().with("Name", "of the other")
                 .with("Kind", "writer").with("Token", token)).statusCode()).isEqualTo(200);
@@ -63,7 +64,7 @@ class ReplicateTokenTest {
     }
 
     @Test
-    void copies_are_made_for_whoever_brings_the_token_alone() {
+    void makes_copies_only_with_a_write_token() {
         assertThat(Cli.run("replicate", "--min-copies", 2, manifest, "--patience", 0))
                 .satisfies(refused -> assertThat(refused.code()).isEqualTo(4))
                 .satisfies(refused -> assertThat(refused.out() + refused.err()).contains("401"));
@@ -75,16 +76,19 @@ class ReplicateTokenTest {
     }
 
     @Test
-    void of_all_that_a_server_keeps_copies_are_made_with_a_writers_token_beside_an_administrators() throws Exception {
-        Path administrator = Files.writeString(folder.resolve("administrator"), new AdminCaller(one).signedIn().token("token"));
+    void replicate_all_needs_both_admin_and_write_tokens() throws Exception {
+        Path administrator = Files.writeString(folder.resolve("administrator"),
+                new AdminCaller(one).signedIn().token("token"));
         long kept = one.database().number(COUNT);
         long others = two.database().number(COUNT);
-        assertThat(kept).as("what is on the other belongs there").isBetween(1L, CHUNKS - 1L);
-        Object[] all = {"replicate", "--min-copies", 2, "--all", "--server", one.uri(""), "--token-file", administrator, "--patience", 0};
-        assertThat(Cli.run(all).code()).as("the administrator's goes to nobody else").isEqualTo(4);
+        assertThat(kept).as("each node has some of the chunks").isBetween(1L, CHUNKS - 1L);
+        Object[] all = {"replicate", "--min-copies", 2, "--all", "--server", one.uri(""), "--token-file",
+                administrator, "--patience", 0};
+        assertThat(Cli.run(all).code()).as("the admin token is not sent to peers").isEqualTo(4);
         assertThat(two.database().number(COUNT)).isEqualTo(others);
 
-        Cli.Run run = Cli.run("replicate", "--min-copies", 2, "--all", "--server", one.uri(""), "--token-file", administrator,
+        Cli.Run run = Cli.run("replicate", "--min-copies", 2, "--all", "--server", one.uri(""), "--token-file",
+                administrator,
                 "--writer-token-file", writer);
 
         assertThat(run.code()).as(run.out() + run.err()).isZero();

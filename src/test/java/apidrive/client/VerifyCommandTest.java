@@ -48,7 +48,7 @@ class VerifyCommandTest {
     }
 
     @Test
-    void a_whole_file_has_all_its_copies_and_none_is_retrieved() {
+    void counts_all_copies_without_retrieving_them() {
         Cli.Run run = Cli.run("verify", manifest, "--copies", 3);
 
         assertThat(run.code()).isZero();
@@ -72,7 +72,7 @@ class VerifyCommandTest {
     }
 
     @Test
-    void a_chunk_without_any_copy_is_exit_code_4_also_for_programs() {
+    void a_lost_chunk_gives_exit_code_4_in_json() {
         servers.forEach(server -> server.chunks.remove(ids.get(0)));
 
         Cli.Run run = Cli.run("verify", manifest, "--json");
@@ -92,7 +92,7 @@ class VerifyCommandTest {
     }
 
     @Test
-    void where_head_is_not_known_the_chunk_is_retrieved() {
+    void retrieves_the_chunk_if_head_is_unsupported() {
         servers.get(0).asOriginal();
         servers.get(1).with((route, exchange) -> {
             if (route.startsWith("HEAD")) {
@@ -109,7 +109,7 @@ class VerifyCommandTest {
     }
 
     @Test
-    void other_bytes_of_the_same_size_are_found_by_their_digest_and_by_a_deep_look() {
+    void detects_wrong_bytes_by_digest_and_by_deep_check() {
         servers.get(0).chunks.put(ids.get(1), new byte[Chunk.MAX_BYTES]);
 
         assertThat(Cli.run("verify", manifest, "--copies", 3).code()).isEqualTo(4);

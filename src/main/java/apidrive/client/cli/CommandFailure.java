@@ -1,6 +1,6 @@
 package apidrive.client.cli;
 
-/** Ends a command with an exit code and words for the user. */
+/** Ends a command with an exit code and a message for the user. */
 public final class CommandFailure extends RuntimeException {
     private final int exitCode;
 

@@ -1,19 +1,19 @@
 package apidrive.client.cli;
 
-/** What a command returns to the shell. They never change their meaning. */
+/** The exit codes of all commands. Their meanings never change. */
 public final class ExitCode {
     public static final int DONE = 0;
     public static final int FAILED = 1;
     public static final int USAGE = 2;
-    /** Not everything is done; the same command goes on from here. */
+    /** The work is incomplete; running the same command again resumes it. */
     public static final int INCOMPLETE = 3;
-    /** A chunk has fewer live copies than asked for, or none to renew. */
+    /** A chunk has fewer live copies than requested, or none to renew. */
     public static final int COPIES_MISSING = 4;
 
     private ExitCode() {
     }
 
-    /** The worse of two: a failure, then what is incomplete, then missing copies. */
+    /** Returns the worse code. A failure is worst, then incomplete work, then missing copies. */
     static int worse(int one, int other) {
         return severity(one) >= severity(other) ? one : other;
     }

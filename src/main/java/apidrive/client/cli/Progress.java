@@ -10,23 +10,23 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleFunction;
 
-/** Tells on stderr how far a transfer is: a bar on a terminal, a line now and then elsewhere, nothing when quiet. */
+/** Shows the progress of a transfer on stderr: a bar on a terminal, otherwise a line every ten seconds. */
 public final class Progress implements Closeable {
     private static final Path STDERR = Path.of("/proc/self/fd/2");
     private static final long BAR_PERIOD_MILLIS = 200;
     private static final long LINE_PERIOD_MILLIS = 10_000;
     private static final int BAR_WIDTH = 24;
-    private static final double SMOOTHING_SECONDS = 5;  // the rate is that of about the last five
+    private static final double SMOOTHING_SECONDS = 5;  // the rate is averaged over about this time
     private static final String CLEAR_LINE = "\r\u001b[K";
     private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB"};
 
-    /** Counts as they are. */
-    public static final DoubleFunction<String> THINGS = count -> String.format(Locale.ROOT, "%.0f", count);
+    /** Formats a number without a unit. */
+    public static final DoubleFunction<String> PLAIN_COUNT = count -> String.format(Locale.ROOT, "%.0f", count);
 
     private final PrintWriter out;
     private final boolean isQuiet;
     private final boolean isTerminal;
-    private final String what;
+    private final String label;
     private final long total;
     private final DoubleFunction<String> unit;
     private final Thread ticker;
@@ -36,23 +36,24 @@ public final class Progress implements Closeable {
     private double rate;
     private boolean shown;
 
-    /** Of {@code total} bytes, {@code done} are there already. */
-    public Progress(PrintWriter out, boolean isQuiet, boolean isTerminal, String what, long total, long done) {
-        this(out, isQuiet, isTerminal, what, total, done, Progress::bytes);
+    /** Counts bytes, from {@code done} up to {@code total}. */
+    public Progress(PrintWriter out, boolean isQuiet, boolean isTerminal, String label, long total, long done) {
+        this(out, isQuiet, isTerminal, label, total, done, Progress::bytes);
     }
 
-    /** Of {@code total} things that {@code unit} puts in words. */
-    public Progress(PrintWriter out, boolean isQuiet, boolean isTerminal, String what, long total, DoubleFunction<String> unit) {
-        this(out, isQuiet, isTerminal, what, total, 0, unit);
+    /** Counts up to {@code total} items, formatted by {@code unit}. */
+    public Progress(PrintWriter out, boolean isQuiet, boolean isTerminal, String label, long total,
+            DoubleFunction<String> unit) {
+        this(out, isQuiet, isTerminal, label, total, 0, unit);
     }
 
-    private Progress(PrintWriter out, boolean isQuiet, boolean isTerminal, String what, long total, long done,
+    private Progress(PrintWriter out, boolean isQuiet, boolean isTerminal, String label, long total, long done,
             DoubleFunction<String> unit) {
         this.unit = unit;
         this.out = out;
         this.isQuiet = isQuiet;
         this.isTerminal = isTerminal;
-        this.what = what;
+        this.label = label;
         this.total = total;
         this.done = done;
         this.doneBefore = done;
@@ -73,7 +74,7 @@ public final class Progress implements Closeable {
         }
     }
 
-    /** 1536 as "1.5 KiB". */
+    /** Formats 1536 as "1.5 KiB". */
     public static String bytes(double count) {
         int unit = 0;
         double value = count;
@@ -88,8 +89,8 @@ public final class Progress implements Closeable {
         done += bytes;
     }
 
-    /** A note for the user, on a line of its own. */
-    public synchronized void say(String note) {
+    /** Prints a note for the user on a line of its own. */
+    public synchronized void printNote(String note) {
         if (!isQuiet) {
             clear();
             out.println(note);
@@ -97,7 +98,7 @@ public final class Progress implements Closeable {
         }
     }
 
-    /** Makes room for something else; the bar comes back with its next change. */
+    /** Clears the bar for other output. The next update draws it again. */
     public synchronized void hide() {
         clear();
     }
@@ -108,27 +109,28 @@ public final class Progress implements Closeable {
         clear();
     }
 
-    /** The line of the moment, {@code sinceLast} after the one before. */
+    /** Updates the rate and returns the current line; {@code sinceLast} is the time since the previous call. */
     public synchronized String line(Duration sinceLast) {
         double seconds = Math.max(1e-3, sinceLast.toNanos() / 1e9);
         double now = (done - doneBefore) / seconds;
         double weight = rate == 0 ? 1 : 1 - Math.exp(-seconds / SMOOTHING_SECONDS);
         rate += weight * (now - rate);
         doneBefore = done;
-        double part = total == 0 ? 1 : Math.min(1, (double) done / total);
-        String bar = isTerminal ? " [" + "#".repeat((int) (part * BAR_WIDTH)) + ".".repeat(BAR_WIDTH - (int) (part * BAR_WIDTH))
-                + "]" : ":";
-        return what + bar + String.format(Locale.ROOT, " %3.0f %% ", Math.floor(part * 100)) + unit.apply(done) + " of "
-                + unit.apply(total) + ", " + unit.apply(rate) + "/s" + (rate < 1 ? "" : ", " + left((total - done) / rate) + " left");
+        double fraction = total == 0 ? 1 : Math.min(1, (double) done / total);
+        int filled = (int) (fraction * BAR_WIDTH);
+        String bar = isTerminal ? " [" + "#".repeat(filled) + ".".repeat(BAR_WIDTH - filled) + "]" : ":";
+        return label + bar + String.format(Locale.ROOT, " %3.0f %% ", Math.floor(fraction * 100)) + unit.apply(done)
+                + " of " + unit.apply(total) + ", " + unit.apply(rate) + "/s"
+                + (rate < 1 ? "" : ", " + formatClock((total - done) / rate) + " left");
     }
 
-    /** 90 seconds as "1:30", 2.5 as "2.5 s". */
-    public static String words(Duration duration) {
+    /** Formats 90 seconds as "1:30", and 2.5 seconds as "2.5 s". */
+    public static String duration(Duration duration) {
         double seconds = duration.toNanos() / 1e9;
-        return seconds < 60 ? String.format(Locale.ROOT, "%.1f s", seconds) : left(seconds);
+        return seconds < 60 ? String.format(Locale.ROOT, "%.1f s", seconds) : formatClock(seconds);
     }
 
-    private static String left(double seconds) {
+    private static String formatClock(double seconds) {
         long whole = Math.max(0, Math.round(seconds));
         return whole >= 3600 ? String.format(Locale.ROOT, "%d:%02d:%02d", whole / 3600, whole / 60 % 60, whole % 60)
                 : String.format(Locale.ROOT, "%d:%02d", whole / 60, whole % 60);

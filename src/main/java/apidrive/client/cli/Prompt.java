@@ -17,18 +17,18 @@ public final class Prompt {
     }
 
     public static String name() {
-        return answered(console("--user").readLine("Name: ")).strip();
+        return requireAnswer(console("--user").readLine("Name: ")).strip();
     }
 
     /** Reads the first line of {@code file}, of standard input for "-", or asks without echo if it is null. */
     public static String password(String file) {
         if (file == null) {
-            return new String(answered(console("--password-file").readPassword("Password: ")));
+            return new String(requireAnswer(console("--password-file").readPassword("Password: ")));
         }
         try (InputStream in = file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
             return new String(in.readNBytes(MAX_FILE_BYTES), UTF_8).lines().findFirst().orElse("");
         } catch (IOException e) {
-            throw new CommandFailure(ExitCode.FAILED, "the password cannot be read: " + Report.words(e));
+            throw new CommandFailure(ExitCode.FAILED, "the password cannot be read: " + Report.describe(e));
         }
     }
 
@@ -37,7 +37,7 @@ public final class Prompt {
                 .orElseThrow(() -> new CommandFailure(ExitCode.USAGE, "without a terminal, use " + option));
     }
 
-    private static <T> T answered(T answer) {
+    private static <T> T requireAnswer(T answer) {
         return Optional.ofNullable(answer).orElseThrow(() -> new CommandFailure(ExitCode.FAILED, "cancelled"));
     }
 }

@@ -13,12 +13,9 @@ import apidrive.problem.ProblemException;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 
-/**
- * What a command did with each file: a line for people on stdout, or at its end one JSON object for programs.
- * Thread-safe.
- */
+/** Reports the result for each file on stdout: as a line of text, or in one JSON object at the end. Thread-safe. */
 public final class Report {
-    /** One file's part of a command. */
+    /** The work of a command on one file. */
     public interface Step {
         void run() throws IOException, InterruptedException;
     }
@@ -31,21 +28,21 @@ public final class Report {
         this.transfer = transfer;
     }
 
-    /** Runs a step; its failure is told and becomes the exit code, and the next step may follow. */
+    /** Runs a step. A failure is reported and sets the exit code, but does not stop later steps. */
     public void attempt(String file, Step step) throws InterruptedException {
         try {
             step.run();
         } catch (CommandFailure e) {
-            failed(file, e.exitCode(), e.getMessage());
+            addFailure(file, e.exitCode(), e.getMessage());
         } catch (ProblemException e) {
-            failed(file, ExitCode.FAILED, e.detail());
+            addFailure(file, ExitCode.FAILED, e.detail());
         } catch (IOException e) {
-            failed(file, ExitCode.FAILED, words(e));
+            addFailure(file, ExitCode.FAILED, describe(e));
         }
     }
 
-    /** Something is done; {@code line} says it to people. */
-    public synchronized void done(Document document, String line, int code) {
+    /** Reports a result: {@code document} with {@code --json}, otherwise {@code line}. */
+    public synchronized void addResult(Document document, String line, int code) {
         files.add(document);
         exitCode = ExitCode.worse(exitCode, code);
         if (!transfer.isJson()) {
@@ -54,13 +51,13 @@ public final class Report {
         }
     }
 
-    /** Something is done that only {@code --json} shows. */
-    public synchronized void done(Document document) {
+    /** Reports a result that only {@code --json} shows. */
+    public synchronized void addResult(Document document) {
         files.add(document);
     }
 
-    /** Prints what is left to print; returns the command's exit code. */
-    public synchronized int end() {
+    /** Prints the JSON object, if requested; returns the command's exit code. */
+    public synchronized int finish() {
         if (transfer.isJson()) {
             Document result = new Document().with("Files", files).with("ExitCode", exitCode);
             transfer.out().println(new String(Format.JSON.write(result), StandardCharsets.UTF_8));
@@ -69,7 +66,7 @@ public final class Report {
         return exitCode;
     }
 
-    public static String words(IOException failure) {
+    public static String describe(IOException failure) {
         if (failure instanceof NoSuchFileException) {
             return "there is no file " + failure.getMessage();
         }
@@ -77,14 +74,14 @@ public final class Report {
             return "access to " + failure.getMessage() + " is denied";
         }
         if (failure instanceof FileAlreadyExistsException) {
-            return failure.getMessage() + " is there already and is another file; --force replaces it";
+            return failure.getMessage() + " already exists with different content; --force replaces it";
         }
         return failure.getMessage() == null ? failure.toString() : failure.getMessage();
     }
 
-    private synchronized void failed(String file, int code, String why) {
-        files.add(new Document().with("File", file).with("Error", why));
+    private synchronized void addFailure(String file, int code, String message) {
+        files.add(new Document().with("File", file).with("Error", message));
         exitCode = ExitCode.worse(exitCode, code);
-        transfer.error(file + ": " + why);
+        transfer.error(file + ": " + message);
     }
 }

@@ -7,14 +7,15 @@ import java.util.Locale;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 
-/** What a server says, made fit for a terminal. */
+/** Formats the answers of a server for a terminal. */
 public final class Table {
     private Table() {
     }
 
-    /** A member's value, a hyphen where there is none. */
+    /** Returns the value of a member, or a hyphen if it is missing. */
     public static String value(Document document, String name) {
-        return document.get(name).map(value -> value instanceof Double number ? String.format(Locale.ROOT, "%.2f", number)
+        return document.get(name)
+                .map(value -> value instanceof Double number ? String.format(Locale.ROOT, "%.2f", number)
                 : printable(value.toString())).orElse("-");
     }
 
@@ -23,7 +24,7 @@ public final class Table {
         return new String(Format.JSON.write(document), UTF_8);
     }
 
-    /** Without control characters, which could do things to a terminal. */
+    /** Replaces control characters, which a terminal would interpret. */
     public static String printable(String text) {
         return text.replaceAll("\\p{Cntrl}", "?");
     }

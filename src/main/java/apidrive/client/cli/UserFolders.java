@@ -16,16 +16,16 @@ public final class UserFolders {
     private UserFolders() {
     }
 
-    /** For settings. */
+    /** The folder for settings. */
     public static Path config() {
         return folder("XDG_CONFIG_HOME", ".config");
     }
 
     /**
-     * A file that says how far an interrupted command came, so that the same command can continue. Its folder may be
-     * missing.
+     * A file that records the progress of a command, so that it can resume after an interruption. Its folder may not
+     * exist yet.
      *
-     * @param command the words that make it the same command
+     * @param command the arguments that identify the command
      */
     public static Path unfinished(String... command) {
         Digest name = Digest.of(String.join("\n", command).getBytes(StandardCharsets.UTF_8));

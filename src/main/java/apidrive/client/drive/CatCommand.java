@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
     description = "Writes files of the drive to standard output, one after another.",
     footer = "  apidrive cat drive:/logs/today.txt | grep error")
 public final class CatCommand implements Callable<Integer> {
-    private static final Duration PATIENCE = Duration.ofMinutes(10);  // with a server that stops answering
+    private static final Duration RETRY_TIMEOUT = Duration.ofMinutes(10);  // if the server stops answering
 
     @Parameters(paramLabel = "PATH", arity = "1..*", description = "The files, such as drive:/logs/today.txt.")
     private List<DrivePath> paths;
@@ -42,8 +42,8 @@ public final class CatCommand implements Callable<Integer> {
             throw new CommandFailure(ExitCode.FAILED, path + " is a folder; apidrive ls lists it");
         }
         MessageDigest sha256 = FileDigest.begin();
-        new RemoteFileReader(files, PATIENCE).read(path, file, 0, bytes -> write(bytes, sha256));
-        if (!FileDigest.end(sha256).equals(file.sha256())) {
+        new RemoteFileReader(files, RETRY_TIMEOUT).read(path, file, 0, bytes -> write(bytes, sha256));
+        if (!FileDigest.finish(sha256).equals(file.sha256())) {
             throw new CommandFailure(ExitCode.FAILED, path + ": the bytes that arrived are damaged");
         }
     }

@@ -12,8 +12,8 @@ import apidrive.manifest.FileName;
 import apidrive.problem.ProblemException;
 
 /**
- * Finds out what has to be copied from the drive to this computer, and creates the folders for it. Anybody may have
- * chosen the names on the drive, so each is checked: no file is written outside the target folder.
+ * Finds the files to copy from the drive to this computer, and creates their folders. Names on the drive are
+ * untrusted, so each is checked: no file is written outside the target folder.
  */
 final class CopyFromDrive {
     private final DriveFiles files;
@@ -41,14 +41,14 @@ final class CopyFromDrive {
     private void addEntry(DrivePath source, DriveFile entry, Path folder) {
         String name = Table.printable(source.toString());
         try {
-            Path target = created(folder, entry);
+            Path target = createFolders(folder, entry);
             if (!entry.isFolder()) {
                 addFile(source, entry, target);
             }
         } catch (FileAlreadyExistsException e) {
             tasks.addFailure(name, e.getFile() + " is not a folder, so nothing can be copied into it");
         } catch (IOException e) {
-            tasks.addFailure(name, Report.words(e));
+            tasks.addFailure(name, Report.describe(e));
         } catch (ProblemException e) {
             tasks.addFailure(name, e.detail() + "; rename it on the drive, or copy it alone to a name of your choice");
         }
@@ -59,7 +59,7 @@ final class CopyFromDrive {
     }
 
     /** Returns the local path of an entry and creates its folders. Follows no symbolic link below {@code folder}. */
-    private static Path created(Path folder, DriveFile entry) throws IOException {
+    private static Path createFolders(Path folder, DriveFile entry) throws IOException {
         String[] names = entry.name().split("/", -1);
         Path path = folder;
         for (int i = 0; i < names.length; i++) {

@@ -17,7 +17,7 @@ import apidrive.client.cli.Report;
 import apidrive.client.transfer.TransferOptions;
 import apidrive.wire.Document;
 
-/** The files that a command copies: several at a time, with one progress for all. */
+/** Copies the files of a command, several at a time, with one progress bar for all. */
 final class CopyTasks {
     /** Copies one file; returns false if it was there already. */
     interface Copy {
@@ -36,7 +36,7 @@ final class CopyTasks {
         tasks.add(new Task(from.toString(), to.toString(), bytes, copy));
     }
 
-    /** Adds something that cannot be copied, which is reported while the others are copied. */
+    /** Adds a file that cannot be copied. {@link #run} reports it and still copies the rest. */
     void addFailure(String from, String reason) {
         add(from, "", 0, progress -> {
             throw new CommandFailure(ExitCode.INCOMPLETE, reason);
@@ -49,7 +49,7 @@ final class CopyTasks {
 
     /** Runs all tasks; failures are reported and do not stop the others. */
     void run(TransferOptions transfer, Report report) throws InterruptedException {
-        long began = System.nanoTime();
+        long startNanos = System.nanoTime();
         ExecutorService threads = Executors.newFixedThreadPool(transfer.connections(1));
         try (Progress progress = transfer.progress("cp", tasks.stream().mapToLong(Task::bytes).sum(), 0)) {
             List<Future<?>> running = new ArrayList<>();
@@ -71,7 +71,7 @@ final class CopyTasks {
             return;
         }
         transfer.note(copied + " copied, " + Progress.bytes(copiedBytes.get()) + " in "
-                + Progress.words(Duration.ofNanos(System.nanoTime() - began))
+                + Progress.duration(Duration.ofNanos(System.nanoTime() - startNanos))
                 + (present.get() == 0 ? "" : "; " + present + " already there"));
     }
 
@@ -79,7 +79,7 @@ final class CopyTasks {
         boolean isCopied = task.copy().run(progress);
         (isCopied ? copied : present).incrementAndGet();
         copiedBytes.addAndGet(isCopied ? task.bytes() : 0);
-        report.done(new Document().with("File", task.from()).with("Target", task.to()).with("Bytes", task.bytes())
+        report.addResult(new Document().with("File", task.from()).with("Target", task.to()).with("Bytes", task.bytes())
                 .with("Copied", isCopied));
     }
 }

@@ -18,7 +18,7 @@ import java.util.stream.StreamSupport;
 
 import apidrive.client.cli.Report;
 
-/** Finds out what has to be copied to the drive, from this computer or from elsewhere on the drive. */
+/** Finds the files to copy to the drive, from this computer or from elsewhere on the drive. */
 final class CopyToDrive {
     private final DriveFiles files;
     private final Upload upload;
@@ -70,7 +70,7 @@ final class CopyToDrive {
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
                 emptyFolders.remove(file.getParent());
-                String name = below(source, file);
+                String name = relativePath(source, file);
                 addFile(file, attributes, target.child(name), Optional.ofNullable(existing.get(name)));
                 return FileVisitResult.CONTINUE;
             }
@@ -78,12 +78,12 @@ final class CopyToDrive {
             @Override
             public FileVisitResult visitFileFailed(Path file, IOException failure) {
                 tasks.addFailure(file.toString(), failure instanceof FileSystemLoopException
-                        ? "the symbolic link leads to a folder that contains it" : Report.words(failure));
+                        ? "the symbolic link leads to a folder that contains it" : Report.describe(failure));
                 return FileVisitResult.CONTINUE;
             }
         });
         for (Path folder : emptyFolders) {
-            String name = below(source, folder);
+            String name = relativePath(source, folder);
             if (!existing.containsKey(name + "/")) {
                 tasks.add(folder, target.child(name), 0, progress -> {
                     files.createFolder(target.child(name));
@@ -102,7 +102,7 @@ final class CopyToDrive {
     }
 
     /** The path of a file below a folder, with slashes on every system. */
-    private static String below(Path folder, Path file) {
+    private static String relativePath(Path folder, Path file) {
         return StreamSupport.stream(folder.relativize(file).spliterator(), false).map(Path::toString)
                 .collect(Collectors.joining("/"));
     }

@@ -39,7 +39,7 @@ public final class CpCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Parameters(paramLabel = "SOURCE... TARGET", arity = "2..*", hideParamSyntax = true,
-            description = "The files and folders to copy, and last the target.")
+            description = "The files and folders to copy, followed by the target.")
     private List<String> paths;
 
     @Option(names = {"-r", "-R", "--recursive"}, description = "Copy folders with everything in them.")
@@ -57,7 +57,7 @@ public final class CpCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        transfer.requireLawful();
+        transfer.validate();
         sources = paths.subList(0, paths.size() - 1);
         report = new Report(transfer);
         String target = paths.get(paths.size() - 1);
@@ -80,7 +80,7 @@ public final class CpCommand implements Callable<Integer> {
             }
             tasks.run(transfer, report);
         }
-        int code = report.end();
+        int code = report.finish();
         if (code == ExitCode.DONE || tasks.isEmpty()) {
             Files.deleteIfExists(unfinished);
         }

@@ -22,10 +22,10 @@ import apidrive.client.transfer.FileDigest;
 final class Download {
     private static final int TAG_DIGITS = 8;  // so that a partial file continues only the version that it belongs to
 
-    private final RemoteFileReader reading;
+    private final RemoteFileReader reader;
 
-    Download(RemoteFileReader reading) {
-        this.reading = reading;
+    Download(RemoteFileReader reader) {
+        this.reader = reader;
     }
 
     /** Returns false if the local file has these bytes already. */
@@ -47,14 +47,14 @@ final class Download {
             long present = channel.size() > file.size() ? 0 : channel.size();
             channel.truncate(present).position(present);
             progress.advance(present);
-            reading.read(source, file, present, bytes -> write(bytes, channel, progress));
+            reader.read(source, file, present, bytes -> write(bytes, channel, progress));
         }
         if (!FileDigest.of(part).equals(file.sha256())) {
             Files.delete(part);
             throw new CommandFailure(ExitCode.INCOMPLETE, "the bytes that arrived are damaged and were deleted; "
-                    + "the same command copies the file anew");
+                    + "run the same command again");
         }
-        keepPermissions(target, part);
+        copyPermissions(target, part);
         Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
         return true;
     }
@@ -68,7 +68,7 @@ final class Download {
     }
 
     /** A private file stays private when it is replaced. */
-    private static void keepPermissions(Path from, Path to) throws IOException {
+    private static void copyPermissions(Path from, Path to) throws IOException {
         PosixFileAttributeView view = Files.getFileAttributeView(to, PosixFileAttributeView.class);
         if (view != null && Files.exists(from)) {
             view.setPermissions(Files.getPosixFilePermissions(from));

@@ -28,7 +28,7 @@ final class DriveCopy {
         if (existing.filter(other -> !other.isFolder() && other.sha256().equals(file.sha256())).isPresent()) {
             return false;
         }
-        DriveFiles.required(target, files.copy(source, target));
+        DriveFiles.requireSuccess(target, files.copy(source, target));
         return true;
     }
 
@@ -42,7 +42,7 @@ final class DriveCopy {
         }
         ServerResponse answer = files.copy(source, target);
         if (answer.problem().filter(IN_PARTS::contains).isEmpty()) {
-            DriveFiles.required(target, answer);
+            DriveFiles.requireSuccess(target, answer);
             return;
         }
         files.createFolder(target);

@@ -11,7 +11,7 @@ import apidrive.wire.Document;
 
 /** A file or folder of the drive, as a server describes it. */
 record DriveFile(Document document) {
-    /** Below the folder that was listed, without the slash of a folder. */
+    /** The path relative to the listed folder, without a trailing slash. */
     String name() {
         return document.text("Name").orElse("");
     }

@@ -80,14 +80,14 @@ final class DriveFiles {
         if (!path.isFolder()) {
             ServerResponse answer = answer("HEAD", path, "");
             if (answer.status() != NOT_FOUND && answer.status() != FORBIDDEN) {  // a folder may have other rights
-                return Optional.of(file(path, required(path, answer)));
+                return Optional.of(file(path, requireSuccess(path, answer)));
             }
         }
         ServerResponse answer = answer("GET", path.asFolder(), "?limit=1");
         if (answer.problem().filter(absent::contains).isPresent()) {
             return Optional.empty();
         }
-        required(path, answer);
+        requireSuccess(path, answer);
         return Optional.of(new DriveFile(new Document().with("Name", path.name()).with("Kind", "folder")));
     }
 
@@ -103,19 +103,19 @@ final class DriveFiles {
         Optional<String> after = Optional.of("");
         while (after.isPresent()) {
             String query = "?limit=1000&after=" + ServerUrl.encoded(after.get()) + (isRecursive ? "&recursive" : "");
-            Document page = required(folder, answer("GET", folder.asFolder(), query)).document();
+            Document page = requireSuccess(folder, answer("GET", folder.asFolder(), query)).document();
             ServerResponse.documents(page, "Entries").stream().map(DriveFile::new).forEach(entries);
             after = page.text("Next");
         }
     }
 
     void createFolder(DrivePath path) throws InterruptedException {
-        required(path, answer("PUT", path.asFolder(), ""));
+        requireSuccess(path, answer("PUT", path.asFolder(), ""));
     }
 
     /** Renames or moves a file or folder. If there is a file at {@code to}, it gets a new version. */
     void move(DrivePath from, DrivePath to) throws InterruptedException {
-        required(from, transfer("move", from, to));
+        requireSuccess(from, transfer("move", from, to));
     }
 
     /** Copies a file or folder. If there is a file at {@code to}, it gets a new version. Returns errors, too. */
@@ -124,14 +124,15 @@ final class DriveFiles {
     }
 
     void moveToTrash(DrivePath path) throws InterruptedException {
-        required(path, answer("POST", path, "?trash"));
+        requireSuccess(path, answer("POST", path, "?trash"));
     }
 
     /** Passes the files and folders in the trash of a space that the caller may restore to {@code items}. */
     void listTrash(DrivePath top, Consumer<Document> items) throws InterruptedException {
         Optional<String> after = Optional.of("0");
         while (after.isPresent()) {
-            Document page = required(top, answer("GET", top, "?trash&limit=1000&after=" + after.get())).document();
+            Document page = requireSuccess(top,
+                    answer("GET", top, "?trash&limit=1000&after=" + after.get())).document();
             ServerResponse.documents(page, "Entries").forEach(items);
             after = page.text("Next");
         }
@@ -139,53 +140,54 @@ final class DriveFiles {
 
     /** Moves an item of the trash back to its old path. */
     void restore(DrivePath top, Document item) throws InterruptedException {
-        required(top, answer("POST", top, "?restore=" + item.number("Number").orElseThrow()));
+        requireSuccess(top, answer("POST", top, "?restore=" + item.number("Number").orElseThrow()));
     }
 
     /** Deletes a file with all its versions, or a folder with everything in it. */
     void delete(DrivePath path) throws InterruptedException {
-        required(path, answer("DELETE", path, path.isFolder() ? "?recursive" : ""));
+        requireSuccess(path, answer("DELETE", path, path.isFolder() ? "?recursive" : ""));
     }
 
     /** Writes a file, or only checks rights and quota if {@code query} says so. */
-    CompletableFuture<ServerResponse> put(DrivePath path, String query, BodyPublisher body, Map<String, String> fields) {
-        return http.exchange("PUT", url(path, query), body, fields(fields), MAX_ANSWER_BYTES);
+    CompletableFuture<ServerResponse> put(DrivePath path, String query, BodyPublisher body,
+            Map<String, String> headers) {
+        return http.exchange("PUT", url(path, query), body, headers(headers), MAX_ANSWER_BYTES);
     }
 
     /** Writes a file with the bytes of a stored object. */
-    CompletableFuture<ServerResponse> link(DrivePath path, ChunkId root, Map<String, String> fields) {
-        return http.slowExchange("PUT", url(path, "?root=" + root), fields(fields), MAX_ANSWER_BYTES);
+    CompletableFuture<ServerResponse> link(DrivePath path, ChunkId root, Map<String, String> headers) {
+        return http.slowExchange("PUT", url(path, "?root=" + root), headers(headers), MAX_ANSWER_BYTES);
     }
 
     /** Reads a file's bytes. */
-    CompletableFuture<ServerResponse> read(DrivePath path, Map<String, String> fields, BodyHandler<byte[]> handler) {
-        return http.read(url(path, ""), fields(fields), handler);
+    CompletableFuture<ServerResponse> read(DrivePath path, Map<String, String> headers, BodyHandler<byte[]> handler) {
+        return http.read(url(path, ""), headers(headers), handler);
     }
 
     /** Returns the answer if it is a success. Otherwise throws a {@link CommandFailure} that names the path. */
-    static ServerResponse required(DrivePath path, ServerResponse answer) {
+    static ServerResponse requireSuccess(DrivePath path, ServerResponse answer) {
         if (answer.status() == BAD_REQUEST && answer.problem().isEmpty()) {
             throw new CommandFailure(ExitCode.FAILED, Table.printable(path.toString()) + ": the web server refuses "
                     + "this path; give the file a name without backslashes and control characters");
         }
         if (!answer.isSuccess()) {
-            throw new CommandFailure(ExitCode.FAILED, path + ": " + answer.words()
+            throw new CommandFailure(ExitCode.FAILED, path + ": " + answer.describe()
                     + (answer.isUnauthorized() ? "; to log in, run apidrive login URL" : ""));
         }
         return answer;
     }
 
-    private ServerResponse transfer(String verb, DrivePath from, DrivePath to) throws InterruptedException {
-        String query = "?overwrite&" + verb + "=" + ServerUrl.encoded(to.path());
+    private ServerResponse transfer(String operation, DrivePath from, DrivePath to) throws InterruptedException {
+        String query = "?overwrite&" + operation + "=" + ServerUrl.encoded(to.path());
         if (space(from).equals(space(to))) {
             return answer("POST", from, query);
         }
         URI url = url(from, query + "&space=" + ServerUrl.encoded(space(to)));
-        return await(http.slowExchange("POST", url, fields(Map.of()), MAX_ANSWER_BYTES));
+        return await(http.slowExchange("POST", url, headers(Map.of()), MAX_ANSWER_BYTES));
     }
 
     private ServerResponse answer(String method, DrivePath path, String query) throws InterruptedException {
-        return await(http.exchange(method, url(path, query), BodyPublishers.noBody(), fields(Map.of()),
+        return await(http.exchange(method, url(path, query), BodyPublishers.noBody(), headers(Map.of()),
                 method.equals("HEAD") ? 0 : MAX_ANSWER_BYTES));
     }
 
@@ -193,7 +195,7 @@ final class DriveFiles {
         try {
             return exchange.get();
         } catch (ExecutionException e) {
-            throw new CommandFailure(ExitCode.FAILED, server + ": " + RequestFailure.of(e.getCause()).why());
+            throw new CommandFailure(ExitCode.FAILED, server + ": " + RequestFailure.of(e.getCause()).message());
         }
     }
 
@@ -201,11 +203,11 @@ final class DriveFiles {
         return server.files(space(path), path, query);
     }
 
-    private Map<String, String> fields(Map<String, String> further) {
-        Map<String, String> fields = new HashMap<>(further);
-        fields.put("Accept", Format.JSON_TYPE);
-        secret.ifPresent(text -> fields.put(SecretFile.HEADER, text));
-        return fields;
+    private Map<String, String> headers(Map<String, String> extra) {
+        Map<String, String> headers = new HashMap<>(extra);
+        headers.put("Accept", Format.JSON_TYPE);
+        secret.ifPresent(text -> headers.put(SecretFile.HEADER, text));
+        return headers;
     }
 
     private static DriveFile file(DrivePath path, ServerResponse head) {

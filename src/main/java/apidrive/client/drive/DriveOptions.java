@@ -48,7 +48,7 @@ final class DriveOptions extends ServerOptions {
             } catch (ProblemException e) {
                 failure = e.detail();
             } catch (IOException e) {
-                failure = Report.words(e);
+                failure = Report.describe(e);
             }
             spec.commandLine().getErr().println("apidrive: " + failure);
             code = ExitCode.FAILED;
@@ -61,7 +61,7 @@ final class DriveOptions extends ServerOptions {
         return new DriveFiles(http, server(), defaultSpace(), SecretFile.ofUser().read());
     }
 
-    /** The drive for a command that may create files, which the user's secret then proves to be his. */
+    /** The drive for a command that may create files. The user's secret marks their owner. */
     DriveFiles writableFiles(Http http) throws InterruptedException {
         return new DriveFiles(http, server(), defaultSpace(), Optional.of(SecretFile.ofUser().readOrCreate()));
     }

@@ -70,9 +70,9 @@ public record DrivePath(Optional<String> space, String path) {
         return path.endsWith("/") ? new DrivePath(space, path.substring(0, path.length() - 1)) : this;
     }
 
-    /** What has this path below this folder; the folder itself for an empty path. */
-    DrivePath child(String below) {
-        return new DrivePath(space, asFolder().path + below);
+    /** Resolves a relative path against this folder; an empty path gives the folder itself. */
+    DrivePath child(String relative) {
+        return new DrivePath(space, asFolder().path + relative);
     }
 
     /** The path as part of a URL. */

@@ -31,7 +31,7 @@ public final class LsCommand implements Callable<Integer> {
     @Option(names = {"-r", "-R", "--recursive"}, description = "List what is in the folders as well.")
     private boolean isRecursive;
 
-    @Option(names = "--json", description = "Print one JSON document a line, with the SHA-256 of each file as "
+    @Option(names = "--json", description = "Print one JSON document per line, with the SHA-256 of each file as "
             + "its ETag.")
     private boolean isJson;
 

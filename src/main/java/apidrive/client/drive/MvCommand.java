@@ -23,7 +23,7 @@ public final class MvCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Parameters(paramLabel = "SOURCE... TARGET", arity = "2..*", hideParamSyntax = true,
-            description = "What to move, and last where to; all on the drive.")
+            description = "The files and folders to move, followed by the target; all on the drive.")
     private List<DrivePath> paths;
 
     @Mixin

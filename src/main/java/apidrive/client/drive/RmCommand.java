@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code rm}: removes files and folders of the drive, objects, or what SOS clients stored. */
+/** {@code rm}: removes files and folders of the drive, objects, or SOS blobs. */
 @Command(name = "rm", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
     "Moves files and folders of the drive to the trash, or deletes them.",
     "In the public space you can remove what you uploaded; an administrator can remove everything."}, footer = {
@@ -30,7 +30,7 @@ public final class RmCommand implements Callable<Integer> {
     @Option(names = "--forever", description = "Delete at once instead of moving to the trash.")
     private boolean isForever;
 
-    @Option(names = "--sos", description = "Delete what clients stored by the protocol SOS: the paths are the ids of "
+    @Option(names = "--sos", description = "Delete blobs stored through the SOS protocol: the paths are the ids of "
             + "blobs. Only for administrators.")
     private boolean isSos;
 

@@ -17,8 +17,8 @@ import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.UserFolders;
 
 /**
- * The secret that proves which files a user uploaded, so that he can change and delete them. One secret is for all his
- * files. Everybody who has it can do the same, so only he can read it, and it is never printed.
+ * The secret that proves which files a user uploaded. It allows changing and deleting all of these files, so only its
+ * owner can read it, and it is never printed.
  */
 public record SecretFile(Path path) {
     public static final String HEADER = "Apidrive-Secret";

@@ -24,7 +24,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code share}: shares a file or folder by a link, or with an account or group. */
+/** {@code share}: shares a file or folder through a link, or with an account or group. */
 @Command(name = "share", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
     "Prints a new link to a file or folder, or shares it with an account or group.",
     "apidrive shares lists your shares, and apidrive unshare removes them."}, footer = {
@@ -38,7 +38,8 @@ public final class ShareCommand implements Callable<Integer> {
     @Parameters(paramLabel = "PATH", description = "The file or folder, such as drive:/photos.")
     private DrivePath path;
 
-    @Option(names = "--with", paramLabel = "NAME", description = "Share with this account or group instead of by a "
+    @Option(names = "--with", paramLabel = "NAME",
+            description = "Share with this account or group instead of through a "
             + "link. Replaces an earlier share of the path with it.")
     private String with;
 

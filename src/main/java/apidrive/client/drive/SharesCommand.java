@@ -29,7 +29,7 @@ public final class SharesCommand implements Callable<Integer> {
     @Option(names = "--with-me", description = "List what others share with you and your groups.")
     private boolean isWithMe;
 
-    @Option(names = "--json", description = "Print one JSON document a line.")
+    @Option(names = "--json", description = "Print one JSON document per line.")
     private boolean isJson;
 
     @Mixin

@@ -25,7 +25,7 @@ public final class SpacesCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--json", description = "Print one JSON document a line, with sizes in bytes.")
+    @Option(names = "--json", description = "Print one JSON document per line, with sizes in bytes.")
     private boolean isJson;
 
     @Mixin

@@ -27,7 +27,7 @@ import apidrive.problem.Problem;
  * resumable upload, which continues where it was interrupted and becomes a file at its end.
  */
 final class Upload {
-    private static final long MOST_AT_ONCE = 16 << 20;
+    private static final long MAX_SINGLE_REQUEST_BYTES = 16 << 20;
     private static final String LIFETIME = "P1D";  // of an uploaded object that never becomes a file
 
     private final DriveFiles files;
@@ -47,11 +47,11 @@ final class Upload {
             progress.advance(size);
             return false;
         }
-        if (size <= MOST_AT_ONCE && isPut(source, target)) {
+        if (size <= MAX_SINGLE_REQUEST_BYTES && tryPut(source, target)) {
             progress.advance(size);
             return true;
         }
-        DriveFiles.required(target, new RetryPolicy(patience).answer(files.server(), () ->
+        DriveFiles.requireSuccess(target, new RetryPolicy(patience).answer(files.server(), () ->
                 files.put(target, "?check&size=" + size, BodyPublishers.noBody(), Map.of())));
         putResumably(source, target, progress);
         return true;
@@ -66,40 +66,40 @@ final class Upload {
         ObjectPut.Options options = new ObjectPut.Options("", Optional.of(LIFETIME), isPrivate);
         ObjectPut upload = new ObjectPut(files.http(), files.server(), options, patience);
         ObjectPut.Done object = upload.put(source, journal, progress);
-        Map<String, String> fields = fields(source, object.sha256());
-        object.key().ifPresent(key -> fields.put(ObjectPut.KEY, key));
+        Map<String, String> headers = headers(source, object.sha256());
+        object.key().ifPresent(key -> headers.put(ObjectPut.KEY, key));
         ServerResponse answer = new RetryPolicy(patience).answer(files.server(), () ->
-                files.link(target, object.root(), fields));
+                files.link(target, object.root(), headers));
         if (answer.isSuccess() || answer.problem().filter(Problem.DIGEST_MISMATCH::equals).isPresent()) {
             Files.delete(journal);
             if (isPrivate) {
                 upload.deleteUpload(object);
             }
         }
-        DriveFiles.required(target, answer);
+        DriveFiles.requireSuccess(target, answer);
     }
 
-    /** Sends the file in one request; returns false if that may succeed in another way. */
-    private boolean isPut(Path source, DrivePath target) throws IOException, InterruptedException {
-        Map<String, String> fields = fields(source, FileDigest.of(source));
+    /** Sends the file in one request; returns false after a failure that is worth a retry. */
+    private boolean tryPut(Path source, DrivePath target) throws IOException, InterruptedException {
+        Map<String, String> headers = headers(source, FileDigest.of(source));
         BodyPublisher body = BodyPublishers.ofFile(source);
         try {
-            ServerResponse answer = files.put(target, "", body, fields).get();
-            if (!answer.isSuccess() && RetryPolicy.passes(RequestFailure.of(answer))) {
+            ServerResponse answer = files.put(target, "", body, headers).get();
+            if (!answer.isSuccess() && RetryPolicy.isTransient(RequestFailure.of(answer))) {
                 return false;
             }
-            DriveFiles.required(target, answer);
+            DriveFiles.requireSuccess(target, answer);
             return true;
         } catch (ExecutionException e) {
             return false;
         }
     }
 
-    private static Map<String, String> fields(Path source, String sha256) throws IOException {
-        Map<String, String> fields = new HashMap<>();
+    private static Map<String, String> headers(Path source, String sha256) throws IOException {
+        Map<String, String> headers = new HashMap<>();
         byte[] digest = HexFormat.of().parseHex(sha256);
-        fields.put("Repr-Digest", "sha-256=:" + Base64.getEncoder().encodeToString(digest) + ":");
-        Optional.ofNullable(Files.probeContentType(source)).ifPresent(type -> fields.put("Content-Type", type));
-        return fields;
+        headers.put("Repr-Digest", "sha-256=:" + Base64.getEncoder().encodeToString(digest) + ":");
+        Optional.ofNullable(Files.probeContentType(source)).ifPresent(type -> headers.put("Content-Type", type));
+        return headers;
     }
 }

@@ -9,9 +9,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 
-/** Collects a body into one array and breaks off where it is longer than allowed: a server may send without end. */
+/** Collects a body into one array. Aborts at a size limit, because a server could send forever. */
 final class BoundedBody implements BodySubscriber<byte[]> {
-    /** As the expected length. */
+    /** The expected length if the server announced none. */
     static final int UNKNOWN = -1;
     private static final int FIRST_CAPACITY = 1_024;
 
@@ -19,21 +19,21 @@ final class BoundedBody implements BodySubscriber<byte[]> {
     static final class TooLongException extends IOException {
         private static final long serialVersionUID = 1;
 
-        TooLongException(int most) {
-            super("the answer is longer than " + most + " bytes");
+        TooLongException(int maxBytes) {
+            super("the answer is longer than " + maxBytes + " bytes");
         }
     }
 
     private final CompletableFuture<byte[]> result = new CompletableFuture<>();
-    private final int most;
+    private final int maxBytes;
     private byte[] bytes;
     private int count;
     private Flow.Subscription subscription;
 
-    /** At most {@code most} bytes; {@code expected} of them, where the server said so, else a negative number. */
-    BoundedBody(int most, long expected) {
-        this.most = most;
-        this.bytes = new byte[expected < 0 ? FIRST_CAPACITY : (int) Math.min(expected, most)];
+    /** Accepts at most {@code maxBytes}. {@code expected} is the announced length, or negative if unknown. */
+    BoundedBody(int maxBytes, long expected) {
+        this.maxBytes = maxBytes;
+        this.bytes = new byte[expected < 0 ? FIRST_CAPACITY : (int) Math.min(expected, maxBytes)];
     }
 
     @Override
@@ -54,13 +54,13 @@ final class BoundedBody implements BodySubscriber<byte[]> {
             if (result.isDone()) {
                 return;
             }
-            if (length > most - count) {
+            if (length > maxBytes - count) {
                 subscription.cancel();
-                result.completeExceptionally(new TooLongException(most));
+                result.completeExceptionally(new TooLongException(maxBytes));
                 return;
             }
             if (length > bytes.length - count) {
-                bytes = Arrays.copyOf(bytes, (int) Math.min(most, Math.max(count + length, 2L * bytes.length)));
+                bytes = Arrays.copyOf(bytes, (int) Math.min(maxBytes, Math.max(count + length, 2L * bytes.length)));
             }
             buffer.get(bytes, count, length);
             count += length;

@@ -5,11 +5,11 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.Flow;
 
-/** A body that is some arrays, sent without copying them: the client's own publishers cut them into copies of 16 KiB. */
+/** Sends byte arrays as a body without copying them. The JDK's publishers copy them in pieces of 16 KiB. */
 public final class ByteArraysBody implements BodyPublisher {
     private final List<byte[]> parts;
 
-    /** The parts follow each other; there is at least one. */
+    /** Sends the parts in order; there must be at least one. */
     public ByteArraysBody(List<byte[]> parts) {
         this.parts = parts;
     }
@@ -24,7 +24,7 @@ public final class ByteArraysBody implements BodyPublisher {
         subscriber.onSubscribe(new Flow.Subscription() {
             private int next;
 
-            /** May be called anew by {@code onNext}, which then has sent what follows; asking again is harmless. */
+            /** Reentrant: {@code onNext} may call this method, and the inner call then sends the next parts. */
             @Override
             public void request(long count) {
                 for (long i = 0; i < count && next < parts.size(); i++) {

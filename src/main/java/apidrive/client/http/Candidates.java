@@ -10,24 +10,24 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
-/** The servers that one chunk may be exchanged with. Not for use by several threads at once. */
+/** The servers that a request for one chunk may go to. Not thread-safe. */
 public final class Candidates {
-    private static final int MOST_TRIES = 10;        // of one chunk with one server that breaks off
-    private static final int MOST_FAULTY_TRIES = 2;  // the original answers 500 for a chunk it does not have
+    private static final int MAX_TRIES = 10;        // per chunk and unreachable server
+    private static final int MAX_SERVER_ERROR_TRIES = 2;  // the original API Drive answers 500 for a missing chunk
     private static final Duration PAUSE = Duration.ofMillis(250);
 
-    /** One server, and how it went with this chunk. */
+    /** One server and the state of its attempts for this chunk. */
     public static final class Candidate {
         private final Server server;
         private final int number;
         private final URI url;
-        private boolean isOut;
-        private boolean isUnderWay;
+        private boolean isExcluded;
+        private boolean isInFlight;
         private int tries;
         private long notBefore;
         private boolean hasPause;
-        private boolean isAway;
-        private String complaint = "";
+        private boolean isChunkUnavailable;
+        private String lastError = "";
 
         public Candidate(Server server, int number, URI url) {
             this.server = server;
@@ -39,7 +39,7 @@ public final class Candidates {
             return server;
         }
 
-        /** The server's index among all of the run. */
+        /** The index of the server among all servers of the command. */
         public int number() {
             return number;
         }
@@ -49,7 +49,7 @@ public final class Candidates {
         }
 
         private boolean isWaiting() {
-            return !isOut && !isUnderWay;
+            return !isExcluded && !isInFlight;
         }
 
         private long usableAt(long now) {
@@ -61,107 +61,113 @@ public final class Candidates {
     private final List<Candidate> all;
     private final ToLongFunction<Candidate> cost;
 
-    /** Chooses the one of the least {@code cost}, at random among equals. */
+    /** Prefers the candidate with the lowest {@code cost}; breaks ties at random. */
     public Candidates(List<Candidate> all, ToLongFunction<Candidate> cost) {
         this.all = all;
         this.cost = cost;
     }
 
-    /** Chooses the server with the fewest exchanges under way. */
+    /** Prefers the server with the fewest requests in flight. */
     public static Candidates leastBusyOf(List<Candidate> all) {
-        return new Candidates(all, candidate -> candidate.server.underWay());
+        return new Candidates(all, candidate -> candidate.server.inFlight());
     }
 
-    /** One to begin an exchange with now, marked as under way; empty when there is none at the moment. */
+    /** Picks the candidate for the next request and marks it as in flight; empty if none is usable now. */
     public Optional<Candidate> pick(long now) {
         Candidate best = null;
         int start = all.isEmpty() ? 0 : ThreadLocalRandom.current().nextInt(all.size());
         for (int i = 0; i < all.size(); i++) {
-            Candidate one = all.get((start + i) % all.size());
-            if (one.isWaiting() && one.usableAt(now) <= now
-                    && (best == null || cost.applyAsLong(one) < cost.applyAsLong(best))) {
-                best = one;
+            Candidate candidate = all.get((start + i) % all.size());
+            boolean isUsable = candidate.isWaiting() && candidate.usableAt(now) <= now;
+            if (isUsable && (best == null || cost.applyAsLong(candidate) < cost.applyAsLong(best))) {
+                best = candidate;
             }
         }
         if (best != null) {
-            best.isUnderWay = true;
-            best.server.began();
+            best.isInFlight = true;
+            best.server.recordStart();
         }
         return Optional.ofNullable(best);
     }
 
-    /** When one may become usable that is worth waiting for; empty when none is. */
+    /** Returns when the next candidate may become usable; empty if none is worth waiting for. */
     public OptionalLong nextAt(long now) {
-        return all.stream().filter(one -> one.isWaiting() && !one.server.isGivenUp()).mapToLong(one -> one.usableAt(now))
+        return all.stream().filter(candidate -> candidate.isWaiting() && !candidate.server.isGivenUp())
+                .mapToLong(candidate -> candidate.usableAt(now))
                 .min();
     }
 
-    /** The shortest time within which one that waits could be expected to answer; empty when none waits. */
+    /** Returns the lowest expected latency of the waiting candidates; empty if there are none. */
     Optional<Duration> fastestWaiting(Duration unknown) {
-        return all.stream().filter(one -> one.isWaiting() && !one.server.isGivenUp())
-                .map(one -> one.server.expected().isZero() ? unknown : one.server.expected()).min(Duration::compareTo);
+        return all.stream().filter(candidate -> candidate.isWaiting() && !candidate.server.isGivenUp())
+                .map(candidate -> candidate.server.expectedLatency().isZero() ? unknown
+                        : candidate.server.expectedLatency()).min(Duration::compareTo);
     }
 
-    /** The exchange is over, whatever became of it. */
-    public void ended(Candidate candidate) {
-        candidate.isUnderWay = false;
-        candidate.server.ended();
+    /** Records the end of a request, successful or not. */
+    public void release(Candidate candidate) {
+        candidate.isInFlight = false;
+        candidate.server.recordEnd();
     }
 
-    /** This server is done with the chunk, for good. */
+    /** Excludes the server from further requests for this chunk. */
     public void exclude(Candidate candidate) {
-        candidate.isOut = true;
+        candidate.isExcluded = true;
     }
 
-    /** Takes in what came of a failed exchange that began at {@code began}. */
-    public void failed(Candidate candidate, RequestFailure outcome, long began, long now) {
-        candidate.complaint = outcome.why();
-        switch (outcome.kind()) {
+    /** Records a failed request, and decides whether and when to retry its server. */
+    public void recordFailure(Candidate candidate, RequestFailure failure, long startNanos, long now) {
+        candidate.lastError = failure.message();
+        switch (failure.kind()) {
             case ABSENT, REFUSED -> {
-                candidate.isOut = true;
-                candidate.server.answered(began, now);
+                candidate.isExcluded = true;
+                candidate.server.recordSuccess(startNanos, now);
             }
-            case BUSY -> candidate.server.busy(began, now, outcome.retryAfter().orElse(null), outcome.why());
-            case AWAY -> {
-                candidate.server.answered(began, now);
-                Duration wait = outcome.retryAfter().filter(asked -> asked.compareTo(PAUSE) > 0).orElse(PAUSE);
-                candidate.isOut = !candidate.server.isWorthAnother(now, wait);
-                candidate.isAway = true;
+            case BUSY -> candidate.server.recordBusy(startNanos, now, failure.retryAfter().orElse(null),
+                    failure.message());
+            case CHUNK_UNAVAILABLE -> {
+                candidate.server.recordSuccess(startNanos, now);
+                Duration wait = failure.retryAfter().filter(delay -> delay.compareTo(PAUSE) > 0).orElse(PAUSE);
+                candidate.isExcluded = !candidate.server.mayWaitForChunk(now, wait);
+                candidate.isChunkUnavailable = true;
                 candidate.hasPause = true;
                 candidate.notBefore = now + wait.toNanos();
             }
-            case FULL -> candidate.server.full(now, outcome.why());
-            case FAULTY -> {
-                candidate.isOut = ++candidate.tries >= MOST_FAULTY_TRIES;
+            case FULL -> candidate.server.recordFull(now, failure.message());
+            case SERVER_ERROR -> {
+                candidate.isExcluded = ++candidate.tries >= MAX_SERVER_ERROR_TRIES;
                 candidate.hasPause = true;
                 candidate.notBefore = now + PAUSE.toNanos();
             }
-            case FOREIGN -> candidate.server.foreign(now, outcome.why());
+            case UNSUPPORTED -> candidate.server.recordUnsupported(now, failure.message());
             case UNREACHABLE -> {
-                candidate.isOut = ++candidate.tries >= MOST_TRIES;
-                candidate.server.failed(began, now, outcome.why());
+                candidate.isExcluded = ++candidate.tries >= MAX_TRIES;
+                candidate.server.recordFailure(startNanos, now, failure.message());
             }
             case WRONG -> {
-                candidate.isOut = true;
-                candidate.server.failed(began, now, outcome.why());
+                candidate.isExcluded = true;
+                candidate.server.recordFailure(startNanos, now, failure.message());
             }
         }
     }
 
-    /** Whether one is waited for that may get the chunk later; it tells the user, {@code words} before what each server said. */
-    boolean tellIfAway(String words) {
-        Optional<Candidate> away = all.stream().filter(one -> one.isAway && one.isWaiting()).findFirst();
-        away.ifPresent(one -> one.server.say(words + ": " + complaints()));
+    /** If a server may get the chunk later, prints {@code message} with the errors of all servers and returns true. */
+    boolean reportIfUnavailable(String message) {
+        Optional<Candidate> away = all.stream()
+                .filter(candidate -> candidate.isChunkUnavailable && candidate.isWaiting()).findFirst();
+        away.ifPresent(candidate -> candidate.server.printNote(message + ": " + describeErrors()));
         return away.isPresent();
     }
 
-    /** What went wrong at each server, in words. */
-    public String complaints() {
-        return new ArrayList<>(all).stream().filter(one -> !complaint(one).isEmpty())
-                .map(one -> one.server.name() + ": " + complaint(one)).collect(Collectors.joining("; "));
+    /** Describes the last error of each server. */
+    public String describeErrors() {
+        return new ArrayList<>(all).stream().filter(candidate -> !lastError(candidate).isEmpty())
+                .map(candidate -> candidate.server.name() + ": " + lastError(candidate))
+                .collect(Collectors.joining("; "));
     }
 
-    private static String complaint(Candidate one) {
-        return one.server.isGivenUp() && !one.server.complaint().isEmpty() ? one.server.complaint() : one.complaint;
+    private static String lastError(Candidate candidate) {
+        return candidate.server.isGivenUp() && !candidate.server.lastError().isEmpty() ? candidate.server.lastError()
+                : candidate.lastError;
     }
 }

@@ -11,12 +11,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import apidrive.wire.Document;
 
-/** Finds out which network servers are part of. A server that does not tell, or not soon, is part of none. */
+/** Finds out which network a server belongs to. A server that does not answer in time counts as standalone. */
 public final class Discovery {
-    private static final int MOST_FACTS = 64 * 1_024;
-    private static final int MOST_PAGE = 16 << 20;
-    private static final int MOST_SERVERS = 100_000;  // beyond them a store may go to one that hands it on
-    private static final long PATIENCE_SECONDS = 15;
+    private static final int MAX_INFO_BYTES = 64 * 1_024;
+    private static final int MAX_PAGE_BYTES = 16 << 20;
+    private static final int MAX_SERVERS = 100_000;  // in a larger network, a server may have to forward a write
+    private static final long TIMEOUT_SECONDS = 15;
 
     private final Http http;
 
@@ -24,21 +24,21 @@ public final class Discovery {
         this.http = http;
     }
 
-    /** The one network that all of the servers are part of; empty where there is none. */
+    /** Returns the network that all of the servers belong to; empty if there is none. */
     public Optional<NetworkView> common(List<ServerUrl> servers) {
-        List<CompletableFuture<Optional<NetworkView>>> questions = servers.stream().map(this::networkOf).toList();
-        List<Optional<NetworkView>> answers = questions.stream().map(CompletableFuture::join).toList();
+        List<CompletableFuture<Optional<NetworkView>>> requests = servers.stream().map(this::networkOf).toList();
+        List<Optional<NetworkView>> answers = requests.stream().map(CompletableFuture::join).toList();
         Optional<NetworkView> known = answers.stream().flatMap(Optional::stream).findFirst();
         for (int i = 0; i < servers.size() && known.isPresent(); i++) {
             ServerUrl server = servers.get(i);
             NetworkView first = known.get();
-            boolean isPart = answers.get(i).map(first::isSameAs).orElseGet(() -> first.lists(server));
-            known = isPart ? known : Optional.empty();
+            boolean isMember = answers.get(i).map(first::isSameAs).orElseGet(() -> first.lists(server));
+            known = isMember ? known : Optional.empty();
         }
         return known;
     }
 
-    /** The network of the server that tells of one first; empty when all have been asked in vain. */
+    /** Returns the first network that one of the servers reports; empty if none reports one. */
     public CompletableFuture<Optional<NetworkView>> any(Collection<ServerUrl> servers) {
         CompletableFuture<Optional<NetworkView>> first = new CompletableFuture<>();
         AtomicInteger left = new AtomicInteger(servers.size());
@@ -55,24 +55,25 @@ public final class Discovery {
         return first;
     }
 
-    /** Never fails. */
+    /** Asks a server for its network. Any failure gives an empty result. */
     private CompletableFuture<Optional<NetworkView>> networkOf(ServerUrl server) {
-        return http.get(server.network(), MOST_FACTS).thenCompose(facts -> !facts.isSuccess()
+        return http.get(server.network(), MAX_INFO_BYTES).thenCompose(info -> !info.isSuccess()
                 ? CompletableFuture.completedFuture(Optional.<NetworkView>empty())
                 : list(server, ServerPage.first(server, ""), new ArrayList<>())
-                        .thenApply(list -> NetworkView.of(facts.document(), list)))
-                .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).exceptionally(failure -> Optional.empty());
+                        .thenApply(list -> NetworkView.of(info.document(), list)))
+                .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).exceptionally(failure -> Optional.empty());
     }
 
-    private CompletableFuture<List<Document>> list(ServerUrl server, URI from, List<Document> before) {
-        return http.get(from, MOST_PAGE).thenCompose(answer -> {
+    private CompletableFuture<List<Document>> list(ServerUrl server, URI from, List<Document> collected) {
+        return http.get(from, MAX_PAGE_BYTES).thenCompose(answer -> {
             if (!answer.isSuccess()) {
                 return CompletableFuture.completedFuture(List.<Document>of());
             }
             ServerPage page = ServerPage.of(answer);
-            before.addAll(page.servers());
-            return page.next().isEmpty() || before.size() >= MOST_SERVERS ? CompletableFuture.completedFuture(before)
-                    : list(server, page.next(server).get(), before);
+            collected.addAll(page.servers());
+            return page.next().isEmpty() || collected.size() >= MAX_SERVERS
+                    ? CompletableFuture.completedFuture(collected)
+                    : list(server, page.next(server).get(), collected);
         });
     }
 }

@@ -11,31 +11,30 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 
 /**
- * Hands on each of the BSON documents that follow one another in a body as soon as it is whole, and breaks off where one
- * is longer than allowed or more come than were asked for. What the sink throws breaks it off as well. The body that is
- * left in the end is empty.
+ * Splits a body into BSON documents and passes each to a sink as soon as it is complete. Aborts if a document is too
+ * long or the sink throws. The resulting body is empty.
  */
 final class DocumentsBody implements BodySubscriber<byte[]> {
     private static final int LENGTH_BYTES = 4;
-    private static final int LEAST_BYTES = 5;
+    private static final int MIN_BYTES = 5;
     private static final byte[] NOTHING = new byte[0];
 
-    /** Takes the bytes of a document; called from one thread at a time. */
+    /** Receives the bytes of a document; called from one thread at a time. */
     @FunctionalInterface
     interface Sink {
-        void take(byte[] document) throws IOException;
+        void accept(byte[] document) throws IOException;
     }
 
     private final CompletableFuture<byte[]> result = new CompletableFuture<>();
-    private final int most;
+    private final int maxBytes;
     private final Sink sink;
-    private byte[] document = new byte[LENGTH_BYTES];  // at first its length alone
+    private byte[] document = new byte[LENGTH_BYTES];  // grows once the length prefix is read
     private int count;
     private Flow.Subscription subscription;
 
-    /** Documents of at most {@code most} bytes each. */
-    DocumentsBody(int most, Sink sink) {
-        this.most = most;
+    /** Accepts documents of at most {@code maxBytes} each. */
+    DocumentsBody(int maxBytes, Sink sink) {
+        this.maxBytes = maxBytes;
         this.sink = sink;
     }
 
@@ -55,7 +54,7 @@ final class DocumentsBody implements BodySubscriber<byte[]> {
         try {
             for (ByteBuffer buffer : buffers) {
                 while (buffer.hasRemaining() && !result.isDone()) {
-                    take(buffer);
+                    consume(buffer);
                 }
             }
         } catch (IOException | RuntimeException e) {
@@ -78,7 +77,7 @@ final class DocumentsBody implements BodySubscriber<byte[]> {
         }
     }
 
-    private void take(ByteBuffer buffer) throws IOException {
+    private void consume(ByteBuffer buffer) throws IOException {
         int length = Math.min(buffer.remaining(), document.length - count);
         buffer.get(document, count, length);
         count += length;
@@ -88,17 +87,17 @@ final class DocumentsBody implements BodySubscriber<byte[]> {
             byte[] whole = document;
             document = new byte[LENGTH_BYTES];
             count = 0;
-            sink.take(whole);
+            sink.accept(whole);
         }
     }
 
     private int length() throws IOException {
         int length = ByteBuffer.wrap(document).order(ByteOrder.LITTLE_ENDIAN).getInt();
-        if (length < LEAST_BYTES) {
-            throw new IOException("something that is not a BSON document stands where one should begin");
+        if (length < MIN_BYTES) {
+            throw new IOException("the answer contains an invalid BSON document");
         }
-        if (length > most) {
-            throw new BoundedBody.TooLongException(most);
+        if (length > maxBytes) {
+            throw new BoundedBody.TooLongException(maxBytes);
         }
         return length;
     }

@@ -13,61 +13,60 @@ import apidrive.client.cli.ExitCode;
 import apidrive.client.http.Candidates.Candidate;
 
 /**
- * Asks one question until it is answered: first one server, a second one when the first takes longer than another would, the next one when an
- * answer is none, until a good answer has come or nobody is left. The first good answer wins, the others are
- * cancelled.
+ * Sends a query to one server after another until one gives a valid answer. If a server is slow, sends the query to a
+ * second one in parallel. The first valid answer wins, and the other requests are cancelled.
  */
 public final class HedgedRequest<T> {
     private static final Duration UNKNOWN_LATENCY = Duration.ofMillis(500);
-    private static final Duration LEAST_HEAD_START = Duration.ofMillis(50);
-    private static final Duration LONGEST_HEAD_START = Duration.ofSeconds(5);
-    private static final int HEAD_STARTS = 2;  // times what the other is expected to take
-    private static final Duration SHORT_WAIT = Duration.ofSeconds(1);  // not worth asking elsewhere
+    private static final Duration MIN_HEDGE_DELAY = Duration.ofMillis(50);
+    private static final Duration MAX_HEDGE_DELAY = Duration.ofSeconds(5);
+    private static final int HEDGE_FACTOR = 2;  // times the expected latency of the next server
+    private static final Duration SHORT_WAIT = Duration.ofSeconds(1);  // too short to be worth the fallback
 
-    private record Attempt(Candidate candidate, long began, CompletableFuture<ServerResponse> answer) {
+    private record Attempt(Candidate candidate, long startNanos, CompletableFuture<ServerResponse> answer) {
     }
 
     private final Http http;
-    private final Query<T> question;
+    private final Query<T> query;
     private final Candidates candidates;
-    private final List<Attempt> underWay = new ArrayList<>();
+    private final List<Attempt> inFlight = new ArrayList<>();
     private final CompletableFuture<T> result = new CompletableFuture<>();
-    private Supplier<CompletableFuture<T>> elsewhere;  // asked once, before a wait; null afterwards, and where there is nobody
-    private boolean isElsewhereAsked;
+    private Supplier<CompletableFuture<T>> fallback;  // null if there is none, or after its one use
+    private boolean isFallbackRunning;
     private boolean waits = true;
-    private boolean hasTold;
+    private boolean hasReportedWait;
 
-    public HedgedRequest(Http http, Query<T> question, Candidates candidates) {
+    public HedgedRequest(Http http, Query<T> query, Candidates candidates) {
         this.http = http;
-        this.question = question;
+        this.query = query;
         this.candidates = candidates;
     }
 
-    /** Nobody is waited for before this has failed as well. */
-    public HedgedRequest<T> beforeWaiting(Supplier<CompletableFuture<T>> others) {
-        elsewhere = others;
+    /** Sets a fallback that is tried once before a long wait for a candidate. */
+    public HedgedRequest<T> withFallback(Supplier<CompletableFuture<T>> alternative) {
+        fallback = alternative;
         return this;
     }
 
-    /** Nobody is waited for: it fails when no candidate can be asked now. */
+    /** Makes the request fail instead of wait if no candidate is usable now. */
     public HedgedRequest<T> withoutWaiting() {
         waits = false;
         return this;
     }
 
-    /** The answer; fails with a {@link CommandFailure} that says why. */
+    /** Starts the request. If no server gives a valid answer, the future fails with a {@link CommandFailure}. */
     public CompletableFuture<T> start() {
         advance();
         return result;
     }
 
-    /** Begins an exchange if none is under way; waits, or gives up, if that cannot be. */
+    /** Starts an attempt if none is in flight. Without a usable candidate, falls back, waits or fails. */
     private void advance() {
         Attempt begun = null;
         String failure = null;
-        Supplier<CompletableFuture<T>> others = null;
+        Supplier<CompletableFuture<T>> alternative = null;
         synchronized (this) {
-            if (result.isDone() || !underWay.isEmpty() || isElsewhereAsked) {
+            if (result.isDone() || !inFlight.isEmpty() || isFallbackRunning) {
                 return;
             }
             long now = System.nanoTime();
@@ -77,31 +76,32 @@ public final class HedgedRequest<T> {
             } else {
                 OptionalLong next = waits ? candidates.nextAt(now) : OptionalLong.empty();
                 boolean isLong = next.isPresent() && next.getAsLong() - now > SHORT_WAIT.toNanos();
-                if (isLong && elsewhere != null) {
-                    others = elsewhere;
-                    elsewhere = null;
-                    isElsewhereAsked = true;
+                if (isLong && fallback != null) {
+                    alternative = fallback;
+                    fallback = null;
+                    isFallbackRunning = true;
                 } else if (next.isPresent()) {
-                    hasTold = hasTold || candidates.tellIfAway(question.words() + " cannot be had now, and is waited for");
+                    hasReportedWait = hasReportedWait || candidates.reportIfUnavailable(query.describe()
+                            + " is temporarily unavailable, waiting");
                     http.after(Duration.ofNanos(Math.max(1, next.getAsLong() - now)), this::advance);
                 } else {
-                    failure = candidates.complaints();
+                    failure = candidates.describeErrors();
                 }
             }
         }
         if (begun != null) {
-            follow(begun);
-        } else if (others != null) {
-            others.get().whenComplete(this::heardFromElsewhere);
+            watch(begun);
+        } else if (alternative != null) {
+            alternative.get().whenComplete(this::onFallbackResult);
         } else if (failure != null) {
             result.completeExceptionally(new CommandFailure(ExitCode.INCOMPLETE,
-                    question.words() + " is nowhere to be had: " + failure));
+                    query.describe() + " failed on all servers: " + failure));
         }
     }
 
-    private void heardFromElsewhere(T value, Throwable failure) {
+    private void onFallbackResult(T value, Throwable failure) {
         synchronized (this) {
-            isElsewhereAsked = false;
+            isFallbackRunning = false;
         }
         if (failure == null) {
             result.complete(value);
@@ -111,74 +111,76 @@ public final class HedgedRequest<T> {
     }
 
     private Attempt begin(Candidate candidate, long now) {
-        Attempt attempt = new Attempt(candidate, now, question.ask(candidate));
-        underWay.add(attempt);
+        Attempt attempt = new Attempt(candidate, now, query.send(candidate));
+        inFlight.add(attempt);
         return attempt;
     }
 
-    /** Outside the lock: the answer may be there already. */
-    private void follow(Attempt attempt) {
+    /** Sets the hedge timer and the callback. Call it outside the lock, because the callback may run at once. */
+    private void watch(Attempt attempt) {
         Optional<Duration> other;
         synchronized (this) {
             other = candidates.fastestWaiting(UNKNOWN_LATENCY);
         }
         other.ifPresent(expected -> {
-            var alarm = http.after(headStart(expected), () -> overtake(attempt));
+            var alarm = http.after(hedgeDelay(expected), () -> hedge(attempt));
             attempt.answer().whenComplete((answer, failure) -> alarm.cancel(false));
         });
-        attempt.answer().whenComplete((answer, failure) -> ended(attempt, answer, failure));
+        attempt.answer().whenComplete((answer, failure) -> onResponse(attempt, answer, failure));
     }
 
-    private static Duration headStart(Duration expected) {
-        Duration wanted = expected.multipliedBy(HEAD_STARTS);
-        return wanted.compareTo(LEAST_HEAD_START) < 0 ? LEAST_HEAD_START
-                : wanted.compareTo(LONGEST_HEAD_START) > 0 ? LONGEST_HEAD_START : wanted;
+    private static Duration hedgeDelay(Duration expected) {
+        Duration delay = expected.multipliedBy(HEDGE_FACTOR);
+        if (delay.compareTo(MIN_HEDGE_DELAY) < 0) {
+            return MIN_HEDGE_DELAY;
+        }
+        return delay.compareTo(MAX_HEDGE_DELAY) > 0 ? MAX_HEDGE_DELAY : delay;
     }
 
-    private void overtake(Attempt slow) {
+    private void hedge(Attempt slow) {
         Attempt begun = null;
         synchronized (this) {
             long now = System.nanoTime();
-            if (!result.isDone() && underWay.contains(slow)) {
+            if (!result.isDone() && inFlight.contains(slow)) {
                 begun = candidates.pick(now).map(candidate -> begin(candidate, now)).orElse(null);
             }
         }
         if (begun != null) {
-            follow(begun);
+            watch(begun);
         }
     }
 
-    private void ended(Attempt attempt, ServerResponse answer, Throwable failure) {
-        QueryResult<T> reading = failure != null ? QueryResult.none(RequestFailure.of(failure)) : read(answer);
+    private void onResponse(Attempt attempt, ServerResponse answer, Throwable failure) {
+        QueryResult<T> parsed = failure != null ? QueryResult.none(RequestFailure.of(failure)) : read(answer);
         List<Attempt> losers = List.of();
         synchronized (this) {
-            candidates.ended(attempt.candidate());
-            underWay.remove(attempt);
+            candidates.release(attempt.candidate());
+            inFlight.remove(attempt);
             if (result.isDone()) {
                 return;
             }
             long now = System.nanoTime();
-            if (!reading.isGood()) {
-                candidates.failed(attempt.candidate(), reading.outcome(), attempt.began(), now);
+            if (!parsed.isSuccess()) {
+                candidates.recordFailure(attempt.candidate(), parsed.failure(), attempt.startNanos(), now);
             } else {
-                attempt.candidate().server().answered(attempt.began(), now);
-                losers = List.copyOf(underWay);
-                losers.stream().filter(loser -> loser.began() - attempt.began() < 0)
-                        .forEach(loser -> loser.candidate().server().overtaken(now));
+                attempt.candidate().server().recordSuccess(attempt.startNanos(), now);
+                losers = List.copyOf(inFlight);
+                losers.stream().filter(loser -> loser.startNanos() - attempt.startNanos() < 0)
+                        .forEach(loser -> loser.candidate().server().recordSlow(now));
             }
         }
-        if (!reading.isGood()) {
+        if (!parsed.isSuccess()) {
             advance();
         } else {
-            result.complete(reading.value());
+            result.complete(parsed.value());
             losers.forEach(loser -> loser.answer().cancel(true));
         }
     }
 
-    /** Never throws: who waits for the result would wait for ever. */
+    /** Parses an answer. Never throws, because the result would then never complete. */
     private QueryResult<T> read(ServerResponse answer) {
         try {
-            return question.read(answer);
+            return query.read(answer);
         } catch (RuntimeException e) {
             return QueryResult.none(RequestFailure.wrong("its answer cannot be read: " + e));
         }

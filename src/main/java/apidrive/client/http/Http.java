@@ -21,19 +21,20 @@ import java.util.concurrent.TimeoutException;
 
 import apidrive.wire.Format;
 
-/** Asynchronous exchanges over HTTP/1.1, each with a bound on its answer's size and on its time. Follows no redirect. */
+/** Sends asynchronous HTTP/1.1 requests, each with a timeout and a response size limit. Follows no redirects. */
 public final class Http implements Closeable {
-    /** The most bytes read of an answer with one chunk: as JSON numbers it may take that many. */
-    public static final int MOST_CHUNK_ANSWER = 512 * 1_024;
+    /** The size limit of an answer with one chunk; large enough for bytes encoded as JSON numbers. */
+    public static final int MAX_CHUNK_ANSWER = 512 * 1_024;
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration SLOW_TIMEOUT = Duration.ofHours(6);  // a terabyte at 50 MB/s
     private static final String KEEP_ALIVE = "jdk.httpclient.keepalive.timeout";
-    private static final String KEEP_ALIVE_SECONDS = "10";  // servers close idle connections after 20 s (Tomcat) or more
-    private static final int LEAST_THREADS = 2;
+    // servers close idle connections after 20 s (Tomcat) or more
+    private static final String KEEP_ALIVE_SECONDS = "10";
+    private static final int MIN_THREADS = 2;
     private static final int OK = 200;
 
     private static final String BUFFER = "jdk.httpclient.bufsize";
-    private static final String BUFFER_BYTES = "65536";  // a chunk in a read or two; by default it takes five
+    private static final String BUFFER_BYTES = "65536";  // a chunk needs one or two reads instead of five
 
     static {
         System.getProperties().putIfAbsent(KEEP_ALIVE, KEEP_ALIVE_SECONDS);
@@ -46,11 +47,11 @@ public final class Http implements Closeable {
     private final Duration timeout;
     private final Tokens tokens;
 
-    /** Each exchange may take {@code timeout} from its first to its last byte. */
+    /** {@code timeout} limits each request from the first byte sent to the last byte received. */
     public Http(Duration timeout, Tokens tokens) {
         this.timeout = timeout;
         this.tokens = tokens;
-        this.executor = Executors.newFixedThreadPool(Math.max(LEAST_THREADS, Runtime.getRuntime().availableProcessors()),
+        this.executor = Executors.newFixedThreadPool(Math.max(MIN_THREADS, Runtime.getRuntime().availableProcessors()),
                 task -> daemon(task, "apidrive-http"));
         this.timer = new ScheduledThreadPoolExecutor(1, task -> daemon(task, "apidrive-timer"));
         timer.setRemoveOnCancelPolicy(true);
@@ -58,56 +59,59 @@ public final class Http implements Closeable {
                 .connectTimeout(CONNECT_TIMEOUT).followRedirects(HttpClient.Redirect.NEVER).build();
     }
 
-    /** Sends a BSON document and takes a BSON answer. */
-    public CompletableFuture<ServerResponse> post(URI url, BodyPublisher body, int most) {
-        return send(bson(url, body), whole(most));
+    /** Sends a BSON document and expects a BSON answer. */
+    public CompletableFuture<ServerResponse> post(URI url, BodyPublisher body, int maxBytes) {
+        return send(bson(url, body), collectBody(maxBytes));
     }
 
     /**
-     * Sends BSON documents one after another. Of a success, {@code sink} gets each document of at most {@code most} bytes
-     * as it comes and the answer's body is empty; any other answer has its body.
+     * Sends a sequence of BSON documents. On success, {@code sink} gets each result of at most {@code maxBytes} as it
+     * arrives, and the response body is empty. An error response keeps its body.
      */
-    CompletableFuture<ServerResponse> postMany(URI url, BodyPublisher body, int most, DocumentsBody.Sink sink) {
-        return send(bson(url, body), head -> head.statusCode() == OK ? new DocumentsBody(most, sink)
-                : whole(most).apply(head));
+    CompletableFuture<ServerResponse> postMany(URI url, BodyPublisher body, int maxBytes, DocumentsBody.Sink sink) {
+        return send(bson(url, body), head -> head.statusCode() == OK ? new DocumentsBody(maxBytes, sink)
+                : collectBody(maxBytes).apply(head));
     }
 
-    public CompletableFuture<ServerResponse> get(URI url, int most) {
-        return send(request(url, "GET", BodyPublishers.noBody()).header("Accept", Format.JSON_TYPE), whole(most));
+    public CompletableFuture<ServerResponse> get(URI url, int maxBytes) {
+        return send(request(url, "GET", BodyPublishers.noBody()).header("Accept", Format.JSON_TYPE),
+                collectBody(maxBytes));
     }
 
-    /** Sends a JSON document to what a server guards. */
-    CompletableFuture<ServerResponse> administer(String method, URI url, byte[] body, int most) {
+    /** Sends a JSON document and expects a JSON answer. */
+    CompletableFuture<ServerResponse> sendJson(String method, URI url, byte[] body, int maxBytes) {
         return send(request(url, method, BodyPublishers.ofByteArray(body)).header("Content-Type", Format.JSON_TYPE)
-                .header("Accept", Format.JSON_TYPE), whole(most));
+                .header("Accept", Format.JSON_TYPE), collectBody(maxBytes));
     }
 
     public CompletableFuture<ServerResponse> head(URI url) {
-        return send(request(url, "HEAD", BodyPublishers.noBody()), whole(0));
+        return send(request(url, "HEAD", BodyPublishers.noBody()), collectBody(0));
     }
 
-    /** An exchange with these fields, whose answer has at most {@code most} bytes. */
-    public CompletableFuture<ServerResponse> exchange(String method, URI url, BodyPublisher body, Map<String, String> fields, int most) {
+    /** Sends a request with these headers; accepts an answer of at most {@code maxBytes}. */
+    public CompletableFuture<ServerResponse> exchange(String method, URI url, BodyPublisher body,
+            Map<String, String> headers, int maxBytes) {
         HttpRequest.Builder request = request(url, method, body);
-        fields.forEach(request::header);
-        return send(request, whole(most));
+        headers.forEach(request::header);
+        return send(request, collectBody(maxBytes));
     }
 
-    /** An exchange without a body, which the server may answer only after it has read or rewritten whole files. */
-    public CompletableFuture<ServerResponse> slowExchange(String method, URI url, Map<String, String> fields, int most) {
+    /** Sends a request without a body, which the server may answer only after it has read or rewritten whole files. */
+    public CompletableFuture<ServerResponse> slowExchange(String method, URI url, Map<String, String> headers,
+            int maxBytes) {
         HttpRequest.Builder request = request(url, method, BodyPublishers.noBody());
-        fields.forEach(request::header);
-        return send(request, whole(most), SLOW_TIMEOUT);
+        headers.forEach(request::header);
+        return send(request, collectBody(maxBytes), SLOW_TIMEOUT);
     }
 
-    /** A GET with these fields, whose body goes to {@code handler}. */
-    public CompletableFuture<ServerResponse> read(URI url, Map<String, String> fields, BodyHandler<byte[]> handler) {
+    /** Sends a GET with these headers, and passes the response body to {@code handler}. */
+    public CompletableFuture<ServerResponse> read(URI url, Map<String, String> headers, BodyHandler<byte[]> handler) {
         HttpRequest.Builder request = request(url, "GET", BodyPublishers.noBody());
-        fields.forEach(request::header);
+        headers.forEach(request::header);
         return send(request, handler);
     }
 
-    /** Runs the task on an exchange's thread, {@code delay} from now. */
+    /** Runs the task on a thread of the HTTP client after {@code delay}. */
     public Future<?> after(Duration delay, Runnable task) {
         return timer.schedule(() -> executor.execute(task), delay.toNanos(), TimeUnit.NANOSECONDS);
     }
@@ -126,27 +130,30 @@ public final class Http implements Closeable {
         return request(url, "POST", body).header("Content-Type", Format.BSON_TYPE).header("Accept", Format.BSON_TYPE);
     }
 
-    /** Collects a body of at most {@code most} bytes. */
-    public static BodyHandler<byte[]> whole(int most) {
-        return head -> new BoundedBody(most, head.headers().firstValueAsLong("Content-Length").orElse(BoundedBody.UNKNOWN));
+    /** Collects a body of at most {@code maxBytes}. */
+    public static BodyHandler<byte[]> collectBody(int maxBytes) {
+        return head -> new BoundedBody(maxBytes,
+                head.headers().firstValueAsLong("Content-Length").orElse(BoundedBody.UNKNOWN));
     }
 
     private CompletableFuture<ServerResponse> send(HttpRequest.Builder request, BodyHandler<byte[]> handler) {
         return send(request, handler, timeout);
     }
 
-    /** The future may be cancelled, which closes the connection. */
-    private CompletableFuture<ServerResponse> send(HttpRequest.Builder request, BodyHandler<byte[]> handler, Duration limit) {
+    /** Sends a request. Cancelling the future closes the connection. */
+    private CompletableFuture<ServerResponse> send(HttpRequest.Builder request, BodyHandler<byte[]> handler,
+            Duration limit) {
         tokens.of(request.build()).ifPresent(text -> request.header("Authorization", "Bearer " + text));
         CompletableFuture<HttpResponse<byte[]>> exchange;
         try {
             exchange = client.sendAsync(request.build(), handler);
         } catch (IllegalArgumentException e) {
-            return CompletableFuture.failedFuture(new IOException("no such address can be: " + e.getMessage(), e));
+            return CompletableFuture.failedFuture(new IOException("invalid address: " + e.getMessage(), e));
         }
         CompletableFuture<ServerResponse> answer = new CompletableFuture<>();
         Future<?> alarm = timer.schedule(() -> {
-            answer.completeExceptionally(new TimeoutException("no whole answer within " + limit.toSeconds() + " s"));
+            answer.completeExceptionally(
+                    new TimeoutException("no complete answer within " + limit.toSeconds() + " s"));
         }, limit.toNanos(), TimeUnit.NANOSECONDS);
         exchange.whenComplete((response, failure) -> {
             if (failure != null) {

@@ -16,10 +16,10 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.Document;
 import apidrive.wire.NodeId;
 
-/** A network of servers as one of them tells of it. Never changed. */
+/** A network of servers as one of them sees it. Immutable. */
 public final class NetworkView {
-    /** States of the list in which a server takes chunks, and in which it cannot be asked. */
-    private static final Set<String> TAKING = Set.of("active", "suspect");
+    /** The states in which a server accepts chunks. */
+    private static final Set<String> WRITABLE = Set.of("active", "suspect");
     private static final Set<String> GONE = Set.of("dead", "left");
 
     private final String name;
@@ -34,28 +34,30 @@ public final class NetworkView {
         this.urls = urls;
     }
 
-    /** Reads what {@code /network} and {@code /servers} answered; empty where that makes no network of several servers. */
-    static Optional<NetworkView> of(Document facts, List<Document> servers) {
-        Optional<String> name = facts.text("Network");
-        OptionalLong bits = facts.number("PartitionBits");
-        OptionalLong copies = facts.number("Copies");
-        if (name.isEmpty() || bits.isEmpty() || bits.getAsLong() < 0 || bits.getAsLong() > Placement.MAX_BITS || copies.isEmpty()) {
+    /** Reads the answers of {@code /network} and {@code /servers}; empty unless several servers accept chunks. */
+    static Optional<NetworkView> of(Document info, List<Document> servers) {
+        Optional<String> name = info.text("Network");
+        OptionalLong bits = info.number("PartitionBits");
+        OptionalLong copies = info.number("Copies");
+        boolean hasValidBits = bits.isPresent() && bits.getAsLong() >= 0 && bits.getAsLong() <= Placement.MAX_BITS;
+        if (name.isEmpty() || !hasValidBits || copies.isEmpty()) {
             return Optional.empty();
         }
         Map<NodeId, ServerUrl> urls = new LinkedHashMap<>();
-        Map<NodeId, Placement.Server> taking = new HashMap<>();
+        Map<NodeId, Placement.Server> writable = new HashMap<>();
         for (Document server : servers) {
             Optional<NodeId> id = server.text("Id").flatMap(NodeId::parse);
-            Optional<ServerUrl> url = server.text("Url").flatMap(ServerUrl::understood);
+            Optional<ServerUrl> url = server.text("Url").flatMap(ServerUrl::tryParse);
             String state = server.text("State").orElse("").toLowerCase(Locale.ROOT);
             if (id.isPresent() && url.isPresent() && !GONE.contains(state)) {
                 urls.put(id.get(), url.get());
-                if (TAKING.contains(state)) {
-                    taking.put(id.get(), new Placement.Server(id.get(), server.text("Zone").orElse(""), weight(server)));
+                if (WRITABLE.contains(state)) {
+                    writable.put(id.get(),
+                            new Placement.Server(id.get(), server.text("Zone").orElse(""), weight(server)));
                 }
             }
         }
-        Placement placement = Placement.of((int) bits.getAsLong(), taking.values());
+        Placement placement = Placement.of((int) bits.getAsLong(), writable.values());
         return placement.size() < 2 ? Optional.empty()
                 : Optional.of(new NetworkView(name.get(), (int) copies.getAsLong(), placement, urls));
     }
@@ -64,22 +66,22 @@ public final class NetworkView {
         return name;
     }
 
-    /** How many copies it makes of a chunk where a store says nothing else. */
+    /** The default number of copies of a chunk. */
     public int copies() {
         return copies;
     }
 
-    /** How many of its servers take chunks. */
+    /** The number of servers that accept chunks. */
     public int size() {
         return placement.size();
     }
 
-    /** Every server that can be asked, whether or not it takes chunks. */
+    /** All live servers, whether or not they accept chunks. */
     public Collection<ServerUrl> servers() {
         return urls.values();
     }
 
-    /** Those that are to keep the chunk, the first first, then those that stand in for them. */
+    /** Returns the replicas of the chunk in order of preference, followed by their substitutes. */
     public List<ServerUrl> ranking(ChunkId id) {
         return placement.ranking(placement.part(id)).stream().map(urls::get).filter(Objects::nonNull).toList();
     }
@@ -88,7 +90,7 @@ public final class NetworkView {
         return urls.containsValue(server);
     }
 
-    /** Whether both servers that told of it are in the same network: they know some server both. */
+    /** Whether both views show the same network: they have the same name and a server in common. */
     boolean isSameAs(NetworkView other) {
         return name.equals(other.name) && urls.keySet().stream().anyMatch(other.urls::containsKey);
     }

@@ -18,11 +18,11 @@ import apidrive.wire.Format;
 
 /** Single requests to one server. Methods throw a {@link CommandFailure} if the server refuses or does not answer. */
 public record NodeQuery(ServerUrl server, Tokens tokens, Duration timeout) {
-    private static final Duration USUAL_TIMEOUT = Duration.ofSeconds(60);
-    private static final int MOST_ANSWER = 16 << 20;  // a list of a hundred thousand servers
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
+    private static final int MAX_ANSWER_BYTES = 16 << 20;  // a list of a hundred thousand servers
 
     public NodeQuery(ServerUrl server, Tokens tokens) {
-        this(server, tokens, USUAL_TIMEOUT);
+        this(server, tokens, DEFAULT_TIMEOUT);
     }
 
     public NodeQuery(ServerUrl server, String token) {
@@ -35,42 +35,42 @@ public record NodeQuery(ServerUrl server, Tokens tokens, Duration timeout) {
 
     /** {@code reader} may throw {@link ProblemException}. */
     public <T> T get(URI url, Function<ServerResponse, T> reader) throws InterruptedException {
-        return read(answer(http -> http.get(url, MOST_ANSWER)), reader);
+        return read(answer(http -> http.get(url, MAX_ANSWER_BYTES)), reader);
     }
 
     /** Sends a JSON document and returns the answer, which may be empty. */
     public Document send(String method, URI url, Document body) throws InterruptedException {
-        return read(answer(http -> http.administer(method, url, Format.JSON.write(body), MOST_ANSWER)),
+        return read(answer(http -> http.sendJson(method, url, Format.JSON.write(body), MAX_ANSWER_BYTES)),
                 answer -> answer.body().length == 0 ? new Document() : answer.document());
     }
 
-    public void delete(URI url, Map<String, String> fields) throws InterruptedException {
-        read(deletion(url, fields), ServerResponse::status);
+    public void delete(URI url, Map<String, String> headers) throws InterruptedException {
+        read(sendDelete(url, headers), ServerResponse::status);
     }
 
     /** Revokes the token that the request carries. Also succeeds if the token is no longer valid. */
     public void revokeToken() throws InterruptedException {
-        ServerResponse answer = deletion(server.api("session"), Map.of());
+        ServerResponse answer = sendDelete(server.api("session"), Map.of());
         if (!answer.isUnauthorized()) {
             read(answer, ServerResponse::status);
         }
     }
 
-    private ServerResponse deletion(URI url, Map<String, String> fields) throws InterruptedException {
-        return answer(http -> http.exchange("DELETE", url, BodyPublishers.noBody(), fields, MOST_ANSWER));
+    private ServerResponse sendDelete(URI url, Map<String, String> headers) throws InterruptedException {
+        return answer(http -> http.exchange("DELETE", url, BodyPublishers.noBody(), headers, MAX_ANSWER_BYTES));
     }
 
     private ServerResponse answer(Function<Http, CompletableFuture<ServerResponse>> call) throws InterruptedException {
         try (Http http = new Http(timeout, tokens)) {
             return call.apply(http).get();
         } catch (ExecutionException e) {
-            throw new CommandFailure(ExitCode.FAILED, server + ": " + RequestFailure.of(e.getCause()).why());
+            throw new CommandFailure(ExitCode.FAILED, server + ": " + RequestFailure.of(e.getCause()).message());
         }
     }
 
     private <T> T read(ServerResponse answer, Function<ServerResponse, T> reader) {
         if (!answer.isSuccess()) {
-            throw new CommandFailure(ExitCode.FAILED, server + ": " + answer.words());
+            throw new CommandFailure(ExitCode.FAILED, server + ": " + answer.describe());
         }
         try {
             return reader.apply(answer);

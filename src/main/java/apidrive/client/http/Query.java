@@ -4,13 +4,13 @@ import java.util.concurrent.CompletableFuture;
 
 import apidrive.client.http.Candidates.Candidate;
 
-/** Something that may be asked of any of several servers, and the understanding of an answer to it. */
+/** A request that any of several servers can answer, and the parser of its answer. */
 public interface Query<T> {
-    /** Begins the exchange; the future may be cancelled. */
-    CompletableFuture<ServerResponse> ask(Candidate candidate);
+    /** Sends the request; the future may be cancelled. */
+    CompletableFuture<ServerResponse> send(Candidate candidate);
 
     QueryResult<T> read(ServerResponse answer);
 
-    /** What is asked for, in words. */
-    String words();
+    /** Describes the request for error messages. */
+    String describe();
 }

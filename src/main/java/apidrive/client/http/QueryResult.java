@@ -1,21 +1,21 @@
 package apidrive.client.http;
 
 /**
- * What was found in an answer: a value, or why there is none.
+ * The value in an answer, or the reason why there is none.
  *
- * @param value   null where there is none
- * @param outcome null where there is a value
+ * @param value   null on failure
+ * @param failure null on success
  */
-public record QueryResult<T>(T value, RequestFailure outcome) {
+public record QueryResult<T>(T value, RequestFailure failure) {
     public static <T> QueryResult<T> of(T value) {
         return new QueryResult<>(value, null);
     }
 
-    public static <T> QueryResult<T> none(RequestFailure why) {
-        return new QueryResult<>(null, why);
+    public static <T> QueryResult<T> none(RequestFailure failure) {
+        return new QueryResult<>(null, failure);
     }
 
-    public boolean isGood() {
-        return outcome == null;
+    public boolean isSuccess() {
+        return failure == null;
     }
 }

@@ -17,57 +17,58 @@ import apidrive.problem.ProblemException;
 import apidrive.wire.Format;
 
 /**
- * One route of one server, to which contracts are sent together where it has a route for many: an exchange takes the
- * contracts that gathered while those before it were under way. A server without such a route, or behind a proxy that
- * refuses so large a body, gets each by itself from then on. Every contract has an answer of its own either way.
+ * Batches the requests to one route of one server. Requests that queue up while others are in flight go out in one
+ * HTTP exchange. If the server has no batch route, or a proxy refuses the large body, all further requests are sent
+ * singly. Either way, each request gets its own answer.
  */
 final class RequestBatcher {
-    private static final int FIRST_CONTRACTS = 4;  // in one exchange, until it is known how quick they are
-    private static final int MOST_CONTRACTS = 32;  // 2 MiB of full chunks
-    private static final long QUICK_NANOS = Duration.ofMillis(500).toNanos();
+    private static final int INITIAL_BATCH_SIZE = 4;  // until the speed of the server is known
+    private static final int MAX_BATCH_SIZE = 32;  // 2 MiB of full chunks
+    private static final long FAST_NANOS = Duration.ofMillis(500).toNanos();
     private static final long SLOW_NANOS = Duration.ofSeconds(2).toNanos();
-    private static final int MOST_BUNDLES = 4;  // under way: enough to keep a server busy, few enough that contracts gather
+    private static final int MAX_BATCHES = 4;  // in flight: keeps a server busy, but lets batches fill
     private static final int TOO_MANY_REQUESTS = 429;
     private static final int SERVER_ERROR = 500;
     private static final int NOT_IMPLEMENTED = 501;
     private static final int UNAVAILABLE = 503;
 
-    private record Waiting(byte[] contract, CompletableFuture<ServerResponse> answer) {
+    private record QueuedRequest(byte[] requestBody, CompletableFuture<ServerResponse> answer) {
     }
 
     private final Http http;
-    private final URI single;
-    private final Optional<URI> many;
-    private final int mostAnswer;
-    private final int mostExchanges;
-    private final double share;
-    private final Runnable quick;
-    private final Deque<Waiting> queue = new ArrayDeque<>();
-    private boolean isRefused;
-    private int mostContracts = FIRST_CONTRACTS;
-    private int underWay;
+    private final URI singleUrl;
+    private final Optional<URI> batchUrl;
+    private final int maxAnswerBytes;
+    private final int maxExchanges;
+    private final double minFill;
+    private final Runnable onFastBatch;
+    private final Deque<QueuedRequest> queue = new ArrayDeque<>();
+    private boolean isBatchingOff;
+    private int batchSize = INITIAL_BATCH_SIZE;
+    private int inFlight;
 
     /**
-     * @param many          where BSON contracts may be sent one after another; empty where there is no such route
-     * @param mostAnswer    bytes of the answer to one contract
-     * @param mostExchanges under way at once
-     * @param share         how full an exchange is to be that begins beside others, of as many contracts as one takes: 0 to 1
-     * @param quick         told each time when an exchange for many was quick, so that more are worth having under way
+     * @param batchUrl         the batch route; empty if there is none
+     * @param maxAnswerBytes   the size limit of the answer to one request
+     * @param maxExchanges     the limit of HTTP exchanges in flight
+     * @param minFill          how full a batch must be to start while others are in flight, 0 to 1
+     * @param onFastBatch      called after each fast batch, a sign that more requests can be in flight
      */
-    RequestBatcher(Http http, URI single, Optional<URI> many, int mostAnswer, int mostExchanges, double share, Runnable quick) {
+    RequestBatcher(Http http, URI singleUrl, Optional<URI> batchUrl, int maxAnswerBytes, int maxExchanges,
+            double minFill, Runnable onFastBatch) {
         this.http = http;
-        this.single = single;
-        this.many = many;
-        this.mostAnswer = mostAnswer;
-        this.mostExchanges = mostExchanges;
-        this.share = share;
-        this.quick = quick;
-        this.isRefused = many.isEmpty();
+        this.singleUrl = singleUrl;
+        this.batchUrl = batchUrl;
+        this.maxAnswerBytes = maxAnswerBytes;
+        this.maxExchanges = maxExchanges;
+        this.minFill = minFill;
+        this.onFastBatch = onFastBatch;
+        this.isBatchingOff = batchUrl.isEmpty();
     }
 
-    /** The answer to this contract; the future may be cancelled. */
-    CompletableFuture<ServerResponse> post(byte[] contract) {
-        Waiting waiting = new Waiting(contract, new CompletableFuture<>());
+    /** Queues a request and returns its answer; the future may be cancelled. */
+    CompletableFuture<ServerResponse> post(byte[] requestBody) {
+        QueuedRequest waiting = new QueuedRequest(requestBody, new CompletableFuture<>());
         synchronized (this) {
             queue.add(waiting);
         }
@@ -76,75 +77,78 @@ final class RequestBatcher {
     }
 
     private void advance() {
-        for (List<Waiting> group = next(); !group.isEmpty(); group = next()) {
-            if (group.size() == 1) {
-                sendOne(group.get(0));
+        for (List<QueuedRequest> batch = next(); !batch.isEmpty(); batch = next()) {
+            if (batch.size() == 1) {
+                sendOne(batch.get(0));
             } else {
-                sendAll(group);
+                sendBatch(batch);
             }
         }
     }
 
     /**
-     * What to send now, counted as under way; empty when nothing is to be sent. Beside other exchanges one begins only when
-     * it is full enough: what waits less is taken by the next after one of them has ended.
+     * Removes the next batch from the queue and counts it as in flight; empty if nothing should be sent now. A batch
+     * that is not full enough waits while others are in flight.
      */
-    private synchronized List<Waiting> next() {
-        int most = isRefused ? 1 : mostContracts;
-        boolean isWorthIt = underWay == 0 || queue.size() >= share * most;
-        List<Waiting> group = new ArrayList<>();
-        if (isWorthIt && underWay < (isRefused ? mostExchanges : Math.min(MOST_BUNDLES, mostExchanges))) {
-            while (group.size() < most && !queue.isEmpty()) {
-                Waiting waiting = queue.remove();
+    private synchronized List<QueuedRequest> next() {
+        int limit = isBatchingOff ? 1 : batchSize;
+        boolean isReady = inFlight == 0 || queue.size() >= minFill * limit;
+        List<QueuedRequest> batch = new ArrayList<>();
+        int maxInFlight = isBatchingOff ? maxExchanges : Math.min(MAX_BATCHES, maxExchanges);
+        if (isReady && inFlight < maxInFlight) {
+            while (batch.size() < limit && !queue.isEmpty()) {
+                QueuedRequest waiting = queue.remove();
                 if (!waiting.answer().isDone()) {
-                    group.add(waiting);
+                    batch.add(waiting);
                 }
             }
         }
-        underWay += group.isEmpty() ? 0 : 1;
-        return group;
+        inFlight += batch.isEmpty() ? 0 : 1;
+        return batch;
     }
 
-    private void sendOne(Waiting waiting) {
-        CompletableFuture<ServerResponse> exchange = http.post(single, new ByteArraysBody(List.of(waiting.contract())), mostAnswer);
+    private void sendOne(QueuedRequest waiting) {
+        CompletableFuture<ServerResponse> exchange = http.post(singleUrl,
+                new ByteArraysBody(List.of(waiting.requestBody())), maxAnswerBytes);
         exchange.whenComplete((answer, failure) -> {
-            ended();
-            tell(isForAll(answer, failure) ? andThoseQueued(List.of(waiting)) : List.of(waiting), answer, failure);
+            releaseExchange();
+            complete(affectsQueue(answer, failure) ? drainQueueAfter(List.of(waiting)) : List.of(waiting), answer,
+                    failure);
             advance();
         });
         cancelWithAll(List.of(waiting), exchange);
     }
 
-    private void sendAll(List<Waiting> group) {
-        long began = System.nanoTime();
-        Iterator<Waiting> unanswered = group.iterator();
-        CompletableFuture<ServerResponse> exchange = http.postMany(many.orElseThrow(),
-                new ByteArraysBody(group.stream().map(Waiting::contract).toList()), mostAnswer,
+    private void sendBatch(List<QueuedRequest> batch) {
+        long startNanos = System.nanoTime();
+        Iterator<QueuedRequest> unanswered = batch.iterator();
+        CompletableFuture<ServerResponse> exchange = http.postMany(batchUrl.orElseThrow(),
+                new ByteArraysBody(batch.stream().map(QueuedRequest::requestBody).toList()), maxAnswerBytes,
                 result -> answerNext(unanswered, result));
         exchange.whenComplete((answer, failure) -> {
-            ended();
-            if (isForAll(answer, failure)) {
-                tell(andThoseQueued(group), answer, failure);
+            releaseExchange();
+            if (affectsQueue(answer, failure)) {
+                complete(drainQueueAfter(batch), answer, failure);
             } else if (failure != null) {
-                tell(group, null, failure);
+                complete(batch, null, failure);
             } else if (answer.isSuccess()) {
-                adapt(group.size(), System.nanoTime() - began);
-                tell(group, null, new IOException("it answered fewer results than there were chunks"));
+                adaptBatchSize(batch.size(), System.nanoTime() - startNanos);
+                complete(batch, null, new IOException("it returned fewer results than there were chunks"));
             } else if (answer.status() >= SERVER_ERROR && answer.status() != NOT_IMPLEMENTED) {
-                tell(group, answer, null);
+                complete(batch, answer, null);
             } else {
-                sendEachByItself(group);
+                requeueUnbatched(batch);
             }
             advance();
         });
-        cancelWithAll(group, exchange);
+        cancelWithAll(batch, exchange);
     }
 
-    private static void answerNext(Iterator<Waiting> unanswered, byte[] result) throws IOException {
+    private static void answerNext(Iterator<QueuedRequest> unanswered, byte[] result) throws IOException {
         if (!unanswered.hasNext()) {
-            throw new IOException("it answered more results than there were chunks");
+            throw new IOException("it returned more results than there were chunks");
         }
-        Waiting waiting = unanswered.next();
+        QueuedRequest waiting = unanswered.next();
         try {
             waiting.answer().complete(ServerResponse.ofResult(Format.BSON.readDocument(result)));
         } catch (ProblemException e) {
@@ -152,40 +156,40 @@ final class RequestBatcher {
         }
     }
 
-    /** More in the next exchange where this one was quick, fewer on a slow line, where they would run into the time limit. */
-    private void adapt(int contracts, long tookNanos) {
+    /** Doubles the batch size after a fast batch. Halves it after a slow one, to avoid timeouts. */
+    private void adaptBatchSize(int size, long tookNanos) {
         synchronized (this) {
             if (tookNanos > SLOW_NANOS) {
-                mostContracts = Math.max(1, Math.min(mostContracts, contracts) / 2);
-            } else if (tookNanos < QUICK_NANOS && 2 * contracts >= mostContracts) {
-                mostContracts = Math.min(MOST_CONTRACTS, mostContracts * 2);
+                batchSize = Math.max(1, Math.min(batchSize, size) / 2);
+            } else if (tookNanos < FAST_NANOS && 2 * size >= batchSize) {
+                batchSize = Math.min(MAX_BATCH_SIZE, batchSize * 2);
             }
         }
-        if (tookNanos < QUICK_NANOS) {
-            quick.run();
+        if (tookNanos < FAST_NANOS) {
+            onFastBatch.run();
         }
     }
 
-    private synchronized void ended() {
-        underWay--;
+    private synchronized void releaseExchange() {
+        inFlight--;
     }
 
-    /** A server that cannot be reached, or asks to wait, is not sent what was meant for it before that was known. */
-    private static boolean isForAll(ServerResponse answer, Throwable failure) {
+    /** Whether the server is unreachable or busy, in which case the queued requests fail without being sent. */
+    private static boolean affectsQueue(ServerResponse answer, Throwable failure) {
         return failure != null ? !(failure instanceof CancellationException)
                 : answer.status() == TOO_MANY_REQUESTS || answer.status() == UNAVAILABLE;
     }
 
-    private synchronized List<Waiting> andThoseQueued(List<Waiting> group) {
-        List<Waiting> all = new ArrayList<>(group);
+    private synchronized List<QueuedRequest> drainQueueAfter(List<QueuedRequest> batch) {
+        List<QueuedRequest> all = new ArrayList<>(batch);
         all.addAll(queue);
         queue.clear();
         return all;
     }
 
-    /** Tells each that has no answer yet. */
-    private static void tell(List<Waiting> all, ServerResponse answer, Throwable failure) {
-        for (Waiting waiting : all) {
+    /** Completes each request that has no answer yet. */
+    private static void complete(List<QueuedRequest> all, ServerResponse answer, Throwable failure) {
+        for (QueuedRequest waiting : all) {
             if (failure != null) {
                 waiting.answer().completeExceptionally(failure);
             } else {
@@ -194,18 +198,18 @@ final class RequestBatcher {
         }
     }
 
-    private synchronized void sendEachByItself(List<Waiting> group) {
-        isRefused = true;
-        for (int i = group.size() - 1; i >= 0; i--) {
-            queue.addFirst(group.get(i));
+    private synchronized void requeueUnbatched(List<QueuedRequest> batch) {
+        isBatchingOff = true;
+        for (int i = batch.size() - 1; i >= 0; i--) {
+            queue.addFirst(batch.get(i));
         }
     }
 
-    /** When nobody waits any longer for what has not come of it, the exchange is broken off. */
-    private static void cancelWithAll(List<Waiting> group, CompletableFuture<ServerResponse> exchange) {
-        AtomicInteger wanted = new AtomicInteger(group.size());
-        group.forEach(waiting -> waiting.answer().whenComplete((answer, failure) -> {
-            if (wanted.decrementAndGet() == 0 && waiting.answer().isCancelled()) {
+    /** Aborts the exchange once all of its unanswered requests are cancelled. */
+    private static void cancelWithAll(List<QueuedRequest> batch, CompletableFuture<ServerResponse> exchange) {
+        AtomicInteger pending = new AtomicInteger(batch.size());
+        batch.forEach(waiting -> waiting.answer().whenComplete((answer, failure) -> {
+            if (pending.decrementAndGet() == 0 && waiting.answer().isCancelled()) {
                 exchange.cancel(true);
             }
         }));

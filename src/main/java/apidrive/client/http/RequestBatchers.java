@@ -7,15 +7,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 
-/** The routes of a run's servers to which contracts go, each a {@link RequestBatcher}; shared by all chunks. */
+/** Holds a {@link RequestBatcher} for each server and route, and limits the chunks in flight. Thread-safe. */
 public final class RequestBatchers {
-    private static final int MOST_STORE_ANSWER = 64 * 1_024;
-    /** Answers come together, at the end of an exchange: by then another is to be on its way. */
-    private static final double STORING = 0.5;
-    /** Answers come one by one, and after each the next question: exchanges that are full cost both sides less. */
-    private static final double RETRIEVING = 1;
-    /** Under way on few connections: 12 MiB fill an exchange with each of five servers; what is far more grows cold in buffers. */
-    private static final int MOST_CHUNKS = 192;
+    private static final int MAX_STORE_ANSWER = 64 * 1_024;
+    /** Store answers arrive together at the end of a batch, so the next batch should start before that. */
+    private static final double STORE_MIN_FILL = 0.5;
+    /** Retrieve answers arrive one by one and refill the queue. Full batches cost both sides less. */
+    private static final double RETRIEVE_MIN_FILL = 1;
+    /** The limit of chunks in flight. 12 MiB fill a batch for each of five servers; more only wait in buffers. */
+    private static final int MAX_CHUNKS = 192;
 
     private final Http reading;
     private final Http writing;
@@ -26,12 +26,12 @@ public final class RequestBatchers {
     private int chunks;
     private boolean isEnding;
 
-    /** For so many servers, with at most so many exchanges at once; a chunk may need {@code copies} of them. */
+    /** Shares {@code connections} among {@code servers}. One chunk may need up to {@code copies} requests at once. */
     public RequestBatchers(Http http, int connections, int servers, int copies) {
         this(http, http, connections, servers, copies);
     }
 
-    /** As the other; what is stored goes by {@code writing}, which servers that only give chunks do not see. */
+    /** Uses separate clients for reads and writes, so that a server that is only read never sees the write token. */
     public RequestBatchers(Http reading, Http writing, int connections, int servers, int copies) {
         this.reading = reading;
         this.writing = writing;
@@ -42,19 +42,19 @@ public final class RequestBatchers {
     }
 
     /**
-     * Waits until so many chunks more may be under way: at first one for each connection, more where servers take many
-     * together and are quick.
+     * Waits for permits to put more chunks in flight. The limit starts at one per connection, and grows while servers
+     * answer batches quickly.
      */
-    public void begin(int more) throws InterruptedException {
-        permits.acquire(more);
+    public void acquire(int count) throws InterruptedException {
+        permits.acquire(count);
     }
 
-    /** So many are no longer under way. */
-    public void end(int fewer) {
-        permits.release(fewer);
+    /** Returns the permits of chunks that are no longer in flight. */
+    public void release(int count) {
+        permits.release(count);
     }
 
-    /** Waits until none is under way, after the last has begun. */
+    /** Waits until no chunk is in flight. Call it after starting the last one. */
     public void awaitAll() throws InterruptedException {
         int all;
         synchronized (this) {
@@ -64,27 +64,31 @@ public final class RequestBatchers {
         permits.acquire(all);
     }
 
-    /** Sends a store contract to the store route of a server. */
-    public CompletableFuture<ServerResponse> store(ServerUrl server, byte[] contract) {
-        return route(writing, server.store(), Optional.of(server.storeMany()), MOST_STORE_ANSWER, STORING).post(contract);
+    /** Sends a store request to a server. */
+    public CompletableFuture<ServerResponse> store(ServerUrl server, byte[] requestBody) {
+        return route(writing, server.store(), Optional.of(server.storeMany()), MAX_STORE_ANSWER, STORE_MIN_FILL)
+                .post(requestBody);
     }
 
-    /** Sends a retrieve contract to a URL that a manifest names. */
-    public CompletableFuture<ServerResponse> retrieve(URI url, byte[] contract) {
-        return route(reading, url, ServerUrl.ofRetrieve(url).map(ServerUrl::retrieveMany), Http.MOST_CHUNK_ANSWER, RETRIEVING)
-                .post(contract);
+    /** Sends a retrieve request to a URL from a manifest. */
+    public CompletableFuture<ServerResponse> retrieve(URI url, byte[] requestBody) {
+        return route(reading, url, ServerUrl.ofRetrieve(url).map(ServerUrl::retrieveMany), Http.MAX_CHUNK_ANSWER,
+                RETRIEVE_MIN_FILL)
+                .post(requestBody);
     }
 
-    private RequestBatcher route(Http http, URI single, Optional<URI> many, int mostAnswer, double share) {
-        return routes.computeIfAbsent(single, url ->
-                new RequestBatcher(http, url, many, mostAnswer, Math.max(1, connections / servers), share, this::grow));
+    private RequestBatcher route(Http http, URI singleUrl, Optional<URI> batchUrl, int maxAnswerBytes,
+            double minFill) {
+        return routes.computeIfAbsent(singleUrl, url ->
+                new RequestBatcher(http, url, batchUrl, maxAnswerBytes, Math.max(1, connections / servers), minFill,
+                        this::grow));
     }
 
     private synchronized void grow() {
-        if (!isEnding && servers <= connections && chunks < MOST_CHUNKS) {
-            int more = Math.min(chunks, MOST_CHUNKS - chunks);
-            chunks += more;
-            permits.release(more);
+        if (!isEnding && servers <= connections && chunks < MAX_CHUNKS) {
+            int count = Math.min(chunks, MAX_CHUNKS - chunks);
+            chunks += count;
+            permits.release(count);
         }
     }
 }

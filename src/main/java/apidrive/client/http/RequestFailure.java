@@ -12,63 +12,65 @@ import java.util.concurrent.TimeoutException;
 import apidrive.problem.Problem;
 
 /**
- * What an exchange that brought nothing means for the next one.
+ * Why a request failed, which decides whether to retry it.
  *
- * @param why        words for the user
- * @param retryAfter how long the server asks to wait; empty where it does not say
+ * @param message    the reason, for the user
+ * @param retryAfter how long the server asks to wait; empty if it does not say
  */
-public record RequestFailure(Kind kind, String why, Optional<Duration> retryAfter) {
+public record RequestFailure(Kind kind, String message, Optional<Duration> retryAfter) {
     public enum Kind {
         /** The server does not have the chunk. */
         ABSENT,
-        /** Too much for the server now: 429, 503. */
+        /** The server is overloaded: 429, 503. */
         BUSY,
-        /** It has not the chunk, and does not know whether another server of its network does: 503 of a kind of its own. */
-        AWAY,
+        /** The server lacks the chunk, and a peer that may have it is unreachable: 503 with CHUNK_AWAY. */
+        CHUNK_UNAVAILABLE,
         /** No free slot: 507. */
         FULL,
-        /** The server failed with this exchange: other 5xx. */
-        FAULTY,
-        /** It will not take this chunk: 409, 413, 422. */
+        /** The server failed on this request: any other 5xx. */
+        SERVER_ERROR,
+        /** The server refuses this chunk: 409, 413, 422. */
         REFUSED,
-        /** It does not speak this API to us: a redirect, or another 4xx. */
-        FOREIGN,
-        /** No connection, or it broke, or took too long. */
+        /** The server does not offer this API to the client: a redirect, or any other 4xx. */
+        UNSUPPORTED,
+        /** The connection failed, broke or timed out. */
         UNREACHABLE,
-        /** It answered, but something else than it was asked for. */
+        /** The answer does not match the request. */
         WRONG
     }
 
-    public static RequestFailure wrong(String why) {
-        return new RequestFailure(Kind.WRONG, why, Optional.empty());
+    public static RequestFailure wrong(String message) {
+        return new RequestFailure(Kind.WRONG, message, Optional.empty());
     }
 
-    /** Of an answer that is no success. */
+    /** Classifies an error response. */
     public static RequestFailure of(ServerResponse answer) {
         Kind kind = switch (answer.status()) {
             case 404, 410 -> Kind.ABSENT;
             case 429 -> Kind.BUSY;
-            case 503 -> answer.problem().filter(Problem.CHUNK_AWAY::equals).isPresent() ? Kind.AWAY : Kind.BUSY;
+            case 503 -> answer.problem().filter(Problem.CHUNK_AWAY::equals).isPresent() ? Kind.CHUNK_UNAVAILABLE
+                    : Kind.BUSY;
             case 507 -> Kind.FULL;
             case 409, 413, 422 -> Kind.REFUSED;
-            default -> answer.status() >= 500 ? Kind.FAULTY : Kind.FOREIGN;
+            default -> answer.status() >= 500 ? Kind.SERVER_ERROR : Kind.UNSUPPORTED;
         };
-        return new RequestFailure(kind, answer.words(), answer.headers().firstValue("Retry-After")
+        return new RequestFailure(kind, answer.describe(), answer.headers().firstValue("Retry-After")
                 .flatMap(value -> RetryAfter.parse(value, Instant.now())));
     }
 
-    /** Of an exchange without an answer. */
+    /** Classifies a request that got no response. */
     public static RequestFailure of(Throwable failure) {
-        Throwable cause = failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        if (has(cause, BoundedBody.TooLongException.class)) {
+        Throwable cause = failure instanceof CompletionException && failure.getCause() != null ? failure.getCause()
+                : failure;
+        if (hasCause(cause, BoundedBody.TooLongException.class)) {
             return wrong("its answer is too long");
         }
-        return new RequestFailure(Kind.UNREACHABLE, words(cause), Optional.empty());
+        return new RequestFailure(Kind.UNREACHABLE, describe(cause), Optional.empty());
     }
 
-    private static String words(Throwable cause) {
-        if (has(cause, UnresolvedAddressException.class)) {
-            return "its name is not known";
+    private static String describe(Throwable cause) {
+        if (hasCause(cause, UnresolvedAddressException.class)) {
+            return "unknown host";
         }
         if (cause instanceof ConnectException && cause.getMessage() == null) {
             return "connection refused";
@@ -79,7 +81,7 @@ public record RequestFailure(Kind kind, String why, Optional<Duration> retryAfte
         return cause.toString();
     }
 
-    private static boolean has(Throwable thrown, Class<? extends Throwable> type) {
+    private static boolean hasCause(Throwable thrown, Class<? extends Throwable> type) {
         for (Throwable one = thrown; one != null; one = one.getCause()) {
             if (type.isInstance(one)) {
                 return true;

@@ -9,14 +9,14 @@ import java.util.function.Supplier;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 
-/** Asks a server again that is busy, fails or cannot be reached, after a while each time: as long as it has not been in vain for too long. */
+/** Retries a busy, failing or unreachable server with exponential back-off, until a timeout without progress. */
 public final class RetryPolicy {
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(15);
+    private static final Duration MIN_PAUSE = Duration.ofMillis(250);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(15);
 
     private final Duration patience;
-    private long since = System.nanoTime();
-    private Duration pause = FIRST_PAUSE;
+    private long lastProgress = System.nanoTime();
+    private Duration pause = MIN_PAUSE;
 
     /** Gives up after {@code patience} without progress. */
     public RetryPolicy(Duration patience) {
@@ -24,45 +24,47 @@ public final class RetryPolicy {
     }
 
     /**
-     * The server's answer, whatever it is, unless it is busy or fails and may answer otherwise later. {@code server} is who is asked,
-     * for words.
+     * Repeats a request until it succeeds or fails permanently, and returns that answer. {@code server} is used only
+     * in error messages.
      */
-    public ServerResponse answer(ServerUrl server, Supplier<CompletableFuture<ServerResponse>> exchange) throws InterruptedException {
+    public ServerResponse answer(ServerUrl server, Supplier<CompletableFuture<ServerResponse>> exchange)
+            throws InterruptedException {
         while (true) {
-            RequestFailure outcome;
+            RequestFailure failure;
             try {
                 ServerResponse answer = exchange.get().get();
-                outcome = RequestFailure.of(answer);
-                if (answer.isSuccess() || !passes(outcome)) {
+                failure = RequestFailure.of(answer);
+                if (answer.isSuccess() || !isTransient(failure)) {
                     return answer;
                 }
             } catch (ExecutionException e) {
-                outcome = RequestFailure.of(e.getCause());
+                failure = RequestFailure.of(e.getCause());
             }
-            pause(server, outcome);
+            pause(server, failure);
         }
     }
 
-    /** Something was achieved: patience begins anew. */
-    public void progressed() {
-        since = System.nanoTime();
-        pause = FIRST_PAUSE;
+    /** Restarts the timeout and the back-off after progress. */
+    public void reset() {
+        lastProgress = System.nanoTime();
+        pause = MIN_PAUSE;
     }
 
-    /** Waits before the next exchange, or throws a {@link CommandFailure} where there is to be none. */
-    public void pause(ServerUrl server, RequestFailure outcome) throws InterruptedException {
-        Duration wait = outcome.retryAfter().filter(asked -> asked.compareTo(pause) > 0).orElse(pause);
-        if (!passes(outcome) || System.nanoTime() - since + wait.toNanos() > patience.toNanos()) {
-            throw new CommandFailure(passes(outcome) ? ExitCode.INCOMPLETE : ExitCode.FAILED, server + ": " + outcome.why());
+    /** Waits before the next attempt. Throws a {@link CommandFailure} if the failure is permanent or time is up. */
+    public void pause(ServerUrl server, RequestFailure failure) throws InterruptedException {
+        Duration wait = failure.retryAfter().filter(delay -> delay.compareTo(pause) > 0).orElse(pause);
+        if (!isTransient(failure) || System.nanoTime() - lastProgress + wait.toNanos() > patience.toNanos()) {
+            throw new CommandFailure(isTransient(failure) ? ExitCode.INCOMPLETE : ExitCode.FAILED,
+                    server + ": " + failure.message());
         }
         TimeUnit.MILLISECONDS.sleep(wait.toMillis());
-        pause = pause.multipliedBy(2).compareTo(LONGEST_PAUSE) < 0 ? pause.multipliedBy(2) : LONGEST_PAUSE;
+        pause = pause.multipliedBy(2).compareTo(MAX_PAUSE) < 0 ? pause.multipliedBy(2) : MAX_PAUSE;
     }
 
-    /** Whether the same exchange may succeed later. */
-    public static boolean passes(RequestFailure outcome) {
-        return switch (outcome.kind()) {
-            case BUSY, FAULTY, UNREACHABLE -> true;
+    /** Whether the same request may succeed later. */
+    public static boolean isTransient(RequestFailure failure) {
+        return switch (failure.kind()) {
+            case BUSY, SERVER_ERROR, UNREACHABLE -> true;
             default -> false;
         };
     }

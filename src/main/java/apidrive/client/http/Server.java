@@ -5,139 +5,139 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 
 /**
- * What this run knows of one server: how fast it is, whether it rests, whether it is given up. Instants are nanoseconds
- * of {@link System#nanoTime}. Threads may share it.
+ * Tracks one server during a command: its latency, its back-off, and whether the client has given up on it. Times are
+ * values of {@link System#nanoTime}. Thread-safe.
  */
 public final class Server {
     private static final int GIVE_UP_AFTER = 7;          // failures in a row: about 12 s, long enough for a restart
-    private static final int GIVE_UP_STRANGER_AFTER = 3; // of one that never answered: more likely a wrong address
-    private static final Duration FIRST_REST = Duration.ofMillis(250);
-    private static final Duration LONGEST_REST = Duration.ofSeconds(30);
-    private static final Duration FULL_REST = Duration.ofSeconds(30);
-    private static final int SLOW_AFTER = 3;             // times overtaken in a row
-    private static final Duration SLOW_REST = Duration.ofSeconds(5);
+    private static final int GIVE_UP_UNKNOWN_AFTER = 3;  // a server that never answered likely has a wrong address
+    private static final Duration MIN_PAUSE = Duration.ofMillis(250);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
+    private static final Duration FULL_PAUSE = Duration.ofSeconds(30);
+    private static final int SLOW_AFTER = 3;             // hedged requests lost in a row
+    private static final Duration SLOW_PAUSE = Duration.ofSeconds(5);
     private static final double SMOOTHING = 0.125;       // as for a TCP round trip, RFC 6298 §2
     private static final double DEVIATION_SMOOTHING = 0.25;
 
     private final String name;
     private final Duration patience;
-    private final Consumer<String> voice;
+    private final Consumer<String> notes;
     private boolean hasAnswered;
     private boolean isGivenUp;
-    private String complaint = "";
-    private int underWay;
-    private long chosen;
+    private String lastError = "";
+    private int inFlight;
+    private long requestCount;
     private int failures;
     private int busy;
     private int overtaken;
     private long busySince;
     private boolean hasMissed;
     private long missedSince;
-    private boolean rests;
-    private long restsUntil;
+    private boolean isPaused;
+    private long pausedUntil;
     private long lastFailure;
     private boolean hasFailed;
     private double latency;    // nanoseconds, smoothed; 0 before the first answer
     private double deviation;
 
-    /** Is waited for at most {@code patience} when it is busy; {@code voice} is told what the user should know. */
-    public Server(String name, Duration patience, Consumer<String> voice) {
+    /** {@code patience} limits the wait for a busy server; {@code notes} receives messages for the user. */
+    public Server(String name, Duration patience, Consumer<String> notes) {
         this.name = name;
         this.patience = patience;
-        this.voice = voice;
+        this.notes = notes;
     }
 
     public String name() {
         return name;
     }
 
-    /** Whether an exchange may begin now. After a failure they are tried one at a time. */
+    /** Whether a request may start now. After a failure, only one request runs at a time. */
     public synchronized boolean isUsable(long now) {
         return usableAt(now) <= now;
     }
 
-    /** When to ask {@link #isUsable} again. */
+    /** Returns when to check {@link #isUsable} again. */
     public synchronized long usableAt(long now) {
-        if (rests && restsUntil - now > 0) {
-            return restsUntil;
+        if (isPaused && pausedUntil - now > 0) {
+            return pausedUntil;
         }
-        boolean probing = underWay > 0 && (failures > 0 || busy > 0 || isGivenUp);
-        return probing ? now + FIRST_REST.toNanos() / 4 : now;
+        boolean probing = inFlight > 0 && (failures > 0 || busy > 0 || isGivenUp);
+        return probing ? now + MIN_PAUSE.toNanos() / 4 : now;
     }
 
-    /** Whether nobody should wait for it; it may still be tried when it is usable. */
+    /** Whether the client no longer waits for this server. It may still try the server when it is usable. */
     public synchronized boolean isGivenUp() {
         return isGivenUp;
     }
 
-    /** Why it failed last; empty when it did not. */
-    synchronized String complaint() {
-        return complaint;
+    /** The reason for the last failure; empty if there is none. */
+    synchronized String lastError() {
+        return lastError;
     }
 
-    synchronized int underWay() {
-        return underWay;
+    synchronized int inFlight() {
+        return inFlight;
     }
 
-    /** How often it was chosen. */
-    public synchronized long chosen() {
-        return chosen;
+    /** The number of requests started so far. */
+    public synchronized long requestCount() {
+        return requestCount;
     }
 
-    /** An exchange begins; {@link #ended} must follow. */
-    public synchronized void began() {
-        underWay++;
-        chosen++;
+    /** Records the start of a request; {@link #recordEnd} must follow. */
+    public synchronized void recordStart() {
+        inFlight++;
+        requestCount++;
     }
 
-    public synchronized void ended() {
-        underWay--;
+    public synchronized void recordEnd() {
+        inFlight--;
     }
 
-    /** It answered as it should. */
-    public synchronized void answered(long began, long now) {
-        double took = now - began;
+    /** Records a valid answer and its latency. */
+    public synchronized void recordSuccess(long startNanos, long now) {
+        double took = now - startNanos;
         deviation = hasAnswered ? deviation + DEVIATION_SMOOTHING * (Math.abs(took - latency) - deviation) : took / 2;
         latency = hasAnswered ? latency + SMOOTHING * (took - latency) : took;
         hasAnswered = true;
         overtaken = 0;
-        if (hasFailed && began - lastFailure < 0) {
-            return;  // begun before the failure: says nothing about how it is since
+        if (hasFailed && startNanos - lastFailure < 0) {
+            return;  // the request started before the failure, so it does not prove a recovery
         }
         failures = 0;
         busy = 0;
-        rests = false;
+        isPaused = false;
         isGivenUp = false;
-        complaint = "";
+        lastError = "";
     }
 
-    /** The time within which it most probably answers; 0 while that is not known. */
-    public synchronized Duration expected() {
+    /** The time within which the server very likely answers; zero before its first answer. */
+    public synchronized Duration expectedLatency() {
         return Duration.ofNanos((long) (latency + 4 * deviation));
     }
 
-    /** It could not be reached, or its answer was none. */
-    public synchronized void failed(long began, long now, String why) {
-        if (hasFailed && began - lastFailure < 0) {
-            return;  // one of many that failed together
+    /** Records a failed connection or an invalid answer. */
+    public synchronized void recordFailure(long startNanos, long now, String message) {
+        if (hasFailed && startNanos - lastFailure < 0) {
+            return;  // concurrent failures count as one
         }
         failures++;
         hasFailed = true;
         lastFailure = now;
-        complaint = why;
-        rest(now, backOff(failures));
+        lastError = message;
+        pause(now, backOff(failures));
         boolean wasGivenUp = isGivenUp;
-        isGivenUp |= failures >= (hasAnswered ? GIVE_UP_AFTER : GIVE_UP_STRANGER_AFTER);
+        isGivenUp |= failures >= (hasAnswered ? GIVE_UP_AFTER : GIVE_UP_UNKNOWN_AFTER);
         if (isGivenUp && !wasGivenUp) {
-            voice.accept(name + " is given up: " + why);
+            notes.accept("giving up on " + name + ": " + message);
         } else if (failures == 2) {
-            voice.accept(name + " does not answer: " + why);
+            notes.accept(name + " does not answer: " + message);
         }
     }
 
-    /** It is up but asks to be spared, for {@code wait} or, where that is null, for as long as we think right. */
-    public synchronized void busy(long began, long now, Duration wait, String why) {
-        if (hasFailed && began - lastFailure < 0) {
+    /** Records that the server is busy. Pauses it for {@code wait}, or with back-off if that is null. */
+    public synchronized void recordBusy(long startNanos, long now, Duration wait, String message) {
+        if (hasFailed && startNanos - lastFailure < 0) {
             return;
         }
         if (busy == 0) {
@@ -147,25 +147,26 @@ public final class Server {
         hasFailed = true;
         lastFailure = now;
         hasAnswered = true;
-        complaint = why;
-        Duration rest = wait == null ? backOff(busy + 1) : wait.isZero() ? FIRST_REST : wait;
-        if (now + rest.toNanos() - busySince > patience.toNanos()) {
+        lastError = message;
+        Duration requested = wait == null ? backOff(busy + 1) : wait;
+        Duration pause = requested.isZero() ? MIN_PAUSE : requested;
+        if (now + pause.toNanos() - busySince > patience.toNanos()) {
             isGivenUp = true;
-            rest(now, rest);
-            complaint = why + "; it asks to wait " + words(rest) + (busy == 1 ? "" : " more")
-                    + ", longer than --patience allows (" + words(patience) + ")";
-            voice.accept(name + " is given up: " + complaint);
+            pause(now, pause);
+            lastError = message + "; it asks to wait " + format(pause) + (busy == 1 ? "" : " more")
+                    + ", longer than --patience allows (" + format(patience) + ")";
+            notes.accept("giving up on " + name + ": " + lastError);
             return;
         }
-        rest(now, rest);
-        voice.accept(name + " is busy (" + why + "): waiting " + words(rest));
+        pause(now, pause);
+        notes.accept(name + " is busy (" + message + "): waiting " + format(pause));
     }
 
     /**
-     * It is well but cannot get a chunk for now, and asks to come again after {@code wait}: whether that is worth it. All such
-     * waits together are no longer than the patience.
+     * Whether to wait for a chunk that the server cannot get at the moment. All such waits together last at most
+     * {@code patience}.
      */
-    synchronized boolean isWorthAnother(long now, Duration wait) {
+    synchronized boolean mayWaitForChunk(long now, Duration wait) {
         if (!hasMissed) {
             hasMissed = true;
             missedSince = now;
@@ -173,36 +174,36 @@ public final class Server {
         return now + wait.toNanos() - missedSince <= patience.toNanos();
     }
 
-    /** Tells the user something. */
-    void say(String words) {
-        voice.accept(words);
+    /** Prints a note for the user. */
+    void printNote(String text) {
+        notes.accept(text);
     }
 
-    /** Another was faster by far, so that its answer was not awaited. */
-    public synchronized void overtaken(long now) {
+    /** Records that a hedged request to another server answered first. */
+    public synchronized void recordSlow(long now) {
         if (++overtaken % SLOW_AFTER == 0) {
-            rest(now, SLOW_REST);
+            pause(now, SLOW_PAUSE);
         }
     }
 
-    /** It has no room. */
-    synchronized void full(long now, String why) {
+    /** Records that the server has no free slot. */
+    synchronized void recordFull(long now, String message) {
         if (!isGivenUp) {
-            voice.accept(name + " is full: " + why);
+            notes.accept(name + " is full: " + message);
         }
         isGivenUp = true;
-        complaint = why;
-        rest(now, FULL_REST);
+        lastError = message;
+        pause(now, FULL_PAUSE);
     }
 
-    /** It will never do what it was asked for. */
-    synchronized void foreign(long now, String why) {
+    /** Records that the server does not offer this API to the client. */
+    synchronized void recordUnsupported(long now, String message) {
         if (!isGivenUp) {
-            voice.accept(name + " is given up: " + why);
+            notes.accept("giving up on " + name + ": " + message);
         }
         isGivenUp = true;
-        complaint = why;
-        rest(now, Duration.ofDays(1));
+        lastError = message;
+        pause(now, Duration.ofDays(1));
     }
 
     @Override
@@ -210,22 +211,24 @@ public final class Server {
         return name;
     }
 
-    private void rest(long now, Duration length) {
+    private void pause(long now, Duration length) {
         long until = now + Math.min(length.toNanos(), Duration.ofDays(1).toNanos());
-        if (!rests || until - restsUntil > 0) {
-            restsUntil = until;
+        if (!isPaused || until - pausedUntil > 0) {
+            pausedUntil = until;
         }
-        rests = true;
+        isPaused = true;
     }
 
-    /** Doubles from a quarter of a second to half a minute; half of it is left to chance, so that clients spread. */
+    /** Returns a pause that doubles from 250 ms to 30 s. Half of it is random, so that clients spread out. */
     private static Duration backOff(int times) {
-        long most = Math.min(LONGEST_REST.toNanos(), FIRST_REST.toNanos() << Math.min(times - 1, 20));
-        return Duration.ofNanos(most / 2 + ThreadLocalRandom.current().nextLong(most / 2 + 1));
+        long max = Math.min(MAX_PAUSE.toNanos(), MIN_PAUSE.toNanos() << Math.min(times - 1, 20));
+        return Duration.ofNanos(max / 2 + ThreadLocalRandom.current().nextLong(max / 2 + 1));
     }
 
-    private static String words(Duration duration) {
-        return duration.toSeconds() < 1 ? duration.toMillis() + " ms"
-                : duration.toMinutes() < 10 ? duration.toSeconds() + " s" : duration.toMinutes() + " min";
+    private static String format(Duration duration) {
+        if (duration.toSeconds() < 1) {
+            return duration.toMillis() + " ms";
+        }
+        return duration.toMinutes() < 10 ? duration.toSeconds() + " s" : duration.toMinutes() + " min";
     }
 }

@@ -12,29 +12,30 @@ import apidrive.wire.Document;
 import apidrive.wire.Format;
 
 /**
- * What a server answered.
+ * The response of a server.
  *
- * @param body   the body whole, within a bound
- * @param result the one document of the body where that has been read already; else null
+ * @param body   the complete body
+ * @param result the parsed document if this is one result of a batch; otherwise null
  */
 public record ServerResponse(int status, HttpHeaders headers, byte[] body, Document result) {
-    private static final int MOST_WORDS = 200;
+    private static final int MAX_DETAIL_CHARS = 200;
     private static final int OK = 200;
     private static final int UNAUTHORIZED = 401;
-    private static final String HOLDERS = "Chunk-Holders";
-    private static final int MOST_HOLDERS = 16;
+    private static final String REPLICAS_HEADER = "Chunk-Holders";
+    private static final int MAX_REPLICAS = 16;
     private static final byte[] NO_BODY = new byte[0];
 
     static ServerResponse of(int status, HttpHeaders headers, byte[] body) {
         return new ServerResponse(status, headers, body, null);
     }
 
-    /** One result among those of an exchange for many: a problem document tells its status, and when to try again. */
+    /** Converts one result of a batch. A problem document contains its status and when to retry. */
     static ServerResponse ofResult(Document result) {
         OptionalLong wait = result.number("RetryAfter");
         Map<String, List<String>> headers = wait.isEmpty() ? Map.of()
                 : Map.of("Retry-After", List.of(Long.toString(wait.getAsLong())));
-        return new ServerResponse((int) result.number("status").orElse(OK), HttpHeaders.of(headers, (name, value) -> true),
+        return new ServerResponse((int) result.number("status").orElse(OK),
+                HttpHeaders.of(headers, (name, value) -> true),
                 NO_BODY, result);
     }
 
@@ -52,16 +53,18 @@ public record ServerResponse(int status, HttpHeaders headers, byte[] body, Docum
         return values.stream().filter(Document.class::isInstance).map(Document.class::cast).toList();
     }
 
-    /** Who keeps the chunk that this acknowledges, as far as the server says and it can be read. */
-    public List<ServerUrl> holders() {
-        List<String> told = result != null
+    /** Returns the servers that have the stored chunk, according to this response. Skips invalid URLs. */
+    public List<ServerUrl> replicas() {
+        List<String> reported = result != null
                 ? result.get("Holders", List.class).map(ServerResponse::texts).orElse(List.of())
-                : headers.firstValue(HOLDERS).map(value -> List.of(value.split(","))).orElse(List.of());
-        return told.stream().flatMap(text -> ServerUrl.understood(text).stream()).distinct().limit(MOST_HOLDERS).toList();
+                : headers.firstValue(REPLICAS_HEADER).map(value -> List.of(value.split(","))).orElse(List.of());
+        return reported.stream().flatMap(text -> ServerUrl.tryParse(text).stream()).distinct()
+                .limit(MAX_REPLICAS).toList();
     }
 
     Format format() {
-        return headers.firstValue("Content-Type").map(type -> type.replace("application/problem+json", Format.JSON_TYPE))
+        return headers.firstValue("Content-Type")
+                .map(type -> type.replace("application/problem+json", Format.JSON_TYPE))
                 .flatMap(Format::ofMediaType).orElse(Format.BSON);
     }
 
@@ -70,12 +73,12 @@ public record ServerResponse(int status, HttpHeaders headers, byte[] body, Docum
         return result != null ? result : format().readDocument(body);
     }
 
-    /** Status and what the server says about it, on one line without control characters. */
-    public String words() {
+    /** Returns the status and the server's message, on one line without control characters. */
+    public String describe() {
         return ("status " + status + detail().map(detail -> ", " + detail).orElse("")).replaceAll("\\p{Cntrl}+", " ");
     }
 
-    /** The failure that it tells of, where it is one of those that are known. */
+    /** Returns the problem in the body; empty if there is none or its type is unknown. */
     public Optional<Problem> problem() {
         try {
             return document().text("type").flatMap(Problem::ofType);
@@ -92,7 +95,8 @@ public record ServerResponse(int status, HttpHeaders headers, byte[] body, Docum
         try {
             Document problem = document();
             return problem.text("detail").or(() -> problem.text("Message")).or(() -> problem.text("title"))
-                    .map(text -> text.length() > MOST_WORDS ? text.substring(0, MOST_WORDS) + " ..." : text);
+                    .map(text -> text.length() > MAX_DETAIL_CHARS ? text.substring(0, MAX_DETAIL_CHARS) + " ..."
+                            : text);
         } catch (ProblemException e) {
             return Optional.empty();
         }

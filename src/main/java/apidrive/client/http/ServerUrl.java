@@ -25,7 +25,7 @@ public record ServerUrl(URI base) {
     private static final Pattern PARENT_SEGMENT = Pattern.compile("(?i)(/|%2f|%5c)(\\.|%2e){2}($|/|;|%2f|%5c)");
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[::1]");
 
-    /** Reads what a user types; throws {@link IllegalArgumentException} with words for the user. */
+    /** Parses user input; throws {@link IllegalArgumentException} with a message for the user. */
     public static ServerUrl parse(String text) {
         try {
             URI url = new URI(text.strip());
@@ -34,11 +34,11 @@ public record ServerUrl(URI base) {
                 throw new IllegalArgumentException("'" + text + "' is not an absolute http or https URL");
             }
             if (url.getRawQuery() != null || url.getRawFragment() != null || url.getRawUserInfo() != null) {
-                throw new IllegalArgumentException("'" + text + "' has parts that a server's URL cannot have");
+                throw new IllegalArgumentException("'" + text + "' must not have a query, a fragment or a user name");
             }
             String path = url.getRawPath();
-            for (String tail : new String[] {"/", STORE, RETRIEVE, API, "/"}) {
-                path = without(path, tail);
+            for (String suffix : new String[] {"/", STORE, RETRIEVE, API, "/"}) {
+                path = stripSuffix(path, suffix);
             }
             return new ServerUrl(URI.create(scheme + "://" + url.getRawAuthority().toLowerCase(Locale.ROOT) + path));
         } catch (URISyntaxException e) {
@@ -46,8 +46,8 @@ public record ServerUrl(URI base) {
         }
     }
 
-    /** As {@link #parse}; empty for what is no server's address. */
-    public static Optional<ServerUrl> understood(String text) {
+    /** Parses the URL of a server; empty if it is invalid. */
+    public static Optional<ServerUrl> tryParse(String text) {
         try {
             return Optional.of(parse(text));
         } catch (IllegalArgumentException e) {
@@ -57,12 +57,12 @@ public record ServerUrl(URI base) {
 
     /** The server that has this retrieve endpoint; empty when its path is not that of an API Drive server. */
     public static Optional<ServerUrl> ofRetrieve(URI retrieve) {
-        String path = without(retrieve.getRawPath(), "/");
+        String path = stripSuffix(retrieve.getRawPath(), "/");
         if (!path.toLowerCase(Locale.ROOT).endsWith(RETRIEVE) || retrieve.getRawQuery() != null) {
             return Optional.empty();
         }
         return Optional.of(new ServerUrl(URI.create(retrieve.getScheme() + "://" + retrieve.getRawAuthority()
-                + without(path, RETRIEVE))));
+                + stripSuffix(path, RETRIEVE))));
     }
 
     /** Whether the URL belongs to the API of this server, and not to another application on the same host. */
@@ -93,7 +93,7 @@ public record ServerUrl(URI base) {
         return at(RETRIEVE);
     }
 
-    /** The chunk as this server itself keeps it, whatever others of its network do. */
+    /** The server's own copy of a chunk; the server does not ask its peers. */
     public URI chunkHere(ChunkId id) {
         return at(API + "/chunk/" + id + "?here=true");
     }
@@ -112,17 +112,17 @@ public record ServerUrl(URI base) {
         return at(API + "/files/" + encoded(space) + "/" + path.encoded() + query);
     }
 
-    /** Where an upload begins that can be resumed; {@code query} is empty or begins with a question mark. */
+    /** The route that starts a resumable upload; {@code query} is empty or begins with a question mark. */
     public URI upload(String query) {
         return at(API + "/upload" + query);
     }
 
-    /** Store contracts one after another. */
+    /** The route that stores a batch of chunks. */
     URI storeMany() {
         return at(API + "/batch/store");
     }
 
-    /** Retrieve contracts one after another. */
+    /** The route that retrieves a batch of chunks. */
     URI retrieveMany() {
         return at(API + "/batch/retrieve");
     }
@@ -139,27 +139,27 @@ public record ServerUrl(URI base) {
         return at(API + "/servers");
     }
 
-    /** The page of its chunks, as its administration lists them, that follows this id; the first where it is empty. */
+    /** The admin route that lists the chunks after this id; an empty id gives the first page. */
     public URI chunks(String after) {
         return at("/api/admin/chunks?limit=1000&after=" + after);
     }
 
-    /** What SOS clients stored under an id, as administration knows it. */
+    /** The admin route of an SOS blob. */
     public URI blob(String id) {
         return at("/api/admin/sos/" + encoded(id));
     }
 
-    /** Where its administration compares what it knows with what is kept. */
+    /** The admin route of the consistency check. */
     public URI fsck() {
         return at("/api/admin/fsck");
     }
 
-    /** {@code path} below the administration of the network, without a slash before it. */
+    /** An admin route for the network; {@code path} has no leading slash. */
     public URI network(String path) {
         return at("/api/admin/network/" + path);
     }
 
-    /** What holds for the whole network that the server is part of. */
+    /** The route that returns the settings of the server's network. */
     URI network() {
         return at(API + "/network");
     }
@@ -169,7 +169,7 @@ public record ServerUrl(URI base) {
         return base.toString();
     }
 
-    /** Text as part of a URL, in which nothing has a special meaning. */
+    /** Percent-encodes text for use in a URL. */
     public static String encoded(String text) {
         return URLEncoder.encode(text, UTF_8).replace("+", "%20");
     }
@@ -178,7 +178,8 @@ public record ServerUrl(URI base) {
         return URI.create(base + path);
     }
 
-    private static String without(String path, String tail) {
-        return path.toLowerCase(Locale.ROOT).endsWith(tail) ? path.substring(0, path.length() - tail.length()) : path;
+    private static String stripSuffix(String path, String suffix) {
+        return path.toLowerCase(Locale.ROOT).endsWith(suffix) ? path.substring(0, path.length() - suffix.length())
+                : path;
     }
 }

@@ -5,8 +5,8 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The BSON of a store contract, laid out so that a file's bytes are read straight into it: what
- * {@code Format.BSON.write(new Document().with("Data", bytes))} makes, and write concerns after it, without copying 64 KiB three times.
+ * Builds the BSON body of a store request, so that a file can be read directly into it. The result equals
+ * {@code Format.BSON.write} of the data and the write concern, but avoids copying 64 KiB three times.
  */
 public final class StoreRequestBody {
     /** Where the data begins. */
@@ -19,26 +19,27 @@ public final class StoreRequestBody {
     }
 
     /**
-     * A contract for {@code size} bytes, still zero, at {@link #OFFSET}.
+     * Returns a body with {@code size} zero bytes at {@link #OFFSET}, for the caller to fill.
      *
-     * @param copies how many the network is to make; null where it shall decide
-     * @param ack    how many of them it is to make before it answers; null likewise
+     * @param copies the number of copies; null for the default of the network
+     * @param ack    the number of copies to make before the answer; null for the default of the network
      */
     public static byte[] of(int size, Integer copies, Integer ack) {
-        byte[] writeConcerns = concatenated(member("Copies", copies), member("Ack", ack));
-        ByteBuffer contract = ByteBuffer.allocate(OFFSET + size + writeConcerns.length + 1).order(ByteOrder.LITTLE_ENDIAN);
-        contract.putInt(contract.capacity()).put(BINARY).put("Data\0".getBytes(StandardCharsets.US_ASCII)).putInt(size)
-                .put(GENERIC).position(OFFSET + size).put(writeConcerns);
-        return contract.array();
+        byte[] writeConcern = concat(member("Copies", copies), member("Ack", ack));
+        ByteBuffer body = ByteBuffer.allocate(OFFSET + size + writeConcern.length + 1).order(ByteOrder.LITTLE_ENDIAN);
+        body.putInt(body.capacity()).put(BINARY).put("Data\0".getBytes(StandardCharsets.US_ASCII)).putInt(size)
+                .put(GENERIC).position(OFFSET + size).put(writeConcern);
+        return body.array();
     }
 
     private static byte[] member(String name, Integer value) {
         byte[] key = (name + "\0").getBytes(StandardCharsets.US_ASCII);
-        return value == null ? new byte[0] : ByteBuffer.allocate(1 + key.length + Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN)
+        return value == null ? new byte[0]
+                : ByteBuffer.allocate(1 + key.length + Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN)
                 .put(INT32).put(key).putInt(value).array();
     }
 
-    private static byte[] concatenated(byte[] one, byte[] other) {
+    private static byte[] concat(byte[] one, byte[] other) {
         return ByteBuffer.allocate(one.length + other.length).put(one).put(other).array();
     }
 }

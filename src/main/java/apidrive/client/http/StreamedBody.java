@@ -9,33 +9,33 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 
 /**
- * Writes the bytes of a body to a sink as they arrive, and breaks off if there are more than expected. The body that
- * is left is empty.
+ * Writes the bytes of a body to a sink as they arrive, and aborts if there are more than expected. The resulting body
+ * is empty.
  */
 public final class StreamedBody implements BodySubscriber<byte[]> {
     private static final byte[] NOTHING = new byte[0];
 
-    /** Takes all remaining bytes of a buffer. */
+    /** Consumes all remaining bytes of a buffer. */
     @FunctionalInterface
     public interface Sink {
         void write(ByteBuffer bytes) throws IOException;
     }
 
     private final CompletableFuture<byte[]> result = new CompletableFuture<>();
-    private final long most;
+    private final long maxBytes;
     private final Sink sink;
     private long written;
     private boolean isEnded;
     private IOException failure;
     private Flow.Subscription subscription;
 
-    public StreamedBody(long most, Sink sink) {
-        this.most = most;
+    public StreamedBody(long maxBytes, Sink sink) {
+        this.maxBytes = maxBytes;
         this.sink = sink;
     }
 
     /** Returns how many bytes the sink got; it gets none after this call. Throws what the sink threw. */
-    public synchronized long end() throws IOException {
+    public synchronized long finish() throws IOException {
         isEnded = true;
         if (failure != null) {
             throw failure;
@@ -58,9 +58,9 @@ public final class StreamedBody implements BodySubscriber<byte[]> {
     public synchronized void onNext(List<ByteBuffer> buffers) {
         for (ByteBuffer buffer : buffers) {
             int length = buffer.remaining();
-            if (isEnded || length > most - written) {
+            if (isEnded || length > maxBytes - written) {
                 subscription.cancel();
-                result.completeExceptionally(new IOException("the answer is longer than " + most + " bytes"));
+                result.completeExceptionally(new IOException("the answer is longer than " + maxBytes + " bytes"));
                 return;
             }
             try {

@@ -30,7 +30,7 @@ public interface Tokens {
         return Login.read().map(login -> forServers(List.of(login.server()), Optional.of(login.token()))).orElse(NONE);
     }
 
-    /** Chunks are requested by a POST to a URL of a manifest, which could also be the URL that moves a file. */
+    /** Limits chunk requests to chunk routes: a manifest could list a URL at which a POST moves a file. */
     private static boolean isFor(ServerUrl server, HttpRequest request) {
         boolean isForChunks = request.headers().allValues("Accept").contains(Format.BSON_TYPE);
         return isForChunks ? server.isChunkRoute(request.uri()) : server.isRoute(request.uri());

@@ -8,10 +8,10 @@ import java.nio.file.Path;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 
-/** The token that opens a server's administration, as a file or standard input holds it. */
+/** Reads a token from a file or from standard input. */
 public final class AdminToken {
     private static final String STANDARD_INPUT = "-";
-    private static final int MOST_BYTES = 4_096;
+    private static final int MAX_BYTES = 4_096;
 
     private AdminToken() {
     }
@@ -21,10 +21,11 @@ public final class AdminToken {
         return text.matches("[\\x21-\\x7E]+");
     }
 
-    /** Reads it; throws a {@link CommandFailure} where there is none. */
+    /** Returns the token in the file; throws a {@link CommandFailure} if there is none. */
     public static String read(String file) {
         try {
-            byte[] bytes = file.equals(STANDARD_INPUT) ? System.in.readNBytes(MOST_BYTES) : Files.readAllBytes(Path.of(file));
+            byte[] bytes = file.equals(STANDARD_INPUT) ? System.in.readNBytes(MAX_BYTES)
+                    : Files.readAllBytes(Path.of(file));
             String text = new String(bytes, StandardCharsets.UTF_8).strip();
             if (isValid(text)) {
                 return text;
@@ -32,6 +33,6 @@ public final class AdminToken {
         } catch (IOException e) {
             throw new CommandFailure(ExitCode.FAILED, "the token cannot be read: " + e);
         }
-        throw new CommandFailure(ExitCode.FAILED, file + " holds no admin token");
+        throw new CommandFailure(ExitCode.FAILED, file + " contains no valid token");
     }
 }

@@ -21,7 +21,7 @@ public record Login(ServerUrl server, String account, String token) {
     public static Optional<Login> read() {
         try {
             Document saved = Format.JSON.readDocument(Files.readAllBytes(file()));
-            return Optional.of(new Login(saved.text("Url").flatMap(ServerUrl::understood).orElseThrow(),
+            return Optional.of(new Login(saved.text("Url").flatMap(ServerUrl::tryParse).orElseThrow(),
                     saved.text("Name").orElseThrow(), saved.text("Token").filter(AdminToken::isValid).orElseThrow()));
         } catch (IOException | ProblemException | NoSuchElementException e) {
             if (!Files.exists(file())) {

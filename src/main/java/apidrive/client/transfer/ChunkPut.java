@@ -25,32 +25,32 @@ import apidrive.client.http.ServerResponse;
 import apidrive.client.http.ServerUrl;
 import apidrive.wire.ChunkId;
 
-/** Stores one chunk on a number of servers at once; where one fails, on another. */
+/** Stores one chunk on several servers in parallel. If a server fails, tries another. */
 final class ChunkPut {
     private static final int ID_VERSION_OF_DERIVED = 8;
-    private static final int HEAD_STARTS = 3;  // times what the server is expected to take
-    private static final Duration LEAST_HEAD_START = Duration.ofSeconds(2);
-    private static final Duration LONGEST_HEAD_START = Duration.ofSeconds(10);
+    private static final int HEDGE_FACTOR = 3;  // times the expected latency of the server
+    private static final Duration MIN_HEDGE_DELAY = Duration.ofSeconds(2);
+    private static final Duration MAX_HEDGE_DELAY = Duration.ofSeconds(10);
 
     private static final class Attempt {
         private final Candidate candidate;
-        private final long began;
-        private volatile CompletableFuture<ServerResponse> answer;  // once it is sent
+        private final long startNanos;
+        private volatile CompletableFuture<ServerResponse> answer;  // null until the request is sent
 
-        private Attempt(Candidate candidate, long began) {
+        private Attempt(Candidate candidate, long startNanos) {
             this.candidate = candidate;
-            this.began = began;
+            this.startNanos = startNanos;
         }
     }
 
-    /** Sends a store contract to the server of that number. */
+    /** Sends a store request to the server with this index. */
     interface Sender {
-        CompletableFuture<ServerResponse> send(int server, byte[] contract);
+        CompletableFuture<ServerResponse> send(int server, byte[] requestBody);
     }
 
-    /** Hears of every copy as soon as it is acknowledged, and before the put ends. */
+    /** Is called for every acknowledged copy, before the put completes. */
     interface Listener {
-        void acknowledged(List<ServerUrl> keepers, ChunkId given);
+        void onAcknowledged(List<ServerUrl> replicas, ChunkId assignedId);
     }
 
     /** The id under which most servers keep the chunk, and those servers. */
@@ -58,8 +58,8 @@ final class ChunkPut {
     }
 
     private final Http http;
-    private final ChunkId derived;
-    private final byte[] contract;
+    private final ChunkId derivedId;
+    private final byte[] requestBody;
     private final Destination destination;
     private final int copies;
     private final Candidates candidates;
@@ -67,16 +67,17 @@ final class ChunkPut {
     private final Listener listener;
     private final Map<ChunkId, Set<ServerUrl>> acknowledged = new LinkedHashMap<>();
     private final CompletableFuture<Placed> result = new CompletableFuture<>();
-    private final Set<Attempt> slow = new HashSet<>();  // not waited for any longer
+    private final Set<Attempt> slow = new HashSet<>();  // hedged, and no longer awaited
     private final Set<Attempt> awaited = new HashSet<>();
     private int count;
-    private boolean waits;
+    private boolean isRetryScheduled;
 
-    ChunkPut(Http http, ChunkId derived, byte[] contract, Destination destination, Candidates candidates, Sender sender,
+    ChunkPut(Http http, ChunkId derivedId, byte[] requestBody, Destination destination, Candidates candidates,
+            Sender sender,
             Listener listener) {
         this.http = http;
-        this.derived = derived;
-        this.contract = contract;
+        this.derivedId = derivedId;
+        this.requestBody = requestBody;
         this.destination = destination;
         this.copies = destination.acknowledgements();
         this.candidates = candidates;
@@ -84,13 +85,13 @@ final class ChunkPut {
         this.listener = listener;
     }
 
-    /** A copy that an earlier run has stored; the server is not among the candidates. */
-    synchronized ChunkPut with(int server, ChunkId given) {
-        keep(List.of(destination.servers().get(server)), given);
+    /** Counts a copy that an earlier run stored. Its server must not be among the candidates. */
+    synchronized ChunkPut with(int server, ChunkId assignedId) {
+        countCopy(List.of(destination.servers().get(server)), assignedId);
         return this;
     }
 
-    /** Completes when all copies are stored; fails with a {@link CommandFailure} that says why not. */
+    /** Starts the put. The future completes when all copies are stored, or fails with a {@link CommandFailure}. */
     CompletableFuture<Placed> start() {
         advance();
         return result;
@@ -106,63 +107,66 @@ final class ChunkPut {
                 }
                 Optional<Candidate> next = candidates.pick(now);
                 if (next.isEmpty()) {
-                    await(now);
+                    scheduleRetry(now);
                     break;
                 }
                 attempt = new Attempt(next.get(), now);
                 awaited.add(attempt);
             }
-            attempt.answer = sender.send(attempt.candidate.number(), contract);
-            follow(attempt);
+            attempt.answer = sender.send(attempt.candidate.number(), requestBody);
+            watch(attempt);
         }
         Placed placed = null;
         String failure = null;
         synchronized (this) {
             if (count >= copies) {
                 placed = placed();
-            } else if (awaited.isEmpty() && slow.isEmpty() && !waits) {
-                failure = candidates.complaints();
+            } else if (awaited.isEmpty() && slow.isEmpty() && !isRetryScheduled) {
+                failure = candidates.describeErrors();
             }
         }
         if (placed != null) {
             result.complete(placed);
-            leaveOthers();
+            cancelRemaining();
         } else if (failure != null) {
             result.completeExceptionally(new CommandFailure(ExitCode.INCOMPLETE,
-                    "a chunk has " + count + " of " + copies + " copies and no server takes another: " + failure));
+                    "a chunk has " + count + " of " + copies + " copies and no server accepts another: " + failure));
         }
     }
 
-    /** Comes back when a server may be usable, if one is worth the wait. */
-    private void await(long now) {
+    /** Schedules a retry for when the next server becomes usable, if any is worth waiting for. */
+    private void scheduleRetry(long now) {
         OptionalLong next = candidates.nextAt(now);
-        if (next.isPresent() && !waits) {
-            waits = true;
+        if (next.isPresent() && !isRetryScheduled) {
+            isRetryScheduled = true;
             http.after(Duration.ofNanos(Math.max(1, next.getAsLong() - now)), () -> {
                 synchronized (this) {
-                    waits = false;
+                    isRetryScheduled = false;
                 }
                 advance();
             });
         }
     }
 
-    /** Outside the lock: the answer may be there already. */
-    private void follow(Attempt attempt) {
-        if (destination.mayOvertake()) {
-            Future<?> alarm = http.after(headStart(attempt.candidate.server().expected()), () -> overtake(attempt));
+    /** Sets the hedge timer and the callback. Call it outside the lock, because the callback may run at once. */
+    private void watch(Attempt attempt) {
+        if (destination.mayHedge()) {
+            Future<?> alarm = http.after(hedgeDelay(attempt.candidate.server().expectedLatency()),
+                    () -> hedge(attempt));
             attempt.answer.whenComplete((answer, failure) -> alarm.cancel(false));
         }
-        attempt.answer.whenComplete((answer, failure) -> ended(attempt, answer, failure));
+        attempt.answer.whenComplete((answer, failure) -> onResponse(attempt, answer, failure));
     }
 
-    private static Duration headStart(Duration expected) {
-        Duration wanted = expected.multipliedBy(HEAD_STARTS);
-        return wanted.compareTo(LEAST_HEAD_START) < 0 ? LEAST_HEAD_START
-                : wanted.compareTo(LONGEST_HEAD_START) > 0 ? LONGEST_HEAD_START : wanted;
+    private static Duration hedgeDelay(Duration expected) {
+        Duration delay = expected.multipliedBy(HEDGE_FACTOR);
+        if (delay.compareTo(MIN_HEDGE_DELAY) < 0) {
+            return MIN_HEDGE_DELAY;
+        }
+        return delay.compareTo(MAX_HEDGE_DELAY) > 0 ? MAX_HEDGE_DELAY : delay;
     }
 
-    private void overtake(Attempt attempt) {
+    private void hedge(Attempt attempt) {
         synchronized (this) {
             if (!awaited.remove(attempt)) {
                 return;
@@ -172,78 +176,82 @@ final class ChunkPut {
         advance();
     }
 
-    /** The chunk is stored: what is still under way is of no use any more. */
-    private void leaveOthers() {
+    /** Cancels the requests that are still in flight after the chunk is stored. */
+    private void cancelRemaining() {
         List<Attempt> left;
         synchronized (this) {
-            slow.forEach(attempt -> attempt.candidate.server().overtaken(System.nanoTime()));
+            slow.forEach(attempt -> attempt.candidate.server().recordSlow(System.nanoTime()));
             left = Stream.concat(slow.stream(), awaited.stream()).toList();
         }
         left.stream().map(attempt -> attempt.answer).filter(Objects::nonNull).forEach(answer -> answer.cancel(true));
     }
 
-    private void ended(Attempt attempt, ServerResponse answer, Throwable failure) {
+    private void onResponse(Attempt attempt, ServerResponse answer, Throwable failure) {
         Candidate candidate = attempt.candidate;
         synchronized (this) {
-            candidates.ended(candidate);
+            candidates.release(candidate);
             awaited.remove(attempt);
             slow.remove(attempt);
             if (result.isDone()) {
                 return;
             }
             long now = System.nanoTime();
-            QueryResult<ChunkId> reading = failure != null ? QueryResult.none(RequestFailure.of(failure)) : read(answer);
-            if (!reading.isGood()) {
-                candidates.failed(candidate, reading.outcome(), attempt.began, now);
+            QueryResult<ChunkId> parsed = failure != null ? QueryResult.none(RequestFailure.of(failure))
+                    : read(answer);
+            if (!parsed.isSuccess()) {
+                candidates.recordFailure(candidate, parsed.failure(), attempt.startNanos, now);
             } else {
-                candidate.server().answered(attempt.began, now);
+                candidate.server().recordSuccess(attempt.startNanos, now);
                 candidates.exclude(candidate);
-                List<ServerUrl> keepers = destination.keepers(destination.servers().get(candidate.number()), answer.holders());
-                keep(keepers, reading.value());
-                listener.acknowledged(keepers, reading.value());
+                List<ServerUrl> replicas = destination.replicas(destination.servers().get(candidate.number()),
+                        answer.replicas());
+                countCopy(replicas, parsed.value());
+                listener.onAcknowledged(replicas, parsed.value());
             }
         }
         advance();
     }
 
-    private void keep(List<ServerUrl> keepers, ChunkId given) {
-        acknowledged.computeIfAbsent(given, unknown -> new LinkedHashSet<>()).addAll(keepers);
+    private void countCopy(List<ServerUrl> replicas, ChunkId assignedId) {
+        acknowledged.computeIfAbsent(assignedId, unknown -> new LinkedHashSet<>()).addAll(replicas);
         count++;
     }
 
-    /** The id that the server gave; none that cannot be right. Never throws: the put would wait for ever. */
+    /** Reads and checks the id that the server assigned. Never throws, because the put would then never complete. */
     private QueryResult<ChunkId> read(ServerResponse answer) {
         if (!answer.isSuccess()) {
-            return QueryResult.none(refusal(RequestFailure.of(answer)));
+            return QueryResult.none(reclassify(RequestFailure.of(answer)));
         }
         try {
             Optional<ChunkId> id = answer.document().id("Id");
             if (id.isEmpty()) {
-                return QueryResult.none(RequestFailure.wrong("its answer holds no id"));
+                return QueryResult.none(RequestFailure.wrong("its answer contains no id"));
             }
-            boolean isOfOther = id.get().uuid().version() == ID_VERSION_OF_DERIVED && !id.get().equals(derived);
-            return isOfOther ? QueryResult.none(RequestFailure.wrong("it acknowledged other bytes than were sent"))
+            boolean isMismatch = id.get().uuid().version() == ID_VERSION_OF_DERIVED && !id.get().equals(derivedId);
+            return isMismatch ? QueryResult.none(RequestFailure.wrong("it acknowledged the wrong bytes"))
                     : QueryResult.of(id.get());
         } catch (RuntimeException e) {
             return QueryResult.none(RequestFailure.wrong("its answer cannot be read: " + e.getMessage()));
         }
     }
 
-    /** A store is not absent but the route is, and a server that fails with one chunk is not trusted with others. */
-    private static RequestFailure refusal(RequestFailure outcome) {
-        return switch (outcome.kind()) {
-            case ABSENT -> new RequestFailure(RequestFailure.Kind.FOREIGN, outcome.why(), outcome.retryAfter());
-            case FAULTY -> new RequestFailure(RequestFailure.Kind.UNREACHABLE, outcome.why(), outcome.retryAfter());
-            default -> outcome;
+    /** Reclassifies a failed store: a 404 means that the route is missing, and a 5xx counts against the server. */
+    private static RequestFailure reclassify(RequestFailure failure) {
+        return switch (failure.kind()) {
+            case ABSENT -> new RequestFailure(RequestFailure.Kind.UNSUPPORTED, failure.message(),
+                    failure.retryAfter());
+            case SERVER_ERROR ->
+                    new RequestFailure(RequestFailure.Kind.UNREACHABLE, failure.message(), failure.retryAfter());
+            default -> failure;
         };
     }
 
-    /** Most copies under one id; among equals those under the derived one, which can be checked. */
+    /** Chooses the id with the most copies. On a tie, prefers the id derived from the bytes, which is verifiable. */
     private Placed placed() {
         Placed best = null;
         for (Map.Entry<ChunkId, Set<ServerUrl>> one : acknowledged.entrySet()) {
             int more = best == null ? 1 : one.getValue().size() - best.servers().size();
-            if (more > 0 || more == 0 && one.getKey().equals(derived)) {
+            if (more > 0 || more == 0 && one.getKey().equals(derivedId)) {
                 best = new Placed(one.getKey(), List.copyOf(one.getValue()));
             }
         }

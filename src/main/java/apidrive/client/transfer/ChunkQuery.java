@@ -14,23 +14,23 @@ import apidrive.problem.ProblemException;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 
-/** Asks for a chunk's bytes by the original's contract, and checks them. */
+/** Retrieves a chunk with the request of the original API Drive, and verifies its bytes. */
 final class ChunkQuery implements Query<byte[]> {
-    private final RequestBatchers bundles;
+    private final RequestBatchers batchers;
     private final Manifest manifest;
     private final int order;
-    private final byte[] contract;
+    private final byte[] requestBody;
 
-    ChunkQuery(RequestBatchers bundles, Manifest manifest, int order) {
-        this.bundles = bundles;
+    ChunkQuery(RequestBatchers batchers, Manifest manifest, int order) {
+        this.batchers = batchers;
         this.manifest = manifest;
         this.order = order;
-        this.contract = Format.BSON.write(new Document().with("Id", manifest.id(order)));
+        this.requestBody = Format.BSON.write(new Document().with("Id", manifest.id(order)));
     }
 
     @Override
-    public CompletableFuture<ServerResponse> ask(Candidate candidate) {
-        return bundles.retrieve(candidate.url(), contract);
+    public CompletableFuture<ServerResponse> send(Candidate candidate) {
+        return batchers.retrieve(candidate.url(), requestBody);
     }
 
     @Override
@@ -41,17 +41,18 @@ final class ChunkQuery implements Query<byte[]> {
         try {
             Optional<byte[]> data = answer.document().bytes("Data");
             if (data.isEmpty()) {
-                return QueryResult.none(RequestFailure.wrong("its answer holds no data"));
+                return QueryResult.none(RequestFailure.wrong("its answer contains no data"));
             }
             return manifest.accepts(order, data.get()) ? QueryResult.of(data.get())
-                    : QueryResult.none(RequestFailure.wrong("it answered other bytes than those of chunk " + manifest.id(order)));
+                    : QueryResult.none(
+                            RequestFailure.wrong("it returned the wrong bytes for chunk " + manifest.id(order)));
         } catch (ProblemException e) {
             return QueryResult.none(RequestFailure.wrong("its answer cannot be read: " + e.detail()));
         }
     }
 
     @Override
-    public String words() {
+    public String describe() {
         return "chunk " + order + " (" + manifest.id(order) + ")";
     }
 }

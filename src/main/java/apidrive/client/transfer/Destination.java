@@ -8,23 +8,23 @@ import apidrive.client.http.Server;
 import apidrive.client.http.ServerUrl;
 import apidrive.wire.ChunkId;
 
-/** Where a put sends chunks. Threads share it. */
+/** The servers that a put sends chunks to. Thread-safe. */
 public interface Destination {
-    /** All servers that may be sent to; elsewhere each is spoken of by its place here. */
+    /** All servers that may get chunks. Other methods refer to a server by its index in this list. */
     List<ServerUrl> servers();
 
-    /** How many of them are to acknowledge a chunk. */
+    /** How many servers must acknowledge a chunk. */
     int acknowledgements();
 
-    /** Those that the chunk may be sent to, but for those in {@code having}, in the order that suits. */
-    Candidates candidates(ChunkId id, List<Server> states, BitSet having);
+    /** Returns the servers that may get the chunk, except those whose index is in {@code alreadyStored}. */
+    Candidates candidates(ChunkId id, List<Server> states, BitSet alreadyStored);
 
-    /** Who keeps a chunk that {@code server} acknowledged and said of that {@code told} keep it; at least one. */
-    List<ServerUrl> keepers(ServerUrl server, List<ServerUrl> told);
+    /** Returns the servers that have a chunk, after {@code server} stored it and reported replicas. Never empty. */
+    List<ServerUrl> replicas(ServerUrl server, List<ServerUrl> reported);
 
-    /** Whether a chunk may go to a further server while one takes long: it does no harm where they are one network. */
-    boolean mayOvertake();
+    /** Whether a chunk may also go to a second server if the first is slow. This is harmless within one network. */
+    boolean mayHedge();
 
-    /** A store contract for {@code size} bytes, still zero, at {@link apidrive.client.http.StoreRequestBody#OFFSET}. */
-    byte[] contract(int size);
+    /** Returns a body with room for {@code size} bytes at {@link apidrive.client.http.StoreRequestBody#OFFSET}. */
+    byte[] requestBody(int size);
 }

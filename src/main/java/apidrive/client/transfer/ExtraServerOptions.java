@@ -6,17 +6,20 @@ import apidrive.client.http.ServerUrl;
 import apidrive.client.login.Login;
 import picocli.CommandLine.Option;
 
-/** The option that names servers beside those of a manifest. */
+/** The option that adds servers to those of a manifest. */
 public class ExtraServerOptions {
-    @Option(names = "--server", paramLabel = "URL", split = ",", description = "Another server to ask for what the manifest's "
-            + "servers do not have; those of their network are asked anyway, while one of them answers.")
+    @Option(names = "--server", paramLabel = "URL", split = ",", description = "Another server to ask for chunks "
+            + "that the servers of the manifest lack. If one of those answers, its network is searched anyway.")
     private List<ServerUrl> servers = List.of();
 
     public List<ServerUrl> servers() {
         return servers;
     }
 
-    /** The servers of the option, or else the server of the login. Throws a {@link apidrive.client.cli.CommandFailure} if there is none. */
+    /**
+     * The servers of the option, or else the server of the login. Throws a {@link apidrive.client.cli.CommandFailure}
+     * if there is none.
+     */
     public List<ServerUrl> serversOrDefault() {
         return servers.isEmpty() ? List.of(Login.defaultServer()) : servers;
     }

@@ -23,7 +23,7 @@ public final class FileDigest {
                 sha256.update(buffer, 0, read);
             }
         }
-        return end(sha256);
+        return finish(sha256);
     }
 
     public static MessageDigest begin() {
@@ -34,7 +34,7 @@ public final class FileDigest {
         }
     }
 
-    public static String end(MessageDigest sha256) {
+    public static String finish(MessageDigest sha256) {
         return HexFormat.of().formatHex(sha256.digest());
     }
 }

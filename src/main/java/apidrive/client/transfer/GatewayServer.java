@@ -21,23 +21,23 @@ public record GatewayServer(ServerUrl gateway, Destination network) implements D
     }
 
     @Override
-    public Candidates candidates(ChunkId id, List<Server> states, BitSet having) {
+    public Candidates candidates(ChunkId id, List<Server> states, BitSet alreadyStored) {
         int number = servers().indexOf(gateway);
         return Candidates.leastBusyOf(List.of(new Candidates.Candidate(states.get(number), number, gateway.store())));
     }
 
     @Override
-    public List<ServerUrl> keepers(ServerUrl server, List<ServerUrl> told) {
-        return network.keepers(server, told);
+    public List<ServerUrl> replicas(ServerUrl server, List<ServerUrl> reported) {
+        return network.replicas(server, reported);
     }
 
     @Override
-    public boolean mayOvertake() {
+    public boolean mayHedge() {
         return false;
     }
 
     @Override
-    public byte[] contract(int size) {
-        return network.contract(size);
+    public byte[] requestBody(int size) {
+        return network.requestBody(size);
     }
 }

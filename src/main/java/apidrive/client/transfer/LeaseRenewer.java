@@ -22,53 +22,58 @@ import apidrive.client.http.ServerUrl;
 import apidrive.manifest.Manifest;
 import apidrive.wire.Document;
 
-/** Extends the leases of a file's chunks on all their servers; where a server cannot, a retrieval does it. */
+/** Extends the leases of a file's chunks on all their servers. Without a renew route, a retrieval does that. */
 public final class LeaseRenewer {
-    private static final int TOGETHER = 1_000;  // chunks in one exchange
+    private static final int BATCH_SIZE = 1_000;  // chunks per request
 
     private final Http http;
     private final Manifest manifest;
     private final Progress progress;
     private final List<Server> servers = new ArrayList<>();
-    private RequestBatchers bundles;
+    private RequestBatchers batchers;
     private final BitSet renewed = new BitSet();
     private final BitSet unreachable = new BitSet();
-    private final NetworkFallback elsewhere;
+    private final NetworkFallback fallback;
     private final TransferOptions transfer;
-    private int elsewhereRenewed;
+    private int renewedElsewhere;
     private int copies;
     private int missing;
     private int unreached;
-    private String complaint = "";
+    private String lastError = "";
     private Instant earliest;
 
-    /** Asks {@code others} as well for chunks that the servers of the manifest do not renew. */
-    public LeaseRenewer(Http http, Manifest manifest, List<ServerUrl> others, TransferOptions transfer, Progress progress) {
+    /** Also asks {@code extraServers} for chunks that the servers of the manifest do not renew. */
+    public LeaseRenewer(Http http, Manifest manifest, List<ServerUrl> extraServers, TransferOptions transfer,
+            Progress progress) {
         this.http = http;
         this.manifest = manifest;
         this.transfer = transfer;
         this.progress = progress;
-        this.elsewhere = new NetworkFallback(http, manifest, others, this::server);
+        this.fallback = new NetworkFallback(http, manifest, extraServers, this::server);
         for (URI place : manifest.places()) {
             Optional<ServerUrl> url = ServerUrl.ofRetrieve(place);
-            Server server = url.map(this::server).orElseGet(() -> new Server(place.toString(), transfer.patience(), progress::say));
-            url.ifPresent(known -> elsewhere.knows(known, server));
+            Server server = url.map(this::server)
+                    .orElseGet(() -> new Server(place.toString(), transfer.patience(), progress::printNote));
+            url.ifPresent(known -> fallback.register(known, server));
             servers.add(server);
         }
     }
 
-    /** First as the manifest says; what lacks a copy then, by any server of the network, which renews all copies there are. */
+    /**
+     * Renews the copies that the manifest lists. Chunks that were not renewed or have an unreachable copy then go to
+     * any server of the network, which renews all their copies.
+     */
     public void run(int connections) throws InterruptedException {
-        bundles = new RequestBatchers(http, connections, servers.size(), 1);
+        batchers = new RequestBatchers(http, connections, servers.size(), 1);
         Semaphore permits = new Semaphore(connections);
         for (int place = 0; place < servers.size(); place++) {
-            int own = place;
+            int current = place;
             int[] orders = IntStream.range(0, manifest.count())
-                    .filter(order -> IntStream.of(manifest.placesOf(order)).anyMatch(one -> one == own)).toArray();
-            for (int from = 0; from < orders.length; from += TOGETHER) {
-                int[] part = IntStream.of(orders).skip(from).limit(TOGETHER).toArray();
-                if (!renewTogether(place, part, permits)) {
-                    for (int order : part) {
+                    .filter(order -> IntStream.of(manifest.placesOf(order)).anyMatch(one -> one == current)).toArray();
+            for (int from = 0; from < orders.length; from += BATCH_SIZE) {
+                int[] batch = IntStream.of(orders).skip(from).limit(BATCH_SIZE).toArray();
+                if (!renewBatch(place, batch, permits)) {
+                    for (int order : batch) {
                         retrieve(place, order, permits);
                     }
                 }
@@ -77,67 +82,67 @@ public final class LeaseRenewer {
         permits.acquire(connections);
         int[] lacking = IntStream.range(0, manifest.count())
                 .filter(order -> !renewed.get(order) || unreachable.get(order)).toArray();
-        for (int from = 0; from < lacking.length; from += TOGETHER) {
-            renewElsewhere(IntStream.of(lacking).skip(from).limit(TOGETHER).toArray());
+        for (int from = 0; from < lacking.length; from += BATCH_SIZE) {
+            renewElsewhere(IntStream.of(lacking).skip(from).limit(BATCH_SIZE).toArray());
         }
     }
 
-    /** Chunks that a server renewed which the manifest does not name, or that those named could not be asked for. */
-    public synchronized int elsewhere() {
-        return elsewhereRenewed;
+    /** The number of chunks that were renewed through other servers of the network. */
+    public synchronized int renewedElsewhere() {
+        return renewedElsewhere;
     }
 
-    /** Whether a chunk has copies of which nobody could be asked. */
+    /** Whether a chunk still has an unreachable copy. */
     public synchronized boolean isIncomplete() {
         return !unreachable.isEmpty();
     }
 
-    /** Copies whose lease was extended. */
+    /** The number of renewed copies. */
     public synchronized int copies() {
         return copies;
     }
 
-    /** Copies that their server does not have. */
+    /** The number of copies that are missing on their server. */
     public synchronized int missing() {
         return missing;
     }
 
-    /** Copies whose server could not be asked; {@link #complaint} says why. */
+    /** The number of copies on unreachable servers; {@link #lastError} gives the reason. */
     public synchronized int unreached() {
         return unreached;
     }
 
-    public synchronized String complaint() {
-        return complaint;
+    public synchronized String lastError() {
+        return lastError;
     }
 
-    /** Chunks of which at least one copy was renewed. */
+    /** The number of chunks with at least one renewed copy. */
     public synchronized int chunks() {
         return renewed.cardinality();
     }
 
-    /** When the first of the renewed leases ends; empty where no server said. */
+    /** The earliest end of the renewed leases; empty if no server reported one. */
     public synchronized Optional<Instant> earliest() {
         return Optional.ofNullable(earliest);
     }
 
-    /** Returns false where the server has no such route; waits for the answer, since the next part depends on it. */
-    private boolean renewTogether(int place, int[] orders, Semaphore permits) throws InterruptedException {
+    /** Renews a batch and waits for the answer. Returns false if the server has no renew route. */
+    private boolean renewBatch(int place, int[] orders, Semaphore permits) throws InterruptedException {
         Optional<ServerUrl> url = ServerUrl.ofRetrieve(manifest.places().get(place));
         if (url.isEmpty()) {
             return false;
         }
         permits.acquire();
-        Query<Optional<List<Document>>> question =
-                renewalOf(orders);
-        CompletableFuture<Boolean> done = new HedgedRequest<>(http, question, only(place)).start().handle((results, failure) -> {
+        Query<Optional<List<Document>>> query = renewalOf(orders);
+        CompletableFuture<Boolean> done = new HedgedRequest<>(http, query, only(place)).start()
+                .handle((results, failure) -> {
             permits.release();
             if (failure != null) {
-                unreachable(failure.getMessage(), orders);
+                recordUnreachable(failure.getMessage(), orders);
                 return true;
             }
             results.ifPresent(documents -> IntStream.range(0, orders.length)
-                    .forEach(i -> took(orders[i], documents.get(i))));
+                    .forEach(i -> recordResult(orders[i], documents.get(i))));
             return results.isPresent();
         });
         return done.join();
@@ -145,11 +150,12 @@ public final class LeaseRenewer {
 
     private void retrieve(int place, int order, Semaphore permits) throws InterruptedException {
         permits.acquire();
-        new HedgedRequest<>(http, new ChunkQuery(bundles, manifest, order), only(place)).start().whenComplete((data, failure) -> {
+        new HedgedRequest<>(http, new ChunkQuery(batchers, manifest, order), only(place)).start()
+                .whenComplete((data, failure) -> {
             if (failure != null && servers.get(place).isGivenUp()) {
-                unreachable(failure.getMessage(), order);
+                recordUnreachable(failure.getMessage(), order);
             } else {
-                took(order, failure != null ? new Document() : new Document().with("ExpiresAt", ""));
+                recordResult(order, failure != null ? new Document() : new Document().with("ExpiresAt", ""));
             }
             permits.release();
         });
@@ -159,7 +165,7 @@ public final class LeaseRenewer {
         return Candidates.leastBusyOf(List.of(new Candidate(servers.get(place), place, manifest.places().get(place))));
     }
 
-    private synchronized void took(int order, Document result) {
+    private synchronized void recordResult(int order, Document result) {
         progress.advance(1);
         if (result.get("ExpiresAt").isEmpty()) {
             missing++;
@@ -172,25 +178,25 @@ public final class LeaseRenewer {
         }
     }
 
-    private synchronized void unreachable(String why, int... orders) {
+    private synchronized void recordUnreachable(String message, int... orders) {
         progress.advance(orders.length);
         IntStream.of(orders).forEach(unreachable::set);
         unreached += orders.length;
-        complaint = why;
+        lastError = message;
     }
 
-    /** What fails here leaves the chunks as they are. */
+    /** Renews chunks through any server of the network. Ignores failures. */
     private void renewElsewhere(int[] orders) {
-        List<Document> results = elsewhere.askAny(renewalOf(orders)).exceptionally(failure -> Optional.empty()).join()
+        List<Document> results = fallback.askAny(renewalOf(orders)).exceptionally(failure -> Optional.empty()).join()
                 .orElse(List.of());
         for (int i = 0; i < results.size(); i++) {
-            tookElsewhere(orders[i], results.get(i));
+            recordFallbackResult(orders[i], results.get(i));
         }
     }
 
-    private synchronized void tookElsewhere(int order, Document result) {
+    private synchronized void recordFallbackResult(int order, Document result) {
         result.get("ExpiresAt", Instant.class).ifPresent(until -> {
-            elsewhereRenewed++;
+            renewedElsewhere++;
             copies += renewed.get(order) ? 0 : 1;
             renewed.set(order);
             unreachable.clear(order);
@@ -203,6 +209,6 @@ public final class LeaseRenewer {
     }
 
     private Server server(ServerUrl url) {
-        return new Server(url.toString(), transfer.patience(), progress::say);
+        return new Server(url.toString(), transfer.patience(), progress::printNote);
     }
 }

@@ -19,61 +19,63 @@ import apidrive.client.http.ServerUrl;
 import apidrive.manifest.Manifest;
 import apidrive.manifest.PartialFile;
 
-/** Fetches what an assembly lacks, a bounded number of chunks at once. */
+/** Downloads the chunks that a partial file lacks, a limited number at a time. */
 public final class ManifestDownload {
-    private static final int MOST_LOST = 100;  // chunks: then the rest is not worth the wait; verify tells of all
+    private static final int MAX_LOST = 100;  // gives up after this many lost chunks; verify reports all
 
     private final Http http;
     private final Manifest manifest;
-    private final PartialFile assembly;
+    private final PartialFile partialFile;
     private final Progress progress;
-    private final NetworkFallback elsewhere;
+    private final NetworkFallback fallback;
     private final List<Server> servers = new ArrayList<>();
     private final List<String> lost = new ArrayList<>();
-    private IOException broken;
+    private IOException writeFailure;
 
-    /** Asks {@code others} as well for what the servers of the manifest do not have. */
-    public ManifestDownload(Http http, Manifest manifest, PartialFile assembly, List<ServerUrl> others, TransferOptions transfer, Progress progress) {
+    /** Also asks {@code extraServers} for chunks that the servers of the manifest lack. */
+    public ManifestDownload(Http http, Manifest manifest, PartialFile partialFile, List<ServerUrl> extraServers,
+            TransferOptions transfer, Progress progress) {
         this.http = http;
         this.manifest = manifest;
-        this.assembly = assembly;
+        this.partialFile = partialFile;
         this.progress = progress;
-        this.elsewhere = new NetworkFallback(http, manifest, others,
-                url -> new Server(url.toString(), transfer.patience(), progress::say));
+        this.fallback = new NetworkFallback(http, manifest, extraServers,
+                url -> new Server(url.toString(), transfer.patience(), progress::printNote));
         for (URI place : manifest.places()) {
             Optional<ServerUrl> url = ServerUrl.ofRetrieve(place);
-            Server server = new Server(url.map(ServerUrl::toString).orElse(place.toString()), transfer.patience(), progress::say);
-            url.ifPresent(known -> elsewhere.knows(known, server));
+            Server server = new Server(url.map(ServerUrl::toString).orElse(place.toString()), transfer.patience(),
+                    progress::printNote);
+            url.ifPresent(known -> fallback.register(known, server));
             servers.add(server);
         }
     }
 
-    /** Returns how many were fetched; throws a {@link CommandFailure} when some could not be. */
+    /** Returns the number of fetched chunks; throws a {@link CommandFailure} if some are still missing. */
     public int run(int connections) throws IOException, InterruptedException {
-        RequestBatchers bundles = new RequestBatchers(http, connections, servers.size(), 1);
+        RequestBatchers batchers = new RequestBatchers(http, connections, servers.size(), 1);
         int begun = 0;
-        for (int order = 0; order < manifest.count() && goesOn(); order++) {
-            if (assembly.has(order)) {
+        for (int order = 0; order < manifest.count() && shouldContinue(); order++) {
+            if (partialFile.has(order)) {
                 continue;
             }
-            bundles.begin(1);
+            batchers.acquire(1);
             begun++;
-            int own = order;
-            Query<byte[]> question = new ChunkQuery(bundles, manifest, order);
-            elsewhere.find(question, order, candidates(order)).whenComplete((data, failure) -> {
+            int current = order;
+            Query<byte[]> query = new ChunkQuery(batchers, manifest, order);
+            fallback.find(query, order, candidates(order)).whenComplete((data, failure) -> {
                 try {
-                    took(own, data, failure);
+                    onResult(current, data, failure);
                 } finally {
-                    bundles.end(1);
+                    batchers.release(1);
                 }
             });
         }
-        bundles.awaitAll();
+        batchers.awaitAll();
         return result(begun);
     }
 
-    private synchronized boolean goesOn() {
-        return broken == null && lost.size() < MOST_LOST;
+    private synchronized boolean shouldContinue() {
+        return writeFailure == null && lost.size() < MAX_LOST;
     }
 
     private Candidates candidates(int order) {
@@ -84,34 +86,35 @@ public final class ManifestDownload {
         return Candidates.leastBusyOf(all);
     }
 
-    private void took(int order, byte[] data, Throwable failure) {
+    private void onResult(int order, byte[] data, Throwable failure) {
         if (failure != null) {
-            lose(NetworkFallback.cause(failure).getMessage());
+            recordLoss(NetworkFallback.cause(failure).getMessage());
             return;
         }
         try {
-            assembly.write(order, data);
+            partialFile.write(order, data);
             progress.advance(data.length);
         } catch (IOException e) {
             synchronized (this) {
-                broken = e;
+                writeFailure = e;
             }
         }
     }
 
-    private synchronized void lose(String why) {
-        lost.add(why);
+    private synchronized void recordLoss(String message) {
+        lost.add(message);
     }
 
     private synchronized int result(int begun) throws IOException {
-        if (broken != null) {
-            throw broken;
+        if (writeFailure != null) {
+            throw writeFailure;
         }
         if (lost.isEmpty()) {
             return begun;
         }
-        throw new CommandFailure(ExitCode.INCOMPLETE, (lost.size() < MOST_LOST ? "" : "at least ") + lost.size() + " of "
-                + manifest.count() + " chunks could not be fetched; what has come is kept, the same command goes on from "
-                + "there. First: " + lost.get(0));
+        throw new CommandFailure(ExitCode.INCOMPLETE,
+                (lost.size() < MAX_LOST ? "" : "at least ") + lost.size() + " of "
+                + manifest.count() + " chunks could not be fetched; run the same command again to resume. "
+                + "First error: " + lost.get(0));
     }
 }

@@ -14,14 +14,14 @@ import java.util.List;
 import apidrive.manifest.Manifest;
 import apidrive.manifest.ManifestWriter;
 
-/** Writes {@code .apidrive} files: whole and flushed, or not at all. */
+/** Writes {@code .apidrive} files atomically and flushes them to disk. */
 public final class ManifestFile {
     private static final String NEW = ".new";
 
     private ManifestFile() {
     }
 
-    /** Replaces what is there. */
+    /** Writes the manifests, replacing any existing file. */
     public static void write(List<Manifest> files, Path path) throws IOException {
         Path unfinished = path.resolveSibling(path.getFileName() + NEW);
         try (FileChannel channel = FileChannel.open(unfinished, StandardOpenOption.CREATE,

@@ -24,7 +24,7 @@ import apidrive.manifest.ManifestBuilder;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Digest;
 
-/** Stores a file's chunks, a bounded number of copies at once. */
+/** Stores the chunks of a file, a limited number of copies at a time. */
 public final class ManifestUpload {
     private final Http http;
     private final Destination destination;
@@ -35,91 +35,92 @@ public final class ManifestUpload {
     private ChunkedFile file;
     private PutJournal journal;
     private ManifestBuilder manifest;
-    private RequestBatchers bundles;
+    private RequestBatchers batchers;
     private Throwable failure;
-    private int recalled;
-    private int fewer;
-    private int fewest = Integer.MAX_VALUE;
+    private int resumedCopies;
+    private int underReplicated;
+    private int minReplicas = Integer.MAX_VALUE;
 
     public ManifestUpload(Http http, Destination destination, Duration patience, Progress progress) {
         this.http = http;
         this.destination = destination;
         this.servers = destination.servers().stream()
-                .map(url -> new Server(url.toString(), patience, progress::say)).toList();
+                .map(url -> new Server(url.toString(), patience, progress::printNote)).toList();
         destination.servers().forEach(url -> numbers.put(url, numbers.size()));
         this.progress = progress;
     }
 
-    /** Stores what the journal does not name; throws a {@link CommandFailure} when that cannot be. */
-    public Manifest run(ChunkedFile source, String name, PutJournal notes, int connections)
+    /** Stores the copies that are not in the journal yet; throws a {@link CommandFailure} if that fails. */
+    public Manifest run(ChunkedFile source, String name, PutJournal putJournal, int connections)
             throws IOException, InterruptedException {
         file = source;
-        journal = notes;
+        journal = putJournal;
         manifest = new ManifestBuilder(name);
-        bundles = new RequestBatchers(http, connections, servers.size(), destination.acknowledgements());
-        for (int order = 0; order < file.count() && goesOn(); order++) {
+        batchers = new RequestBatchers(http, connections, servers.size(), destination.acknowledgements());
+        for (int order = 0; order < file.count() && shouldContinue(); order++) {
             store(order);
         }
-        bundles.awaitAll();
-        if (failure instanceof IOException broken) {
-            throw broken;
+        batchers.awaitAll();
+        if (failure instanceof IOException ioFailure) {
+            throw ioFailure;
         }
         if (failure != null) {
             throw new CommandFailure(ExitCode.INCOMPLETE, failure.getMessage()
-                    + ". What is stored is noted; the same command goes on from there");
+                    + ". Run the same command again to resume");
         }
         return manifest.build();
     }
 
-    /** Copies that an earlier run had stored. */
-    public int recalled() {
-        return recalled;
+    /** The number of copies that an earlier run stored. */
+    public int resumedCopies() {
+        return resumedCopies;
     }
 
-    /** Chunks with fewer copies under one id than asked for, since servers gave different ones. */
-    public synchronized int fewer() {
-        return fewer;
+    /** The number of chunks with too few copies under one id, because servers assigned different ids. */
+    public synchronized int underReplicated() {
+        return underReplicated;
     }
 
-    /** On how many servers, as these said, the chunk was kept that is kept on the fewest; 0 for a file without chunks. */
-    public synchronized int fewest() {
-        return fewest == Integer.MAX_VALUE ? 0 : fewest;
+    /** The lowest number of replicas that servers reported for any chunk; 0 for an empty file. */
+    public synchronized int minReplicas() {
+        return minReplicas == Integer.MAX_VALUE ? 0 : minReplicas;
     }
 
     private void store(int order) throws IOException, InterruptedException {
         int size = file.size(order);
-        byte[] contract = destination.contract(size);
-        file.read(order, contract, StoreRequestBody.OFFSET);
-        Digest digest = Digest.of(contract, StoreRequestBody.OFFSET, size);
-        ChunkId own = ChunkId.of(digest);
-        BitSet having = new BitSet();
-        journal.recall(order, own, (server, given) -> having.set(server));
-        ChunkPut put = new ChunkPut(http, own, contract, destination, destination.candidates(own, servers, having),
-                (server, bytes) -> bundles.store(destination.servers().get(server), bytes),
-                (keepers, given) -> note(order, keepers, own, given));
-        journal.recall(order, own, put::with);
-        recalled += having.cardinality();
-        int needed = Math.max(0, destination.acknowledgements() - having.cardinality());
-        bundles.begin(needed);
+        byte[] requestBody = destination.requestBody(size);
+        file.read(order, requestBody, StoreRequestBody.OFFSET);
+        Digest digest = Digest.of(requestBody, StoreRequestBody.OFFSET, size);
+        ChunkId derivedId = ChunkId.of(digest);
+        BitSet alreadyStored = new BitSet();
+        journal.replay(order, derivedId, (server, assignedId) -> alreadyStored.set(server));
+        ChunkPut put = new ChunkPut(http, derivedId, requestBody, destination,
+                destination.candidates(derivedId, servers, alreadyStored),
+                (server, bytes) -> batchers.store(destination.servers().get(server), bytes),
+                (replicas, assignedId) -> addToJournal(order, replicas, derivedId, assignedId));
+        journal.replay(order, derivedId, put::with);
+        resumedCopies += alreadyStored.cardinality();
+        int needed = Math.max(0, destination.acknowledgements() - alreadyStored.cardinality());
+        batchers.acquire(needed);
         put.start().whenComplete((placed, thrown) -> {
             try {
                 if (thrown != null) {
                     fail(thrown);
                 } else {
-                    keep(order, placed, size, digest);
+                    addToManifest(order, placed, size, digest);
                 }
             } finally {
-                bundles.end(needed);
+                batchers.release(needed);
             }
         });
     }
 
-    /** A server that came to the network while this runs stands in the manifest alone. */
-    private void note(int order, List<ServerUrl> keepers, ChunkId own, ChunkId given) {
+    /** Adds copies to the journal. A server that joined during this run appears only in the manifest. */
+    private void addToJournal(int order, List<ServerUrl> replicas, ChunkId derivedId, ChunkId assignedId) {
         try {
-            for (ServerUrl keeper : keepers) {
-                if (numbers.containsKey(keeper)) {
-                    journal.append(order, numbers.get(keeper), own, given);
+            for (ServerUrl replica : replicas) {
+                if (numbers.containsKey(replica)) {
+                    journal.append(order, numbers.get(replica), derivedId, assignedId);
                 }
             }
         } catch (IOException e) {
@@ -127,15 +128,15 @@ public final class ManifestUpload {
         }
     }
 
-    private synchronized void keep(int order, ChunkPut.Placed placed, int size, Digest digest) {
-        List<URI> at = placed.servers().stream().map(ServerUrl::retrieve).toList();
-        manifest.add(order, placed.id(), at, OptionalInt.of(size), Optional.of(digest));
-        fewer += at.size() < destination.acknowledgements() ? 1 : 0;
-        fewest = Math.min(fewest, at.size());
+    private synchronized void addToManifest(int order, ChunkPut.Placed placed, int size, Digest digest) {
+        List<URI> urls = placed.servers().stream().map(ServerUrl::retrieve).toList();
+        manifest.add(order, placed.id(), urls, OptionalInt.of(size), Optional.of(digest));
+        underReplicated += urls.size() < destination.acknowledgements() ? 1 : 0;
+        minReplicas = Math.min(minReplicas, urls.size());
         progress.advance(size);
     }
 
-    private synchronized boolean goesOn() {
+    private synchronized boolean shouldContinue() {
         return failure == null;
     }
 

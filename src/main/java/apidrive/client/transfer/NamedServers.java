@@ -11,12 +11,12 @@ import apidrive.client.http.ServerUrl;
 import apidrive.client.http.StoreRequestBody;
 import apidrive.wire.ChunkId;
 
-/** Servers that know nothing of each other: every copy is sent, each to another of them. */
+/** Servers that do not form a network. The client sends each copy to a different one. */
 public final class NamedServers implements Destination {
     private final List<ServerUrl> servers;
     private final int copies;
 
-    /** Each chunk goes to {@code copies} of the servers, at most to all. */
+    /** Each chunk goes to {@code copies} of the servers, or to all if there are fewer. */
     public NamedServers(List<ServerUrl> servers, int copies) {
         this.servers = servers;
         this.copies = Math.min(copies, servers.size());
@@ -33,26 +33,27 @@ public final class NamedServers implements Destination {
     }
 
     @Override
-    public Candidates candidates(ChunkId id, List<Server> states, BitSet having) {
+    public Candidates candidates(ChunkId id, List<Server> states, BitSet alreadyStored) {
         List<Candidate> all = new ArrayList<>();
-        for (int server = having.nextClearBit(0); server < servers.size(); server = having.nextClearBit(server + 1)) {
+        for (int server = alreadyStored.nextClearBit(0); server < servers.size();
+                server = alreadyStored.nextClearBit(server + 1)) {
             all.add(new Candidate(states.get(server), server, servers.get(server).store()));
         }
-        return new Candidates(all, candidate -> candidate.server().chosen());
+        return new Candidates(all, candidate -> candidate.server().requestCount());
     }
 
     @Override
-    public List<ServerUrl> keepers(ServerUrl server, List<ServerUrl> told) {
+    public List<ServerUrl> replicas(ServerUrl server, List<ServerUrl> reported) {
         return List.of(server);
     }
 
     @Override
-    public boolean mayOvertake() {
+    public boolean mayHedge() {
         return false;
     }
 
     @Override
-    public byte[] contract(int size) {
+    public byte[] requestBody(int size) {
         return StoreRequestBody.of(size, null, null);
     }
 }

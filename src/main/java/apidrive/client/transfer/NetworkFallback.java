@@ -27,93 +27,96 @@ import apidrive.client.login.Login;
 import apidrive.manifest.Manifest;
 
 /**
- * The way to chunks whose servers are gone: a network heals what it loses, so that a chunk is on servers that its manifest
- * does not name, and any server of the network fetches it from there. Threads share it.
+ * Finds chunks whose servers are gone. A network heals lost copies onto servers that the manifest does not list, and
+ * any server of the network can fetch them from there. Thread-safe.
  */
 final class NetworkFallback {
-    private static final int MOST_ASKED_FOR_NETWORK = 32;
-    private static final int MOST_ASKED = 6;  // for a chunk: each looks everywhere itself
+    private static final int MAX_DISCOVERY_SERVERS = 32;
+    private static final int MAX_SERVERS = 6;  // per chunk; each server searches the whole network
 
     private final Http http;
     private final Manifest manifest;
-    private final List<ServerUrl> others;
+    private final List<ServerUrl> extraServers;
     private final Optional<ServerUrl> loginServer = Login.read().map(Login::server);
     private final Function<ServerUrl, Server> newServer;
     private final Map<ServerUrl, Server> servers = new ConcurrentHashMap<>();
     private CompletableFuture<Optional<NetworkView>> network;
 
-    /** {@code others} are asked as well. */
-    NetworkFallback(Http http, Manifest manifest, List<ServerUrl> others, Function<ServerUrl, Server> newServer) {
+    /** Asks {@code extraServers} in addition to the servers of the network. */
+    NetworkFallback(Http http, Manifest manifest, List<ServerUrl> extraServers,
+            Function<ServerUrl, Server> newServer) {
         this.http = http;
         this.manifest = manifest;
-        this.others = others;
+        this.extraServers = extraServers;
         this.newServer = newServer;
     }
 
-    /** What is known of a server that the manifest names, so that it is shared. */
-    void knows(ServerUrl url, Server server) {
+    /** Registers a server of the manifest, so that its state is shared with the caller. */
+    void register(ServerUrl url, Server server) {
         servers.put(url, server);
     }
 
-    /** The network of the manifest's servers; they are asked when it is first needed. */
+    /** Returns the network of the manifest's servers, which the first call discovers. */
     synchronized CompletableFuture<Optional<NetworkView>> network() {
         if (network == null) {
             List<ServerUrl> known = new ArrayList<>();
             manifest.places().forEach(place -> ServerUrl.ofRetrieve(place).ifPresent(known::add));
             Collections.shuffle(known);
-            Set<ServerUrl> asked = new LinkedHashSet<>(others);
-            known.stream().limit(MOST_ASKED_FOR_NETWORK).forEach(asked::add);
-            network = new Discovery(http).any(asked);
+            Set<ServerUrl> seeds = new LinkedHashSet<>(extraServers);
+            known.stream().limit(MAX_DISCOVERY_SERVERS).forEach(seeds::add);
+            network = new Discovery(http).any(seeds);
         }
         return network;
     }
 
     /**
-     * Servers that may have the chunk though the manifest does not name them for it, the likeliest first: those of the
-     * network, where there is one, else the others. None is there under two addresses.
+     * Returns servers that may have the chunk although the manifest does not list them for it, the likeliest first.
+     * They come either from the network or, without one, from the extra servers, so none appears under two addresses.
      */
     CompletableFuture<List<ServerUrl>> serversFor(int order) {
         return network().thenApply(found -> {
-            Set<ServerUrl> servers = new LinkedHashSet<>(found.map(known -> known.ranking(manifest.id(order))).orElse(others));
+            Set<ServerUrl> servers = new LinkedHashSet<>(found.map(known -> known.ranking(manifest.id(order)))
+                    .orElse(extraServers));
             manifest.urls(order).forEach(place -> ServerUrl.ofRetrieve(place).ifPresent(servers::remove));
             return List.copyOf(servers);
         });
     }
 
     /**
-     * Asks those that the manifest names and, where they have not the chunk or nobody is left but some that are to be waited
-     * for, some of the others; fails with what all of them said.
+     * Asks the servers of the manifest. If they lack the chunk or require a long wait, asks some other servers. A
+     * failure lists the errors of all of them.
      */
-    <T> CompletableFuture<T> find(Query<T> question, int order, Candidates named) {
-        return new HedgedRequest<>(http, question, named).beforeWaiting(() -> serversFor(order).thenCompose(found ->
-                        new HedgedRequest<>(http, question, candidates(someAndOthers(found))).withoutWaiting().start()))
-                .start().exceptionallyCompose(failure -> ask(question, order, failure));
+    <T> CompletableFuture<T> find(Query<T> query, int order, Candidates named) {
+        return new HedgedRequest<>(http, query, named).withFallback(() -> serversFor(order).thenCompose(found ->
+                        new HedgedRequest<>(http, query, candidates(selectServers(found))).withoutWaiting().start()))
+                .start().exceptionallyCompose(failure -> findElsewhere(query, order, failure));
     }
 
-    /** Asks some of them for what the named ones had not, as {@code before} says; fails with both. */
-    private <T> CompletableFuture<T> ask(Query<T> question, int order, Throwable before) {
-        return serversFor(order).thenApply(this::someAndOthers).thenCompose(found -> found.isEmpty()
+    /** Asks other servers after those of the manifest failed with {@code before}. A failure reports both errors. */
+    private <T> CompletableFuture<T> findElsewhere(Query<T> query, int order, Throwable before) {
+        return serversFor(order).thenApply(this::selectServers).thenCompose(found -> found.isEmpty()
                 ? CompletableFuture.<T>failedFuture(cause(before))
-                : new HedgedRequest<>(http, question, candidates(found)).start().exceptionallyCompose(failure ->
-                        CompletableFuture.failedFuture(new CommandFailure(ExitCode.INCOMPLETE, cause(before).getMessage()
-                                + "; nor is it elsewhere in the network: " + cause(failure).getMessage()))));
+                : new HedgedRequest<>(http, query, candidates(found)).start().exceptionallyCompose(failure ->
+                        CompletableFuture.failedFuture(new CommandFailure(ExitCode.INCOMPLETE,
+                                cause(before).getMessage()
+                                + "; also not found elsewhere in the network: " + cause(failure).getMessage()))));
     }
 
-    /** Asks some of the network's servers, whichever they are. */
-    <T> CompletableFuture<T> askAny(Query<T> question) {
+    /** Asks a few random servers of the network. */
+    <T> CompletableFuture<T> askAny(Query<T> query) {
         return network().thenCompose(found -> {
             List<ServerUrl> all = new ArrayList<>();
             found.ifPresent(known -> all.addAll(known.servers()));
             Collections.shuffle(all);
-            return new HedgedRequest<>(http, question, candidates(someAndOthers(all))).start();
+            return new HedgedRequest<>(http, query, candidates(selectServers(all))).start();
         });
     }
 
-    /** Others at last: one that the user named may be in the network under another address, which alone he reaches. */
-    private Set<ServerUrl> someAndOthers(List<ServerUrl> found) {
+    /** Adds the extra servers to the first few found: the client may reach a server only at the user's address. */
+    private Set<ServerUrl> selectServers(List<ServerUrl> found) {
         Set<ServerUrl> all = new LinkedHashSet<>();
-        found.stream().limit(MOST_ASKED).forEach(all::add);
-        all.addAll(others);
+        found.stream().limit(MAX_SERVERS).forEach(all::add);
+        all.addAll(extraServers);
         loginServer.ifPresent(all::add);  // may be the only server of the network that lets the user read
         return all;
     }
@@ -125,7 +128,7 @@ final class NetworkFallback {
         return new Candidates(all, Candidate::number);
     }
 
-    /** What failed, without what a future wraps around it. */
+    /** Unwraps a {@link CompletionException}. */
     static Throwable cause(Throwable failure) {
         return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }

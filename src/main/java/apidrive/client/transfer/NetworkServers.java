@@ -17,8 +17,8 @@ import apidrive.client.http.StoreRequestBody;
 import apidrive.wire.ChunkId;
 
 /**
- * The servers of a network: a chunk is sent once, to the first of those that are to keep it, and that one sees to the other
- * copies. Where it does not answer the next one gets it, at last the servers that the user named.
+ * The servers of a network. The client sends a chunk once, to its first replica, which makes the other copies. If that
+ * replica does not answer, the client tries the next ones, and finally the servers that the user gave.
  */
 public final class NetworkServers implements Destination {
     private final NetworkView network;
@@ -28,14 +28,14 @@ public final class NetworkServers implements Destination {
     private final Map<ServerUrl, Integer> numbers = new HashMap<>();
     private final int listed;
 
-    /** What a store write concerns for is null where the network's own rule is to hold. */
+    /** {@code copies} and {@code ack} are the write concern; null means the default of the network. */
     public NetworkServers(NetworkView network, List<ServerUrl> named, Integer copies, Integer ack) {
         this.network = network;
         this.copies = copies;
         this.ack = ack;
         Set<ServerUrl> all = new LinkedHashSet<>(network.servers());
         this.listed = all.size();
-        all.addAll(named);  // one that is listed under another address is reached by this one at any rate
+        all.addAll(named);  // the network may list them under addresses that the client cannot reach
         this.servers = List.copyOf(all);
         servers.forEach(server -> numbers.put(server, numbers.size()));
     }
@@ -51,37 +51,37 @@ public final class NetworkServers implements Destination {
     }
 
     @Override
-    public Candidates candidates(ChunkId id, List<Server> states, BitSet having) {
+    public Candidates candidates(ChunkId id, List<Server> states, BitSet alreadyStored) {
         List<Candidate> all = new ArrayList<>();
-        network.ranking(id).forEach(server -> add(all, numbers.get(server), states, having));
+        network.ranking(id).forEach(server -> add(all, numbers.get(server), states, alreadyStored));
         for (int server = listed; server < servers.size(); server++) {
-            add(all, server, states, having);
+            add(all, server, states, alreadyStored);
         }
         return new Candidates(all, all::indexOf);
     }
 
-    /** What an address that is not listed keeps cannot be known; but by it the user reached the network. */
+    /** Also includes an unlisted server: it may not have the chunk, but the user reaches the network through it. */
     @Override
-    public List<ServerUrl> keepers(ServerUrl server, List<ServerUrl> told) {
-        Set<ServerUrl> keepers = new LinkedHashSet<>(told);
-        if (told.isEmpty() || numbers.getOrDefault(server, listed) >= listed) {
-            keepers.add(server);
+    public List<ServerUrl> replicas(ServerUrl server, List<ServerUrl> reported) {
+        Set<ServerUrl> replicas = new LinkedHashSet<>(reported);
+        if (reported.isEmpty() || numbers.getOrDefault(server, listed) >= listed) {
+            replicas.add(server);
         }
-        return List.copyOf(keepers);
+        return List.copyOf(replicas);
     }
 
     @Override
-    public boolean mayOvertake() {
+    public boolean mayHedge() {
         return true;
     }
 
     @Override
-    public byte[] contract(int size) {
+    public byte[] requestBody(int size) {
         return StoreRequestBody.of(size, copies, ack);
     }
 
-    private void add(List<Candidate> all, int server, List<Server> states, BitSet having) {
-        if (!having.get(server)) {
+    private void add(List<Candidate> all, int server, List<Server> states, BitSet alreadyStored) {
+        if (!alreadyStored.get(server)) {
             all.add(new Candidate(states.get(server), server, servers.get(server).store()));
         }
     }

@@ -32,8 +32,8 @@ import apidrive.client.http.ServerUrl;
 import apidrive.wire.ChunkId;
 
 /**
- * Stores a file as an object on one server, in parts (tus 1.0), and goes on with an upload that was interrupted, in this run or an
- * earlier one.
+ * Stores a file as an object on one server, in parts (tus 1.0). Resumes an upload that was interrupted in this run or
+ * an earlier one.
  */
 public final class ObjectPut {
     /** The header with the key of a private upload. */
@@ -42,19 +42,19 @@ public final class ObjectPut {
     /**
      * How an object is stored.
      *
-     * @param query     the write concern: empty, or from the question mark on
+     * @param query     the write concern as a query string with its question mark, or empty
      * @param lifetime  how long the object is kept
      * @param isPrivate whether the server encrypts the bytes before it stores them
      */
     public record Options(String query, Optional<String> lifetime, boolean isPrivate) {
     }
 
-    /** The object that a file has become. Only a private one has a {@code key}; {@code sha256} is of the file. */
+    /** A stored object. Only a private one has a {@code key}; {@code sha256} is the digest of the file. */
     public record Done(ChunkId root, URI url, long bytes, String sha256, Optional<String> key, URI upload) {
     }
 
     private static final long PART_BYTES = 32 << 20;
-    private static final int MOST_ANSWER = 64 << 10;
+    private static final int MAX_ANSWER_BYTES = 64 << 10;
     private static final int OFFSET_MISMATCH = 409;
     private static final int LOCKED = 423;
     private static final Duration LOCKED_PAUSE = Duration.ofSeconds(1);
@@ -73,113 +73,118 @@ public final class ObjectPut {
     }
 
     /**
-     * Throws a {@link CommandFailure}.
+     * Uploads the file; throws a {@link CommandFailure} if that fails.
      *
-     * @param journal says how far the upload came; the caller deletes it when the object is stored
+     * @param journal records the URL of the upload; the caller deletes it when the object is stored
      */
     public Done put(Path file, Path journal, Progress progress) throws IOException, InterruptedException {
         long length = Files.size(file);
         String state = length + " " + Files.getLastModifiedTime(file).toMillis();
-        RetryPolicy perseverance = new RetryPolicy(patience);
-        URI upload = resumed(journal, state);
-        ServerResponse standing = upload == null ? null : standing(upload, perseverance);
-        if (standing == null || !standing.isSuccess()) {
-            upload = created(file, length, perseverance);
+        RetryPolicy retry = new RetryPolicy(patience);
+        URI upload = readJournal(journal, state);
+        ServerResponse uploadStatus = upload == null ? null : uploadStatus(upload, retry);
+        if (uploadStatus == null || !uploadStatus.isSuccess()) {
+            upload = createUpload(file, length, retry);
             Files.deleteIfExists(journal);
             Files.createFile(journal, UserFolders.onlyForOwner());  // the URL gives access to the bytes
             Files.writeString(journal, upload + "\n" + state + "\n");
-            standing = standing(upload, perseverance);
+            uploadStatus = uploadStatus(upload, retry);
         }
-        long offset = offset(standing);
-        if (options.isPrivate() && standing.headers().firstValue(KEY).isEmpty()) {
+        long offset = offset(uploadStatus);
+        if (options.isPrivate() && uploadStatus.headers().firstValue(KEY).isEmpty()) {
             Files.delete(journal);
             throw new CommandFailure(ExitCode.FAILED, server + " would not encrypt the upload, so it was not sent");
         }
         progress.advance(offset);
         while (offset < length) {
-            ServerResponse answer = part(file, upload, offset, Math.min(PART_BYTES, length - offset), perseverance);
-            long now = offset(answer);
-            progress.advance(now - offset);
-            if (now > offset) {
-                perseverance.progressed();
+            ServerResponse answer = sendPart(file, upload, offset, Math.min(PART_BYTES, length - offset), retry);
+            long newOffset = offset(answer);
+            progress.advance(newOffset - offset);
+            if (newOffset > offset) {
+                retry.reset();
             }
-            offset = now;
-            standing = answer;
+            offset = newOffset;
+            uploadStatus = answer;
         }
-        return done(upload, standing, length, file, journal);
+        return done(upload, uploadStatus, length, file, journal);
     }
 
     /** Deletes a finished upload; its object stays. A failure does no harm, because the upload expires anyway. */
     public void deleteUpload(Done done) {
-        http.exchange("DELETE", done.upload(), BodyPublishers.noBody(), PROTOCOL, MOST_ANSWER)
+        http.exchange("DELETE", done.upload(), BodyPublishers.noBody(), PROTOCOL, MAX_ANSWER_BYTES)
                 .exceptionally(failure -> null).join();
     }
 
-    /** The upload that was noted for the file as it is; null for none. */
-    private URI resumed(Path journal, String state) throws IOException {
+    /** Returns the URL of the upload in the journal; null if there is none or the file has changed. */
+    private URI readJournal(Path journal, String state) throws IOException {
         if (!Files.exists(journal)) {
             return null;
         }
         String[] lines = Files.readString(journal).split("\n");
         try {
-            return lines.length == 2 && lines[1].equals(state) && lines[0].startsWith(server + "/") ? URI.create(lines[0]) : null;
+            boolean isSameFile = lines.length == 2 && lines[1].equals(state);
+            return isSameFile && lines[0].startsWith(server + "/") ? URI.create(lines[0]) : null;
         } catch (IllegalArgumentException e) {
             return null;
         }
     }
 
-    private URI created(Path file, long length, RetryPolicy perseverance) throws IOException, InterruptedException {
+    private URI createUpload(Path file, long length, RetryPolicy retry) throws IOException, InterruptedException {
         String type = Files.probeContentType(file);
-        String metadata = "filename " + base64(file.getFileName().toString()) + (type == null ? "" : ",filetype " + base64(type))
+        String metadata = "filename " + base64(file.getFileName().toString())
+                + (type == null ? "" : ",filetype " + base64(type))
                 + options.lifetime().map(text -> ",lifetime " + base64(text)).orElse("")
                 + (options.isPrivate() ? ",private" : "");
         URI url = server.upload(options.query());
-        Map<String, String> fields = Map.of("Tus-Resumable", "1.0.0", "Upload-Length", Long.toString(length),
+        Map<String, String> headers = Map.of("Tus-Resumable", "1.0.0", "Upload-Length", Long.toString(length),
                 "Upload-Metadata", metadata, SecretFile.HEADER, SecretFile.ofUser().readOrCreate());
-        ServerResponse answer = perseverance.answer(server,
-                () -> http.exchange("POST", url, BodyPublishers.noBody(), fields, MOST_ANSWER));
+        ServerResponse answer = retry.answer(server,
+                () -> http.exchange("POST", url, BodyPublishers.noBody(), headers, MAX_ANSWER_BYTES));
         if (!answer.isSuccess()) {
-            throw new CommandFailure(ExitCode.FAILED, server + ": " + answer.words());
+            throw new CommandFailure(ExitCode.FAILED, server + ": " + answer.describe());
         }
-        return located(url, answer, "Location");
+        return readLocation(url, answer, "Location");
     }
 
-    private ServerResponse standing(URI upload, RetryPolicy perseverance) throws InterruptedException {
-        return perseverance.answer(server, () -> http.exchange("HEAD", upload, BodyPublishers.noBody(), PROTOCOL, 0));
+    private ServerResponse uploadStatus(URI upload, RetryPolicy retry) throws InterruptedException {
+        return retry.answer(server, () -> http.exchange("HEAD", upload, BodyPublishers.noBody(), PROTOCOL, 0));
     }
 
-    /** The answer to a part; where that was none, or the upload stands elsewhere, the answer that tells where. */
-    private ServerResponse part(Path file, URI upload, long offset, long length, RetryPolicy perseverance)
+    /** Sends one part. Returns a response with the server's offset, which it requests separately after a failure. */
+    private ServerResponse sendPart(Path file, URI upload, long offset, long length, RetryPolicy retry)
             throws IOException, InterruptedException {
-        RequestFailure outcome;
+        RequestFailure failure;
         try {
-            ServerResponse answer = http.exchange("PATCH", upload, body(file, offset, length), Map.of("Tus-Resumable", "1.0.0",
-                    "Upload-Offset", Long.toString(offset), "Content-Type", "application/offset+octet-stream"), MOST_ANSWER).get();
+            ServerResponse answer = http.exchange("PATCH", upload, body(file, offset, length),
+                    Map.of("Tus-Resumable", "1.0.0",
+                    "Upload-Offset", Long.toString(offset), "Content-Type", "application/offset+octet-stream"),
+                    MAX_ANSWER_BYTES).get();
             if (answer.isSuccess()) {
                 return answer;
             }
-            outcome = answer.status() == LOCKED || answer.status() == OFFSET_MISMATCH
-                    ? new RequestFailure(RequestFailure.Kind.BUSY, answer.words(), Optional.of(LOCKED_PAUSE)) : RequestFailure.of(answer);
+            failure = answer.status() == LOCKED || answer.status() == OFFSET_MISMATCH
+                    ? new RequestFailure(RequestFailure.Kind.BUSY, answer.describe(), Optional.of(LOCKED_PAUSE))
+                    : RequestFailure.of(answer);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof UncheckedIOException unreadable) {
                 throw unreadable.getCause();
             }
-            outcome = RequestFailure.of(e.getCause());
+            failure = RequestFailure.of(e.getCause());
         }
-        perseverance.pause(server, outcome);
-        ServerResponse standing = standing(upload, perseverance);
-        if (!standing.isSuccess()) {
-            throw new CommandFailure(ExitCode.INCOMPLETE, server + ": the upload is gone; the same command begins it anew");
+        retry.pause(server, failure);
+        ServerResponse uploadStatus = uploadStatus(upload, retry);
+        if (!uploadStatus.isSuccess()) {
+            throw new CommandFailure(ExitCode.INCOMPLETE, server + ": the upload is gone; run the same command again");
         }
-        return standing;
+        return uploadStatus;
     }
 
     private Done done(URI upload, ServerResponse answer, long length, Path file, Path journal)
             throws IOException, InterruptedException {
-        URI url = located(server.upload(""), answer, "Object-Location");
+        URI url = readLocation(server.upload(""), answer, "Object-Location");
         String path = url.getPath();
         ChunkId root = ChunkId.parse(path.substring(path.lastIndexOf('/') + 1))
-                .orElseThrow(() -> new CommandFailure(ExitCode.FAILED, server + ": it names no object"));
+                .orElseThrow(() -> new CommandFailure(ExitCode.FAILED, server + ": its answer has no object id"));
         String sha256 = FileDigest.of(file);
         if (options.isPrivate()) {  // the object has the digest of the encrypted bytes, so the caller has to compare
             return new Done(root, url, length, sha256, answer.headers().firstValue(KEY), upload);
@@ -187,27 +192,28 @@ public final class ObjectPut {
         ServerResponse object = new RetryPolicy(patience).answer(server, () -> http.head(url));
         if (!object.headers().firstValue("ETag").orElse("").equals('"' + sha256 + '"')) {
             Files.delete(journal);
-            throw new CommandFailure(ExitCode.FAILED, "the object is not the file: it was changed meanwhile, or the server took other bytes");
+            throw new CommandFailure(ExitCode.FAILED,
+                    "the object differs from the file: the file has changed, or the server stored the wrong bytes");
         }
         return new Done(root, url, length, sha256, Optional.empty(), upload);
     }
 
     private long offset(ServerResponse answer) {
         return answer.headers().firstValueAsLong("Upload-Offset")
-                .orElseThrow(() -> new CommandFailure(ExitCode.FAILED, server + ": it does not tell where the upload stands"));
+                .orElseThrow(() -> new CommandFailure(ExitCode.FAILED, server + ": its answer has no Upload-Offset"));
     }
 
-    /** Where a server points to, which has to be itself. */
-    private URI located(URI from, ServerResponse answer, String field) {
+    /** Reads a URL from a response header. The URL must belong to the same server. */
+    private URI readLocation(URI from, ServerResponse answer, String header) {
         try {
-            URI url = from.resolve(answer.headers().firstValue(field).orElseThrow());
+            URI url = from.resolve(answer.headers().firstValue(header).orElseThrow());
             if (url.toString().startsWith(server + "/")) {
                 return url;
             }
         } catch (IllegalArgumentException | NoSuchElementException e) {
-            throw new CommandFailure(ExitCode.FAILED, server + ": its answer has no usable " + field);
+            throw new CommandFailure(ExitCode.FAILED, server + ": its answer has no usable " + header);
         }
-        throw new CommandFailure(ExitCode.FAILED, server + ": it points elsewhere");
+        throw new CommandFailure(ExitCode.FAILED, server + ": its answer points to another server");
     }
 
     /** A part of the file, read as it is sent. */
@@ -222,7 +228,7 @@ public final class ObjectPut {
         }), length);
     }
 
-    /** As much of a stream, and no more. */
+    /** The first bytes of a stream, up to a limit. */
     private static final class Part extends FilterInputStream {
         private long left;
 

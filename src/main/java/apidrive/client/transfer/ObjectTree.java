@@ -24,9 +24,9 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.Digest;
 import apidrive.wire.Disposition;
 
-/** Reads the tree of an object, each node checked against what names it, so that the object's chunks can be fetched like a file's. */
+/** Reads and verifies the tree of an object, and turns it into a manifest for downloading its chunks. */
 public final class ObjectTree {
-    /** Carries an interruption through the walk, which knows of none. */
+    /** Carries an interruption through {@link TreeWalk}, which allows no checked exceptions. */
     private static final class Interrupted extends RuntimeException {
         private final transient InterruptedException cause;
 
@@ -40,18 +40,18 @@ public final class ObjectTree {
     private final List<ServerUrl> servers;
     private final Duration patience;
 
-    /** Asks the servers in turn, at least one. */
+    /** Asks the servers in order; there must be at least one. */
     public ObjectTree(Http http, List<ServerUrl> servers, Duration patience) {
         this.http = http;
         this.servers = servers;
         this.patience = patience;
     }
 
-    /** The object's leaves, to be had at the servers; its name is what one of them calls it, else its root's. */
+    /** Returns a manifest of the object's leaves. Its name comes from a server, or else is the id of the root. */
     public Manifest manifest(ChunkId id) throws InterruptedException {
         Chunk chunk = Chunk.of(chunk(id));
         if (!chunk.id().equals(id)) {
-            throw new CommandFailure(ExitCode.FAILED, "the servers gave other bytes than those of " + id);
+            throw new CommandFailure(ExitCode.FAILED, "the servers returned the wrong bytes for " + id);
         }
         TreeNode root = TreeNode.root(TreeShape.STANDARD, chunk);
         ManifestBuilder manifest = new ManifestBuilder(name(id));
@@ -60,7 +60,8 @@ public final class ObjectTree {
         try {
             for (long order = 0; leaves.hasNext(); order++) {
                 TreeWalk.Leaf leaf = leaves.next();
-                manifest.add(order, ChunkId.of(leaf.digest()), urls, OptionalInt.of(leaf.size()), Optional.of(leaf.digest()));
+                manifest.add(order, ChunkId.of(leaf.digest()), urls, OptionalInt.of(leaf.size()),
+                        Optional.of(leaf.digest()));
             }
         } catch (Interrupted e) {
             throw e.cause;
@@ -77,19 +78,20 @@ public final class ObjectTree {
     }
 
     private byte[] chunk(ChunkId id) throws InterruptedException {
-        String complaint = "";
+        String lastError = "";
         for (ServerUrl server : servers) {
             try {
-                ServerResponse answer = new RetryPolicy(patience).answer(server, () -> http.get(server.chunk(id), Chunk.MAX_BYTES));
+                ServerResponse answer = new RetryPolicy(patience)
+                        .answer(server, () -> http.get(server.chunk(id), Chunk.MAX_BYTES));
                 if (answer.isSuccess()) {
                     return answer.body();
                 }
-                complaint = server + ": " + answer.words();
+                lastError = server + ": " + answer.describe();
             } catch (CommandFailure e) {
-                complaint = e.getMessage();
+                lastError = e.getMessage();
             }
         }
-        throw new CommandFailure(ExitCode.FAILED, "chunk " + id + " of the object is nowhere to be had: " + complaint);
+        throw new CommandFailure(ExitCode.FAILED, "chunk " + id + " of the object is not available: " + lastError);
     }
 
     private String name(ChunkId id) throws InterruptedException {
@@ -101,7 +103,7 @@ public final class ObjectTree {
                     return name.get();
                 }
             } catch (ExecutionException | ProblemException e) {
-                continue;  // it is called by its root then
+                continue;  // the name is optional
             }
         }
         return id.toString();

@@ -15,10 +15,10 @@ import apidrive.manifest.Manifest;
 final class PresenceQuery implements Query<PresenceQuery.Finding> {
     enum Finding {
         HERE,
-        /** Not under this route, which the server may not have. */
+        /** The server lacks either the chunk or this route. */
         NOT_HERE,
         /** The server has no such route. */
-        NOT_TOLD
+        UNSUPPORTED
     }
 
     private final Http http;
@@ -34,7 +34,7 @@ final class PresenceQuery implements Query<PresenceQuery.Finding> {
     }
 
     @Override
-    public CompletableFuture<ServerResponse> ask(Candidate candidate) {
+    public CompletableFuture<ServerResponse> send(Candidate candidate) {
         return http.head(server.chunkHere(manifest.id(order)));
     }
 
@@ -42,25 +42,30 @@ final class PresenceQuery implements Query<PresenceQuery.Finding> {
     public QueryResult<Finding> read(ServerResponse answer) {
         return switch (answer.status()) {
             case 404, 410 -> QueryResult.of(Finding.NOT_HERE);
-            case 405, 501 -> QueryResult.of(Finding.NOT_TOLD);
-            default -> !answer.isSuccess() ? QueryResult.none(RequestFailure.of(answer))
-                    : isTheChunk(answer) ? QueryResult.of(Finding.HERE)
-                    : QueryResult.none(RequestFailure.wrong("it keeps other bytes than those of " + words()));
+            case 405, 501 -> QueryResult.of(Finding.UNSUPPORTED);
+            default -> answer.isSuccess() ? verify(answer) : QueryResult.none(RequestFailure.of(answer));
         };
     }
 
     @Override
-    public String words() {
+    public String describe() {
         return "chunk " + order + " (" + manifest.id(order) + ")";
     }
 
-    /** Size and digest, as far as both sides tell them. */
-    private boolean isTheChunk(ServerResponse answer) {
+    private QueryResult<Finding> verify(ServerResponse answer) {
+        return matchesManifest(answer) ? QueryResult.of(Finding.HERE)
+                : QueryResult.none(RequestFailure.wrong("it has the wrong bytes for " + describe()));
+    }
+
+    /** Compares size and digest, if both the response and the manifest have them. */
+    private boolean matchesManifest(ServerResponse answer) {
         var length = answer.headers().firstValueAsLong("Content-Length");
-        if (length.isPresent() && manifest.size(order).isPresent() && length.getAsLong() != manifest.size(order).getAsInt()) {
+        if (length.isPresent() && manifest.size(order).isPresent()
+                && length.getAsLong() != manifest.size(order).getAsInt()) {
             return false;
         }
         return answer.headers().firstValue("ETag").filter(tag -> tag.matches("\"\\p{XDigit}{64}\""))
-                .flatMap(tag -> manifest.digest(order).map(digest -> tag.equalsIgnoreCase("\"" + digest + "\""))).orElse(true);
+                .flatMap(tag -> manifest.digest(order)
+                        .map(digest -> tag.equalsIgnoreCase("\"" + digest + "\""))).orElse(true);
     }
 }

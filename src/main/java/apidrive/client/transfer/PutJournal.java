@@ -20,25 +20,25 @@ import java.util.zip.CRC32C;
 import apidrive.wire.ChunkId;
 
 /**
- * Which copies of a file's chunks were acknowledged by whom: a header that names the servers, then 44 bytes a copy. A
- * torn last record is cut off; a journal of other servers keeps the copies on those that are still named. The file is
- * locked while it is open. Threads may share it.
+ * Records which servers acknowledged which chunks of a file. A header lists the servers; then each copy takes 44
+ * bytes. Opening the journal drops a torn last record, and the copies on servers that the command no longer uses. The
+ * file is locked while it is open. Thread-safe.
  */
 public final class PutJournal implements Closeable {
     private static final byte[] MAGIC = "apidrive put 1\n\0".getBytes(StandardCharsets.US_ASCII);
     private static final int HEADER_BYTES = MAGIC.length + Integer.BYTES;
-    private static final int MOST_NAMES_BYTES = 16 << 20;
+    private static final int MAX_NAMES_BYTES = 16 << 20;
     private static final int RECORD_BYTES = 3 * Integer.BYTES + 2 * ChunkId.BYTES;
     private static final int READ_BYTES = RECORD_BYTES * 2_048;
-    private static final Duration VALID = Duration.ofDays(7);  // chunks may be forgotten: leases are of 30 days or so
+    private static final Duration MAX_AGE = Duration.ofDays(7);  // well below the usual lease of 30 days
     private static final int ACK_LONGS = 3;
 
     private final Path path;
     private final FileChannel channel;
     private final List<String> servers;
-    private final long[] derived;  // two a chunk
-    private final long[][] copies; // of each chunk: server, given id, server, given id, ...
-    private boolean isUseless = true;
+    private final long[] derived;  // the id of each chunk, as two longs
+    private final long[][] copies; // per chunk: server, assigned id, server, assigned id, ...
+    private boolean deleteOnClose = true;
 
     private PutJournal(Path path, FileChannel channel, List<String> servers, int count) {
         this.path = path;
@@ -48,12 +48,12 @@ public final class PutJournal implements Closeable {
         this.copies = new long[count][];
     }
 
-    /** Hears of copies that are noted. */
-    interface Recall {
-        void noted(int server, ChunkId given);
+    /** Receives the recorded copies of a chunk. */
+    interface CopyListener {
+        void onCopy(int server, ChunkId assignedId);
     }
 
-    /** Opens or makes the journal of a file of {@code count} chunks; fails when another process has it. */
+    /** Opens or creates the journal of a file of {@code count} chunks; fails when another process has it. */
     public static PutJournal open(Path path, List<String> servers, int count, Instant now) throws IOException {
         FileChannel channel = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ,
                 StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
@@ -62,7 +62,7 @@ public final class PutJournal implements Closeable {
                 throw new OverlappingFileLockException();
             }
             PutJournal journal = new PutJournal(path, channel, servers, count);
-            journal.begin(now);
+            journal.recover(now);
             return journal;
         } catch (OverlappingFileLockException e) {
             channel.close();
@@ -73,61 +73,61 @@ public final class PutJournal implements Closeable {
         }
     }
 
-    /** Tells {@code listener} of the copies of a chunk that still has this id. */
-    void recall(int order, ChunkId id, Recall listener) {
+    /** Passes the recorded copies of a chunk to {@code listener}, unless the id of the chunk has changed. */
+    void replay(int order, ChunkId id, CopyListener listener) {
         long[] known = copies[order];
         if (known != null && isDerived(order, id)) {
             for (int i = 0; i < known.length; i += ACK_LONGS) {
-                listener.noted((int) known[i], new ChunkId(new UUID(known[i + 1], known[i + 2])));
+                listener.onCopy((int) known[i], new ChunkId(new UUID(known[i + 1], known[i + 2])));
             }
         }
     }
 
-    /** Notes one copy: of the chunk whose bytes have the id {@code own}, kept by a server as {@code given}. */
-    synchronized void append(int order, int server, ChunkId own, ChunkId given) throws IOException {
-        ByteBuffer record = ByteBuffer.allocate(RECORD_BYTES).putInt(order).putInt(server).put(own.toRfc())
-                .put(given.toRfc());
+    /** Records one copy. {@code derivedId} comes from the bytes, {@code assignedId} from the server. */
+    synchronized void append(int order, int server, ChunkId derivedId, ChunkId assignedId) throws IOException {
+        ByteBuffer record = ByteBuffer.allocate(RECORD_BYTES).putInt(order).putInt(server).put(derivedId.toRfc())
+                .put(assignedId.toRfc());
         record.putInt(crc(record.array(), RECORD_BYTES - Integer.BYTES)).flip();
         while (record.hasRemaining()) {
             channel.write(record);
         }
-        isUseless = false;
+        deleteOnClose = false;
     }
 
-    /** All is done: it will be deleted when it is closed. */
+    /** Marks the put as complete, so that closing deletes the journal. */
     public synchronized void discard() {
-        isUseless = true;
+        deleteOnClose = true;
     }
 
-    /** Deletes the file as well where it names no copy. */
+    /** Closes the file, and deletes it if it is discarded or has no records. */
     @Override
     public synchronized void close() throws IOException {
-        if (isUseless) {
-            Files.deleteIfExists(path);  // while it is still locked: nobody else's is deleted
+        if (deleteOnClose) {
+            Files.deleteIfExists(path);  // still locked, so this cannot be the journal of another process
         }
         channel.close();
     }
 
-    private void begin(Instant now) throws IOException {
+    private void recover(Instant now) throws IOException {
         ByteBuffer header = read(channel, 0, HEADER_BYTES);
         int compared = Math.min(header.remaining(), MAGIC.length);
         if (!header.slice(0, compared).equals(ByteBuffer.wrap(MAGIC, 0, compared))) {
-            throw new IOException(path + " is in the way: it was not left by an interrupted put");
+            throw new IOException(path + " already exists and is not the journal of an interrupted put");
         }
         int length = header.remaining() == HEADER_BYTES ? header.getInt(MAGIC.length) : -1;
-        if (length < 0 || length > MOST_NAMES_BYTES || channel.size() < HEADER_BYTES + length) {
+        if (length < 0 || length > MAX_NAMES_BYTES || channel.size() < HEADER_BYTES + length) {
             rewrite(now);
             return;
         }
         ByteBuffer names = read(channel, HEADER_BYTES, length);
         List<String> lines = List.of(StandardCharsets.UTF_8.decode(names).toString().split("\n"));
-        if (Instant.parse(lines.get(0)).plus(VALID).isBefore(now)) {
+        if (Instant.parse(lines.get(0)).plus(MAX_AGE).isBefore(now)) {
             rewrite(now);
             return;
         }
         List<String> known = lines.subList(1, lines.size());
         long end = load(HEADER_BYTES + length, known);
-        isUseless = end == HEADER_BYTES + length;
+        deleteOnClose = end == HEADER_BYTES + length;
         channel.truncate(end);
         channel.position(end);
         if (!known.equals(servers)) {
@@ -135,26 +135,27 @@ public final class PutJournal implements Closeable {
         }
     }
 
-    /** Reads records up to the first that is not whole; returns where that begins. */
+    /** Reads records up to the first damaged one; returns the position after the last valid one. */
     private long load(long from, List<String> known) throws IOException {
-        long good = from;
+        long position = from;
         while (true) {
-            ByteBuffer buffer = read(channel, good, READ_BYTES);
+            ByteBuffer buffer = read(channel, position, READ_BYTES);
             if (buffer.remaining() < RECORD_BYTES) {
-                return good;
+                return position;
             }
             while (buffer.remaining() >= RECORD_BYTES) {
                 byte[] record = new byte[RECORD_BYTES];
                 buffer.get(record);
                 ByteBuffer fields = ByteBuffer.wrap(record);
                 if (fields.getInt(RECORD_BYTES - Integer.BYTES) != crc(record, RECORD_BYTES - Integer.BYTES)) {
-                    return good;
+                    return position;
                 }
                 int order = fields.getInt();
                 int server = fields.getInt();
                 String name = server >= 0 && server < known.size() ? known.get(server) : "";
-                remember(order, servers.indexOf(name), fields.getLong(), fields.getLong(), fields.getLong(), fields.getLong());
-                good += RECORD_BYTES;
+                remember(order, servers.indexOf(name), fields.getLong(), fields.getLong(), fields.getLong(),
+                        fields.getLong());
+                position += RECORD_BYTES;
             }
         }
     }
@@ -180,17 +181,18 @@ public final class PutJournal implements Closeable {
         copies[order][known.length + 2] = givenLow;
     }
 
-    /** Begins the file anew with what is remembered. */
+    /** Rewrites the file from the records in memory. */
     private void rewrite(Instant begun) throws IOException {
         byte[] names = (begun + "\n" + String.join("\n", servers)).getBytes(StandardCharsets.UTF_8);
         channel.truncate(0);
         channel.position(0);
-        channel.write(ByteBuffer.allocate(HEADER_BYTES + names.length).put(MAGIC).putInt(names.length).put(names).flip());
+        channel.write(ByteBuffer.allocate(HEADER_BYTES + names.length).put(MAGIC).putInt(names.length)
+                .put(names).flip());
         for (int order = 0; order < copies.length; order++) {
             long[] known = copies[order] == null ? new long[0] : copies[order];
-            ChunkId own = new ChunkId(new UUID(derived[2 * order], derived[2 * order + 1]));
+            ChunkId derivedId = new ChunkId(new UUID(derived[2 * order], derived[2 * order + 1]));
             for (int i = 0; i < known.length; i += ACK_LONGS) {
-                append(order, (int) known[i], own, new ChunkId(new UUID(known[i + 1], known[i + 2])));
+                append(order, (int) known[i], derivedId, new ChunkId(new UUID(known[i + 1], known[i + 2])));
             }
         }
     }

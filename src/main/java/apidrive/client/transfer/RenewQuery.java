@@ -18,24 +18,25 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 
-/** Asks a server to extend the leases of some chunks; the answer is empty where it has no such route. */
+/** Asks a server to extend the leases of some chunks; the answer is empty if it has no such route. */
 final class RenewQuery implements Query<Optional<List<Document>>> {
-    private static final int MOST_ANSWER = 4 << 20;
+    private static final int MAX_ANSWER_BYTES = 4 << 20;
 
     private final Http http;
     private final int count;
-    private final byte[] contracts;
+    private final byte[] body;
 
     RenewQuery(Http http, List<ChunkId> ids) {
         this.http = http;
         this.count = ids.size();
-        this.contracts = Format.BSON.write(ids.stream().map(id -> new Document().with("Id", id)).toList());
+        this.body = Format.BSON.write(ids.stream().map(id -> new Document().with("Id", id)).toList());
     }
 
-    /** The candidate is one whose retrieve endpoint is that of an API Drive server. */
+    /** Sends the request. The URL of the candidate must be the retrieve route of an API Drive server. */
     @Override
-    public CompletableFuture<ServerResponse> ask(Candidate candidate) {
-        return http.post(ServerUrl.ofRetrieve(candidate.url()).orElseThrow().renew(), new ByteArraysBody(List.of(contracts)), MOST_ANSWER);
+    public CompletableFuture<ServerResponse> send(Candidate candidate) {
+        return http.post(ServerUrl.ofRetrieve(candidate.url()).orElseThrow().renew(),
+                new ByteArraysBody(List.of(body)), MAX_ANSWER_BYTES);
     }
 
     @Override
@@ -49,7 +50,8 @@ final class RenewQuery implements Query<Optional<List<Document>>> {
         try {
             List<Document> results = Format.BSON.readDocuments(answer.body());
             return results.size() == count ? QueryResult.of(Optional.of(results))
-                    : QueryResult.none(RequestFailure.of(new IOException("it answered " + results.size() + " results for " + count
+                    : QueryResult.none(
+                            RequestFailure.of(new IOException("it returned " + results.size() + " results for " + count
                             + " chunks")));
         } catch (ProblemException e) {
             return QueryResult.none(RequestFailure.of(new IOException("its answer cannot be read: " + e.detail())));
@@ -57,7 +59,7 @@ final class RenewQuery implements Query<Optional<List<Document>>> {
     }
 
     @Override
-    public String words() {
+    public String describe() {
         return "the renewal of " + count + " chunks";
     }
 }

@@ -20,27 +20,27 @@ import apidrive.client.http.Server;
 import apidrive.client.http.ServerUrl;
 import apidrive.manifest.Manifest;
 
-/** Counts the live copies of every chunk. Threads share it. */
+/** Counts the live copies of every chunk. Thread-safe. */
 public final class ReplicaCounter {
-    /** One server's part. */
-    private static final class Place {
+    /** The state and counts of one server. */
+    private static final class ServerCopies {
         private final Server server;
         private final URI retrieve;
         private final Optional<ServerUrl> url;
         private boolean headWorks;
         private boolean headFails;
-        private final BitSet live = new BitSet();  // orders
+        private final BitSet live = new BitSet();  // indexed by the order of the chunk
         private int missing;
 
-        private Place(URI retrieve, TransferOptions transfer, Progress progress) {
+        private ServerCopies(URI retrieve, TransferOptions transfer, Progress progress) {
             this.retrieve = retrieve;
             this.url = ServerUrl.ofRetrieve(retrieve);
             this.server = new Server(url.map(ServerUrl::toString).orElse(retrieve.toString()), transfer.patience(),
-                    progress::say);
+                    progress::printNote);
         }
     }
 
-    /** A server, how many copies are there, and how many of those that the manifest names are not. */
+    /** The live copies on a server, and the copies that the manifest lists but the server lacks. */
     public record Count(String server, int live, int missing) {
     }
 
@@ -49,137 +49,147 @@ public final class ReplicaCounter {
     private final boolean isDeep;
     private final TransferOptions transfer;
     private final Progress progress;
-    private final NetworkFallback elsewhere;
-    private final Map<URI, Place> places = new LinkedHashMap<>();
+    private final NetworkFallback fallback;
+    private final Map<URI, ServerCopies> places = new LinkedHashMap<>();
     private final byte[] live;  // copies of each chunk; a manifest names at most 64
-    private RequestBatchers bundles;
+    private RequestBatchers batchers;
 
-    /** {@code isDeep}: every copy is retrieved and its bytes checked. {@code others} are asked as well for what is missing. */
-    public ReplicaCounter(Http http, Manifest manifest, boolean isDeep, List<ServerUrl> others, TransferOptions transfer, Progress progress) {
+    /** {@code isDeep} retrieves and verifies every copy. Missing copies are also searched on {@code extraServers}. */
+    public ReplicaCounter(Http http, Manifest manifest, boolean isDeep, List<ServerUrl> extraServers,
+            TransferOptions transfer, Progress progress) {
         this.http = http;
         this.manifest = manifest;
         this.isDeep = isDeep;
         this.transfer = transfer;
         this.progress = progress;
-        this.elsewhere = new NetworkFallback(http, manifest, others,
-                url -> new Server(url.toString(), transfer.patience(), progress::say));
+        this.fallback = new NetworkFallback(http, manifest, extraServers,
+                url -> new Server(url.toString(), transfer.patience(), progress::printNote));
         this.live = new byte[manifest.count()];
         manifest.places().forEach(this::place);
     }
 
-    /** Counts those that the manifest names and, where these are fewer than {@code wanted}, as many more in their network as it takes. */
+    /** Counts the copies that the manifest lists, then searches the network until each chunk has {@code wanted}. */
     public void run(int wanted, int connections) throws InterruptedException {
-        bundles = new RequestBatchers(http, connections, places.size(), 1);
+        batchers = new RequestBatchers(http, connections, places.size(), 1);
         for (int order = 0; order < manifest.count(); order++) {
             for (URI retrieve : manifest.urls(order)) {
                 begin(place(retrieve), order, true);
             }
         }
-        bundles.awaitAll();
-        for (int asked = 0; askMore(asked, wanted, connections); asked += wanted) {
-            bundles.awaitAll();
+        batchers.awaitAll();
+        for (int offset = 0; checkMoreServers(offset, wanted, connections); offset += wanted) {
+            batchers.awaitAll();
         }
     }
 
-    /** Asks as many more as may be enough, after that many of each chunk; whether there was anybody to ask. */
-    private boolean askMore(int asked, int wanted, int connections) throws InterruptedException {
+    /** Checks the next servers, from {@code offset} on, for each chunk with too few copies; false if none is left. */
+    private boolean checkMoreServers(int offset, int wanted, int connections) throws InterruptedException {
         int[] lacking = IntStream.range(0, manifest.count()).filter(order -> live[order] < wanted).toArray();
-        boolean isAnyAsked = false;
-        bundles = new RequestBatchers(http, connections, places.size(), 1);
+        boolean isAnyChecked = false;
+        batchers = new RequestBatchers(http, connections, places.size(), 1);
         for (int order : lacking) {
-            List<ServerUrl> others = elsewhere.serversFor(order).join();
-            for (ServerUrl other : others.subList(Math.min(asked, others.size()), Math.min(asked + wanted, others.size()))) {
+            List<ServerUrl> extraServers = fallback.serversFor(order).join();
+            for (ServerUrl other : extraServers.subList(Math.min(offset, extraServers.size()),
+                    Math.min(offset + wanted, extraServers.size()))) {
                 begin(place(other.retrieve()), order, false);
-                isAnyAsked = true;
+                isAnyChecked = true;
             }
         }
-        return isAnyAsked;
+        return isAnyChecked;
     }
 
     public int live(int order) {
         return live[order];
     }
 
-    /** Servers that have the chunk. */
-    synchronized List<ServerUrl> keepersOf(int order) {
-        return places.values().stream().filter(place -> place.live.get(order)).flatMap(place -> place.url.stream()).toList();
+    /** Returns the servers that have the chunk. */
+    synchronized List<ServerUrl> replicasOf(int order) {
+        return places.values().stream().filter(place -> place.live.get(order))
+                .flatMap(place -> place.url.stream()).toList();
     }
 
-    NetworkFallback elsewhere() {
-        return elsewhere;
+    NetworkFallback fallback() {
+        return fallback;
     }
 
     public List<Count> counts() {
-        return places.values().stream().filter(place -> place.live.cardinality() + place.missing > 0).map(place -> new Count(place.server.name(), place.live.cardinality(), place.missing)).toList();
+        return places.values().stream().filter(place -> place.live.cardinality() + place.missing > 0)
+                .map(place -> new Count(place.server.name(), place.live.cardinality(), place.missing)).toList();
     }
 
-    private Place place(URI retrieve) {
-        return places.computeIfAbsent(retrieve, unknown -> new Place(unknown, transfer, progress));
+    private ServerCopies place(URI retrieve) {
+        return places.computeIfAbsent(retrieve, unknown -> new ServerCopies(unknown, transfer, progress));
     }
 
-    private void begin(Place place, int order, boolean isNamed) throws InterruptedException {
-        bundles.begin(1);
+    private void begin(ServerCopies place, int order, boolean isListed) throws InterruptedException {
+        batchers.acquire(1);
         isLive(place, order).whenComplete((found, failure) -> {
-            count(place, order, failure == null && found, isNamed);
-            bundles.end(1);
+            count(place, order, failure == null && found, isListed);
+            batchers.release(1);
         });
     }
 
-    /** A failed future says no as well. */
-    private CompletableFuture<Boolean> isLive(Place place, int order) {
+    /** Checks whether the server has the chunk. A failed future also means no. */
+    private CompletableFuture<Boolean> isLive(ServerCopies place, int order) {
         synchronized (place) {
             if (place.headFails || place.url.isEmpty()) {
-                return retrieves(place, order);
+                return checkByRetrieval(place, order);
             }
         }
-        Query<PresenceQuery.Finding> question = new PresenceQuery(http, place.url.get(), manifest, order);
-        CompletableFuture<PresenceQuery.Finding> asked = new HedgedRequest<>(http, question, only(place)).start();
-        return (isDeep ? asked.exceptionally(failure -> PresenceQuery.Finding.NOT_TOLD) : asked).thenCompose(finding -> switch (finding) {
-            case HERE -> found(place) && isDeep ? retrieves(place, order) : CompletableFuture.completedFuture(true);
-            case NOT_HERE -> knowsHead(place).thenCompose(knows -> knows ? CompletableFuture.completedFuture(false)
-                    : retrieves(place, order));
-            case NOT_TOLD -> retrieves(place, order);
+        Query<PresenceQuery.Finding> query = new PresenceQuery(http, place.url.get(), manifest, order);
+        CompletableFuture<PresenceQuery.Finding> presence = new HedgedRequest<>(http, query, only(place)).start();
+        if (isDeep) {
+            presence = presence.exceptionally(failure -> PresenceQuery.Finding.UNSUPPORTED);
+        }
+        return presence.thenCompose(finding -> switch (finding) {
+            case HERE -> markHeadWorks(place) && isDeep ? checkByRetrieval(place, order)
+                    : CompletableFuture.completedFuture(true);
+            case NOT_HERE -> supportsHead(place).thenCompose(isSupported ->
+                    isSupported ? CompletableFuture.completedFuture(false) : checkByRetrieval(place, order));
+            case UNSUPPORTED -> checkByRetrieval(place, order);
         });
     }
 
-    private CompletableFuture<Boolean> retrieves(Place place, int order) {
-        return new HedgedRequest<>(http, new ChunkQuery(bundles, manifest, order), only(place)).start().thenApply(data -> {
+    private CompletableFuture<Boolean> checkByRetrieval(ServerCopies place, int order) {
+        return new HedgedRequest<>(http, new ChunkQuery(batchers, manifest, order), only(place)).start()
+                .thenApply(data -> {
             synchronized (place) {
-                place.headFails |= !place.headWorks;  // it has what HEAD denied, or HEAD was not asked
+                place.headFails |= !place.headWorks;  // HEAD missed a chunk that is there, or was not tried
             }
             return true;
         });
     }
 
-    private static boolean found(Place place) {
+    private static boolean markHeadWorks(ServerCopies place) {
         synchronized (place) {
             place.headWorks = true;
         }
         return true;
     }
 
-    /** One that never found anything may not have the route; of a network all have it. */
-    private CompletableFuture<Boolean> knowsHead(Place place) {
+    /** Whether the server certainly supports HEAD: it has succeeded before, or the server is in a network. */
+    private CompletableFuture<Boolean> supportsHead(ServerCopies place) {
         synchronized (place) {
             if (place.headWorks) {
                 return CompletableFuture.completedFuture(true);
             }
         }
-        return elsewhere.network().thenApply(network -> network.filter(known -> known.lists(place.url.get())).isPresent()
-                && found(place));
+        return fallback.network()
+                .thenApply(network -> network.filter(known -> known.lists(place.url.get())).isPresent()
+                && markHeadWorks(place));
     }
 
-    private static Candidates only(Place place) {
+    private static Candidates only(ServerCopies place) {
         return Candidates.leastBusyOf(List.of(new Candidate(place.server, 0, place.retrieve)));
     }
 
-    private synchronized void count(Place place, int order, boolean isLive, boolean isNamed) {
+    private synchronized void count(ServerCopies place, int order, boolean isLive, boolean isListed) {
         if (isLive) {
             live[order]++;
             place.live.set(order);
-        } else if (isNamed) {
+        } else if (isListed) {
             place.missing++;
         }
-        progress.advance(isNamed ? 1 : 0);
+        progress.advance(isListed ? 1 : 0);
     }
 }

@@ -6,44 +6,46 @@ import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Report;
 import apidrive.wire.Document;
 
-/** What became of the chunks of a file, or of a server whose chunks came page by page. */
+/** The totals of replicating the chunks of one file or one server. */
 public final class ReplicationResult {
     private final String name;
     private final int wanted;
     private long chunks;
-    private long lacked;
-    private long made;
-    private long fewer;
-    private long none;
-    private String complaint = "";
+    private long underReplicated;
+    private long copiesMade;
+    private long stillLacking;
+    private long lost;
+    private String lastError = "";
 
-    /** Each chunk is to have {@code wanted} copies. */
+    /** {@code wanted} is the number of copies that each chunk needs. */
     public ReplicationResult(String name, int wanted) {
         this.name = name;
         this.wanted = wanted;
     }
 
-    public void add(Replicator replication) {
-        chunks += replication.chunks();
-        lacked += replication.lacked();
-        made += replication.made();
-        fewer += IntStream.range(0, replication.chunks()).filter(order -> replication.copies(order) < wanted).count();
-        none += IntStream.range(0, replication.chunks()).filter(order -> replication.copies(order) == 0).count();
-        complaint = replication.complaint().isEmpty() ? complaint : replication.complaint();
+    public void add(Replicator replicator) {
+        chunks += replicator.chunks();
+        underReplicated += replicator.underReplicated();
+        copiesMade += replicator.copiesMade();
+        stillLacking += IntStream.range(0, replicator.chunks())
+                .filter(order -> replicator.copies(order) < wanted).count();
+        lost += IntStream.range(0, replicator.chunks()).filter(order -> replicator.copies(order) == 0).count();
+        lastError = replicator.lastError().isEmpty() ? lastError : replicator.lastError();
     }
 
     public boolean isEmpty() {
         return chunks == 0;
     }
 
-    public void tell(Report report) {
-        report.done(new Document().with("File", name).with("Chunks", chunks).with("Wanted", wanted)
-                .with("ChunksThatLacked", lacked).with("CopiesMade", made)
-                .with("ChunksWithFewerCopies", fewer).with("ChunksWithout", none)
-                .with("Complaint", complaint.isEmpty() ? null : complaint),
-                name + ": " + chunks + " chunks, " + lacked + " had fewer than " + wanted
-                + " copies, " + made + " copies were made; " + (chunks - fewer) + " have enough now"
-                + (fewer == 0 ? "" : ", " + fewer + " have fewer, " + none + " of them none: " + complaint),
-                fewer == 0 ? ExitCode.DONE : ExitCode.COPIES_MISSING);
+    public void addTo(Report report) {
+        report.addResult(new Document().with("File", name).with("Chunks", chunks).with("Wanted", wanted)
+                .with("ChunksThatLacked", underReplicated).with("CopiesMade", copiesMade)
+                .with("ChunksWithFewerCopies", stillLacking).with("ChunksWithout", lost)
+                .with("Complaint", lastError.isEmpty() ? null : lastError),
+                name + ": " + chunks + " chunks, " + underReplicated + " had fewer than " + wanted
+                + " copies, " + copiesMade + " copies were made; " + (chunks - stillLacking) + " have enough now"
+                + (stillLacking == 0 ? ""
+                        : ", " + stillLacking + " have fewer, " + lost + " of them none: " + lastError),
+                stillLacking == 0 ? ExitCode.DONE : ExitCode.COPIES_MISSING);
     }
 }

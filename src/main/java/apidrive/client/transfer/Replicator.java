@@ -26,9 +26,9 @@ import apidrive.manifest.Manifest;
 import apidrive.manifest.ManifestBuilder;
 import apidrive.wire.ChunkId;
 
-/** Brings every chunk of a file to a number of copies: counts those there are, and copies what has too few. */
+/** Counts the copies of every chunk of a file, and copies the chunks that have too few. */
 public final class Replicator {
-    private static final int MOST_PLACES = 64;  // that a manifest may name for a chunk
+    private static final int MAX_URLS = 64;  // the limit of URLs per chunk in a manifest
 
     private final Http http;
     private final Http writing;
@@ -36,52 +36,55 @@ public final class Replicator {
     private final int wanted;
     private final TransferOptions transfer;
     private final Progress progress;
-    private final ReplicaCounter census;
-    private final NetworkFallback elsewhere;
+    private final ReplicaCounter counter;
+    private final NetworkFallback fallback;
     private final Map<ServerUrl, Server> servers = new HashMap<>();
-    private final Map<Integer, Set<ServerUrl>> keepers = new HashMap<>();  // of chunks that had too few
+    private final Map<Integer, Set<ServerUrl>> replicas = new HashMap<>();  // only chunks that had too few copies
     private final Optional<NetworkView> network;
     private final Destination destination;
-    private RequestBatchers bundles;
-    private int made;
-    private String complaint = "";
+    private RequestBatchers batchers;
+    private int copiesMade;
+    private String lastError = "";
 
-    /** Copies go to the servers of the network, else to those of the manifest and {@code others}, by {@code writing}. */
-    public Replicator(Http http, Http writing, Manifest manifest, int wanted, List<ServerUrl> others, TransferOptions transfer, Progress progress) {
+    /**
+     * Sends copies through {@code writing} to the network or, without one, to the servers of the manifest and
+     * {@code extraServers}.
+     */
+    public Replicator(Http http, Http writing, Manifest manifest, int wanted, List<ServerUrl> extraServers,
+            TransferOptions transfer, Progress progress) {
         this.http = http;
         this.writing = writing;
         this.manifest = manifest;
         this.wanted = wanted;
         this.transfer = transfer;
         this.progress = progress;
-        this.census = new ReplicaCounter(http, manifest, false, others, transfer, progress);
-        this.elsewhere = census.elsewhere();
-        this.network = elsewhere.network().join();
+        this.counter = new ReplicaCounter(http, manifest, false, extraServers, transfer, progress);
+        this.fallback = counter.fallback();
+        this.network = fallback.network().join();
         this.destination = network.<Destination>map(known -> new NetworkServers(known, List.of(), wanted, wanted))
-                .orElseGet(() -> new NamedServers(named(others), wanted));
+                .orElseGet(() -> new NamedServers(named(extraServers), wanted));
     }
 
     public void run(int connections) throws InterruptedException {
-        census.run(wanted, connections);
-        bundles = new RequestBatchers(http, writing, connections, destination.servers().size(), wanted);
+        counter.run(wanted, connections);
+        batchers = new RequestBatchers(http, writing, connections, destination.servers().size(), wanted);
         for (int order = 0; order < manifest.count(); order++) {
-            if (census.live(order) < wanted) {
-                bundles.begin(1);
-                int own = order;
-                Set<ServerUrl> found = new LinkedHashSet<>(census.keepersOf(order));
-                note(own, found);
-                copy(own, found).whenComplete((placed, failure) -> {
+            if (counter.live(order) < wanted) {
+                batchers.acquire(1);
+                int current = order;
+                Set<ServerUrl> found = new LinkedHashSet<>(counter.replicasOf(order));
+                recordReplicas(current, found);
+                copy(current, found).whenComplete((placed, failure) -> {
                     if (failure != null) {
-                        complain(NetworkFallback.cause(failure).getMessage());
+                        recordError(NetworkFallback.cause(failure).getMessage());
                     }
-                    bundles.end(1);
+                    batchers.release(1);
                 });
             }
         }
-        bundles.awaitAll();
+        batchers.awaitAll();
     }
 
-    /** How many chunks there are. */
     int chunks() {
         return manifest.count();
     }
@@ -91,108 +94,115 @@ public final class Replicator {
         return network.map(NetworkView::size).orElse(destination.servers().size());
     }
 
-    /** Copies that were made. */
-    synchronized int made() {
-        return made;
+    /** The number of new copies. */
+    synchronized int copiesMade() {
+        return copiesMade;
     }
 
-    /** Chunks that had too few copies. */
-    synchronized int lacked() {
-        return keepers.size();
+    /** The number of chunks that had too few copies. */
+    synchronized int underReplicated() {
+        return replicas.size();
     }
 
     /** How many copies the chunk has now. */
     synchronized int copies(int order) {
-        return keepers.containsKey(order) ? keepers.get(order).size() : census.live(order);
+        return replicas.containsKey(order) ? replicas.get(order).size() : counter.live(order);
     }
 
-    /** Why the last copy that failed could not be made; empty when none failed. */
-    synchronized String complaint() {
-        return complaint;
+    /** The reason for the last failure; empty if there was none. */
+    synchronized String lastError() {
+        return lastError;
     }
 
-    /** Of each chunk that had too few copies, in words for people, where it was and where it came. */
-    public synchronized List<String> deeds() {
-        return keepers.keySet().stream().sorted().map(order -> {
-            List<ServerUrl> before = census.keepersOf(order);
-            List<ServerUrl> more = keepers.get(order).stream().filter(server -> !before.contains(server)).toList();
-            return "chunk " + order + " (" + manifest.id(order) + ") of " + manifest.name() + " was on " + listed(before) + "; copied to "
-                    + listed(more);
+    /** Returns a line for each chunk that had too few copies, with its old and new servers. */
+    public synchronized List<String> describeCopies() {
+        return replicas.keySet().stream().sorted().map(order -> {
+            List<ServerUrl> before = counter.replicasOf(order);
+            List<ServerUrl> more = replicas.get(order).stream().filter(server -> !before.contains(server)).toList();
+            return "chunk " + order + " (" + manifest.id(order) + ") of " + manifest.name() + " was on "
+                    + formatServers(before) + "; copied to "
+                    + formatServers(more);
         }).toList();
     }
 
-    private static String listed(List<ServerUrl> servers) {
-        return servers.isEmpty() ? "none" : servers.stream().map(ServerUrl::toString).collect(Collectors.joining(", "));
+    private static String formatServers(List<ServerUrl> servers) {
+        return servers.isEmpty() ? "none"
+                : servers.stream().map(ServerUrl::toString).collect(Collectors.joining(", "));
     }
 
-    /** The manifest with the servers that have got copies; empty where it needs no change, since the network finds them. */
-    public synchronized Optional<Manifest> renamed() {
-        if (network.isPresent() || made == 0) {
+    /** Returns the manifest with the new servers added; empty if there are none, or a network will find them. */
+    public synchronized Optional<Manifest> updatedManifest() {
+        if (network.isPresent() || copiesMade == 0) {
             return Optional.empty();
         }
         ManifestBuilder builder = new ManifestBuilder(manifest.name());
         for (int order = 0; order < manifest.count(); order++) {
-            Set<URI> at = new LinkedHashSet<>();
-            keepers.getOrDefault(order, Set.of()).forEach(server -> at.add(server.retrieve()));
-            at.addAll(manifest.urls(order));
-            builder.add(order, manifest.id(order), at.stream().limit(MOST_PLACES).toList(), manifest.size(order), manifest.digest(order));
+            Set<URI> urls = new LinkedHashSet<>();
+            replicas.getOrDefault(order, Set.of()).forEach(server -> urls.add(server.retrieve()));
+            urls.addAll(manifest.urls(order));
+            builder.add(order, manifest.id(order), urls.stream().limit(MAX_URLS).toList(), manifest.size(order),
+                    manifest.digest(order));
         }
         return Optional.of(builder.build());
     }
 
-    private List<ServerUrl> named(List<ServerUrl> others) {
+    private List<ServerUrl> named(List<ServerUrl> extraServers) {
         Set<ServerUrl> named = new LinkedHashSet<>();
         manifest.places().forEach(place -> ServerUrl.ofRetrieve(place).ifPresent(named::add));
-        named.addAll(others);
+        named.addAll(extraServers);
         return List.copyOf(named);
     }
 
     private CompletableFuture<ChunkPut.Placed> copy(int order, Set<ServerUrl> found) {
-        Query<byte[]> question = new ChunkQuery(bundles, manifest, order);
+        Query<byte[]> query = new ChunkQuery(batchers, manifest, order);
         List<Candidate> sources = new ArrayList<>();
         found.forEach(url -> sources.add(new Candidate(server(url), sources.size(), url.retrieve())));
-        return elsewhere.find(question, order, Candidates.leastBusyOf(sources)).thenCompose(data -> store(order, data, Set.copyOf(found)));
+        return fallback.find(query, order, Candidates.leastBusyOf(sources))
+                .thenCompose(data -> store(order, data, Set.copyOf(found)));
     }
 
-    /** A network is sent the chunk once and sees to the rest; other servers each get the copy that they lack. */
+    /** Sends the chunk once to a network, which makes the copies, or else to standalone servers that lack it. */
     private CompletableFuture<ChunkPut.Placed> store(int order, byte[] data, Set<ServerUrl> found) {
         ChunkId id = manifest.id(order);
-        byte[] contract = destination.contract(data.length);
-        System.arraycopy(data, 0, contract, StoreRequestBody.OFFSET, data.length);
-        BitSet having = new BitSet();
+        byte[] requestBody = destination.requestBody(data.length);
+        System.arraycopy(data, 0, requestBody, StoreRequestBody.OFFSET, data.length);
+        BitSet alreadyStored = new BitSet();
         List<Server> states = new ArrayList<>();
         for (ServerUrl url : destination.servers()) {
             if (network.isEmpty() && found.contains(url)) {
-                having.set(states.size());
+                alreadyStored.set(states.size());
             }
             states.add(server(url));
         }
-        ChunkPut put = new ChunkPut(http, id, contract, destination, destination.candidates(id, states, having),
-                (server, bytes) -> bundles.store(destination.servers().get(server), bytes), (more, given) -> made(order, more, given));
-        having.stream().forEach(server -> put.with(server, id));
+        ChunkPut put = new ChunkPut(http, id, requestBody, destination,
+                destination.candidates(id, states, alreadyStored),
+                (server, bytes) -> batchers.store(destination.servers().get(server), bytes),
+                (more, assignedId) -> recordCopies(order, more, assignedId));
+        alreadyStored.stream().forEach(server -> put.with(server, id));
         return put.start();
     }
 
     private synchronized Server server(ServerUrl url) {
-        return servers.computeIfAbsent(url, unknown -> new Server(url.toString(), transfer.patience(), progress::say));
+        return servers.computeIfAbsent(url,
+                unknown -> new Server(url.toString(), transfer.patience(), progress::printNote));
     }
 
-    private synchronized void note(int order, Set<ServerUrl> found) {
-        keepers.put(order, found);
+    private synchronized void recordReplicas(int order, Set<ServerUrl> found) {
+        replicas.put(order, found);
     }
 
-    /** Under another id than the manifest's nobody would find the copy. */
-    private synchronized void made(int order, List<ServerUrl> more, ChunkId given) {
-        if (!given.equals(manifest.id(order))) {
-            complain("a server gave chunk " + order + " (" + manifest.id(order) + ") another id");
+    /** Records new copies. A copy under a different id does not count, because the manifest cannot lead to it. */
+    private synchronized void recordCopies(int order, List<ServerUrl> more, ChunkId assignedId) {
+        if (!assignedId.equals(manifest.id(order))) {
+            recordError("a server gave chunk " + order + " (" + manifest.id(order) + ") another id");
             return;
         }
         for (ServerUrl server : more) {
-            made += keepers.get(order).add(server) ? 1 : 0;
+            copiesMade += replicas.get(order).add(server) ? 1 : 0;
         }
     }
 
-    private synchronized void complain(String why) {
-        complaint = why;
+    private synchronized void recordError(String message) {
+        lastError = message;
     }
 }

@@ -15,7 +15,7 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.Digest;
 import apidrive.wire.Document;
 
-/** The chunks that a server keeps, as its administration lists them: a page at a time, so that any number fits into the memory. */
+/** Lists the chunks of a server through its admin route, a page at a time, so that memory use stays constant. */
 public final class ServerChunkList {
     private final ServerUrl server;
     private final NodeQuery query;
@@ -27,7 +27,7 @@ public final class ServerChunkList {
         this.query = query;
     }
 
-    /** The next page as if it were a file's manifest, without chunks whose lease has ended; empty after the last. */
+    /** Returns the next page as a manifest, without expired chunks; empty after the last page. */
     public Optional<Manifest> next() throws InterruptedException {
         if (isAtEnd) {
             return Optional.empty();
@@ -45,7 +45,7 @@ public final class ServerChunkList {
         Optional<ChunkId> next = page.id("Next");
         isAtEnd = next.isEmpty();
         if (!isAtEnd && next.get().toString().compareTo(after) <= 0) {
-            throw unreadable();  // it would go round for ever
+            throw unreadable();  // the listing would never end
         }
         after = next.map(ChunkId::toString).orElse("");
         return Optional.of(builder.build());

@@ -13,8 +13,8 @@ import picocli.CommandLine.Spec;
 
 /** The options that transfers share. */
 public final class TransferOptions {
-    static final int MOST_CONNECTIONS = 512;
-    private static final int LEAST_CONNECTIONS = 16;
+    static final int MAX_CONNECTIONS = 512;
+    private static final int MIN_CONNECTIONS = 16;
     private static final int CONNECTIONS_PER_SERVER = 8;
 
     @Spec(Spec.Target.MIXEE)
@@ -40,18 +40,18 @@ public final class TransferOptions {
 
     private Progress progress;
 
-    /** Throws for options that are out of their range, before anything is done. */
-    public void requireLawful() {
+    /** Throws if an option is out of range. Call it before any work. */
+    public void validate() {
         connections(1);
     }
 
-    /** How many exchanges may be under way with so many servers. */
+    /** Returns how many requests may be in flight to this number of servers. */
     public int connections(int servers) {
-        if (connections != null && (connections < 1 || connections > MOST_CONNECTIONS)) {
-            throw new ParameterException(spec.commandLine(), "--connections is 1 to " + MOST_CONNECTIONS);
+        if (connections != null && (connections < 1 || connections > MAX_CONNECTIONS)) {
+            throw new ParameterException(spec.commandLine(), "--connections must be 1 to " + MAX_CONNECTIONS);
         }
         return connections != null ? connections
-                : (int) Math.min(MOST_CONNECTIONS, Math.max(LEAST_CONNECTIONS, (long) CONNECTIONS_PER_SERVER * servers));
+                : (int) Math.min(MAX_CONNECTIONS, Math.max(MIN_CONNECTIONS, (long) CONNECTIONS_PER_SERVER * servers));
     }
 
     public Duration patience() {
@@ -60,7 +60,7 @@ public final class TransferOptions {
 
     public Http http(Tokens tokens) {
         if (timeoutSeconds < 1) {
-            throw new ParameterException(spec.commandLine(), "--timeout is at least 1");
+            throw new ParameterException(spec.commandLine(), "--timeout must be at least 1");
         }
         return new Http(Duration.ofSeconds(Math.min(timeoutSeconds, Duration.ofDays(1).toSeconds())), tokens);
     }
@@ -77,7 +77,7 @@ public final class TransferOptions {
         return spec.commandLine().getErr();
     }
 
-    /** For what is not part of one transfer's progress. */
+    /** Prints a note on stderr, unless {@code --quiet} is set. */
     public void note(String text) {
         if (!isQuiet) {
             err().println(text);
@@ -85,7 +85,7 @@ public final class TransferOptions {
         }
     }
 
-    /** Prints an error on a line of its own, also while a progress is shown. */
+    /** Prints an error on a line of its own, even while a progress bar is shown. */
     public void error(String text) {
         if (progress != null) {
             progress.hide();
@@ -94,13 +94,13 @@ public final class TransferOptions {
         err().flush();
     }
 
-    public Progress progress(String what, long total, long done) {
-        progress = new Progress(err(), isQuiet, Progress.isTerminal(), what, total, done);
+    public Progress progress(String label, long total, long done) {
+        progress = new Progress(err(), isQuiet, Progress.isTerminal(), label, total, done);
         return progress;
     }
 
-    /** Of {@code total} things instead of bytes. */
-    public Progress counting(String what, long total) {
-        return new Progress(err(), isQuiet, Progress.isTerminal(), what, total, Progress.THINGS);
+    /** Returns a progress bar that counts items instead of bytes. */
+    public Progress counting(String label, long total) {
+        return new Progress(err(), isQuiet, Progress.isTerminal(), label, total, Progress.PLAIN_COUNT);
     }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the client does where servers are a network. */
+/** How the client behaves if the servers form a network. */
 @Timeout(60)
 class NetworkViewTest {
     private static final int CHUNKS = 40;
@@ -46,7 +46,7 @@ class NetworkViewTest {
     }
 
     @Test
-    void each_chunk_is_sent_once_and_to_its_first_holder() throws Exception {
+    void sends_each_chunk_once_to_its_first_replica() throws Exception {
         Cli.Run run = put(network.servers.get(2));
 
         assertThat(run.code()).as(run.err()).isZero();
@@ -70,7 +70,7 @@ class NetworkViewTest {
     }
 
     @Test
-    void the_result_tells_the_network_and_on_how_many_servers_a_chunk_is_at_least() throws Exception {
+    void reports_the_network_and_the_lowest_replica_count() throws Exception {
         Cli.Run run = put(network.servers.get(0), "--json");
 
         assertThat(run.file().text("Network")).contains("ours");
@@ -79,7 +79,7 @@ class NetworkViewTest {
     }
 
     @Test
-    void where_the_first_holder_does_not_answer_the_next_one_gets_the_chunk() throws Exception {
+    void uses_the_next_replica_if_the_first_is_down() throws Exception {
         FakeServer lost = network.servers.get(1);
         network.kill(lost, false);
 
@@ -94,25 +94,25 @@ class NetworkViewTest {
     }
 
     @Test
-    void a_server_that_does_not_answer_in_time_is_overtaken() throws Exception {
+    void hedges_a_write_to_a_slow_server() throws Exception {
         FakeServer stuck = network.servers.get(1).with((route, exchange) -> {
             if (route.endsWith("store")) {
                 Thread.sleep(40_000);
             }
             return false;
         });
-        long began = System.nanoTime();
+        long startNanos = System.nanoTime();
 
         Cli.Run run = put(network.servers.get(0));
 
         assertThat(run.code()).as(run.err()).isZero();
-        assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(30));
+        assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isLessThan(Duration.ofSeconds(30));
         assertThat(stuck.stored).isEmpty();
-        assertThat(network.writeConcerns).as("chunks of its own, sent to their second holder").hasSize(CHUNKS);
+        assertThat(network.writeConcerns).as("its chunks went to their second replica").hasSize(CHUNKS);
     }
 
     @Test
-    void a_server_that_the_list_calls_dead_is_not_asked() throws Exception {
+    void skips_a_server_that_is_listed_as_dead() throws Exception {
         FakeServer lost = network.servers.get(1);
         network.kill(lost, true);
 
@@ -121,7 +121,7 @@ class NetworkViewTest {
     }
 
     @Test
-    void copies_and_ack_are_write_concerns_that_the_network_is_told() throws Exception {
+    void sends_copies_and_ack_as_the_write_concern() throws Exception {
         put(network.servers.get(0), "--copies", 4, "--ack", "all");
 
         assertThat(network.writeConcerns).hasSize(CHUNKS).containsOnly("4/8");
@@ -129,14 +129,14 @@ class NetworkViewTest {
     }
 
     @Test
-    void write_concerns_that_no_network_can_fulfil_are_refused() throws Exception {
+    void rejects_an_invalid_write_concern() throws Exception {
         assertThat(put(network.servers.get(0), "--copies", 9).code()).isEqualTo(2);
         assertThat(put(network.servers.get(0), "--ack", "most").code()).isEqualTo(2);
         assertThat(manifestPath).doesNotExist();
     }
 
     @Test
-    void direct_sends_to_the_servers_named_alone() throws Exception {
+    void direct_sends_only_to_the_given_servers() throws Exception {
         FakeServer only = network.servers.get(3);
 
         assertThat(put(only, "--direct").code()).isZero();
@@ -145,7 +145,7 @@ class NetworkViewTest {
     }
 
     @Test
-    void several_servers_of_one_network_are_that_network() throws Exception {
+    void recognises_that_several_servers_share_a_network() throws Exception {
         assertThat(put(network.servers.get(0), "--server", network.servers.get(4).url()).code()).isZero();
 
         assertThat(network.writeConcerns).hasSize(CHUNKS);
@@ -165,17 +165,17 @@ class NetworkViewTest {
     }
 
     @Test
-    void a_server_alone_is_no_network() throws Exception {
+    void a_single_server_is_not_a_network() throws Exception {
         try (FakeNetwork alone = new FakeNetwork("alone", 1)) {
             Cli.Run run = put(alone.servers.get(0));
 
             assertThat(run.code()).isZero();
-            assertThat(run.err()).contains("warning: 3 copies are wanted but one server is named");
+            assertThat(run.err()).contains("warning: 3 copies requested, but only one server is given");
         }
     }
 
     @Test
-    void what_was_stored_before_an_interruption_is_not_sent_again() throws Exception {
+    void a_resumed_put_skips_stored_chunks() throws Exception {
         for (FakeServer server : network.servers) {
             server.with((route, exchange) -> {
                 if (!route.endsWith("store") || server.stored.size() < 3) {
@@ -198,9 +198,9 @@ class NetworkViewTest {
     }
 
     @Test
-    void chunks_whose_servers_are_all_gone_are_found_where_they_healed_to() throws Exception {
+    void finds_healed_chunks_after_their_servers_are_gone() throws Exception {
         put(network.servers.get(0));
-        loseAllHoldersOfTheFirstChunk();
+        loseAllReplicasOfTheFirstChunk();
 
         Cli.Run run = Cli.run("get", manifestPath, "--out", folder.resolve("back"));
 
@@ -209,14 +209,14 @@ class NetworkViewTest {
     }
 
     @Test
-    void where_every_server_of_the_manifest_is_gone_one_that_the_user_names_helps() throws Exception {
+    void uses_an_extra_server_if_all_others_are_gone() throws Exception {
         put(network.servers.get(0));
         Manifest whole = manifest();
         List<FakeServer> named = network.ranking(whole.id(0)).subList(0, 3);
         Path one = folder.resolve("one.apidrive");
         ManifestFile.write(List.of(new apidrive.manifest.ManifestBuilder("one.bin").add(0, whole.id(0), whole.urls(0),
                 whole.size(0), whole.digest(0)).build()), one);
-        loseAllHoldersOfTheFirstChunk();
+        loseAllReplicasOfTheFirstChunk();
         FakeServer left = network.servers.stream().filter(server -> !named.contains(server)).findFirst().orElseThrow();
 
         assertThat(Cli.run("get", one, "--out", folder.resolve("in-vain")).code()).isEqualTo(3);
@@ -225,7 +225,7 @@ class NetworkViewTest {
     }
 
     @Test
-    void a_chunk_that_is_nowhere_is_told_with_all_who_were_asked() throws Exception {
+    void reports_a_chunk_that_the_whole_network_lacks() throws Exception {
         put(network.servers.get(0));
         ChunkId lost = manifest().id(5);
         network.servers.forEach(server -> server.chunks.remove(lost));
@@ -233,11 +233,11 @@ class NetworkViewTest {
         Cli.Run run = Cli.run("get", manifestPath, "--out", folder.resolve("back"));
 
         assertThat(run.code()).isEqualTo(3);
-        assertThat(run.err()).contains("chunk 5", "nor is it elsewhere in the network");
+        assertThat(run.err()).contains("chunk 5", "also not found elsewhere in the network");
     }
 
     @Test
-    void what_the_servers_of_the_manifest_cannot_have_now_is_asked_of_others_before_it_is_waited_for() throws Exception {
+    void asks_other_servers_before_waiting_for_a_chunk() throws Exception {
         put(network.servers.get(0));
         Manifest whole = manifest();
         ChunkId id = whole.id(5);
@@ -255,13 +255,13 @@ class NetworkViewTest {
 
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(folder.resolve("back")).hasBinaryContent(DATA);
-        assertThat(run.err()).doesNotContain("waited for");
+        assertThat(run.err()).doesNotContain("temporarily unavailable");
     }
 
     @Test
     void verify_counts_copies_that_healed_onto_other_servers() throws Exception {
         put(network.servers.get(0));
-        loseAllHoldersOfTheFirstChunk();
+        loseAllReplicasOfTheFirstChunk();
 
         assertThat(Cli.run("verify", manifestPath, "--copies", 2).code()).isZero();
         assertThat(Cli.run("verify", manifestPath, "--copies", 2, "--deep").code()).isZero();
@@ -269,13 +269,14 @@ class NetworkViewTest {
     }
 
     @Test
-    void verify_counts_every_live_copy_of_the_network_without_an_option() throws Exception {
+    void verify_counts_all_copies_in_the_network_by_default() throws Exception {
         put(network.servers.get(0));
         for (ChunkId id : ids()) {
-            List<FakeServer> holders = network.ranking(id);
-            holders.get(3).chunks.put(id, network.find(id));  // as after healing: not on the servers that the manifest names
-            holders.get(0).chunks.remove(id);
-            holders.get(1).chunks.remove(id);
+            List<FakeServer> replicas = network.ranking(id);
+            // as after healing: not on the servers that the manifest names
+            replicas.get(3).chunks.put(id, network.find(id));
+            replicas.get(0).chunks.remove(id);
+            replicas.get(1).chunks.remove(id);
         }
 
         Cli.Run run = Cli.run("verify", manifestPath);
@@ -285,7 +286,7 @@ class NetworkViewTest {
     }
 
     @Test
-    void verify_does_not_count_what_a_server_would_fetch_from_another() throws Exception {
+    void verify_counts_only_the_local_copies_of_a_server() throws Exception {
         put(network.servers.get(0));
         ChunkId id = manifest().id(0);
         network.ranking(id).subList(1, 5).forEach(server -> server.chunks.remove(id));
@@ -298,7 +299,7 @@ class NetworkViewTest {
     @Test
     void renew_reaches_chunks_that_healed_onto_other_servers() throws Exception {
         put(network.servers.get(0));
-        loseAllHoldersOfTheFirstChunk();
+        loseAllReplicasOfTheFirstChunk();
 
         Cli.Run run = Cli.run("renew", manifestPath, "--json");
 
@@ -308,14 +309,14 @@ class NetworkViewTest {
     }
 
     /** Two of five servers are left, and they have everything. */
-    private void loseAllHoldersOfTheFirstChunk() throws Exception {
-        List<FakeServer> holders = new ArrayList<>(network.ranking(manifest().id(0)).subList(0, 3));
+    private void loseAllReplicasOfTheFirstChunk() throws Exception {
+        List<FakeServer> replicas = new ArrayList<>(network.ranking(manifest().id(0)).subList(0, 3));
         for (FakeServer server : network.servers) {
-            if (!holders.contains(server)) {
-                holders.forEach(holder -> server.chunks.putAll(holder.chunks));
+            if (!replicas.contains(server)) {
+                replicas.forEach(replica -> server.chunks.putAll(replica.chunks));
             }
         }
-        holders.forEach(holder -> network.kill(holder, true));
+        replicas.forEach(replica -> network.kill(replica, true));
         network.heal();
     }
 

@@ -34,7 +34,7 @@ class RequestBatcherTest {
     private static final Flow.Subscription NO_SUBSCRIPTION = new Flow.Subscription() {
         @Override
         public void request(long count) {
-            // everything is sent without being asked for
+            // the test pushes all data regardless of demand
         }
 
         @Override
@@ -44,19 +44,19 @@ class RequestBatcherTest {
     };
     private final FakeServer server = FakeServer.start();
     private final Http http = new Http(Duration.ofSeconds(20), Tokens.NONE);
-    private final AtomicInteger quick = new AtomicInteger();
+    private final AtomicInteger fastBatches = new AtomicInteger();
     private final CountDownLatch first = new CountDownLatch(1);
-    private final CountDownLatch goOn = new CountDownLatch(1);
+    private final CountDownLatch resume = new CountDownLatch(1);
 
     @AfterEach
     void close() {
-        goOn.countDown();
+        resume.countDown();
         http.close();
         server.close();
     }
 
     @Test
-    void contracts_that_gather_while_one_is_under_way_go_together_and_each_has_its_own_answer() throws Exception {
+    void batches_queued_requests_and_answers_each_one() throws Exception {
         server.withBatches();
         List<CompletableFuture<ServerResponse>> answers = storeManyBehindOne();
 
@@ -65,29 +65,29 @@ class RequestBatcherTest {
         }
         assertThat(server.requests).startsWith("POST store", "POST batch/store").hasSizeLessThan(COUNT / 2)
                 .filteredOn("POST store"::equals).hasSize(1);
-        assertThat(quick.get()).as("told of each that was quick").isBetween(0, server.requests.size() - 1);
+        assertThat(fastBatches.get()).as("one callback per fast batch").isBetween(0, server.requests.size() - 1);
     }
 
     @ParameterizedTest
     @CsvSource({"0.5, 2", "1, 4"})
-    void beside_one_under_way_another_begins_when_it_is_full_enough(double share, int enough) throws Exception {
-        server.withBatches().with(heldFirst((route, exchange) -> false));
-        RequestBatcher bundle = bundle(2, share);
-        List<CompletableFuture<ServerResponse>> answers = new ArrayList<>(List.of(bundle.post(contract(0))));
+    void starts_a_parallel_batch_once_it_is_full_enough(double minFill, int enough) throws Exception {
+        server.withBatches().with(delayFirst((route, exchange) -> false));
+        RequestBatcher batcher = batcher(2, minFill);
+        List<CompletableFuture<ServerResponse>> answers = new ArrayList<>(List.of(batcher.post(requestBody(0))));
         first.await();
         for (int i = 1; i <= enough; i++) {
-            answers.add(bundle.post(contract(i)));
+            answers.add(batcher.post(requestBody(i)));
         }
         for (CompletableFuture<ServerResponse> answer : answers.subList(1, answers.size())) {
             answer(answer);
         }
-        assertThat(server.requests).as("one with all of them").containsExactly("POST store", "POST batch/store");
-        goOn.countDown();
+        assertThat(server.requests).as("one batch for all").containsExactly("POST store", "POST batch/store");
+        resume.countDown();
         answer(answers.get(0));
     }
 
     @Test
-    void an_exchange_that_was_answered_to_its_end_leaves_its_connection_to_the_next() throws Exception {
+    void reuses_the_connection_after_a_complete_response() throws Exception {
         server.withBatches();
         for (CompletableFuture<ServerResponse> answer : storeManyBehindOne()) {
             answer(answer);
@@ -98,8 +98,8 @@ class RequestBatcherTest {
     }
 
     @Test
-    void a_refusal_among_many_goes_to_its_own_contract_with_the_time_to_wait() throws Exception {
-        server.with(heldFirst((route, exchange) -> {
+    void a_refusal_in_a_batch_affects_only_its_request() throws Exception {
+        server.with(delayFirst((route, exchange) -> {
             if (!route.equals("POST batch/store")) {
                 return false;
             }
@@ -113,12 +113,12 @@ class RequestBatcherTest {
         RequestFailure refused = RequestFailure.of(answer(answers.get(3)));
         assertThat(refused.kind()).isEqualTo(RequestFailure.Kind.BUSY);
         assertThat(refused.retryAfter()).contains(Duration.ofSeconds(7));
-        assertThat(refused.why()).contains("too much");
+        assertThat(refused.message()).contains("too much");
         assertThat(answer(answers.get(4)).document().id("Id")).contains(chunk(4).id());
     }
 
     @Test
-    void a_server_without_the_route_for_many_is_asked_for_it_once() throws Exception {
+    void tries_a_missing_batch_route_only_once() throws Exception {
         List<CompletableFuture<ServerResponse>> answers = storeManyBehindOne();
 
         for (CompletableFuture<ServerResponse> answer : answers) {
@@ -130,8 +130,8 @@ class RequestBatcherTest {
     }
 
     @Test
-    void a_proxy_that_refuses_a_large_body_is_sent_small_ones() throws Exception {
-        server.withBatches().with(heldFirst((route, exchange) -> {
+    void sends_single_requests_if_a_proxy_refuses_batches() throws Exception {
+        server.withBatches().with(delayFirst((route, exchange) -> {
             if (route.equals("POST batch/store")) {
                 FakeServer.refuse(exchange, 413, "client intended to send too large body");
                 return true;
@@ -144,8 +144,8 @@ class RequestBatcherTest {
     }
 
     @Test
-    void a_server_that_is_busy_as_a_whole_is_busy_for_each() throws Exception {
-        server.with(heldFirst((route, exchange) -> {
+    void a_busy_server_fails_all_queued_requests() throws Exception {
+        server.with(delayFirst((route, exchange) -> {
             if (route.equals("POST batch/store")) {
                 exchange.getResponseHeaders().set("Retry-After", "3");
                 FakeServer.refuse(exchange, 503, "starting");
@@ -160,7 +160,7 @@ class RequestBatcherTest {
     }
 
     @Test
-    void those_that_an_answer_with_too_few_results_leaves_out_have_none() throws Exception {
+    void requests_without_a_result_in_the_batch_fail() throws Exception {
         server.with(answering(new Document().with("Id", chunk(1).id())));
         List<CompletableFuture<ServerResponse>> answers = store(5);
 
@@ -171,7 +171,7 @@ class RequestBatcherTest {
     }
 
     @Test
-    void a_result_that_is_longer_than_allowed_ends_the_answer_after_those_before_it() throws Exception {
+    void an_oversized_result_fails_the_rest_of_the_batch() throws Exception {
         server.with(answering(List.of(new Document().with("Id", chunk(1).id()),
                 new Document().with("Detail", "x".repeat(1_024)), new Document().with("Id", chunk(3).id()))));
         List<CompletableFuture<ServerResponse>> answers = store(4);
@@ -182,7 +182,7 @@ class RequestBatcherTest {
     }
 
     @Test
-    void an_answer_that_ends_within_a_result_or_has_too_many_is_a_failure() throws Exception {
+    void truncated_or_surplus_results_are_failures() throws Exception {
         byte[] result = Format.BSON.write(new Document().with("Id", chunk(1).id()));
         server.with(answering(Arrays.copyOf(result, result.length - 1)));
         assertThatThrownBy(() -> answer(store(3).get(1))).hasMessageContaining("ends within a document");
@@ -197,11 +197,12 @@ class RequestBatcherTest {
 
     @Test
     void results_are_put_together_from_pieces_of_any_size() throws Exception {
-        List<byte[]> results = IntStream.range(0, 3).mapToObj(i -> contract(i)).toList();
-        byte[] all = Format.BSON.write(IntStream.range(0, 3).mapToObj(i -> new Document().with("Data", chunk(i).data())).toList());
+        List<byte[]> results = IntStream.range(0, 3).mapToObj(i -> requestBody(i)).toList();
+        byte[] all = Format.BSON.write(IntStream.range(0, 3)
+                .mapToObj(i -> new Document().with("Data", chunk(i).data())).toList());
         for (int size = 1; size <= all.length; size++) {
-            List<byte[]> taken = new ArrayList<>();
-            DocumentsBody body = new DocumentsBody(1_024, taken::add);
+            List<byte[]> received = new ArrayList<>();
+            DocumentsBody body = new DocumentsBody(1_024, received::add);
             body.onSubscribe(NO_SUBSCRIPTION);
             for (int from = 0; from < all.length; from += size) {
                 body.onNext(List.of(ByteBuffer.wrap(all, from, Math.min(size, all.length - from))));
@@ -209,13 +210,13 @@ class RequestBatcherTest {
             body.onComplete();
 
             assertThat(body.getBody().toCompletableFuture().get()).isEmpty();
-            assertThat(taken).as("in pieces of " + size).containsExactlyElementsOf(results);
+            assertThat(received).as("in pieces of " + size).containsExactlyElementsOf(results);
         }
     }
 
-    /** Every exchange for many is answered so: with documents, or with bytes as they are. */
-    private FakeServer.Mischief answering(Object body) {
-        return heldFirst((route, exchange) -> {
+    /** Answers every batch with these documents or raw bytes. */
+    private FakeServer.Interceptor answering(Object body) {
+        return delayFirst((route, exchange) -> {
             if (route.equals("POST batch/store")) {
                 FakeServer.answer(exchange, 200, body instanceof byte[] bytes ? bytes : Format.BSON.write(body));
                 return true;
@@ -225,16 +226,16 @@ class RequestBatcherTest {
     }
 
     private List<CompletableFuture<ServerResponse>> storeManyBehindOne() throws Exception {
-        server.with(heldFirst((route, exchange) -> false));
+        server.with(delayFirst((route, exchange) -> false));
         return store(COUNT);
     }
 
-    /** The first exchange waits until the others have gathered. */
-    private FakeServer.Mischief heldFirst(FakeServer.Mischief then) {
+    /** Delays the first request until the others are queued. */
+    private FakeServer.Interceptor delayFirst(FakeServer.Interceptor then) {
         return (route, exchange) -> {
             if (first.getCount() > 0) {
                 first.countDown();
-                goOn.await();
+                resume.await();
                 return false;
             }
             return then.on(route, exchange);
@@ -242,18 +243,19 @@ class RequestBatcherTest {
     }
 
     private List<CompletableFuture<ServerResponse>> store(int count) throws Exception {
-        RequestBatcher bundle = bundle(1, 0.5);
+        RequestBatcher batcher = batcher(1, 0.5);
         List<CompletableFuture<ServerResponse>> answers = new ArrayList<>();
-        answers.add(bundle.post(contract(0)));
+        answers.add(batcher.post(requestBody(0)));
         first.await();
-        IntStream.range(1, count).forEach(i -> answers.add(bundle.post(contract(i))));
-        goOn.countDown();
+        IntStream.range(1, count).forEach(i -> answers.add(batcher.post(requestBody(i))));
+        resume.countDown();
         return answers;
     }
 
-    private RequestBatcher bundle(int mostExchanges, double share) {
+    private RequestBatcher batcher(int maxExchanges, double minFill) {
         ServerUrl url = ServerUrl.parse(server.url());
-        return new RequestBatcher(http, url.store(), Optional.of(url.storeMany()), 1_024, mostExchanges, share, () -> quick.incrementAndGet());
+        return new RequestBatcher(http, url.store(), Optional.of(url.storeMany()), 1_024, maxExchanges, minFill,
+                () -> fastBatches.incrementAndGet());
     }
 
     private static ServerResponse answer(CompletableFuture<ServerResponse> future) throws Exception {
@@ -264,7 +266,7 @@ class RequestBatcherTest {
         return Chunk.of(("chunk " + number).getBytes(StandardCharsets.UTF_8));
     }
 
-    private static byte[] contract(int number) {
+    private static byte[] requestBody(int number) {
         return Format.BSON.write(new Document().with("Data", chunk(number).data()));
     }
 }

@@ -163,7 +163,7 @@ class LoginIT {
     }
 
     @Test
-    void the_own_space_never_means_the_public_one_of_another_server() throws IOException {
+    void the_default_space_is_never_public_on_another_server() throws IOException {
         try (FakeServer other = FakeServer.start()) {
             assertThat(failure("ada", "cp", file("a"), "drive:/", "--server", other.url())).contains("drive:@public/");
             assertThat(other.requests).isEmpty();
@@ -230,7 +230,7 @@ class LoginIT {
     }
 
     @Test
-    void chunks_on_other_servers_pass_through_the_server_of_the_login() throws IOException {
+    void remote_chunks_pass_through_the_login_server() throws IOException {
         Path file = Files.write(folder.resolve("spread"), Cli.bytes(20 * Chunk.MAX_BYTES, 2));
         Path manifest = folder.resolve("spread.apidrive");
         assertThat(run("ada at peer", "put", file, "--copies", 1).err()).doesNotContain("401");

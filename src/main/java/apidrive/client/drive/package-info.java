@@ -1,0 +1,8 @@
+/**
+ * The commands for files, folders and shares, such as {@code cp}, {@code ls} and {@code share}.
+ *
+ * <p>{@code DriveFiles} sends the requests for files and folders. {@code CpCommand} first finds all files to copy
+ * ({@code CopyToDrive}, {@code CopyFromDrive}), so that it can show one progress bar. Then {@code CopyTasks} copies
+ * several files at a time.
+ */
+package apidrive.client.drive;
