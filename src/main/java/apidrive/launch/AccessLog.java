@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A line for each request: who, when, what, how it went, bytes of both bodies, seconds. Whoever knows an id may fetch what it is of: ids
- * stay out, and so do queries.
+ * Logs one line per request: client, time, request, status, size of both bodies, and duration. Omits ids and query
+ * strings, because an id is enough to download its data.
  */
 final class AccessLog extends ContainerLifeCycle implements RequestLog {
     private static final Logger LOG = LoggerFactory.getLogger(AccessLog.class);
@@ -29,7 +29,7 @@ final class AccessLog extends ContainerLifeCycle implements RequestLog {
 
     private final RequestLogWriter writer;
 
-    /** Lines are added to {@code file}; a name with {@code yyyy_mm_dd} stands for a file a day. */
+    /** Appends to {@code file}. A name with {@code yyyy_mm_dd} gives one file per day. */
     AccessLog(Path file) {
         this.writer = new RequestLogWriter(file.toString());
         addBean(writer);
@@ -38,16 +38,20 @@ final class AccessLog extends ContainerLifeCycle implements RequestLog {
     @Override
     public void log(Request request, Response response) {
         try {
-            writer.write(String.format(Locale.ROOT, "%s %s \"%s %s %s\" %d received=%d sent=%d took=%.3f", Request.getRemoteAddr(request),
-                    Instant.now().truncatedTo(ChronoUnit.MILLIS), request.getMethod(), shown(request.getHttpURI().getPath()),
-                    request.getConnectionMetaData().getHttpVersion().asString(), response.getStatus(), Request.getContentBytesRead(request),
-                    Response.getContentBytesWritten(response), (System.nanoTime() - request.getBeginNanoTime()) / NANOS));
+            writer.write(String.format(Locale.ROOT, "%s %s \"%s %s %s\" %d received=%d sent=%d took=%.3f",
+                    Request.getRemoteAddr(request),
+                    Instant.now().truncatedTo(ChronoUnit.MILLIS), request.getMethod(),
+                    redact(request.getHttpURI().getPath()),
+                    request.getConnectionMetaData().getHttpVersion().asString(), response.getStatus(),
+                    Request.getContentBytesRead(request),
+                    Response.getContentBytesWritten(response),
+                    (System.nanoTime() - request.getBeginNanoTime()) / NANOS));
         } catch (IOException e) {
             LOG.warn("request not logged cause={}", e.toString());
         }
     }
 
-    private static String shown(String path) {
+    private static String redact(String path) {
         return path == null ? "-" : ID.matcher(BLOB.matcher(path).replaceFirst("$1/$2/" + HIDDEN)).replaceAll(HIDDEN);
     }
 }

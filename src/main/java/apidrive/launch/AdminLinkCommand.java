@@ -11,18 +11,19 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
-/** {@code admin-link}: prints a link that opens the admin page once. Takes the settings that the node was started with. */
+/** {@code admin-link}: prints a link that opens the admin page once. Needs the same settings as the node. */
 final class AdminLinkCommand {
     private static final int FAILED = 1;
-    /** Print nothing but the link and what went wrong. Held, so that the level stays. */
-    private static final List<Logger> TALKERS = List.of(Logger.getLogger("apidrive"), Logger.getLogger("com.zaxxer.hikari"));
+    /** Silenced, so that only the link and errors appear. The strong references preserve their levels. */
+    private static final List<Logger> NOISY_LOGGERS = List.of(Logger.getLogger("apidrive"),
+            Logger.getLogger("com.zaxxer.hikari"));
 
-    /** The command with its options, each setting. */
+    /** The command. Each setting of a node is an option. */
     CommandSpec spec() {
         CommandSpec spec = CommandSpec.wrapWithoutInspection((Runnable) () -> { });
         spec.name("admin-link").mixinStandardHelpOptions(true);
         spec.usageMessage().description("Prints a link that opens the admin page once, within 24 hours.",
-                "Takes the settings that the node was started with (options, environment or properties file), since it "
+                "Needs the same settings as the node (options, environment or properties file), since it "
                         + "works on the node's database; the node may be running.");
         SettingOptions.addTo(spec);
         return spec;
@@ -30,8 +31,8 @@ final class AdminLinkCommand {
 
     /** Runs the parsed command; returns its exit code. */
     int run(ParseResult parsed) {
-        SettingOptions.take(parsed);
-        TALKERS.forEach(talker -> talker.setLevel(Level.WARNING));
+        SettingOptions.apply(parsed);
+        NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.WARNING));
         try {
             parsed.commandSpec().commandLine().getOut().println(AdminAccess.link(NodeConfig.ofProcess()));
             return CommandLine.ExitCode.OK;

@@ -15,21 +15,23 @@ import java.util.concurrent.TimeUnit;
 
 import apidrive.sql.EmbeddedDatabase;
 
-/** The nodes of a demo and their PostgreSQL. They end before it does, and with this process however that ends. */
+/**
+ * The nodes of a demo and their PostgreSQL. The nodes stop first; all stop with this process, even if it is killed.
+ */
 final class Demo implements AutoCloseable {
     private static final int OWN_CONNECTIONS = 10;
     private static final int OWNER_CONNECTIONS = 2;  // of each node, while it migrates its tables
-    private static final Duration STOP_PATIENCE = Duration.ofSeconds(30);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
     private static final Executor RESTART = CompletableFuture.delayedExecutor(3, TimeUnit.SECONDS);
 
-    /** A node whose process ended by itself. */
-    private record End(DemoNode node, int exitCode) {
+    /** A node whose process exited while the demo was running. */
+    private record Exit(DemoNode node, int exitCode) {
     }
 
     private final EmbeddedDatabase database;
     private final PostgresGuard guard;
     private final List<DemoNode> nodes = new CopyOnWriteArrayList<>();
-    private final BlockingQueue<End> ends = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Exit> exits = new LinkedBlockingQueue<>();
     private final Thread atExit = new Thread(this::stop, "apidrive-demo-exit");
     private boolean isStopped;
 
@@ -39,16 +41,17 @@ final class Demo implements AutoCloseable {
     }
 
     /**
-     * Returns when every node is ready. Throws {@link IllegalStateException} with words for the user when one does not get
-     * so, {@link apidrive.config.ConfigException} when their settings have faults; then nothing is left running.
+     * Starts all nodes and waits until they are ready. Throws {@link IllegalStateException} with a message for the
+     * user if one does not start, or {@link apidrive.config.ConfigException} for invalid settings. After a failure,
+     * nothing is left running.
      */
     static Demo start(DemoPlan plan) throws InterruptedException {
         EmbeddedDatabase database = EmbeddedDatabase.start(plan.data(),
                 plan.nodes() * (DemoPlan.POOL + OWNER_CONNECTIONS) + OWN_CONNECTIONS);
-        Demo demo = new Demo(database, PostgresGuard.over(database.pid(), plan.data()));
+        Demo demo = new Demo(database, PostgresGuard.start(database.pid(), plan.data()));
         Runtime.getRuntime().addShutdownHook(demo.atExit);
         try {
-            demo.begin(plan);
+            demo.launch(plan);
             HttpClient http = HttpClient.newHttpClient();
             for (DemoNode node : demo.nodes) {
                 node.awaitReady(http);
@@ -64,13 +67,13 @@ final class Demo implements AutoCloseable {
         return nodes;
     }
 
-    /** Tells of every node that ends, and starts it again where {@code restart}; never returns. */
+    /** Reports every node that exits, and restarts it if {@code restart} is set. Never returns. */
     void watch(boolean restart, PrintWriter out) throws InterruptedException {
         while (true) {
-            End end = ends.take();
-            DemoMessages.ended(out, end.node(), end.exitCode(), restart);
+            Exit exit = exits.take();
+            DemoMessages.printExit(out, exit.node(), exit.exitCode(), restart);
             if (restart) {
-                RESTART.execute(() -> DemoMessages.restarted(out, begin(end.node())));
+                RESTART.execute(() -> DemoMessages.printRestart(out, launch(exit.node())));
             }
         }
     }
@@ -85,7 +88,7 @@ final class Demo implements AutoCloseable {
         stop();
     }
 
-    private void begin(DemoPlan plan) {
+    private void launch(DemoPlan plan) {
         try {
             for (int number = 1; number <= plan.nodes(); number++) {
                 nodes.add(DemoNode.prepare(number, plan, database));
@@ -93,13 +96,13 @@ final class Demo implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("the folder of a node cannot be written: " + e.getMessage(), e);
         }
-        nodes.forEach(this::begin);
+        nodes.forEach(this::launch);
     }
 
-    private synchronized DemoNode begin(DemoNode node) {
+    private synchronized DemoNode launch(DemoNode node) {
         if (!isStopped) {
             try {
-                node.begin().onExit().thenAccept(process -> ended(node, process.exitValue()));
+                node.launch().onExit().thenAccept(process -> recordExit(node, process.exitValue()));
             } catch (IOException e) {
                 throw new UncheckedIOException("node " + node.number() + " cannot be started: " + e.getMessage(), e);
             }
@@ -107,21 +110,21 @@ final class Demo implements AutoCloseable {
         return node;
     }
 
-    private synchronized void ended(DemoNode node, int exitCode) {
+    private synchronized void recordExit(DemoNode node, int exitCode) {
         if (!isStopped) {
-            ends.add(new End(node, exitCode));
+            exits.add(new Exit(node, exitCode));
         }
     }
 
-    /** Holds the lock that keeps {@link Main} from deleting the unpacked libraries under it. */
+    /** Stops everything. The lock keeps {@link Main} from deleting the unpacked libraries meanwhile. */
     private void stop() {
         synchronized (Runtime.getRuntime()) {
             synchronized (this) {
                 isStopped = true;
             }
-            long until = System.nanoTime() + STOP_PATIENCE.toNanos();
-            nodes.forEach(DemoNode::end);
-            nodes.forEach(node -> node.awaitEnd(until));
+            long until = System.nanoTime() + STOP_TIMEOUT.toNanos();
+            nodes.forEach(DemoNode::stop);
+            nodes.forEach(node -> node.awaitExit(until));
             database.close();
             guard.close();
         }

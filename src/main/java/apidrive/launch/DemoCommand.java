@@ -17,45 +17,50 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code demo}: a network of several nodes on this machine, until the process ends. */
-@Command(name = "demo", description = {"Starts a network of several nodes on this machine and stops them when it ends "
-        + "(Ctrl-C, SIGTERM).", "Each is a process of its own, on an address and a port of its own, with a database of its own on one "
-        + "embedded PostgreSQL. Started again on the same folder it goes on with what is there."},
+/** {@code demo}: runs a network of several nodes on this machine, until the process ends. */
+@Command(name = "demo", description = {
+        "Starts a network of several nodes on this machine. Ctrl-C or SIGTERM stops them.",
+        "Each node has its own process, address, port and database; they share one embedded PostgreSQL. A later "
+                + "demo in the same folder reuses the data."},
         mixinStandardHelpOptions = true)
 final class DemoCommand implements Callable<Integer> {
-    private static final int MOST_NODES = 20;
-    private static final int LAST_PORT = 65_535;
-    /** The table and what happens to the nodes are printed, nothing else. Held, so that the level stays. */
-    private static final List<Logger> TALKERS = List.of(Logger.getLogger("apidrive"), Logger.getLogger("com.zaxxer.hikari"));
+    private static final int MAX_NODES = 20;
+    private static final int MAX_PORT = 65_535;
+    /** Silenced, so that only the demo's own messages appear. The strong references preserve their levels. */
+    private static final List<Logger> NOISY_LOGGERS = List.of(Logger.getLogger("apidrive"),
+            Logger.getLogger("com.zaxxer.hikari"));
 
     private final Path war;
 
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--nodes", paramLabel = "N", defaultValue = "5", description = "How many, 1 to 20. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--nodes", paramLabel = "N", defaultValue = "5",
+            description = "The number of nodes, 1 to 20. Default: ${DEFAULT-VALUE}.")
     private int nodes;
 
-    @Option(names = "--port", paramLabel = "PORT", defaultValue = "8080", description = "The first node's; the others "
-            + "take those that follow. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--port", paramLabel = "PORT", defaultValue = "8080", description = "The port of the first node; "
+            + "the others use the following ports. Default: ${DEFAULT-VALUE}.")
     private int port;
 
-    @Option(names = "--zones", paramLabel = "N", defaultValue = "3", description = "Zones that the nodes stand in, in turn. "
-            + "Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--zones", paramLabel = "N", defaultValue = "3", description = "The number of zones. "
+            + "Nodes are spread over them evenly. Default: ${DEFAULT-VALUE}.")
     private int zones;
 
-    @Option(names = "--data", paramLabel = "FOLDER", description = "Where everything is kept. Default: ~/.apidrive/demo.")
+    @Option(names = "--data", paramLabel = "FOLDER",
+            description = "The folder for all data and logs. Default: ~/.apidrive/demo.")
     private Path data;
 
-    @Option(names = "--heal-delay", paramLabel = "DURATION", defaultValue = "PT30S", description = "How long a node may be "
-            + "dead before its chunks are copied elsewhere; short here, so that one can watch it. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--heal-delay", paramLabel = "DURATION", defaultValue = "PT30S",
+            description = "How long a node may be "
+            + "dead before its chunks are copied elsewhere; short, so that you can watch. Default: ${DEFAULT-VALUE}.")
     private Duration healDelay;
 
-    @Option(names = "--slots", paramLabel = "N", defaultValue = "16384", description = "Room of each node, in chunks of at "
-            + "most 64 KiB; the disk must have what is used of it. Default: ${DEFAULT-VALUE}, 1 GiB.")
+    @Option(names = "--slots", paramLabel = "N", defaultValue = "16384", description = "The capacity of each node, "
+            + "in chunks of up to 64 KiB. Only used slots need disk space. Default: ${DEFAULT-VALUE}, 1 GiB.")
     private long slots;
 
-    @Option(names = "--restart", description = "Start a node again that ended by itself.")
+    @Option(names = "--restart", description = "Restart a node when it exits.")
     private boolean restart;
 
     DemoCommand(Path war) {
@@ -64,10 +69,10 @@ final class DemoCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, IOException {
-        require(nodes >= 1 && nodes <= MOST_NODES, "--nodes is 1 to " + MOST_NODES);
-        require(zones >= 1, "--zones is at least 1");
-        require(port >= 1 && port <= LAST_PORT - nodes + 1, "--port is 1 to " + (LAST_PORT - nodes + 1));
-        TALKERS.forEach(talker -> talker.setLevel(Level.SEVERE));
+        require(nodes >= 1 && nodes <= MAX_NODES, "--nodes must be 1 to " + MAX_NODES);
+        require(zones >= 1, "--zones must be at least 1");
+        require(port >= 1 && port <= MAX_PORT - nodes + 1, "--port must be 1 to " + (MAX_PORT - nodes + 1));
+        NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.SEVERE));
         PrintWriter out = spec.commandLine().getOut();
         Path folder = data != null ? data.toAbsolutePath().normalize()
                 : Path.of(System.getProperty("user.home"), ".apidrive", "demo");
@@ -77,7 +82,7 @@ final class DemoCommand implements Callable<Integer> {
         out.flush();
         try (Demo demo = Demo.start(plan)) {
             DemoMessages.greet(out, plan, demo.nodes());
-            IdleMemory.giveBack();
+            IdleMemory.release();
             demo.watch(restart, out);
             return CommandLine.ExitCode.OK;
         } catch (ConfigException e) {
@@ -86,8 +91,8 @@ final class DemoCommand implements Callable<Integer> {
         }
     }
 
-    private void require(boolean holds, String rule) {
-        if (!holds) {
+    private void require(boolean condition, String rule) {
+        if (!condition) {
             throw new ParameterException(spec.commandLine(), rule);
         }
     }

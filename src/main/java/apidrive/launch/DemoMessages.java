@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What a demo says to people. */
+/** The messages that a demo prints. */
 final class DemoMessages {
     private static final String ROW = "%-5s %-8s %-8s %-24s %s%n";
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9._/:=+-]+");
-    private static final int SIGNALLED = 128;  // an exit code above tells by which signal
+    private static final int SIGNALLED = 128;  // higher exit codes are 128 plus a signal number
 
     private DemoMessages() {
     }
 
-    /** Where everything is, and what to try. */
+    /** Prints the table of nodes and some commands to try. */
     static void greet(PrintWriter out, DemoPlan plan, List<DemoNode> nodes) {
         List<String> links = nodes.stream().map(DemoNode::adminLink).toList();
         out.println();
@@ -27,7 +27,7 @@ final class DemoMessages {
             out.printf(ROW, node.number(), node.pid(), node.zone(), node.url() + "/", links.get(i));
         }
         DemoNode last = nodes.get(nodes.size() - 1);
-        String program = "java -jar " + quoted(plan.war().toString());
+        String program = "java -jar " + quote(plan.war().toString());
         out.printf("%nTry this in another terminal:%n  %s put FILE --server %s%n", program, nodes.get(0).url());
         if (nodes.size() > 1) {
             out.printf("  kill -9 %d%n", last.pid());
@@ -38,21 +38,21 @@ final class DemoMessages {
                     + "Repair starts %d seconds after a node died.%n",
                     plan.healDelay().toSeconds());
         }
-        out.println("Ctrl-C stops everything; the same command goes on from there.");
+        out.println("Ctrl-C stops everything; the same command starts it again with the same data.");
         out.flush();
     }
 
-    static void ended(PrintWriter out, DemoNode node, int exitCode, boolean isRestarted) {
+    static void printExit(PrintWriter out, DemoNode node, int exitCode, boolean isRestarted) {
         out.printf("%s node %d ended (exit code %d%s); its log is %s%n", now(), node.number(), exitCode,
                 exitCode > SIGNALLED ? ", signal " + (exitCode - SIGNALLED) : "", node.log());
         if (!isRestarted) {
             out.println("         To start it again, in another terminal: "
-                    + node.command().stream().map(DemoMessages::quoted).collect(Collectors.joining(" ")));
+                    + node.command().stream().map(DemoMessages::quote).collect(Collectors.joining(" ")));
         }
         out.flush();
     }
 
-    static void restarted(PrintWriter out, DemoNode node) {
+    static void printRestart(PrintWriter out, DemoNode node) {
         out.printf("%s node %d was started again, pid %d%n", now(), node.number(), node.pid());
         out.flush();
     }
@@ -61,8 +61,8 @@ final class DemoMessages {
         return CLOCK.format(LocalTime.now());
     }
 
-    /** As a POSIX shell reads it. */
-    private static String quoted(String word) {
+    /** Quotes a word for a POSIX shell. */
+    private static String quote(String word) {
         return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 }

@@ -29,18 +29,19 @@ import apidrive.sql.Tenant;
 /** One node of a demo: its folder with settings, passwords and log, and its process. */
 final class DemoNode {
     /**
-     * A small heap, for there are several. With G1, which Java picks here by itself, five nodes on two cores spent 4.1 ms of a
-     * processor on a store after three minutes of them, and 2.3 ms with the serial collector. Much of the heap is young, with wide
-     * spaces for survivors: where what is under way for the length of a transaction, some batches, does not fit there, it is moved to
-     * the old part, of which all is collected again and again.
+     * The heap is small because several nodes share the machine. With five nodes on two cores, after three minutes of
+     * load, a store cost 4.1 ms of CPU with the default G1 and 2.3 ms with the serial collector. The young generation
+     * and its survivor spaces are large enough for the batches of running transactions; otherwise these move to the
+     * old generation and cause frequent full collections.
      */
-    private static final List<String> JAVA_OPTIONS = List.of("-XX:+UseSerialGC", "-Xmx256m", "-Xmn128m", "-XX:SurvivorRatio=3");
+    private static final List<String> JAVA_OPTIONS = List.of("-XX:+UseSerialGC", "-Xmx256m", "-Xmn128m",
+            "-XX:SurvivorRatio=3");
     private static final String SETTINGS = "apidrive.properties";
     private static final String OWNER_ONLY_FILE = "rw-------";
     private static final int PASSWORD_BYTES = 24;
-    private static final Duration START_PATIENCE = Duration.ofMinutes(5);  // twenty at once on two cores
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(5);  // twenty at once on two cores
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(5);
-    private static final long LOOK_MILLIS = 100;
+    private static final long POLL_MILLIS = 100;
 
     private final int number;
     private final DemoPlan plan;
@@ -53,7 +54,7 @@ final class DemoNode {
         this.folder = plan.folder(number);
     }
 
-    /** Makes its database and writes its settings; throws {@link apidrive.config.ConfigException} where they cannot be. */
+    /** Creates the database and the settings. Throws {@link apidrive.config.ConfigException} for invalid settings. */
     static DemoNode prepare(int number, DemoPlan plan, EmbeddedDatabase server) throws IOException {
         DemoNode node = new DemoNode(number, plan);
         Files.createDirectories(node.folder);
@@ -61,13 +62,15 @@ final class DemoNode {
         Map<Setting, String> settings = plan.settings(number);
         settings.put(Setting.JDBC_URL, server.provide(tenant));
         settings.put(Setting.JDBC_USER, tenant.runner());
-        settings.put(Setting.JDBC_PASSWORD_FILE, node.secret("runner.password", tenant.runnerPassword()).toString());
+        settings.put(Setting.JDBC_PASSWORD_FILE,
+                node.writeSecret("runner.password", tenant.runnerPassword()).toString());
         settings.put(Setting.JDBC_OWNER, tenant.owner());
-        settings.put(Setting.JDBC_OWNER_PASSWORD_FILE, node.secret("owner.password", tenant.ownerPassword()).toString());
+        settings.put(Setting.JDBC_OWNER_PASSWORD_FILE,
+                node.writeSecret("owner.password", tenant.ownerPassword()).toString());
         Properties file = new Properties();
         settings.forEach((setting, value) -> file.setProperty(setting.key(), value));
         try (Writer writer = Files.newBufferedWriter(node.folder.resolve(SETTINGS))) {
-            file.store(writer, "Node " + number + " of a demo; written anew whenever that starts");
+            file.store(writer, "Node " + number + " of a demo; overwritten at each start of the demo");
         }
         node.config();
         return node;
@@ -98,48 +101,51 @@ final class DemoNode {
         return AdminAccess.link(config());
     }
 
-    /** What a user types to run it as a process of his own. */
+    /** The command that starts this node by hand. */
     List<String> command() {
         return List.of("java", "-jar", plan.war().toString(), "serve", "--data", folder.toString());
     }
 
-    /** Begins its process. */
-    Process begin() throws IOException {
-        List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+    /** Starts the process of the node. */
+    Process launch() throws IOException {
+        List<String> command =
+                new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         command.addAll(JAVA_OPTIONS);
-        command.addAll(List.of("-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"), "-jar", plan.war().toString(), "serve",
+        command.addAll(List.of("-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"), "-jar",
+                plan.war().toString(), "serve",
                 "--data", folder.toString(), ExitOnEndOfInput.OPTION));
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().keySet().removeIf(key -> key.startsWith("APIDRIVE_"));
-        process = builder.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile())).start();
+        process = builder.redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile())).start();
         return process;
     }
 
-    /** Waits until it is ready; throws {@link IllegalStateException} with words for the user when it does not get so. */
+    /** Waits until the node is ready. Otherwise throws {@link IllegalStateException} with a message for the user. */
     void awaitReady(HttpClient http) throws InterruptedException {
-        long until = System.nanoTime() + START_PATIENCE.toNanos();
+        long until = System.nanoTime() + START_TIMEOUT.toNanos();
         while (!isReady(http)) {
             if (!process.isAlive()) {
                 throw new IllegalStateException("node " + number + " did not start (exit code " + process.exitValue()
                         + "). Its log, " + log() + ", ends:\n" + lastLine());
             }
             if (System.nanoTime() - until > 0) {
-                throw new IllegalStateException("node " + number + " is not ready after " + START_PATIENCE.toMinutes()
+                throw new IllegalStateException("node " + number + " is not ready after " + START_TIMEOUT.toMinutes()
                         + " minutes; its log is " + log());
             }
-            TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }
     }
 
-    /** Asks it to end; {@link #awaitEnd} follows. */
-    void end() {
+    /** Asks the process to exit; call {@link #awaitExit} next. */
+    void stop() {
         if (process != null) {
             process.destroy();
         }
     }
 
-    /** Waits for its end until then, and ends it for good. */
-    void awaitEnd(long untilNanos) {
+    /** Waits for the process to exit, and kills it at the deadline. */
+    void awaitExit(long untilNanos) {
         if (process == null) {
             return;
         }
@@ -175,18 +181,19 @@ final class DemoNode {
         }
     }
 
-    /** Made anew at each start, and set in the database at each start. */
+    /** Returns a random password. Each start sets new passwords in the database. */
     private static String password() {
         byte[] random = new byte[PASSWORD_BYTES];
         new SecureRandom().nextBytes(random);
         return HexFormat.of().formatHex(random);
     }
 
-    private Path secret(String name, String text) {
+    private Path writeSecret(String name, String text) {
         Path file = folder.resolve(name);
         try {
             if (!Files.exists(file)) {
-                Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(OWNER_ONLY_FILE)));
+                Files.createFile(file,
+                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(OWNER_ONLY_FILE)));
             }
             return Files.writeString(file, text);
         } catch (IOException e) {

@@ -22,7 +22,7 @@ import apidrive.config.Setting;
 record DemoPlan(Path war, Path data, int nodes, int port, int zones, long slots, Duration healDelay) {
     /** Database connections of a node: enough for a user or two. */
     static final int POOL = 8;
-    private static final String CACHE = "16MiB";  // all nodes together are to take little memory
+    private static final String CACHE = "16MiB";  // small, because all nodes share one machine
     private static final String STORE_QUEUE = "256";
     private static final String NETWORK = "demo";
 
@@ -38,7 +38,10 @@ record DemoPlan(Path war, Path data, int nodes, int port, int zones, long slots,
         return port + node - 1;
     }
 
-    /** A loopback address of its own, since browsers keep one cookie for all ports of an address: signed in to one, out of the others. */
+    /**
+     * Gives each node its own loopback address. Browsers share cookies between the ports of an address, so signing in
+     * to one node would otherwise sign out of the others.
+     */
     String host(int node) {
         return "127.0.0." + node;
     }
@@ -47,7 +50,7 @@ record DemoPlan(Path war, Path data, int nodes, int port, int zones, long slots,
         return URI.create("http://" + host(node) + ":" + port(node));
     }
 
-    /** The node's settings but for its database. Each may join by any other, whichever are up. */
+    /** Returns the node's settings, except for its database. A node can join through any other running node. */
     Map<Setting, String> settings(int node) {
         Map<Setting, String> settings = new EnumMap<>(Setting.class);
         settings.put(Setting.HOST, host(node));
@@ -66,14 +69,14 @@ record DemoPlan(Path war, Path data, int nodes, int port, int zones, long slots,
         return settings;
     }
 
-    /** Throws {@link IllegalStateException} with words for the user when something listens on one of them. */
+    /** Throws {@link IllegalStateException} with a message for the user if a port is in use. */
     void requireFreePorts() {
         for (int node = 1; node <= nodes; node++) {
             try (ServerSocket socket = new ServerSocket(port(node), 1, InetAddress.getByName(host(node)))) {
                 socket.setReuseAddress(true);
             } catch (IOException e) {
-                throw new IllegalStateException("port " + port(node) + " of " + host(node) + " cannot be had (" + e.getMessage()
-                        + "): name another with --port", e);
+                throw new IllegalStateException("port " + port(node) + " of " + host(node) + " is not available ("
+                        + e.getMessage() + "): choose another with --port", e);
             }
         }
     }

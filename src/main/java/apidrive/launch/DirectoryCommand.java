@@ -11,12 +11,12 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
-/** {@code directory restore}: makes a new node that continues the directory of a lost one. */
+/** {@code directory restore}: restores the directory of a lost node on a new node. */
 final class DirectoryCommand {
     static final String NAME = "directory";
     private static final int FAILED = 1;
-    /** Print only what went wrong. Held, so that the level stays. */
-    private static final List<Logger> TALKERS = List.of(Logger.getLogger("apidrive"),
+    /** Silenced, so that only errors appear. The strong references preserve their levels. */
+    private static final List<Logger> NOISY_LOGGERS = List.of(Logger.getLogger("apidrive"),
             Logger.getLogger("com.zaxxer.hikari"));
 
     /** The command with its subcommand. Each setting of a node is an option. */
@@ -25,7 +25,7 @@ final class DirectoryCommand {
         restore.name("restore").mixinStandardHelpOptions(true);
         restore.usageMessage().description(
                 "Restores all folders and files from the newest dump in the network, after the server that had them "
-                + "is lost: apidrive directory restore --url URL --join TOKEN. URL is the one of the lost server; "
+                + "is lost: apidrive directory restore --url URL --join TOKEN. URL is the address of the lost server; "
                 + "another server of the network prints TOKEN with the command join-token.",
                 "Then start the server with the same options: apidrive serve --url URL --join TOKEN. It takes the "
                 + "place of the lost one. The network makes a dump every hour; files that are newer are missing.");
@@ -39,8 +39,8 @@ final class DirectoryCommand {
 
     /** Runs the parsed subcommand; returns its exit code. */
     int run(ParseResult parsed) {
-        SettingOptions.take(parsed);
-        TALKERS.forEach(talker -> talker.setLevel(Level.WARNING));
+        SettingOptions.apply(parsed);
+        NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.WARNING));
         CommandLine command = parsed.commandSpec().commandLine();
         try {
             command.getOut().println(DirectoryRestore.run(NodeConfig.ofProcess()));

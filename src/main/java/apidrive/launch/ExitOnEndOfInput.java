@@ -8,11 +8,11 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /**
- * Ends this process when its standard input does. Who started it holds the other end: however that process ended, by
- * kill -9 as well, the system closes what it held.
+ * Exits this process when its standard input ends. The parent process owns the write end of the pipe, which the
+ * system closes when the parent exits, even after kill -9.
  */
 final class ExitOnEndOfInput {
-    /** Not shown to people: to whoever starts the program by hand, with its input closed, it would seem not to start. */
+    /** Hidden from the help: a user who sets it with a closed input would think that the program does not start. */
     static final String OPTION = "--end-with-input";
 
     private ExitOnEndOfInput() {
@@ -22,8 +22,8 @@ final class ExitOnEndOfInput {
         spec.addOption(OptionSpec.builder(OPTION).type(boolean.class).arity("0").hidden(true).build());
     }
 
-    /** From now on, where the option was given. */
-    static void watchWhereAsked(ParseResult parsed) {
+    /** Starts watching standard input if the option is set. */
+    static void watchIfRequested(ParseResult parsed) {
         if (parsed.hasMatchedOption(OPTION)) {
             Thread thread = new Thread(ExitOnEndOfInput::watch, "apidrive-input");
             thread.setDaemon(true);
@@ -35,7 +35,7 @@ final class ExitOnEndOfInput {
         try {
             System.in.transferTo(OutputStream.nullOutputStream());
         } catch (IOException e) {
-            // an input that cannot be read has ended as well
+            // a read error counts as the end of input
         }
         System.exit(0);
     }

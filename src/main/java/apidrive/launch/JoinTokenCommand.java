@@ -10,7 +10,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
-/** {@code join-token}: prints a token by which another node joins the network of this node. */
+/** {@code join-token}: prints a token with which another node joins the network of this node. */
 final class JoinTokenCommand {
     private static final int FAILED = 1;
 
@@ -19,7 +19,7 @@ final class JoinTokenCommand {
         CommandSpec spec = CommandSpec.wrapWithoutInspection((Runnable) () -> { });
         spec.name("join-token").mixinStandardHelpOptions(true);
         spec.usageMessage()
-                .description("Prints a token by which another node joins the network of this node and shows the "
+                .description("Prints a token with which another node joins the network of this node and shows the "
                 + "same files: apidrive serve --join TOKEN.",
                 "Give it the same settings as this node. Keep the "
                 + "token secret: it contains the key of the network.");
@@ -29,7 +29,7 @@ final class JoinTokenCommand {
 
     /** Runs the parsed command; returns its exit code. */
     int run(ParseResult parsed) {
-        SettingOptions.take(parsed);
+        SettingOptions.apply(parsed);
         CommandLine command = parsed.commandSpec().commandLine();
         try {
             NodeConfig config = NodeConfig.ofProcess();

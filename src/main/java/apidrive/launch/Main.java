@@ -20,7 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The entry of {@code java -jar apidrive.war}: unpacks what the command needs and runs it. Uses the JDK alone. */
+/** The entry point of {@code java -jar apidrive.war}: unpacks libraries and runs the command. Uses only the JDK. */
 public final class Main {
     private static final String LOG_FORMAT = "%1$tFT%1$tT.%1$tL%1$tz %4$s %2$s %5$s%6$s%n";
     /** Libraries of every command; a server finds its own in the WAR when it deploys it. */
@@ -41,7 +41,7 @@ public final class Main {
         System.setProperty("java.util.logging.manager", Logs.class.getName());
         Path war = war();
         Path unpacked = Files.createTempDirectory(FOLDER_PREFIX + ProcessHandle.current().pid() + "-");
-        deleteDeferredDeletes(unpacked.getParent());
+        deleteStaleFolders(unpacked.getParent());
         Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(unpacked)));
         URLClassLoader loader = new URLClassLoader(unpack(war, unpacked, libraries(args)),
                 ClassLoader.getPlatformClassLoader());
@@ -59,7 +59,7 @@ public final class Main {
         return Path.of(Main.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     }
 
-    /** How the names of the libraries begin that the command needs. */
+    /** Returns the name prefixes of the libraries that the command needs. */
     private static List<String> libraries(String[] args) {
         List<String> libraries = new ArrayList<>(COMMAND_LIBRARIES);
         switch (args.length == 0 ? "" : args[0]) {
@@ -88,8 +88,8 @@ public final class Main {
         return jars.toArray(URL[]::new);
     }
 
-    /** What processes that were killed have left; a folder of somebody else cannot be deleted and stays. */
-    private static void deleteDeferredDeletes(Path parent) throws IOException {
+    /** Deletes the folders that killed processes left behind. Skips those of other users. */
+    private static void deleteStaleFolders(Path parent) throws IOException {
         try (DirectoryStream<Path> folders = Files.newDirectoryStream(parent, FOLDER_PREFIX + "*")) {
             for (Path folder : folders) {
                 Matcher name = FOLDER.matcher(folder.getFileName().toString());
@@ -101,7 +101,7 @@ public final class Main {
         }
     }
 
-    /** Waits for a server to be stopped first: its own hook holds this lock until then. */
+    /** Deletes a folder after the server has stopped: the server's shutdown hook holds this lock until then. */
     private static void delete(Path folder) {
         synchronized (Runtime.getRuntime()) {
             try (Stream<Path> files = Files.walk(folder)) {
@@ -114,11 +114,11 @@ public final class Main {
         }
     }
 
-    /** Keeps the log open while the process ends: the JDK's own would close it before a node has said that it stopped. */
+    /** Keeps the log open during shutdown. The JDK's manager would close it before the node logs its stop. */
     public static final class Logs extends LogManager {
         @Override
         public void reset() {
-            // the handlers write through, so that nothing is left to be closed
+            // the handlers do not buffer, so they need no closing
         }
     }
 }

@@ -6,9 +6,10 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Stops a PostgreSQL when this process has ended without doing so. A node that is killed leaves its server to its next
- * start, but a demo may have none. The guard is a shell that waits for the end of its input, which the system closes with
- * this process; then it asks the server to end once its clients have, which end in the same way, and after a while at once.
+ * Stops PostgreSQL if this process exits without doing so. A killed node deals with its PostgreSQL at the next start,
+ * but a demo may never start again. The guard is a shell that waits for the end of its input, which the system closes
+ * when this process exits. It then requests a smart shutdown, which waits for the nodes to exit, and after 20 seconds
+ * a fast shutdown.
  */
 final class PostgresGuard implements AutoCloseable {
     private static final String SCRIPT = """
@@ -22,7 +23,7 @@ final class PostgresGuard implements AutoCloseable {
             kill -INT "$1"
             """;
 
-    private static final long PATIENCE_SECONDS = 5;
+    private static final long TIMEOUT_SECONDS = 5;
 
     private final Process shell;
 
@@ -30,26 +31,28 @@ final class PostgresGuard implements AutoCloseable {
         this.shell = shell;
     }
 
-    /** {@code folder} tells people who see the shell in a list of processes what it is there for. */
-    static PostgresGuard over(long pid, Path folder) {
+    /** Starts a guard. {@code folder} only identifies the shell in the process list. */
+    static PostgresGuard start(long pid, Path folder) {
         try {
-            return new PostgresGuard(new ProcessBuilder("sh", "-c", SCRIPT, "apidrive-guard", Long.toString(pid), folder.toString())
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD).redirectError(ProcessBuilder.Redirect.DISCARD).start());
+            return new PostgresGuard(new ProcessBuilder("sh", "-c", SCRIPT, "apidrive-guard", Long.toString(pid),
+                    folder.toString())
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD).start());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** To be called after the server has ended: there is nothing left to guard. Returns when the guard has ended as well. */
+    /** Stops the guard and waits for it to exit. Call it after PostgreSQL has stopped. */
     @Override
     public void close() {
         try {
             shell.getOutputStream().close();
-            if (shell.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+            if (shell.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 return;
             }
         } catch (IOException e) {
-            // its input is broken: it has ended or is ended now
+            // the pipe is broken: the shell has exited, or is killed below
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -7,7 +7,7 @@ import apidrive.client.ApiDriveCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
 
-/** The command line, once its libraries are there. */
+/** Runs the command line after {@link Main} has unpacked its libraries. */
 public final class Program {
     private static final String SERVE = "serve";
     private static final String ADMIN_LINK = "admin-link";
@@ -17,7 +17,7 @@ public final class Program {
     private Program() {
     }
 
-    /** Runs a command and returns its exit code; {@code unpacked} is a folder that vanishes with the process. */
+    /** Runs a command and returns its exit code; {@code unpacked} is a folder that is deleted at exit. */
     public static int run(Path war, Path unpacked, String[] args) {
         ServeCommand serve = new ServeCommand(war, unpacked);
         AdminLinkCommand adminLink = new AdminLinkCommand();
@@ -35,14 +35,19 @@ public final class Program {
             if (TRANSFERS.contains(name)) {
                 QuickCompiler.use(unpacked);
             }
-            boolean asksForHelp = last.isUsageHelpRequested() || last.isVersionHelpRequested();
-            return name.equals(SERVE) && !asksForHelp ? serve.run(last)
-                    : name.equals(ADMIN_LINK) && !asksForHelp ? adminLink.run(last)
-                    : name.equals(JOIN_TOKEN) && !asksForHelp ? joinToken.run(last)
-                    : last.commandSpec().parent() != null
-                    && last.commandSpec().parent().name().equals(DirectoryCommand.NAME)
-                            && !asksForHelp ? directory.run(last)
-                    : new CommandLine.RunLast().execute(parsed);
+            if (last.isUsageHelpRequested() || last.isVersionHelpRequested()) {
+                return new CommandLine.RunLast().execute(parsed);
+            }
+            var parent = last.commandSpec().parent();
+            if (parent != null && parent.name().equals(DirectoryCommand.NAME)) {
+                return directory.run(last);
+            }
+            return switch (name) {
+                case SERVE -> serve.run(last);
+                case ADMIN_LINK -> adminLink.run(last);
+                case JOIN_TOKEN -> joinToken.run(last);
+                default -> new CommandLine.RunLast().execute(parsed);
+            };
         }).execute(args);
     }
 

@@ -12,10 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has HotSpot compile by its quick compiler alone. A command that moves a file runs for seconds, and the optimising
- * compiler took a third of its processor time for code that then hardly ran: without it a get of 1 GiB took 5.7 s in
- * place of 7.0 s, and one of 4 GiB still a fifth less processor time. Only digests need it, for the processor's own
- * SHA-256. Directives: JEP 165.
+ * Limits HotSpot to its quick compiler, C1, through compiler directives (JEP 165). A transfer runs for seconds, and
+ * the optimising compiler, C2, took a third of its CPU time. Without C2, a get of 1 GiB took 5.7 s instead of 7.0 s,
+ * and one of 4 GiB still used a fifth less CPU. Only digests keep C2, for the processor's SHA-256 instructions.
  */
 final class QuickCompiler {
     private static final Logger LOG = LoggerFactory.getLogger(QuickCompiler.class);
@@ -27,7 +26,7 @@ final class QuickCompiler {
     private QuickCompiler() {
     }
 
-    /** From now on; {@code folder} takes a file. Does nothing on a Java that knows no directives. */
+    /** Writes the directives to {@code folder} and applies them. Does nothing if the JVM does not support them. */
     static void use(Path folder) {
         try {
             Path directives = Files.writeString(folder.resolve("compiler.json"), DIRECTIVES);
@@ -35,7 +34,7 @@ final class QuickCompiler {
                     new ObjectName("com.sun.management:type=DiagnosticCommand"), "compilerDirectivesAdd",
                     new Object[] {new String[] {directives.toString()}}, new String[] {String[].class.getName()});
         } catch (IOException | JMException e) {
-            LOG.debug("this Java compiles as it likes", e);
+            LOG.debug("compiler directives were not applied", e);
         }
     }
 }

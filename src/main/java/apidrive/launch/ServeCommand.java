@@ -14,14 +14,14 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
-/** {@code serve}: starts a node and runs it until the process is told to end. Every setting is an option. */
+/** {@code serve}: starts a node and runs it until the process is stopped. Every setting is an option. */
 final class ServeCommand {
     private static final int FAILED = 1;
-    /** Libraries that log every step of their own at INFO. Held, so that the level stays. */
-    private static final List<Logger> TALKERS =
+    /** Libraries that log every step at INFO. The strong references preserve their levels. */
+    private static final List<Logger> NOISY_LOGGERS =
             List.of(Logger.getLogger("org.eclipse.jetty"), Logger.getLogger("com.zaxxer.hikari"));
 
-    /** Logs the path of a request whose answer breaks off, and so ids; the node logs the cause. */
+    /** Would log the paths of aborted requests, which contain ids. The node logs the cause itself. */
     private static final Logger PATHS = Logger.getLogger("org.eclipse.jetty.ee10.servlet.ServletChannel");
 
     private final Path war;
@@ -32,13 +32,13 @@ final class ServeCommand {
         this.unpacked = unpacked;
     }
 
-    /** The command with its options, each setting. */
+    /** The command. Each setting of a node is an option. */
     CommandSpec spec() {
         CommandSpec spec = CommandSpec.wrapWithoutInspection((Runnable) () -> { });
         spec.name("serve").mixinStandardHelpOptions(true);
-        spec.usageMessage().description("Starts a node and runs it until the process is told to end (SIGTERM, Ctrl-C).",
-                "Each option may also stand in the environment (APIDRIVE_JDBC_URL for --jdbc-url) or in the properties "
-                        + "file (jdbc-url = ...); an option beats both.");
+        spec.usageMessage().description("Starts a node and runs it until the process is stopped (SIGTERM, Ctrl-C).",
+                "Each option can also be set in the environment (APIDRIVE_JDBC_URL for --jdbc-url) or in the "
+                        + "properties file (jdbc-url = ...); an option overrides both.");
         SettingOptions.addTo(spec);
         ExitOnEndOfInput.addTo(spec);
         return spec;
@@ -46,16 +46,16 @@ final class ServeCommand {
 
     /** Runs the parsed command; returns its exit code. */
     int run(ParseResult parsed) {
-        SettingOptions.take(parsed);
-        ExitOnEndOfInput.watchWhereAsked(parsed);
-        TALKERS.forEach(talker -> talker.setLevel(Level.WARNING));
+        SettingOptions.apply(parsed);
+        ExitOnEndOfInput.watchIfRequested(parsed);
+        NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.WARNING));
         PATHS.setLevel(Level.SEVERE);
         try {
             NodeConfig config = NodeConfig.ofProcess();
             JettyServer server = new JettyServer(war, unpacked, config.serve().host(), config.serve().port(), config.protocols().ports().keySet(),
                     config.serve().accessLog());
             server.start();
-            IdleMemory.giveBack();
+            IdleMemory.release();
             PrintWriter out = parsed.commandSpec().commandLine().getOut();
             out.println("API Drive serves at " + server.url());
             config.protocols().ports().forEach((port, protocols) -> out.println("Port " + port + ": "
@@ -73,7 +73,8 @@ final class ServeCommand {
 
     private static String rootMessage(Throwable thrown) {
         Throwable cause = thrown;
-        while (cause.getCause() != null && cause.getMessage() != null && cause.getMessage().contains(cause.getCause().toString())) {
+        while (cause.getCause() != null && cause.getMessage() != null
+                && cause.getMessage().contains(cause.getCause().toString())) {
             cause = cause.getCause();
         }
         return cause.getMessage() == null ? cause.toString() : cause.getMessage();

@@ -21,8 +21,8 @@ final class SettingOptions {
         }
     }
 
-    /** Makes system properties of the options that were given, where a node looks for them first. */
-    static void take(ParseResult parsed) {
+    /** Sets a system property for each given option. A node reads these before other sources. */
+    static void apply(ParseResult parsed) {
         for (Setting setting : Setting.values()) {
             String value = parsed.matchedOptionValue("--" + setting.key(), (String) null);
             if (value != null) {

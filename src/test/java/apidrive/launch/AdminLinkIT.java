@@ -12,32 +12,32 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code admin-link} as its operator meets it. */
+/** Runs {@code admin-link} from the packaged WAR. */
 class AdminLinkIT {
     @TempDir
     private Path folder;
 
     @Test
-    void a_link_opens_the_page_once_whether_the_node_runs_or_not() throws Exception {
+    void a_link_works_once_with_a_running_or_stopped_node() throws Exception {
         String data = folder.resolve("data").toString();
         String before;
         try (WarProcess node = WarProcess.begin(folder.resolve("first"), "--port", "0", "--data", data)) {
             URI url = node.awaitUrl();
-            String ofLog = node.output().replaceAll("(?s).*/admin/#(\\S+).*", "$1");
-            assertThat(signIn(url, ofLog)).as("the link in the log").isEqualTo(200);
-            assertThat(signIn(url, ofLog)).isEqualTo(401);
+            String loggedToken = node.output().replaceAll("(?s).*/admin/#(\\S+).*", "$1");
+            assertThat(signIn(url, loggedToken)).as("the link in the log").isEqualTo(200);
+            assertThat(signIn(url, loggedToken)).isEqualTo(401);
             assertThat(signIn(url, tokenOf(link("--data", data)))).as("made while the node runs").isEqualTo(200);
         }
         before = tokenOf(link("--data", data, "--url", "https://drive.example.org"));
         try (WarProcess node = WarProcess.begin(folder.resolve("second"), "--port", "0", "--data", data)) {
             URI url = node.awaitUrl();
-            assertThat(signIn(url, before)).as("made while it did not").isEqualTo(200);
+            assertThat(signIn(url, before)).as("made while the node was stopped").isEqualTo(200);
             assertThat(node.output()).as("no link in the log of a later start").doesNotContain("/admin/#");
         }
     }
 
     @Test
-    void without_the_database_it_says_so() throws Exception {
+    void reports_an_unreachable_database() throws Exception {
         try (WarProcess command = WarProcess.command(folder.resolve("log"), "admin-link", "--jdbc-url",
                 "jdbc:postgresql://127.0.0.1:1/none", "--database-wait", "PT0S", "--data", folder.toString())) {
             assertThat(command.awaitExit()).isEqualTo(1);
@@ -47,7 +47,7 @@ class AdminLinkIT {
     }
 
     @Test
-    void without_a_node_in_the_folder_it_asks_for_the_database_and_creates_nothing() throws Exception {
+    void creates_nothing_in_a_folder_without_a_node() throws Exception {
         Path data = folder.resolve("none");
         try (WarProcess command = WarProcess.command(folder.resolve("log"), "admin-link", "--data", data.toString())) {
             assertThat(command.awaitExit()).isEqualTo(1);
@@ -74,7 +74,8 @@ class AdminLinkIT {
 
     private static int signIn(URI node, String token) throws Exception {
         return HttpClient.newHttpClient().send(HttpRequest.newBuilder(node.resolve("/api/admin/session"))
-                .header("Content-Type", "application/json").POST(BodyPublishers.ofString("{\"Token\":\"" + token + "\"}"))
+                .header("Content-Type", "application/json")
+                .POST(BodyPublishers.ofString("{\"Token\":\"" + token + "\"}"))
                 .build(), BodyHandlers.discarding()).statusCode();
     }
 }

@@ -26,27 +26,28 @@ import java.util.concurrent.atomic.AtomicLong;
 import apidrive.wire.Chunk;
 
 /**
- * Clients that store chunks of all sizes and remember what was acknowledged, and others that meanwhile retrieve some of it.
- * Each turns to a node at random; where that refuses or breaks off, to the next, until it has asked all of them once.
+ * Generates load: writers store chunks of all sizes, while readers retrieve acknowledged ones. Each request tries the
+ * nodes in random order until one succeeds.
  */
 public final class Clients implements AutoCloseable {
     private static final int CHECKERS = 16;
-    private static final int RECENT = 100;  // half of what is retrieved is among the last that were acknowledged
+    private static final int RECENT = 100;  // half of the reads go to this many newest chunks
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
     private static final int BROKEN = 0;
     private static final int WRONG = -1;
 
     /**
-     * What was achieved.
+     * Counts of the results so far.
      *
-     * @param refused  stores that no node took
+     * @param refused  stores that no node accepted
      * @param denied   retrievals that no node answered
-     * @param mistaken answers that a chunk is unknown which had been acknowledged; others may have given it all the same
+     * @param mistaken 404 answers for an acknowledged chunk, even if another node then returned it
      */
     public record Tally(long stored, long refused, long read, long denied, long mistaken) {
         public Tally since(Tally before) {
-            return new Tally(stored - before.stored, refused - before.refused, read - before.read, denied - before.denied,
+            return new Tally(stored - before.stored, refused - before.refused, read - before.read,
+                    denied - before.denied,
                     mistaken - before.mistaken);
         }
     }
@@ -56,7 +57,7 @@ public final class Clients implements AutoCloseable {
     private final int writers;
     private final int readers;
     private final Duration pause;
-    private final Duration patience;
+    private final Duration timeout;
     private final AtomicLong next = new AtomicLong();
     private final List<Long> acknowledged = Collections.synchronizedList(new ArrayList<>());
     private final Map<Integer, AtomicLong> statuses = new ConcurrentHashMap<>();
@@ -67,40 +68,40 @@ public final class Clients implements AutoCloseable {
     private final Queue<String> wrong = new ConcurrentLinkedQueue<>();
     private final ExecutorService executor;
     private final List<Future<?>> running = new ArrayList<>();
-    private Duration longest = Duration.ZERO;
+    private Duration stopTimeout = Duration.ZERO;
     private volatile boolean working;
 
-    /** Sixteen that store without a pause, and have a minute's patience. */
+    /** Creates sixteen writers without pauses, with a timeout of one minute. */
     public Clients() {
         this(16, 0, Duration.ZERO, Duration.ofMinutes(1));
     }
 
-    /** {@code pause} is after each store and retrieval; a request is waited for no longer than {@code patience}. */
-    public Clients(int writers, int readers, Duration pause, Duration patience) {
+    /** {@code pause} follows each store and retrieval; {@code timeout} limits each request. */
+    public Clients(int writers, int readers, Duration pause, Duration timeout) {
         this.writers = writers;
         this.readers = readers;
         this.pause = pause;
-        this.patience = patience;
+        this.timeout = timeout;
         this.executor = Executors.newFixedThreadPool(Math.max(CHECKERS, writers + readers));
     }
 
-    /** Begins to work with these nodes. */
+    /** Starts sending requests to these nodes. */
     public void start(URI... nodes) {
         working = true;
-        longest = patience.multipliedBy(nodes.length + 1);
+        stopTimeout = timeout.multipliedBy(nodes.length + 1);
         for (int i = 0; i < writers; i++) {
-            running.add(executor.submit(() -> goOn(() -> write(shuffled(nodes)))));
+            running.add(executor.submit(() -> repeat(() -> write(shuffled(nodes)))));
         }
         for (int i = 0; i < readers; i++) {
-            running.add(executor.submit(() -> goOn(() -> read(shuffled(nodes)))));
+            running.add(executor.submit(() -> repeat(() -> read(shuffled(nodes)))));
         }
     }
 
-    /** Returns when everyone has had the last answer, or has seen the connection break. */
+    /** Stops the clients and waits for their last requests to end. */
     public void stop() throws Exception {
         working = false;
         for (Future<?> one : running) {
-            one.get(longest.toSeconds(), TimeUnit.SECONDS);
+            one.get(stopTimeout.toSeconds(), TimeUnit.SECONDS);
         }
         running.clear();
     }
@@ -124,12 +125,12 @@ public final class Clients implements AutoCloseable {
         return statuses.containsKey(status) ? statuses.get(status).get() : 0;
     }
 
-    /** What was ever given back that was not what had been stored under that id. */
+    /** The chunks for which a node ever returned wrong bytes. */
     public List<String> wrong() {
         return List.copyOf(wrong);
     }
 
-    /** Those acknowledged chunks that {@code node} does not give back byte for byte, each with what it answers. */
+    /** Returns the acknowledged chunks that {@code node} does not return intact, each with the status. */
     public List<String> missing(URI node) throws Exception {
         List<Future<List<String>>> parts = new ArrayList<>();
         Queue<Long> left = new ConcurrentLinkedQueue<>(numbers());
@@ -163,7 +164,7 @@ public final class Clients implements AutoCloseable {
         void once() throws InterruptedException;
     }
 
-    private void goOn(Work work) {
+    private void repeat(Work work) {
         try {
             while (working) {
                 work.once();
@@ -204,8 +205,8 @@ public final class Clients implements AutoCloseable {
             return;
         }
         ThreadLocalRandom random = ThreadLocalRandom.current();
-        int least = random.nextBoolean() ? Math.max(0, size - RECENT) : 0;
-        Chunk chunk = chunk(known.get(random.nextInt(least, size)));
+        int from = random.nextBoolean() ? Math.max(0, size - RECENT) : 0;
+        Chunk chunk = chunk(known.get(random.nextInt(from, size)));
         for (URI node : nodes) {
             if (get(node, chunk) == OK) {
                 read.incrementAndGet();
@@ -215,10 +216,11 @@ public final class Clients implements AutoCloseable {
         denied.incrementAndGet();
     }
 
-    /** The status of the answer, 0 when the connection broke, {@link #WRONG} when the bytes were others. */
+    /** The status of the answer, 0 when the connection broke, {@link #WRONG} for wrong bytes. */
     private int get(URI node, Chunk chunk) throws InterruptedException {
         try {
-            HttpResponse<byte[]> answer = http.send(request(node, chunk).GET().build(), HttpResponse.BodyHandlers.ofByteArray());
+            HttpResponse<byte[]> answer = http.send(request(node, chunk).GET().build(),
+                    HttpResponse.BodyHandlers.ofByteArray());
             if (answer.statusCode() == OK && !Arrays.equals(answer.body(), chunk.data())) {
                 wrong.add(chunk.id() + " of " + node);
                 return WRONG;
@@ -231,7 +233,7 @@ public final class Clients implements AutoCloseable {
     }
 
     private HttpRequest.Builder request(URI node, Chunk chunk) {
-        return HttpRequest.newBuilder(URI.create(node + "/api/drive/chunk/" + chunk.id())).timeout(patience)
+        return HttpRequest.newBuilder(URI.create(node + "/api/drive/chunk/" + chunk.id())).timeout(timeout)
                 .header("Content-Type", "application/octet-stream");
     }
 
@@ -247,7 +249,9 @@ public final class Clients implements AutoCloseable {
         return order;
     }
 
-    /** Bytes that follow from the number, so that none needs to be kept: mostly small, every eighth up to 64 KiB. */
+    /**
+     * Derives a chunk from a number, so that no bytes need to be kept. Most are small; every eighth is up to 64 KiB.
+     */
     private static Chunk chunk(long number) {
         Random random = new Random(number);
         byte[] data = new byte[8 + random.nextInt(number % 8 == 0 ? Chunk.MAX_BYTES - 7 : 4_096)];

@@ -11,7 +11,7 @@ import java.util.logging.Logger;
 import apidrive.Ports;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
-/** A PostgreSQL that flushes what it commits, stops at once when told, and starts again on the same data and port. */
+/** A PostgreSQL with durable commits that a test can crash and restart on the same data and port. */
 final class CrashablePostgres implements AutoCloseable {
     static final String OWNER = "crash_owner";
     static final String RUNNER = "crash_runner";
@@ -21,13 +21,14 @@ final class CrashablePostgres implements AutoCloseable {
     private final int port;
     private EmbeddedPostgres server;
 
-    /** Starts an empty one whose data is in {@code data}. */
+    /** Starts an empty server in the folder {@code data}. */
     CrashablePostgres(Path data) throws Exception {
         QUIET.setLevel(Level.OFF);
         this.data = data;
         this.port = Ports.next();
         start();
-        try (var connection = server.getPostgresDatabase().getConnection(); var statement = connection.createStatement()) {
+        try (var connection = server.getPostgresDatabase().getConnection();
+                var statement = connection.createStatement()) {
             statement.execute("CREATE ROLE " + OWNER + " LOGIN");
             statement.execute("CREATE ROLE " + RUNNER + " LOGIN");
             statement.execute("CREATE DATABASE crash OWNER " + OWNER);

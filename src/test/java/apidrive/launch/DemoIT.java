@@ -29,9 +29,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code demo} as a newcomer meets it. */
+/** Runs {@code demo} from the packaged WAR. */
 class DemoIT {
-    private static final Pattern ROW = Pattern.compile("(?m)^(\\d+) +(\\d+) +(zone-\\d+) +(http\\S+)/ +(http\\S+/admin/#\\S+)$");
+    private static final Pattern ROW =
+            Pattern.compile("(?m)^(\\d+) +(\\d+) +(zone-\\d+) +(http\\S+)/ +(http\\S+/admin/#\\S+)$");
     private static final String READY = "Ctrl-C stops everything";
     private static final String INSUFFICIENT_PRIVILEGE = "42501";
     private static final int FILE_BYTES = 3_000_000;
@@ -45,22 +46,23 @@ class DemoIT {
     @TempDir
     private Path folder;
 
-    /** What a demo that failed to do so itself would leave on the machine. */
+    /** Kills any processes that a failed demo left behind. */
     @AfterEach
-    void endWhatIsLeft() {
+    void killRemainingProcesses() {
         processes().forEach(ProcessHandle::destroyForcibly);
     }
 
     @Test
-    void a_file_comes_back_after_a_node_was_killed_and_nothing_is_left_running() throws Exception {
+    void the_demo_survives_a_killed_node_and_stops_cleanly() throws Exception {
         Path file = randomFile();
         int port = freePorts(3);
-        try (WarProcess demo = begin("first", 3, port)) {
+        try (WarProcess demo = startDemo("first", 3, port)) {
             List<Row> rows = rows(demo.awaitOutput(READY));
             assertThat(rows).extracting(Row::zone).containsExactly("zone-1", "zone-2", "zone-3");
             assertThat(rows).extracting(Row::page).containsExactly(URI.create("http://127.0.0.1:" + port),
                     URI.create("http://127.0.0.2:" + (port + 1)), URI.create("http://127.0.0.3:" + (port + 2)));
-            assertThat(rows).allSatisfy(row -> assertThat(signIn(row)).as("the link of node %s", row.node()).isEqualTo(200));
+            assertThat(rows)
+                    .allSatisfy(row -> assertThat(signIn(row)).as("the link of node %s", row.node()).isEqualTo(200));
             assertThat(connects(1, 1)).isTrue();
             assertThat(connects(1, 2)).as("a node in another's database").isFalse();
             awaitNetwork(rows);
@@ -79,9 +81,9 @@ class DemoIT {
     }
 
     @Test
-    void a_killed_demo_leaves_nothing_running_and_its_data_to_the_next() throws Exception {
+    void a_killed_demo_keeps_its_data_but_no_processes() throws Exception {
         Path file = randomFile();
-        try (WarProcess demo = begin("first", 2, freePorts(2), "--restart")) {
+        try (WarProcess demo = startDemo("first", 2, freePorts(2), "--restart")) {
             List<Row> rows = rows(demo.awaitOutput(READY));
             awaitNetwork(rows);
             assertThat(client("put", "put", file.toString(), "--server", rows.get(1).page().toString())).isZero();
@@ -91,7 +93,7 @@ class DemoIT {
         }
         await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(processes()).isEmpty());
 
-        try (WarProcess demo = begin("second", 2, freePorts(2))) {
+        try (WarProcess demo = startDemo("second", 2, freePorts(2))) {
             List<Row> rows = rows(demo.awaitOutput(READY));
             assertThat(rows).allSatisfy(row -> assertThat(signIn(row)).isEqualTo(200));
             awaitNetwork(rows);
@@ -103,30 +105,31 @@ class DemoIT {
     }
 
     @Test
-    void what_cannot_be_is_told_before_anything_starts() throws Exception {
-        try (WarProcess demo = begin("wrong", 0, 8080)) {
+    void reports_invalid_options_before_starting_anything() throws Exception {
+        try (WarProcess demo = startDemo("wrong", 0, 8080)) {
             assertThat(demo.awaitExit()).isEqualTo(2);
-            assertThat(demo.output()).contains("--nodes is 1 to 20");
+            assertThat(demo.output()).contains("--nodes must be 1 to 20");
         }
         int port = freePorts(2);
         try (ServerSocket taken = new ServerSocket(port + 1, 1, InetAddress.getByName("127.0.0.2"));
-             WarProcess demo = begin("taken", 2, port)) {
+             WarProcess demo = startDemo("taken", 2, port)) {
             assertThat(demo.awaitExit()).isEqualTo(1);
-            assertThat(demo.output()).contains("port " + taken.getLocalPort() + " of 127.0.0.2 cannot be had", "--port");
+            assertThat(demo.output())
+                    .contains("port " + taken.getLocalPort() + " of 127.0.0.2 is not available", "--port");
         }
         assertThat(folder.resolve("data")).doesNotExist();
     }
 
     @Test
-    void a_fault_of_the_settings_is_told_and_nothing_is_left_running() throws Exception {
-        try (WarProcess demo = begin("fault", 1, freePorts(1), "--heal-delay", "P30D")) {
+    void reports_invalid_settings_and_leaves_nothing_running() throws Exception {
+        try (WarProcess demo = startDemo("fault", 1, freePorts(1), "--heal-delay", "P30D")) {
             assertThat(demo.awaitExit()).isEqualTo(2);
             assertThat(demo.output()).contains("APIDRIVE_HEAL_DELAY").doesNotContain("\tat ");
         }
         assertThat(processes()).isEmpty();
     }
 
-    private WarProcess begin(String log, int nodes, int port, String... more) throws IOException {
+    private WarProcess startDemo(String log, int nodes, int port, String... more) throws IOException {
         List<String> arguments = new ArrayList<>(List.of("demo", "--nodes", Integer.toString(nodes), "--port",
                 Integer.toString(port), "--data", folder.resolve("data").toString(), "--slots", "2048"));
         arguments.addAll(List.of(more));
@@ -139,7 +142,7 @@ class DemoIT {
         }
     }
 
-    /** Until every node knows the others. */
+    /** Waits until every node knows the others. */
     private void awaitNetwork(List<Row> rows) {
         await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
             for (Row row : rows) {
@@ -156,20 +159,23 @@ class DemoIT {
     }
 
     private String get(URI url) throws Exception {
-        return http.send(HttpRequest.newBuilder(url).header("Accept", "application/json").build(), BodyHandlers.ofString()).body();
+        return http.send(HttpRequest.newBuilder(url).header("Accept", "application/json").build(),
+                BodyHandlers.ofString()).body();
     }
 
     private int signIn(Row row) throws Exception {
         String token = row.link().substring(row.link().indexOf('#') + 1);
         return http.send(HttpRequest.newBuilder(row.page().resolve("/api/admin/session"))
-                .header("Content-Type", "application/json").POST(BodyPublishers.ofString("{\"Token\":\"" + token + "\"}"))
+                .header("Content-Type", "application/json")
+                .POST(BodyPublishers.ofString("{\"Token\":\"" + token + "\"}"))
                 .build(), BodyHandlers.discarding()).statusCode();
     }
 
-    /** Whether the role that node {@code of} runs as gets into the database of node {@code to}. */
+    /** Whether the role of node {@code of} can connect to the database of node {@code to}. */
     private boolean connects(int of, int to) throws IOException {
         Properties own = settings(of);
-        try (Connection connection = DriverManager.getConnection(settings(to).getProperty("jdbc-url"), own.getProperty("jdbc-user"),
+        try (Connection connection = DriverManager.getConnection(settings(to).getProperty("jdbc-url"),
+                own.getProperty("jdbc-user"),
                 Files.readString(Path.of(own.getProperty("jdbc-password-file"))))) {
             return connection.isValid(1);
         } catch (SQLException e) {
@@ -200,9 +206,10 @@ class DemoIT {
         ProcessHandle.of(pid).orElseThrow().destroyForcibly();
     }
 
-    /** Every process that has to do with this test's folder. */
+    /** Returns the processes whose command line contains this test's folder. */
     private List<ProcessHandle> processes() {
-        return ProcessHandle.allProcesses().filter(process -> commandLine(process).contains(folder.toString())).toList();
+        return ProcessHandle.allProcesses()
+                .filter(process -> commandLine(process).contains(folder.toString())).toList();
     }
 
     private static String commandLine(ProcessHandle process) {
@@ -226,7 +233,8 @@ class DemoIT {
 
     private static boolean areFree(int port, int count) {
         for (int node = 1; node <= count; node++) {
-            try (ServerSocket socket = new ServerSocket(port + node - 1, 1, InetAddress.getByName("127.0.0." + node))) {
+            try (ServerSocket socket = new ServerSocket(port + node - 1, 1,
+                    InetAddress.getByName("127.0.0." + node))) {
                 socket.setReuseAddress(true);
             } catch (IOException e) {
                 return false;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import apidrive.Ports;
 
-/** A node that is given nothing but the token of another one. */
+/** A node joins a network with only a join token. */
 @Timeout(240)
 class JoinTokenIT {
     private final HttpClient http = HttpClient.newHttpClient();
@@ -27,7 +27,7 @@ class JoinTokenIT {
     private Path folder;
 
     @Test
-    void a_node_that_joins_by_a_token_has_the_folders_of_the_other() throws Exception {
+    void a_node_joins_with_a_token_and_sees_all_folders() throws Exception {
         Path key = Files.writeString(folder.resolve("network.key"), "a key that all nodes of this network share");
         int port = Ports.next();
         String[] first = {"--port", Integer.toString(port), "--url", "http://127.0.0.1:" + port, "--data",
@@ -35,8 +35,10 @@ class JoinTokenIT {
         try (WarProcess one = WarProcess.begin(folder.resolve("first.log"), first)) {
             URI url = one.awaitUrl();
             int next = Ports.next();
-            try (WarProcess other = WarProcess.begin(folder.resolve("other.log"), "--port", Integer.toString(next), "--url",
-                    "http://127.0.0.1:" + next, "--data", folder.resolve("other").toString(), "--join", token(first))) {
+            try (WarProcess other = WarProcess.begin(folder.resolve("other.log"), "--port", Integer.toString(next),
+                    "--url",
+                    "http://127.0.0.1:" + next, "--data", folder.resolve("other").toString(), "--join",
+                    token(first))) {
                 URI otherUrl = other.awaitUrl();
                 Awaitility.await().atMost(60, TimeUnit.SECONDS).until(() ->
                         send(otherUrl, "PUT", "notes/hello").statusCode() == 201);

@@ -16,16 +16,16 @@ import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node whose PostgreSQL stops at once while sixteen clients store, and comes back. */
+/** PostgreSQL crashes and restarts while sixteen clients store chunks on its node. */
 class PostgresCrashIT {
     private static final int ROUNDS = 3;
-    private static final int WRITTEN_A_ROUND = 200;
+    private static final int WRITES_PER_ROUND = 200;
 
     @TempDir
     private Path folder;
 
     @Test
-    void meanwhile_it_answers_503_then_goes_on_by_itself_and_every_acknowledged_chunk_is_there() throws Exception {
+    void answers_503_then_recovers_without_losing_acknowledged_chunks() throws Exception {
         try (CrashablePostgres postgres = new CrashablePostgres(folder.resolve("pgdata"));
              Clients clients = new Clients();
              WarProcess node = begin(postgres)) {
@@ -34,7 +34,7 @@ class PostgresCrashIT {
                 int before = clients.acknowledged();
                 long refused = clients.count(503);
                 clients.start(url);
-                soon().until(() -> clients.acknowledged() >= before + WRITTEN_A_ROUND);
+                soon().until(() -> clients.acknowledged() >= before + WRITES_PER_ROUND);
                 postgres.crash();
                 soon().until(() -> clients.count(503) > refused);
                 assertThat(ready(url)).isEqualTo(503);
@@ -45,13 +45,13 @@ class PostgresCrashIT {
                 soon().until(() -> ready(url) == 200);
                 assertThat(clients.missing(url)).as("after round %s", round).isEmpty();
             }
-            assertThat(clients.count(500)).as("answers that nobody foresaw").isZero();
+            assertThat(clients.count(500)).as("unexpected errors").isZero();
             assertThat(clients.count(0)).as("connections that broke").isZero();
         }
     }
 
     @Test
-    void it_ends_in_good_order_also_while_its_database_is_away() throws Exception {
+    void stops_cleanly_while_the_database_is_down() throws Exception {
         try (CrashablePostgres postgres = new CrashablePostgres(folder.resolve("pgdata"));
              WarProcess node = begin(postgres)) {
             node.awaitUrl();
@@ -63,13 +63,14 @@ class PostgresCrashIT {
     }
 
     @Test
-    void of_its_own_it_starts_another_in_place_of_one_that_was_killed() throws Exception {
+    void restarts_its_embedded_postgres_after_a_kill() throws Exception {
         Path data = folder.resolve("data");
         try (Clients clients = new Clients();
-             WarProcess node = WarProcess.begin(folder.resolve("log"), "--port", "0", "--data", data.toString(), "--cache-bytes", "0")) {
+             WarProcess node = WarProcess.begin(folder.resolve("log"), "--port", "0", "--data", data.toString(),
+                     "--cache-bytes", "0")) {
             URI url = node.awaitUrl();
             clients.start(url);
-            soon().until(() -> clients.acknowledged() >= WRITTEN_A_ROUND);
+            soon().until(() -> clients.acknowledged() >= WRITES_PER_ROUND);
             long refused = clients.count(503);
             ProcessHandle.of(postmaster(data)).orElseThrow().destroyForcibly();
             soon().until(() -> clients.count(503) > refused);
@@ -79,9 +80,10 @@ class PostgresCrashIT {
             clients.stop();
             soon().until(() -> ready(url) == 200);
             assertThat(clients.missing(url)).isEmpty();
-            assertThat(clients.count(500)).as("answers that nobody foresaw").isZero();
+            assertThat(clients.count(500)).as("unexpected errors").isZero();
             assertThat(node.stop()).isEqualTo(143);
-            assertThat(node.output()).contains("PostgreSQL has ended", "PostgreSQL runs again").doesNotContain("Exception in thread");
+            assertThat(node.output()).contains("PostgreSQL has ended", "PostgreSQL runs again")
+                    .doesNotContain("Exception in thread");
         }
     }
 

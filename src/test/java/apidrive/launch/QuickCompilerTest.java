@@ -26,7 +26,7 @@ class QuickCompilerTest {
     }
 
     @Test
-    void does_nothing_where_it_cannot(@TempDir Path folder) throws Exception {
+    void does_nothing_if_the_folder_is_missing(@TempDir Path folder) throws Exception {
         QuickCompiler.use(folder.resolve("missing"));
 
         assertThat(diagnose("compilerDirectivesPrint")).doesNotContain("sun/security");

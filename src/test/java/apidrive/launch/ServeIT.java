@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import apidrive.Ports;
 
-/** {@code serve} as its operator meets it. */
+/** Runs {@code serve} from the packaged WAR. */
 class ServeIT {
     private static final Path SETPRIV = Path.of("/usr/bin/setpriv");
 
@@ -30,7 +30,7 @@ class ServeIT {
     private Path folder;
 
     @Test
-    void every_fault_of_the_settings_is_told_at_once_and_the_exit_code_is_2() throws Exception {
+    void reports_all_invalid_settings_and_exits_with_2() throws Exception {
         Path file = Files.writeString(folder.resolve("apidrive.properties"), "slotz = 3\nlifetime = tomorrow\n");
         try (WarProcess node = WarProcess.begin(folder.resolve("log"), "--config", file.toString(), "--port", "99999",
                 "--slots", "many", "--data", folder.resolve("data").toString())) {
@@ -42,7 +42,7 @@ class ServeIT {
     }
 
     @Test
-    void an_option_that_does_not_exist_is_refused_with_exit_code_2() throws Exception {
+    void an_unknown_option_gives_exit_code_2() throws Exception {
         try (WarProcess node = WarProcess.begin(folder.resolve("log"), "--sloots", "3")) {
             assertThat(node.awaitExit()).isEqualTo(2);
             assertThat(node.output()).contains("--sloots", "--slots");
@@ -50,8 +50,7 @@ class ServeIT {
     }
 
     @Test
-    void a_second_node_on_the_folder_of_a_running_one_is_refused_and_the_first_goes_on_until_it_is_told_to_end()
-            throws Exception {
+    void refuses_a_second_node_in_the_same_folder() throws Exception {
         String data = folder.resolve("data").toString();
         try (Clients clients = new Clients();
              WarProcess first = WarProcess.begin(folder.resolve("first"), "--port", "0", "--data", data)) {
@@ -73,20 +72,22 @@ class ServeIT {
     }
 
     @Test
-    void the_ports_of_protocols_are_listened_on_too_each_for_its_protocols_alone() throws Exception {
+    void an_extra_port_serves_only_its_own_protocols() throws Exception {
         int port = Ports.next();
-        try (WarProcess node = WarProcess.begin(folder.resolve("log"), "--port", "0", "--data", folder.resolve("data").toString(),
+        try (WarProcess node = WarProcess.begin(folder.resolve("log"), "--port", "0", "--data",
+                folder.resolve("data").toString(),
                 "--port-protocols", port + "=sos-blob,")) {
             URI url = node.awaitUrl();
             assertThat(node.awaitOutput("Port ")).contains("Port " + port + ": sos-blob");
             assertThat(get(url + "/alive")).isEqualTo("200 alive");
             assertThat(get("http://127.0.0.1:" + port + "/alive")).isEqualTo("200 alive");
-            assertThat(get("http://127.0.0.1:" + port + "/health/ready")).isEqualTo("404 404 - content is not hosted here.");
+            assertThat(get("http://127.0.0.1:" + port + "/health/ready"))
+                    .isEqualTo("404 404 - content is not hosted here.");
         }
     }
 
     @Test
-    void a_database_that_does_not_answer_is_told_with_exit_code_1() throws Exception {
+    void an_unreachable_database_gives_exit_code_1() throws Exception {
         try (WarProcess node = WarProcess.begin(folder.resolve("log"), "--port", "0", "--data", folder.toString(),
                 "--jdbc-url", "jdbc:postgresql://127.0.0.1:1/none", "--database-wait", "PT0S")) {
             assertThat(node.awaitExit()).isEqualTo(1);
@@ -117,9 +118,10 @@ class ServeIT {
         }
     }
 
-    /** Status and body. */
+    /** Returns the status and the body. */
     private static String get(String url) throws Exception {
-        HttpResponse<String> answer = HttpClient.newHttpClient().send(HttpRequest.newBuilder(URI.create(url)).build(), BodyHandlers.ofString());
+        HttpResponse<String> answer = HttpClient.newHttpClient()
+                .send(HttpRequest.newBuilder(URI.create(url)).build(), BodyHandlers.ofString());
         return answer.statusCode() + " " + answer.body();
     }
 

@@ -11,14 +11,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The packaged WAR run as a program of its own: {@code java -jar apidrive.war serve}. */
+/** Runs the packaged WAR in a separate process: {@code java -jar apidrive.war serve}. */
 public final class WarProcess implements AutoCloseable {
     private static final Pattern SERVES = Pattern.compile("API Drive serves at (http://[^ ]*)/\\s");
-    private static final Duration START_PATIENCE = Duration.ofMinutes(3);
-    private static final Duration OUTPUT_PATIENCE = Duration.ofSeconds(240);  // several nodes start on few cores
-    private static final Duration STOP_PATIENCE = Duration.ofSeconds(40);
-    private static final long LOOK_MILLIS = 20;
-    private static final String QUICK = "-XX:TieredStopAtLevel=1";  // what lives for seconds is not worth optimizing
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration OUTPUT_TIMEOUT = Duration.ofSeconds(240);  // several nodes start on few cores
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(40);
+    private static final long POLL_MILLIS = 20;
+    private static final String QUICK = "-XX:TieredStopAtLevel=1";  // a short-lived process gains nothing from C2
     private static final String OPTIMIZED = "-XX:+TieredCompilation";
 
     private final Process process;
@@ -29,24 +29,24 @@ public final class WarProcess implements AutoCloseable {
         this.log = log;
     }
 
-    /** Begins {@code serve} with these options; its log is the file {@code log}, its temporary files are beside that. */
+    /** Starts {@code serve} with these options. Its output goes to {@code log}, its temporary files next to it. */
     public static WarProcess begin(Path log, String... options) throws IOException {
         return begin(List.of(), log, Path.of(System.getProperty("apidrive-test.war")), options);
     }
 
-    /** As {@link #begin(Path, String...)}, to take in hundreds of MiB: digests take the processor's own instructions only if optimized. */
+    /** Starts {@code serve} for uploads of hundreds of MiB. Fast digests need the optimizing compiler. */
     public static WarProcess beginForMuch(Path log, String... options) throws IOException {
         return begin(List.of(), OPTIMIZED, log, Path.of(System.getProperty("apidrive-test.war")), serve(options));
     }
 
-    /** Begins another command than {@code serve}; {@code arguments} begin with its name. */
+    /** Starts any command; the first argument is its name. */
     public static WarProcess command(Path log, String... arguments) throws IOException {
         return begin(List.of(), QUICK, log, Path.of(System.getProperty("apidrive-test.war")), List.of(arguments));
     }
 
-    /** As {@link #begin(Path, String...)}, by way of another program, for example one that changes the user. */
-    public static WarProcess begin(List<String> by, Path log, Path war, String... options) throws IOException {
-        return begin(by, QUICK, log, war, serve(options));
+    /** Starts {@code serve} through a wrapper program, for example one that changes the user. */
+    public static WarProcess begin(List<String> wrapper, Path log, Path war, String... options) throws IOException {
+        return begin(wrapper, QUICK, log, war, serve(options));
     }
 
     private static List<String> serve(String... options) {
@@ -55,8 +55,9 @@ public final class WarProcess implements AutoCloseable {
         return arguments;
     }
 
-    private static WarProcess begin(List<String> by, String compilation, Path log, Path war, List<String> arguments) throws IOException {
-        List<String> command = new ArrayList<>(by);
+    private static WarProcess begin(List<String> wrapper, String compilation, Path log, Path war,
+            List<String> arguments) throws IOException {
+        List<String> command = new ArrayList<>(wrapper);
         command.addAll(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m",
                 "-XX:+UseSerialGC", compilation,
                 "-Djava.io.tmpdir=" + log.toAbsolutePath().getParent(), "-jar", war.toString()));
@@ -70,58 +71,58 @@ public final class WarProcess implements AutoCloseable {
         return new WarProcess(builder.start(), log);
     }
 
-    /** Waits until it serves; returns its address, without a trailing slash. */
+    /** Waits until the node serves; returns its address, without a trailing slash. */
     public URI awaitUrl() throws Exception {
-        long until = System.nanoTime() + START_PATIENCE.toNanos();
+        long until = System.nanoTime() + START_TIMEOUT.toNanos();
         while (process.isAlive() && System.nanoTime() < until) {
             Matcher line = SERVES.matcher(output());
             if (line.find()) {
                 return URI.create(line.group(1));
             }
-            Thread.sleep(LOOK_MILLIS);
+            Thread.sleep(POLL_MILLIS);
         }
-        throw new IllegalStateException("it does not serve:\n" + output());
+        throw new IllegalStateException("the node did not start:\n" + output());
     }
 
-    /** Waits until it has printed this; returns all that it has printed. */
+    /** Waits until the process has printed this text; returns all its output. */
     String awaitOutput(String wanted) throws Exception {
-        long until = System.nanoTime() + OUTPUT_PATIENCE.toNanos();
+        long until = System.nanoTime() + OUTPUT_TIMEOUT.toNanos();
         while (!output().contains(wanted)) {
             if (!process.isAlive() || System.nanoTime() > until) {
-                throw new IllegalStateException("it does not say '" + wanted + "':\n" + output());
+                throw new IllegalStateException("the process did not print '" + wanted + "':\n" + output());
             }
-            Thread.sleep(LOOK_MILLIS);
+            Thread.sleep(POLL_MILLIS);
         }
         return output();
     }
 
-    /** Waits for its end; returns the exit code. */
+    /** Waits for the process to exit; returns the exit code. */
     public int awaitExit() throws InterruptedException {
-        if (!process.waitFor(START_PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
-            throw new IllegalStateException("it does not end");
+        if (!process.waitFor(START_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+            throw new IllegalStateException("the process did not exit");
         }
         return process.exitValue();
     }
 
-    /** SIGTERM, and waits for its end; returns the exit code. */
+    /** Sends SIGTERM and waits for the process to exit; returns the exit code. */
     public int stop() throws InterruptedException {
         process.destroy();
         return awaitExit();
     }
 
-    /** A signal that Java has no word for, as {@code STOP}; nothing where it has ended. */
+    /** Sends a signal such as {@code STOP}; does nothing if the process has exited. */
     public void signal(String name) throws IOException, InterruptedException {
         if (process.isAlive()) {
             new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())).inheritIO().start().waitFor();
         }
     }
 
-    /** SIGKILL. */
+    /** Sends SIGKILL and waits for the process to exit. */
     public void kill() throws InterruptedException {
         process.destroyForcibly().waitFor();
     }
 
-    /** What it has printed and logged so far. */
+    /** Returns the output and log of the process so far. */
     public String output() throws IOException {
         return Files.readString(log);
     }
@@ -129,7 +130,7 @@ public final class WarProcess implements AutoCloseable {
     @Override
     public void close() throws InterruptedException {
         process.destroy();
-        if (!process.waitFor(STOP_PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+        if (!process.waitFor(STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
             kill();
         }
     }
