@@ -1,6 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!DOCTYPE Configure PUBLIC "-//Jetty//Configure//EN" "https://jetty.org/configure_10_0.dtd">
-<!-- Read by Jetty alone. Without this, paths with %25, %2F or // are refused even where the connector's uriCompliance allows them. -->
+<!-- Only Jetty reads this file. Without it, Jetty refuses paths with %25, %2F or //,
+     even if the connector's uriCompliance allows them. -->
 <Configure class="org.eclipse.jetty.ee10.webapp.WebAppContext">
   <Get name="servletHandler">
     <Set name="decodeAmbiguousURIs">true</Set>

@@ -3,8 +3,8 @@
 import { el } from '../page/dom.js';
 import { form, submit } from '../page/forms.js';
 import { send } from '../page/http.js';
-import { lone } from '../page/parts.js';
-import { sentence } from '../page/words.js';
+import { pageCard } from '../page/parts.js';
+import { sentence } from '../page/format.js';
 
 const INVALID = 'This app cannot be connected';
 const SCOPES = {
@@ -13,7 +13,7 @@ const SCOPES = {
   groups: ['See your groups and their members'],
 };
 
-/** `query` is that of the application's request. */
+/** Builds the consent form. `query` is the query string of the application's request. */
 export async function consentForm(session, query) {
   const url = `../oauth2/authorize/?${query}`;
   let request;
@@ -23,7 +23,8 @@ export async function consentForm(session, query) {
     if (failure.status !== 400) {
       throw failure;
     }
-    return lone(INVALID, `${sentence(failure.message)} Tell the makers of the app.`, el('a', { class: 'button', href: '#' }, 'Go to your account'));
+    return pageCard(INVALID, `${sentence(failure.message)} Report this to the developer of the app.`,
+      el('a', { class: 'button', href: '#' }, 'Go to your account'));
   }
   const { protocol, host } = new URL(request.redirect_uri);
   const place = ['http:', 'https:'].includes(protocol) ? host : protocol.slice(0, -1);
@@ -32,13 +33,17 @@ export async function consentForm(session, query) {
   const decision = `../oauth2/authorize/?redirect_uri=${encodeURIComponent(request.redirect_uri)}&${others}`;
   const answer = async (allow) => location.replace((await send('POST', decision, { allow })).location);
   if (request.error) {
-    return lone(INVALID, `Its request is not valid (${request.error}). Tell the makers of the app.`, form([], [submit(`Go back to ${place}`, '')], () => answer(false)));
+    return pageCard(INVALID, `Its request is not valid (${request.error}). Report this to the developer of the app.`,
+      form([], [submit(`Go back to ${place}`, '')], () => answer(false)));
   }
   const allow = submit('Allow');
-  return lone(['Connect “', el('bdi', {}, request.application), '”?'], `This app asks for access to your account ${session.Account}. It will be able to:`,
+  return pageCard(['Connect “', el('bdi', {}, request.application), '”?'],
+    `This app asks for access to your account ${session.Account}. It will be able to:`,
     form([
-      el('ul', { class: 'scopes' }, request.scopes.flatMap((scope) => SCOPES[scope]).map((text) => el('li', {}, text))),
-      el('p', {}, 'The app was registered by ', el('b', {}, request.owner), ' and runs at ', el('b', {}, place), '. Allow it only if you trust both.'),
+      el('ul', { class: 'scopes' },
+        request.scopes.flatMap((scope) => SCOPES[scope]).map((text) => el('li', {}, text))),
+      el('p', {}, 'The app was registered by ', el('b', {}, request.owner), ' and runs at ', el('b', {}, place),
+        '. Allow it only if you trust both.'),
     ], [submit('Cancel', ''), allow], (values, pressed) => answer(pressed === allow)),
-    el('p', { class: 'note' }, 'You can end its access at any time, under “Apps and keys” in your account.'));
+    el('p', { class: 'note' }, 'You can revoke its access at any time, under “Apps and keys” in your account.'));
 }

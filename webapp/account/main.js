@@ -1,9 +1,9 @@
-// The account page. The address names a view after the #, and after a slash what the view is to show: #storage/mara/Photos/
+// The account page. The URL fragment names a view, then the item to show: #storage/mara/Photos/
 
 import { el } from '../page/dom.js';
 import { drive, send } from '../page/http.js';
 import { faceTile, icon } from '../page/icons.js';
-import { router, trouble } from '../page/parts.js';
+import { router, errorCard } from '../page/parts.js';
 import { loadSession } from '../page/session.js';
 import { consentForm } from './consent.js';
 import { passwordLinkForm, registrationForm, signInForm } from './sign-in.js';
@@ -35,21 +35,25 @@ const show = router(async () => {
   }
   const name = VIEWS.has(wanted) ? wanted : 'storage';
   showSide(session, name);
-  return VIEWS.get(name).build({ session, again: show, item: name === wanted && rest[0], place: rest.slice(1).join('/') });
+  return VIEWS.get(name).build({ session, reload: show, item: name === wanted && rest[0],
+    place: rest.slice(1).join('/') });
 });
 
 function showSide(session, current) {
   const name = session.DisplayName || session.Account;
   if (!byId('tabs').hasChildNodes()) {
-    byId('tabs').append(...Array.from(VIEWS, ([key, view]) => el('a', { href: `#${key}` }, icon(view.icon), view.title)),
+    byId('tabs')
+      .append(...Array.from(VIEWS, ([key, view]) => el('a', { href: `#${key}` }, icon(view.icon), view.title)),
       el('a', { href: '../admin/', id: 'administration' }, icon('server'), 'Administration'));
   }
-  byId('who').replaceChildren(faceTile(name), el('div', {}, el('b', {}, name), name !== session.Account && el('small', {}, session.Account)));
+  byId('who').replaceChildren(faceTile(name),
+    el('div', {}, el('b', {}, name), name !== session.Account && el('small', {}, session.Account)));
   byId('administration').hidden = !session.IsAdministrator;
   for (const link of byId('tabs').children) {
     link.ariaCurrent = link.hash === `#${current}` ? 'page' : null;
   }
-  byId('tabs').querySelector('[aria-current]').scrollIntoView({ block: 'nearest', inline: 'center' }); // on a phone they are one row
+  // on a phone they are one row
+  byId('tabs').querySelector('[aria-current]').scrollIntoView({ block: 'nearest', inline: 'center' });
 }
 
 /** Shows the first view, and removes a used token from the address and the history. */
@@ -70,7 +74,7 @@ async function signOut() {
     }
     location.replace('./');
   } catch (failure) {
-    byId('main').replaceChildren(trouble(failure, signOut, 'You are still signed in'));
+    byId('main').replaceChildren(errorCard(failure, signOut, 'You are still signed in'));
   }
 }
 

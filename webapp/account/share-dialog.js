@@ -1,8 +1,10 @@
-// The dialog that shares a file or folder. A page that uses it loads the session first, links page.css, forms.css and parts.css,
-// and has an element #spoken.
+// The dialog that shares a file or folder. A page that uses it loads the session first, links page.css, forms.css and
+// parts.css, and has an element #spoken.
 
 import { el } from '../page/dom.js';
-import { VERBATIM, button, copyField, endField, endsAt, field, form, openDialog, option, select, submit } from '../page/forms.js';
+import {
+  VERBATIM, button, copyField, endField, endsAt, field, form, openDialog, option, select, submit,
+} from '../page/forms.js';
 import { drive, send } from '../page/http.js';
 import { faceTile, iconTile } from '../page/icons.js';
 import { row } from '../page/parts.js';
@@ -14,14 +16,18 @@ const EDIT = ['see read add change delete', 'See, download, add, change and dele
 const CHANGE = ['see read change', 'See, download and change'];
 const COLLECT = ['add', 'Only add files', 'They do not see what is in the folder'];
 const LIMITS = [['', 'No limit'], [1, 'Once'], [10, '10 times'], [100, '100 times']];
-const TYPING = 150; // ms without a key, after which names are suggested
+const DEBOUNCE_MS = 150; // ms after the last keystroke until names are suggested
 
-/** Opens the dialog for {Space, Path}; the path of a folder is empty or ends in a slash. Resolves when the dialog is closed. */
+/**
+ * Opens the dialog for {Space, Path}; the path of a folder is empty or ends in a slash. Resolves when the dialog is
+ * closed.
+ */
 export function openShareDialog(target) {
   const dialog = openDialog(`Share “${nameOf(target)}”`);
   const existing = el('div', { class: 'stack', 'aria-live': 'polite', hidden: true });
   const create = async ({ rights = READ[0], days }, more) => {
-    const share = await send('POST', drive('shares'), { ...target, Rights: rights.split(' '), EndsAt: endsAt(days), ...more });
+    const share = await send('POST', drive('shares'),
+      { ...target, Rights: rights.split(' '), EndsAt: endsAt(days), ...more });
     await showExisting(existing, target);
     return share;
   };
@@ -40,14 +46,17 @@ export function openShareDialog(target) {
 function linkPanel(target, create) {
   const limit = select('Downloads', 'limit', LIMITS);
   const settings = form([
-    isFolder(target) ? rightsField('Anyone with the link can', [READ, ADD, COLLECT]) : el('p', {}, 'Anyone with the link can see and download this file.'),
-    el('div', { class: 'columns' }, field('Password', { name: 'password', placeholder: 'None', ...VERBATIM }), endField(), limit),
-  ], [submit('Make link')], async (values) => {
+    isFolder(target) ? rightsField('Anyone with the link can', [READ, ADD, COLLECT])
+      : el('p', {}, 'Anyone with the link can see and download this file.'),
+    el('div', { class: 'columns' }, field('Password', { name: 'password', placeholder: 'None', ...VERBATIM }),
+      endField(), limit),
+  ], [submit('Create link')], async (values) => {
     const share = await create(values, {
-      Kind: 'link', Password: values.password || undefined, MaxDownloads: values.limit && !limit.hidden ? Number(values.limit) : undefined,
+      Kind: 'link', Password: values.password || undefined,
+      MaxDownloads: values.limit && !limit.hidden ? Number(values.limit) : undefined,
     });
     show(copyField('Your new link', share.Url, 'primary'),
-      el('div', { class: 'buttons' }, button('Make another link', () => show(settings), 'quiet')));
+      el('div', { class: 'buttons' }, button('Create another link', () => show(settings), 'quiet')));
   });
   const panel = el('div', { class: 'stack' }, settings);
   const show = (...children) => {
@@ -66,13 +75,16 @@ function peoplePanel(target, create) {
   const suggest = ({ target: input }) => {
     clearTimeout(timer);
     timer = setTimeout(async () => {
-      const people = await send('GET', drive(`people?prefix=${encodeURIComponent(input.value.trim().toLowerCase())}`)).catch(() => []);
-      names.replaceChildren(...people.map((one) => el('option', { value: one.Name }, one.DisplayName, one.IsGroup && ' (group)')));
-    }, TYPING);
+      const people = await send('GET', drive(`people?prefix=${encodeURIComponent(input.value.trim().toLowerCase())}`))
+        .catch(() => []);
+      names.replaceChildren(...people.map((one) => el('option', { value: one.Name }, one.DisplayName,
+        one.IsGroup && ' (group)')));
+    }, DEBOUNCE_MS);
   };
   const panel = form([
     el('div', { class: 'columns' },
-      field('Person or group', { name: 'name', required: true, list: 'people', ...VERBATIM, input: suggest, focus: suggest }), endField()),
+      field('Person or group', { name: 'name', required: true, list: 'people', ...VERBATIM, input: suggest,
+        focus: suggest }), endField()),
     names,
     rightsField('They can', isFolder(target) ? [READ, ADD, EDIT, COLLECT] : [READ, CHANGE]),
   ], [submit('Share')], async (values) => {
@@ -84,15 +96,18 @@ function peoplePanel(target, create) {
 
 function rightsField(legend, choices) {
   return el('fieldset', {}, el('legend', {}, legend),
-    choices.map(([value, label, hint], index) => option(label, { type: 'radio', name: 'rights', value, checked: index === 0 }, hint)));
+    choices.map(([value, label, hint], index) =>
+      option(label, { type: 'radio', name: 'rights', value, checked: index === 0 }, hint)));
 }
 
 /** Lists the shares of the target in `box`. */
 async function showExisting(box, target) {
-  const shareRow = (share) => row({ tile: share.With ? faceTile(share.With) : iconTile('link'), name: subjectOf(share), about: termsOf(share) },
+  const shareRow = (share) => row({ tile: share.With ? faceTile(share.With) : iconTile('link'), name: subjectOf(share),
+    about: termsOf(share) },
     ...actionsOf(share, () => showExisting(box, target)));
   try {
-    const shares = (await allShares('shares')).filter(({ Space, Path, IsInTrash }) => Space === target.Space && Path === target.Path && !IsInTrash);
+    const shares = (await allShares('shares'))
+      .filter(({ Space, Path, IsInTrash }) => Space === target.Space && Path === target.Path && !IsInTrash);
     box.replaceChildren(el('h3', {}, 'Shared with'), el('ul', { class: 'rows' }, shares.map(shareRow)));
     box.hidden = shares.length === 0;
   } catch (failure) {

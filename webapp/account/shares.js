@@ -1,10 +1,10 @@
-// Shares as the API lists them, in words and as rows.
+// Formats the shares that the API lists as texts and rows.
 
-import { copyBy } from '../page/copy.js';
-import { askFirst, button, iconButton } from '../page/forms.js';
-import { drive, encoded, send } from '../page/http.js';
+import { copyWithFeedback } from '../page/copy.js';
+import { confirmAction, button, iconButton } from '../page/forms.js';
+import { drive, encodePath, send } from '../page/http.js';
 import { fileTile, folderTile } from '../page/icons.js';
-import { some, until } from '../page/words.js';
+import { plural, until } from '../page/format.js';
 
 const VERBS = { see: 'see', read: 'download', add: 'add', change: 'change', delete: 'delete' };
 const list = new Intl.ListFormat('en-GB');
@@ -15,18 +15,19 @@ export const nameOf = ({ Space, Path }) => Path.replace(/\/$/, '').split('/').at
 
 export const tileOf = (share) => (isFolder(share) ? folderTile() : fileTile(share.Path));
 
-export const urlOf = ({ Space, Path }) => drive(`files/${encoded(`${Space}/${Path}`)}`);
+export const urlOf = ({ Space, Path }) => drive(`files/${encodePath(`${Space}/${Path}`)}`);
 
-export const subjectOf = (share) => ({ link: 'Anyone with the link', everybody: 'Everyone' }[share.Kind] ?? share.With);
+export const subjectOf = (share) => ({ link: 'Anyone with the link', everybody: 'Everyone' }[share.Kind]
+  ?? share.With);
 
-/** Such as "can see and download · until 12 Jan · with password". */
+/** Describes a share, for example "can see and download · until 12 Jan · with password". */
 export function termsOf(share) {
   const verbs = Object.keys(VERBS).filter((right) => share.Rights.includes(right)).map((right) => VERBS[right]);
   return [
     share.Rights.includes('see') ? `can ${list.format(verbs)}` : 'can only add files',
     until(share.EndsAt),
     share.HasPassword && 'with password',
-    share.MaxDownloads && `${share.Downloads} of ${some(share.MaxDownloads, 'download')} used`,
+    share.MaxDownloads && `${share.Downloads} of ${plural(share.MaxDownloads, 'download')} used`,
     share.IsInTrash && 'in the trash',
   ].filter(Boolean).join(' · ');
 }
@@ -34,12 +35,13 @@ export function termsOf(share) {
 /** The buttons of a share's row. */
 export function actionsOf(share, onDeleted) {
   const name = nameOf(share);
-  const [label, text] = share.Kind === 'link' ? ['Delete link', `This link to “${name}” stops working. You cannot undo this.`]
-    : ['Stop sharing', `“${name}” is then no longer shared with ${share.With ?? 'everyone'}.`];
+  const [label, text] = share.Kind === 'link'
+    ? ['Delete link', `This link to “${name}” stops working. You cannot undo this.`]
+    : ['Stop sharing', `“${name}” will no longer be shared with ${share.With ?? 'everyone'}.`];
   const remove = () => send('DELETE', drive(`shares/${share.Id}`)).then(onDeleted);
   return [
-    share.Url && button('Copy link', ({ currentTarget }) => copyBy(currentTarget, share.Url), '', name),
-    iconButton('delete', label, name, () => askFirst(`${label}?`, `${text} No file is deleted.`, label, remove)),
+    share.Url && button('Copy link', ({ currentTarget }) => copyWithFeedback(currentTarget, share.Url), '', name),
+    iconButton('delete', label, name, () => confirmAction(`${label}?`, `${text} No file is deleted.`, label, remove)),
   ];
 }
 

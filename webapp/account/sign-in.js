@@ -2,14 +2,14 @@
 
 import { el } from '../page/dom.js';
 import { VERBATIM, field, form, nameField, newPasswordField, submit } from '../page/forms.js';
-import { drive, reworded, send } from '../page/http.js';
-import { lone } from '../page/parts.js';
+import { drive, withMessages, send } from '../page/http.js';
+import { pageCard } from '../page/parts.js';
 import { signIn, startSession } from '../page/session.js';
 
 const ASK_AGAIN = 'Ask your administrator for a new one.';
 
 export function signInForm(session, done) {
-  return lone('Sign in', 'Keep files private, and share them with people or by link.',
+  return pageCard('Sign in', 'Keep files private, and share them with people or by link.',
     form([
       field('Name', { name: 'name', required: true, ...VERBATIM, autocomplete: 'username' }),
       field('Password', { name: 'password', type: 'password', required: true, autocomplete: 'current-password' }),
@@ -19,18 +19,20 @@ export function signInForm(session, done) {
 
 function help(session) {
   if (session.IsAdministrator) {
-    return ['You administer this server without an account. ', el('a', { href: '../admin/#people' }, 'Create one under People'), '.'];
+    return ['You administer this server without an account. ',
+      el('a', { href: '../admin/#people' }, 'Create one under People'), '.'];
   }
   return session.Registration
-    ? ['New here? ', el('a', { href: '#register' }, 'Create an account'), '. If you forgot your password, ask your administrator for a link.']
+    ? ['New here? ', el('a', { href: '#register' }, 'Create an account'),
+      '. If you forgot your password, ask your administrator for a link.']
     : 'No account yet, or forgot your password? Ask your administrator for a link.';
 }
 
 export function registrationForm(done) {
   const register = ({ name, displayName, password }) =>
     startSession('registration', { Name: name, DisplayName: displayName.trim() || undefined, Password: password })
-      .catch(reworded({ 409: 'This name is taken. Choose another one.' })).then(done);
-  return lone('Create an account', 'You get a private space for your files.',
+      .catch(withMessages({ 409: 'This name is taken. Choose another one.' })).then(done);
+  return pageCard('Create an account', 'You get a private space for your files.',
     form([
       field('Full name (optional)', { name: 'displayName', autocomplete: 'name' }),
       nameField('Name for signing in', { autocomplete: 'username' }),
@@ -48,13 +50,16 @@ export async function passwordLinkForm(token, done) {
     if (failure.status !== 401) {
       throw failure;
     }
-    return lone('This link has ended', `It was used already, or it is too old. ${ASK_AGAIN}`, el('a', { class: 'button', href: '#' }, 'Sign in'));
+    return pageCard('This link has ended', `It was used already, or it is too old. ${ASK_AGAIN}`,
+      el('a', { class: 'button', href: '#' }, 'Sign in'));
   }
   const [title, text] = link.IsInvitation ? ['Welcome to API Drive', 'Choose a password, and your account is ready.']
-    : ['Choose a new password', 'This signs you out everywhere else. Your app passwords, tokens and access keys stop working.'];
-  return lone(title, text, form([
+    : ['Choose a new password',
+      'This signs you out everywhere else. Your app passwords, tokens and access keys stop working.'];
+  return pageCard(title, text, form([
     field('Name for signing in', { readonly: true, value: link.Name, autocomplete: 'username' }),
     newPasswordField('Password'),
-  ], [submit('Save and sign in')], ({ password }) => startSession('password-link', { Token: token, Password: password })
-    .catch(reworded({ 401: `This link has ended. ${ASK_AGAIN}` })).then(done)));
+  ], [submit('Save and sign in')],
+    ({ password }) => startSession('password-link', { Token: token, Password: password })
+    .catch(withMessages({ 401: `This link has ended. ${ASK_AGAIN}` })).then(done)));
 }

@@ -1,4 +1,4 @@
-// The admin API, which any program with a token may use, too.
+// Client of the admin API. Any program with a token can use the same API.
 
 import { drive, exchange, send, useCsrf } from '../page/http.js';
 
@@ -7,7 +7,7 @@ const BASE = '../api/admin/';
 /** Signs in with an admin token, or the token of a link. */
 export const signIn = (token) => post('session', { Token: token });
 
-/** The administrator's session, or a Refusal of status 401 or 403. This node answers also while the directory is away. */
+/** Returns the administrator's session, or throws HttpError 401 or 403. Works without the directory. */
 export async function resume() {
   const session = await get('session');
   useCsrf(session.Csrf);
@@ -25,11 +25,11 @@ export const put = (path, body) => send('PUT', BASE + path, body);
 export const remove = (path) => send('DELETE', BASE + path);
 
 /**
- * Servers of the network in the order of their ids, as {servers, next}: at most `limit` after the one with the id `after`, of the
- * zone and the state that are told; `next` is the `after` of the page that follows, null on the last.
+ * Returns a page of servers, ordered by id, as {servers, next}. The filter is {limit, after, zone, state}. `next` is
+ * the `after` of the next page, or null on the last page.
  */
-export async function servers(wanted) {
-  const query = new URLSearchParams(Object.entries(wanted).filter(([, value]) => value));
+export async function servers(filter) {
+  const query = new URLSearchParams(Object.entries(filter).filter(([, value]) => value));
   const answer = await exchange('GET', drive(`servers?${query}`));
   const next = /[?&]after=([^&>]+)/.exec(answer.headers.get('Link'));
   return { servers: await answer.json(), next: next ? next[1] : null };

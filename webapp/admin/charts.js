@@ -1,4 +1,4 @@
-// Line charts of the last hour, by Chart.js, in the colours of the page.
+// Line charts of the last hour, drawn with Chart.js in the colours of the page.
 
 Chart.defaults.font.family = getComputedStyle(document.body).fontFamily;
 new MutationObserver(recolour).observe(document.documentElement, { attributeFilter: ['data-theme'] });
@@ -10,7 +10,8 @@ export function chart(canvas, unit, lines) {
     type: 'line',
     data: {
       labels: [],
-      datasets: lines.map(({ label, colour }) => ({ label, colour, data: [], borderWidth: 2, pointRadius: 0, tension: 0.25 })),
+      datasets: lines.map(({ label, colour }) => ({ label, colour, data: [], borderWidth: 2, pointRadius: 0,
+        tension: 0.25 })),
     },
     options: {
       animation: false,
@@ -20,7 +21,8 @@ export function chart(canvas, unit, lines) {
       scales: {
         x: { ticks: { maxTicksLimit: 6, maxRotation: 0 }, grid: { display: false }, border: { display: false } },
         y: {
-          beginAtZero: true, suggestedMax: 1, title: { display: true, text: unit }, ticks: { maxTicksLimit: 5 }, grid: {},
+          beginAtZero: true, suggestedMax: 1, title: { display: true, text: unit },
+          ticks: { maxTicksLimit: 5 }, grid: {},
           border: { display: false },
         },
       },

@@ -1,12 +1,12 @@
-// Asks for a typed confirmation before something is lost.
+// Asks for a typed confirmation before a destructive action.
 
 const dialog = document.getElementById('confirm');
 const input = document.getElementById('confirm-input');
 const yes = document.getElementById('confirm-yes');
-let wanted = '';
+let expected = '';
 
 input.addEventListener('input', () => {
-  yes.disabled = input.value.trim().toLowerCase() !== wanted;
+  yes.disabled = input.value.trim().toLowerCase() !== expected;
 });
 document.getElementById('confirm-no').addEventListener('click', () => dialog.close('no'));
 document.getElementById('confirm-form').addEventListener('submit', (event) => {
@@ -14,15 +14,15 @@ document.getElementById('confirm-form').addEventListener('submit', (event) => {
   dialog.close('yes');
 });
 
-/** Whether somebody typed the word, in any case. */
-export function confirmed({ title, text, word, button }) {
+/** Opens the dialog. Resolves with true if the user types the word (case-insensitive) and confirms. */
+export function confirmByTyping({ title, text, word, button }) {
   document.getElementById('confirm-title').textContent = title;
   document.getElementById('confirm-text').textContent = text;
   document.getElementById('confirm-label').textContent = `Type ${word} to confirm`;
   yes.textContent = button;
   yes.disabled = true;
   input.value = '';
-  wanted = word.toLowerCase();
+  expected = word.toLowerCase();
   dialog.returnValue = 'no';
   dialog.showModal();
   input.focus();

@@ -5,8 +5,8 @@ import { el, svg } from '../page/dom.js';
 export { el, svg };
 
 /**
- * A table in a box that scrolls sideways; columns are {title, cell(row), kind, spoken}: kind a class, spoken not seen. Where rows
- * come and go, key(row) tells which is which.
+ * A table that scrolls sideways. Columns are {title, cell(row), kind, spoken}: `kind` is a CSS class, and `spoken`
+ * shows the title only to screen readers. key(row) identifies a row across updates.
  */
 export function table(caption, columns, rows, empty, key = () => null) {
   if (rows.length === 0) {
@@ -21,9 +21,10 @@ export function table(caption, columns, rows, empty, key = () => null) {
         el('td', { class: column.kind ?? null }, column.cell(row))))))));
 }
 
-/** A list of terms and what they are; pairs without a value are left out. */
+/** A description list; pairs without a value are omitted. */
 export function facts(pairs) {
-  return el('dl', { class: 'pairs' }, ...pairs.filter(([, value]) => value !== null && value !== undefined && value !== '')
+  return el('dl', { class: 'pairs' },
+    ...pairs.filter(([, value]) => value !== null && value !== undefined && value !== '')
     .flatMap(([term, value]) => [el('dt', {}, term), el('dd', {}, value)]));
 }
 
@@ -35,7 +36,8 @@ export function card(title, ...children) {
   return el('section', { class: 'card' }, title ? el('h2', {}, title) : null, ...children);
 }
 
-/** A number that matters most, with its name above and what to know of it below. */
+/** A card with a key figure: its title, its value and a hint. */
 export function figure(title, value, hint) {
-  return el('section', { class: 'card' }, el('h2', {}, title), el('p', { class: 'figure' }, value), el('p', { class: 'hint' }, hint));
+  return el('section', { class: 'card' }, el('h2', {}, title), el('p', { class: 'figure' }, value),
+    el('p', { class: 'hint' }, hint));
 }

@@ -1,6 +1,6 @@
-// Signs in, and shows one view at a time. The address names it after the #, and after a slash what it is to show: #files/public/
+// Signs in, and shows one view at a time. The URL fragment names the view, then the item to show: #files/public/
 
-import { reworded } from '../page/http.js';
+import { withMessages } from '../page/http.js';
 import { signIn } from '../page/session.js';
 import * as api from './api.js';
 import { el } from './dom.js';
@@ -19,29 +19,30 @@ import { settings } from './views/settings.js';
 import { audit } from './views/audit.js';
 import { access } from './views/access.js';
 
-const VIEWS = { overview, files, people, network, activity, objects, chunks, clients, jobs, database, settings, access, audit };
+const VIEWS = { overview, files, people, network, activity, objects, chunks, clients, jobs, database, settings,
+  access, audit };
 const TOKEN = /^#(apidrive_[0-9a-f]{32}_[A-Za-z0-9_-]{43})$/;
 const byId = (id) => document.getElementById(id);
 let lacksAccount = false;
-let leave = () => {};
-let turns = 0; // views shown so far
+let closeView = () => {};
+let latestRender = 0; // views shown so far
 
 byId('tabs').append(...Object.entries(VIEWS).map(([name, view]) =>
   el('li', {}, el('a', { href: `#${name}` }, view.title))));
 
 byId('sign-in-form').addEventListener('submit', async (event) => {
   event.preventDefault();
-  await begin(() => api.signIn(byId('token').value.trim()));
+  await openSession(() => api.signIn(byId('token').value.trim()));
   byId('token').value = '';
 });
 byId('password-form').addEventListener('submit', async (event) => {
   event.preventDefault();
-  await begin(() => signIn(byId('account').value, byId('password').value));
+  await openSession(() => signIn(byId('account').value, byId('password').value));
   byId('password').value = '';
 });
 byId('create-account').addEventListener('click', createOwnAccount);
 byId('sign-out').addEventListener('click', async () => {
-  leave();
+  closeView();
   await api.signOut().catch(() => {});
   location.replace('./');
 });
@@ -49,24 +50,25 @@ addEventListener('hashchange', () => (TOKEN.test(location.hash) ? start() : show
 
 start();
 
-/** By the link that was followed, else by the session that is there, else the form. */
+/** Signs in with the token in the URL, or resumes the existing session, or shows the sign-in form. */
 async function start() {
   const link = TOKEN.exec(location.hash);
   if (link) {
-    history.replaceState(null, '', location.pathname); // so that it is neither seen nor kept
+    history.replaceState(null, '', location.pathname); // removes the token from the address bar and history
   }
-  await begin(() => link && api.signIn(link[1]), !link);
+  await openSession(() => link && api.signIn(link[1]), !link);
 }
 
-async function begin(authenticate, quietly = false) {
+async function openSession(authenticate, quietly = false) {
   byId('sign-in-error').textContent = '';
   try {
     await authenticate();
-    const session = await api.resume().catch(reworded({ 403: 'You are signed in, but this page is only for administrators.' }));
+    const session = await api.resume()
+      .catch(withMessages({ 403: 'You are signed in, but this page is only for administrators.' }));
     api.ownAccount().then((account) => {
       lacksAccount = account === null;
       suggestAccount();
-    }, () => {}); // while the directory is away, no account can be created
+    }, () => {}); // while the directory is unavailable, no account can be created
     byId('name').textContent = session.Name;
     byId('sign-in').hidden = true;
     byId('who').hidden = false;
@@ -75,7 +77,7 @@ async function begin(authenticate, quietly = false) {
     byId('where').textContent = `${node.Url} · ${node.Version}`;
     await show();
   } catch (error) {
-    ask(quietly && error.status === 401 ? '' : error.message);
+    showSignIn(quietly && error.status === 401 ? '' : error.message);
   }
 }
 
@@ -83,14 +85,14 @@ function suggestAccount() {
   byId('no-account').hidden = !lacksAccount || !['', '#overview', '#people'].includes(location.hash);
 }
 
-function ask(why) {
-  turns++;
-  leave();
-  leave = () => {};
+function showSignIn(reason) {
+  latestRender++;
+  closeView();
+  closeView = () => {};
   byId('app').hidden = true;
   byId('who').hidden = true;
   byId('sign-in').hidden = false;
-  byId('sign-in-error').textContent = why;
+  byId('sign-in-error').textContent = reason;
   byId(byId('account').value ? 'password' : 'account').focus();
   document.documentElement.dataset.ready = 'sign-in';
 }
@@ -99,55 +101,55 @@ async function show() {
   if (byId('app').hidden) {
     return;
   }
-  const turn = ++turns;
+  const render = ++latestRender;
   const [wanted] = location.hash.slice(1).split('/', 1);
   const name = VIEWS[wanted] ? wanted : 'overview';
   const place = location.hash.slice(wanted.length + 2);
   delete document.documentElement.dataset.ready;
-  leave();
-  leave = () => {};
+  closeView();
+  closeView = () => {};
   for (const link of byId('tabs').querySelectorAll('a')) {
     if (link.hash === `#${name}`) {
       link.setAttribute('aria-current', 'page');
-      link.scrollIntoView({ block: 'nearest', inline: 'center' }); // on a phone they stand in one row
+      link.scrollIntoView({ block: 'nearest', inline: 'center' }); // on a phone they are one row
     } else {
       link.removeAttribute('aria-current');
     }
   }
   document.title = `${VIEWS[name].title} · API Drive`;
-  tell('');
+  notify('');
   suggestAccount();
   const view = el('div', { 'aria-busy': 'true' });
   byId('view').replaceChildren(view);
   await attempt(async () => {
-    const left = (await VIEWS[name].show(view, { attempt, tell, again: show, place })) ?? (() => {});
-    if (turn === turns) {
-      leave = left;
+    const close = (await VIEWS[name].show(view, { attempt, notify, reload: show, place })) ?? (() => {});
+    if (render === latestRender) {
+      closeView = close;
     } else {
-      left(); // somebody went on to another view meanwhile
+      close(); // the user has already opened another view
     }
   });
   view.removeAttribute('aria-busy');
-  if (turn === turns && !byId('app').hidden) {
+  if (render === latestRender && !byId('app').hidden) {
     document.documentElement.dataset.ready = name;
   }
 }
 
-/** Does what somebody asked for, and tells what went wrong; whether it went well. */
+/** Runs an action and shows its error, if any. Returns whether it succeeded. */
 async function attempt(action) {
   try {
     await action();
     return true;
   } catch (error) {
     if (error.status === 401) {
-      ask('The session has ended: sign in again.');
+      showSignIn('The session has ended: sign in again.');
     } else {
-      tell(error.message, 'bad');
+      notify(error.message, 'bad');
     }
     return false;
   }
 }
 
-function tell(text, kind = '') {
+function notify(text, kind = '') {
   byId('notice').replaceChildren(...(text ? [el('p', { class: `notice ${kind}` }, text)] : []));
 }

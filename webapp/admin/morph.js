@@ -1,6 +1,6 @@
-// Brings what is shown up to date in place: what has the focus keeps it, what was scrolled stays, what did not change is left alone.
+// Updates the DOM in place, which preserves focus, scroll position and unchanged elements.
 
-/** Makes `shown` like `fresh`, which is used up. Elements with one data-key are the same thing, wherever they stand among others. */
+/** Updates `shown` to match `fresh`, and consumes `fresh`. Elements are matched by data-key, at any position. */
 export function morph(shown, fresh) {
   for (const { name } of [...shown.attributes]) {
     if (!fresh.hasAttribute(name)) {
@@ -15,9 +15,10 @@ export function morph(shown, fresh) {
   morphChildren(shown, [...fresh.childNodes]);
 }
 
-/** As morph, of what lies in an element, to be elements, texts, and null for nothing; its own attributes stay. */
+/** Updates only the children of `shown`. `children` are elements or strings; nulls are ignored. */
 export function morphChildren(shown, children) {
-  const fresh = children.filter((child) => child !== null).map((child) => (child instanceof Node ? child : new Text(child)));
+  const fresh = children.filter((child) => child !== null)
+    .map((child) => (child instanceof Node ? child : new Text(child)));
   const known = new Map([...shown.children].map((child) => [key(child), child]));
   const wanted = new Set(fresh.map(key));
   let at = shown.firstChild;
@@ -28,9 +29,10 @@ export function morphChildren(shown, children) {
   };
   for (const node of fresh) {
     while (at && key(at) && !wanted.has(key(at))) {
-      drop(); // rather than move what follows it: an element that is moved loses the focus
+      drop(); // avoids moving its siblings: a moved element loses the focus
     }
-    const same = key(node) ? known.get(key(node)) : at && isAlike(at, node) ? at : null;
+    const unkeyed = at && isAlike(at, node) ? at : null;
+    const same = key(node) ? known.get(key(node)) : unkeyed;
     if (same && same === at) {
       at = at.nextSibling;
     } else {

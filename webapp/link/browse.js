@@ -4,20 +4,20 @@
 //   name       its name
 //   rights     what the visitor may do
 //   from       the name of the person who shares it, if any
-//   about      a text or an element with more to know, if any
-//   hash       the beginning of the part after the # in addresses of its files and folders
+//   about      a text or an element with details, if any
+//   hash       the prefix of the URL fragments of its files and folders
 //   isCounted  true if downloads are limited; previews would use them up
 
 import { el } from '../page/dom.js';
-import { Refusal, encoded, send } from '../page/http.js';
+import { HttpError, encodePath, send } from '../page/http.js';
 import { fileTile, folderTile, icon } from '../page/icons.js';
-import { empty, head, lone, paged, row } from '../page/parts.js';
-import { bytes, date, some } from '../page/words.js';
+import { empty, head, pageCard, paged, row } from '../page/parts.js';
+import { bytes, date, plural } from '../page/format.js';
 import { preview } from '../view/preview.js';
-import { adding } from './adding.js';
+import { uploader } from './uploader.js';
 
 const PICTURE = /^image\/(jpeg|png|gif|webp|avif)$/;
-const MOST_PICTURE = 8_000_000; // bytes: the grid loads whole files, so larger pictures are rows
+const MAX_PICTURE_BYTES = 8_000_000; // bytes: the grid loads whole files, so larger pictures are rows
 const REFRESH_DELAY = 300; // ms: uploads that end together cause one new listing
 let album = []; // the links to the pictures of the last folder
 
@@ -26,7 +26,7 @@ export async function browse(source, place) {
   try {
     const path = decodeURIComponent(place);
     if (path.split('/').some((name) => name === '.' || name === '..')) {
-      throw new Refusal(404, 'The path leaves the folder.');
+      throw new HttpError(404, 'The path leaves the folder.');
     }
     if (!source.url.endsWith('/')) {
       return await file(source, '');
@@ -39,45 +39,50 @@ export async function browse(source, place) {
     if (failure.status !== 404 && !(failure instanceof URIError)) {
       throw failure;
     }
-    return lone('This is no longer here', 'It was moved, renamed or deleted.',
+    return pageCard('This is no longer here', 'It was moved, renamed or deleted.',
       place !== '' && el('a', { class: 'button primary', href: source.hash }, 'Go to the top folder'));
   }
 }
 
 function dropZone(source) {
-  const { chooser, uploads } = adding(source.url, source.rights, 'Choose files');
-  return [el('section', { class: 'drop' }, icon('upload'), el('h1', {}, source.from ? `Add files for ${source.from}` : 'Add files'),
-    el('p', {}, el('span', { class: 'wide' }, 'Drop them here. '), `They go to the folder “${source.name}”.`), chooser),
+  const { chooser, uploads } = uploader(source.url, source.rights, 'Choose files');
+  return [el('section', { class: 'drop' }, icon('upload'),
+    el('h1', {}, source.from ? `Add files for ${source.from}` : 'Add files'),
+    el('p', {}, el('span', { class: 'wide' }, 'Drop them here. '),
+      `They go to the folder “${source.name}”.`), chooser),
   el('p', { class: 'note' }, dotted('You can add files, but not see what is in the folder', source.about)), uploads];
 }
 
 async function folder(source, path) {
-  const url = source.url + encoded(path);
+  const url = source.url + encodePath(path);
   const sum = el('span', {});
   const content = el('div', {});
   const load = async () => content.replaceChildren(await listing(source, path, sum));
   let timer;
   const refresh = () => {
     clearTimeout(timer);
-    timer = setTimeout(() => load().catch(() => {}), REFRESH_DELAY); // if it fails, the upload's row still shows the file
+    // if it fails, the upload's row still shows the file
+    timer = setTimeout(() => load().catch(() => {}), REFRESH_DELAY);
   };
   await load();
-  const { chooser = [], uploads } = source.rights.includes('add') ? adding(url, source.rights, 'Add files', refresh) : {};
+  const { chooser = [], uploads } = source.rights.includes('add')
+    ? uploader(url, source.rights, 'Add files', refresh) : {};
   return [head(crumbs(source, path), about(source, sum), ...chooser), uploads, content];
 }
 
-/** Lists a folder, and writes into `sum` how much it has. */
+/** Lists a folder, and writes its totals into `sum`. */
 async function listing(source, path, sum) {
   const pictures = el('ul', { class: 'pictures' });
   const rows = el('ul', { class: 'rows' });
   const all = [];
-  const more = await paged(source.url + encoded(path), (entries, hasMore) => {
+  const more = await paged(source.url + encodePath(path), (entries, hasMore) => {
     all.push(...entries);
     for (const entry of entries.toSorted((one, other) => isFile(one) - isFile(other))) {
-      const place = encoded(path + entry.Name);
-      if (hasPreviews(source) && PICTURE.test(entry.MediaType) && entry.Size <= MOST_PICTURE) {
+      const place = encodePath(path + entry.Name);
+      if (hasPreviews(source) && PICTURE.test(entry.MediaType) && entry.Size <= MAX_PICTURE_BYTES) {
         pictures.append(el('li', {},
-          el('a', { href: source.hash + place }, el('img', { loading: 'lazy', alt: '', src: source.url + place }), entry.Name)));
+          el('a', { href: source.hash + place }, el('img', { loading: 'lazy', alt: '', src: source.url + place }),
+            entry.Name)));
       } else {
         rows.append(entryRow(source, place, entry));
       }
@@ -86,15 +91,18 @@ async function listing(source, path, sum) {
     sum.textContent = hasMore ? `More than ${all.length} files and folders` : summary(all);
   });
   return all.length > 0 ? el('div', {}, pictures, rows, more)
-    : empty('folder', 'This folder is empty', source.rights.includes('add') ? 'Choose “Add files”, or drop files here.' : 'Look again later.');
+    : empty('folder', 'This folder is empty', source.rights.includes('add') ? 'Choose “Add files”, or drop files here.'
+      : 'Check again later.');
 }
 
 function entryRow(source, place, entry) {
   if (!isFile(entry)) {
     return row({ tile: folderTile(), name: entry.Name, href: `${source.hash}${place}/` });
   }
-  return row({ tile: fileTile(entry.Name), name: entry.Name, href: source.hash + place, about: `${bytes(entry.Size)} · ${date(entry.ModifiedAt)}` },
-    source.rights.includes('read') && el('a', { class: 'button only', href: `${source.url}${place}?download`, download: entry.Name,
+  return row({ tile: fileTile(entry.Name), name: entry.Name, href: source.hash + place,
+    about: `${bytes(entry.Size)} · ${date(entry.ModifiedAt)}` },
+    source.rights.includes('read') && el('a', { class: 'button only', href: `${source.url}${place}?download`,
+      download: entry.Name,
       title: 'Download', 'aria-label': `Download: ${entry.Name}` }, icon('download')));
 }
 
@@ -102,26 +110,32 @@ function summary(entries) {
   const files = entries.filter(isFile);
   const folders = entries.length - files.length;
   const size = bytes(files.reduce((total, entry) => total + entry.Size, 0));
-  return [folders && some(folders, 'folder'), files.length && `${some(files.length, 'file')}, ${size}`].filter(Boolean).join(' and ') || 'No files';
+  return [folders && plural(folders, 'folder'), files.length && `${plural(files.length, 'file')}, ${size}`]
+    .filter(Boolean).join(' and ') || 'No files';
 }
 
 async function file(source, path) {
-  const url = source.url + encoded(path);
+  const url = source.url + encodePath(path);
   const { Name: name, MediaType: type, Size: size } = await send('GET', `${url}?info`);
   const mayRead = source.rights.includes('read');
   const { element, note, canOpen } = hasPreviews(source) ? await preview({ name, type, size, url: `${url}?raw` })
-    : { note: mayRead ? 'There is no preview, because it would count as a download.' : 'You can see this file, but not download it.' };
-  const stage = element ? el('div', { id: 'stage' }, element, note && el('p', { id: 'note' }, note)) : empty('file', name, note);
-  element?.addEventListener('error', () => stage.replaceWith(empty('file', name, 'Your browser cannot show this file. Download it to open it.')));
+    : { note: mayRead ? 'There is no preview, because it would count as a download.'
+      : 'You can see this file, but not download it.' };
+  const stage = element ? el('div', { id: 'stage' }, element, note && el('p', { id: 'note' }, note))
+    : empty('file', name, note);
+  element?.addEventListener('error',
+    () => stage.replaceWith(empty('file', name, 'Your browser cannot show this file. Download it to open it.')));
   return [head(crumbs(source, path), about(source, bytes(size)),
     canOpen && el('a', { class: 'button', href: `${url}?raw`, target: '_blank', rel: 'noopener' }, 'Open'),
-    mayRead && el('a', { class: 'button primary', href: `${url}?download`, download: name }, icon('download'), 'Download')),
-  stage, neighbours(album.indexOf(source.hash + encoded(path)))];
+    mayRead && el('a', { class: 'button primary', href: `${url}?download`, download: name }, icon('download'),
+      'Download')),
+  stage, neighbours(album.indexOf(source.hash + encodePath(path)))];
 }
 
 /** Links to the pictures before and after the one at this index of the album. */
 function neighbours(index) {
-  const link = (step, label, name) => el('a', { class: 'button only', href: album.at((index + step) % album.length), 'aria-label': label }, icon(name));
+  const link = (step, label, name) => el('a', { class: 'button only', href: album.at((index + step) % album.length),
+    'aria-label': label }, icon(name));
   return index >= 0 && album.length > 1 && el('nav', { class: 'turn', 'aria-label': 'Pictures' },
     link(-1, 'Previous picture', 'left'), `${index + 1} of ${album.length}`, link(1, 'Next picture', 'right'));
 }
@@ -130,8 +144,9 @@ function neighbours(index) {
 function crumbs(source, path) {
   const below = path === '' ? [] : path.replace(/\/$/, '').split('/');
   const names = [source.name, ...below];
-  const href = (depth) => source.hash + encoded([...below.slice(0, depth), ''].join('/'));
-  return el('div', { class: 'crumbs' }, names.slice(0, -1).flatMap((name, depth) => [el('a', { href: href(depth) }, name), icon('right')]),
+  const href = (depth) => source.hash + encodePath([...below.slice(0, depth), ''].join('/'));
+  return el('div', { class: 'crumbs' },
+    names.slice(0, -1).flatMap((name, depth) => [el('a', { href: href(depth) }, name), icon('right')]),
     el('h1', {}, names.at(-1)));
 }
 

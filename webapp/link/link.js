@@ -1,11 +1,11 @@
-// The page behind /s/SECRET. In a shared folder, the part of the address after the # is the path of what it shows.
+// The page behind /s/SECRET. In a shared folder, the URL fragment is the path to show.
 
 import { el } from '../page/dom.js';
 import { field, form, submit } from '../page/forms.js';
-import { reworded, send } from '../page/http.js';
-import { lone, router } from '../page/parts.js';
+import { withMessages, send } from '../page/http.js';
+import { pageCard, router } from '../page/parts.js';
 import { LOCKED_OUT } from '../page/session.js';
-import { some, until } from '../page/words.js';
+import { plural, until } from '../page/format.js';
 import { browse } from './browse.js';
 
 const LINK = location.origin + location.pathname;
@@ -16,7 +16,7 @@ const show = router(async () => {
   try {
     info = await send('GET', `${LINK}?info`);
   } catch (failure) {
-    return refused(failure);
+    return errorView(failure);
   }
   showLimits();
   return browse({
@@ -25,13 +25,15 @@ const show = router(async () => {
   }, location.hash.slice(1));
 });
 
-function refused(failure) {
+function errorView(failure) {
   if (failure.status === 401) {
-    return lone('Enter the password', 'The sender of this link knows it.',
-      form([field('Password', { name: 'password', type: 'password', required: true, autocomplete: 'off' })], [submit('Open')], unlock));
+    return pageCard('Enter the password', 'The sender of this link knows it.',
+      form([field('Password', { name: 'password', type: 'password', required: true, autocomplete: 'off' })],
+        [submit('Open')], unlock));
   }
   if (failure.status === 404) {
-    return lone('This link has ended', 'Ask the sender for a new one. If you copied the link, check that it is complete.',
+    return pageCard('This link has ended',
+      'Ask the sender for a new one. If you copied the link, check that it is complete.',
       el('a', { class: 'button', href: '../' }, 'Go to the start page'));
   }
   throw failure;
@@ -39,12 +41,14 @@ function refused(failure) {
 
 async function unlock({ password }) {
   await send('POST', `${LINK}?unlock`, { Password: password })
-    .catch(reworded({ 401: 'That is not the password. Try again.', 404: 'This link has ended. Ask for a new one.', 429: LOCKED_OUT }));
+    .catch(withMessages({ 401: 'That is not the password. Try again.', 404: 'This link has ended. Ask for a new one.',
+      429: LOCKED_OUT }));
   await show();
 }
 
 function showLimits() {
-  limits.textContent = [until(info.EndsAt), info.DownloadsLeft !== null && `${some(info.DownloadsLeft, 'download')} left`]
+  limits.textContent = [until(info.EndsAt),
+    info.DownloadsLeft !== null && `${plural(info.DownloadsLeft, 'download')} left`]
     .filter(Boolean).join(' · ');
 }
 

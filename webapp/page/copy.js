@@ -3,7 +3,7 @@
 const SHOWN = 2_000; // ms for which a button says "Copied"
 
 /** Copies the text and says so on the button, which keeps its width. */
-export async function copyBy(button, text) {
+export async function copyWithFeedback(button, text) {
   button.style.minWidth = `${button.offsetWidth}px`;
   button.dataset.label ??= button.textContent;
   if (await copy(text, button)) {
@@ -17,7 +17,7 @@ export async function copyBy(button, text) {
   }
 }
 
-/** Whether it worked. A page over plain http from another machine can copy only what is selected. */
+/** Copies the text and returns whether it worked. Over plain http, a remote page can copy only a selection. */
 async function copy(text, button) {
   try {
     await navigator.clipboard.writeText(text);

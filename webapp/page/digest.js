@@ -1,15 +1,15 @@
-// SHA-256: the browser's own where it has one. It has none for pages over plain http from another machine; there a library
-// does the same more slowly, for no chunk goes unchecked.
+// SHA-256 with Web Crypto. Browsers do not offer it to remote pages over plain http; those use a slower library, so
+// that every chunk is still verified.
 
 export const DIGEST_BYTES = 32;
 const subtle = globalThis.crypto?.subtle;
 const library = subtle ? null : import('../lib/js-sha256.js');
 
-/** The SHA-256 of bytes, 32 of them. */
+/** Returns the 32-byte SHA-256 of the data. */
 export async function digestOf(data) {
   if (subtle) {
     return new Uint8Array(await subtle.digest('SHA-256', data));
   }
-  await library; // not awaited above, for a worker that is not ready yet loses what it is sent
+  await library; // no top-level await: a worker that is still loading loses its messages
   return new Uint8Array(globalThis.sha256.arrayBuffer(data));
 }

@@ -1,11 +1,13 @@
-// Elements, made of text and attributes; nothing that comes from outside is ever read as markup.
+// Builds elements from text and attributes. Input is never parsed as markup.
 
-/** An element; attributes that are functions listen, true ones stand alone, null and false ones are left out. */
+/**
+ * Creates an element. A function attribute becomes a listener, true an empty attribute; null and false are omitted.
+ */
 export function el(tag, attributes = {}, ...children) {
   return fill(document.createElement(tag), attributes, children);
 }
 
-/** As el, of SVG. */
+/** Creates an SVG element; the arguments are those of `el`. */
 export function svg(tag, attributes = {}, ...children) {
   return fill(document.createElementNS('http://www.w3.org/2000/svg', tag), attributes, children);
 }

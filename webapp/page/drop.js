@@ -1,6 +1,8 @@
 // Files that are dropped anywhere on the page.
 
-/** Calls `receive` with the files and the target of each drop. The body has the class is-dragged-over during a drag. */
+/**
+ * Calls `receive` with the files and the target of each drop. The body has the class is-dragged-over during a drag.
+ */
 export function onDrop(receive) {
   let depth = 0;
   const dragged = (by) => {

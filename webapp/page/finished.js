@@ -3,9 +3,9 @@
 import { isId } from './object.js';
 
 const KEY = 'uploads';
-const MOST = 200;
+const MAX_ENTRIES = 200;
 
-/** Each is {id, name, size, at}: the id in its link, its size in bytes, and when the file was chosen, in ms. */
+/** Returns {id, name, size, at} for each upload: `size` in bytes, `at` the time when it was chosen, in ms. */
 export function finished() {
   try {
     const entries = JSON.parse(localStorage.getItem(KEY));
@@ -15,7 +15,7 @@ export function finished() {
   }
 }
 
-/** Adds an upload; an earlier one of the same name and bytes gives way. */
+/** Adds an upload, replacing an earlier one with the same name and bytes. */
 export function add(entry) {
   const others = finished().filter((other) => !isSame(entry, other));
   write([entry, ...others].sort((one, other) => other.at - one.at));
@@ -32,12 +32,13 @@ export function isSame(one, other) {
 
 function write(entries) {
   try {
-    localStorage.setItem(KEY, JSON.stringify(entries.slice(0, MOST)));
+    localStorage.setItem(KEY, JSON.stringify(entries.slice(0, MAX_ENTRIES)));
   } catch {
     // without storage the list lasts until the page is closed
   }
 }
 
 function isEntry(entry) {
-  return isId(String(entry?.id)) && typeof entry.name === 'string' && Number.isFinite(entry.size) && Number.isFinite(entry.at);
+  return isId(String(entry?.id)) && typeof entry.name === 'string' && Number.isFinite(entry.size)
+    && Number.isFinite(entry.at);
 }

@@ -1,9 +1,9 @@
 // Fields, buttons, forms and dialogs. Their styles are in forms.css.
 
-import { copyBy } from './copy.js';
+import { copyWithFeedback } from './copy.js';
 import { el } from './dom.js';
 import { icon } from './icons.js';
-import { sentence } from './words.js';
+import { sentence } from './format.js';
 
 const DAY = 86_400_000; // ms
 const ENDS = [['', 'Never'], [1, 'In a day'], [7, 'In a week'], [30, 'In 30 days'], [365, 'In a year']];
@@ -17,19 +17,22 @@ export function field(label, attributes, hint) {
 
 /** The field `name` for the name of a new account or group. */
 export function nameField(label, attributes = {}) {
-  return field(label, { name: 'name', required: true, maxlength: 64, pattern: '[a-z0-9][a-z0-9._\\-]*', ...VERBATIM, ...attributes },
+  return field(label, { name: 'name', required: true, maxlength: 64, pattern: '[a-z0-9][a-z0-9._\\-]*', ...VERBATIM,
+    ...attributes },
     'Lower-case letters, digits, dots and hyphens. It cannot be changed later.');
 }
 
 /** The field `password` for a new password of an account. */
 export function newPasswordField(label) {
-  return field(label, { name: 'password', type: 'password', required: true, minlength: 10, maxlength: 256, autocomplete: 'new-password' },
+  return field(label, { name: 'password', type: 'password', required: true, minlength: 10, maxlength: 256,
+    autocomplete: 'new-password' },
     'At least 10 characters.');
 }
 
 /** `options` are pairs of a value and its text. */
 export function select(label, name, options) {
-  return el('label', { class: 'labelled' }, label, el('select', { name }, options.map(([value, text]) => el('option', { value }, text))));
+  return el('label', { class: 'labelled' }, label,
+    el('select', { name }, options.map(([value, text]) => el('option', { value }, text))));
 }
 
 /** The field `days`; endsAt turns its value into a time. */
@@ -39,16 +42,19 @@ export const endsAt = (days) => (days ? new Date(Date.now() + days * DAY).toISOS
 
 /** A checkbox or a radio button. */
 export function option(label, attributes, hint) {
-  return el('label', { class: 'option' }, el('input', attributes), el('span', {}, label, hint && el('small', {}, hint)));
+  return el('label', { class: 'option' }, el('input', attributes),
+    el('span', {}, label, hint && el('small', {}, hint)));
 }
 
 /** `subject` tells screen readers which row the button belongs to. */
 export function button(label, click, kind = '', subject = null) {
-  return el('button', { type: 'button', class: `button ${kind}`, 'aria-label': subject && `${label}: ${subject}`, click }, label);
+  return el('button', { type: 'button', class: `button ${kind}`, 'aria-label': subject && `${label}: ${subject}`,
+    click }, label);
 }
 
 export function iconButton(name, label, subject, click) {
-  return el('button', { type: 'button', class: 'button only', title: label, 'aria-label': `${label}: ${subject}`, click }, icon(name));
+  return el('button', { type: 'button', class: 'button only', title: label, 'aria-label': `${label}: ${subject}`,
+    click }, icon(name));
 }
 
 export const submit = (label, kind = 'primary') => el('button', { type: 'submit', class: `button ${kind}` }, label);
@@ -56,10 +62,13 @@ export const submit = (label, kind = 'primary') => el('button', { type: 'submit'
 /** A text in a field that cannot be changed, and a button that copies it. */
 export function copyField(label, value, kind = '') {
   return el('div', { class: 'line' }, field(label, { readonly: true, value, focus: ({ target }) => target.select() }),
-    button('Copy', ({ currentTarget }) => copyBy(currentTarget, value), kind, label));
+    button('Copy', ({ currentTarget }) => copyWithFeedback(currentTarget, value), kind, label));
 }
 
-/** A form that calls `act` with the values of its fields by name and the pressed button, one call at a time. An error appears above the buttons. */
+/**
+ * A form that calls `act` with the values of its fields by name and the pressed button, one call at a time. An error
+ * appears above the buttons.
+ */
 export function form(fields, buttons, act) {
   const error = el('p', { class: 'error', role: 'alert' });
   const element = el('form', { class: 'stack', submit: async (event) => {
@@ -98,7 +107,7 @@ export function openDialog(title) {
 }
 
 /** Asks before an action that cannot be undone. The dialog stays open with the error if `act` fails. */
-export function askFirst(title, text, label, act) {
+export function confirmAction(title, text, label, act) {
   const dialog = openDialog(title);
   dialog.show(form([el('p', {}, text)], [button('Cancel', dialog.close), submit(label, 'danger')], async () => {
     await act();

@@ -1,4 +1,4 @@
-// Holds work back while a transfer is paused, and ends it when it is cancelled.
+// Pauses, resumes and cancels the work of a transfer.
 
 export class Cancelled extends Error {
 }
@@ -30,13 +30,13 @@ export class Gate {
     this.resume();
   }
 
-  /** Returns when work may go on; throws when there is none any more. */
+  /** Waits while the transfer is paused; throws if it is cancelled. */
   async pass() {
     await this.#open;
     this.#abort.signal.throwIfAborted();
   }
 
-  /** Waits so long, or until `early` is settled, or throws when the work is cancelled. */
+  /** Waits for the given time or until `early` resolves; throws if the transfer is cancelled. */
   wait(milliseconds, early = new Promise(() => {})) {
     return new Promise((resolve, reject) => {
       const timer = setTimeout(resolve, milliseconds);

@@ -1,9 +1,9 @@
-// Reads a manifest and brings its files back: many chunks to an exchange, several exchanges at once, each chunk checked,
-// written in order. In memory is only what is under way: LANES exchanges of at most 2 MiB.
+// Downloads the files of a manifest in concurrent batches, verifies each chunk, and writes the chunks in order. Only
+// the running batches are in memory: LANES batches of at most 2 MiB.
 
-import { idContract } from './contracts.js';
+import { idRequest } from './bson.js';
 import { digestOf } from './digest.js';
-import { Failure, Pace, Route } from './exchange.js';
+import { Failure, BatchSizer, Route } from './batch.js';
 import { Gate } from './gate.js';
 import { useCsrf } from './http.js';
 import { readManifest } from './manifest-reader.js';
@@ -11,7 +11,7 @@ import { Reporter } from './reporter.js';
 import { openSink } from './sinks.js';
 
 const LANES = 4; // a browser opens six connections to a server; the rest is for the page
-const ASKED_TOGETHER = 1_000; // ids of one exchange that asks which chunks are here
+const CHECK_BATCH = 1_000; // ids per request when counting missing chunks
 
 class Missing extends Error {
 }
@@ -25,18 +25,18 @@ class Get {
     this.gate = gate;
     this.sink = sink;
     this.report = report;
-    this.pace = new Pace();
-    const say = (waiting) => report.waits(waiting);
-    this.retrieve = new Route('retrieve', gate, this.pace, say);
-    this.renew = new Route('renew', gate, new Pace(), say);
+    this.sizer = new BatchSizer();
+    const onWait = (waiting) => report.setWaiting(waiting);
+    this.retrieve = new Route('retrieve', gate, this.sizer, onWait);
+    this.renew = new Route('renew', gate, new BatchSizer(), onWait);
   }
 
   async run() {
     try {
       await Promise.all(Array.from({ length: LANES }, () => this.#lane()));
     } catch (failure) {
-      this.#next = this.manifest.count; // the other lanes are to fetch no more
-      throw failure instanceof Missing ? new Failure(await this.#whatIsMissing(failure)) : failure;
+      this.#next = this.manifest.count; // stops the other lanes
+      throw failure instanceof Missing ? new Failure(await this.#describeMissing(failure)) : failure;
     }
   }
 
@@ -44,7 +44,7 @@ class Get {
     while (this.#next < this.manifest.count) {
       await this.gate.pass();
       const from = this.#next;
-      const until = Math.min(this.manifest.count, from + this.pace.size);
+      const until = Math.min(this.manifest.count, from + this.sizer.size);
       this.#next = until;
       const fetched = this.#fetch(from, until);
       const before = this.#written;
@@ -62,7 +62,7 @@ class Get {
 
   async #fetch(from, until) {
     const orders = Array.from({ length: until - from }, (_, i) => from + i);
-    const results = await this.retrieve.post(orders.map((order) => [idContract(this.manifest.id(order))]));
+    const results = await this.retrieve.post(orders.map((order) => [idRequest(this.manifest.id(order))]));
     return Promise.all(results.map(async (result, i) => {
       if (result.status === 404) {
         throw new Missing(result.detail);
@@ -71,25 +71,27 @@ class Get {
         throw new Failure(`The server did not send a chunk: ${result.detail}`);
       }
       if (!this.manifest.accepts(orders[i], result.data.length, await digestOf(result.data))) {
-        throw new Failure(`Chunk ${orders[i]} is damaged: it is not what the .apidrive file describes. Nothing was saved.`);
+        throw new Failure(`Chunk ${orders[i]} is damaged: it is not what the .apidrive file describes. `
+          + `Nothing was saved.`);
       }
       return result.data;
     }));
   }
 
-  /** How many chunks are not here, and who else may have them. Asking renews the leases of those that are. */
-  async #whatIsMissing(first) {
+  /** Describes how many chunks are missing and which servers may have them. Renews the leases of the others. */
+  async #describeMissing(first) {
     let missing = 0;
-    for (let from = 0; from < this.manifest.count; from += ASKED_TOGETHER) {
-      const orders = Array.from({ length: Math.min(ASKED_TOGETHER, this.manifest.count - from) }, (_, i) => from + i);
-      const results = await this.renew.post(orders.map((order) => [idContract(this.manifest.id(order))]));
+    for (let from = 0; from < this.manifest.count; from += CHECK_BATCH) {
+      const orders = Array.from({ length: Math.min(CHECK_BATCH, this.manifest.count - from) }, (_, i) => from + i);
+      const results = await this.renew.post(orders.map((order) => [idRequest(this.manifest.id(order))]));
       missing += results.filter((result) => result.status !== undefined).length;
     }
     const others = this.manifest.servers().filter((server) => server !== self.location.origin);
-    const share = missing === 0 ? `A chunk is missing: ${first.message}.`
+    const summary = missing === 0 ? `A chunk is missing: ${first.message}.`
       : `${missing.toLocaleString('en-GB')} of ${this.manifest.count.toLocaleString('en-GB')} chunks `
-        + `(${(100 * missing / this.manifest.count).toFixed(1)} %) are not on this server: they expired, are damaged, or were never stored here.`;
-    return `${share} ${others.length > 0
+        + `(${(100 * missing / this.manifest.count).toFixed(1)} %) are not on this server: `
+        + `they expired, are damaged, or were never stored here.`;
+    return `${summary} ${others.length > 0
       ? `They may be on ${others.join(', ')}. To ask all servers, run: java -jar apidrive.war get FILE.apidrive`
       : 'The .apidrive file names no other server. If you still have the file, store it again.'}`;
   }
@@ -101,10 +103,12 @@ const gates = new Map();
 async function open(file) {
   try {
     files = await readManifest(file);
-    self.postMessage({ type: 'opened', files: files.map((one) => ({ name: one.name, count: one.count, length: one.length(),
+    self.postMessage({ type: 'opened',
+      files: files.map((one) => ({ name: one.name, count: one.count, length: one.length(),
       unverifiable: one.unverifiable(), servers: one.servers() })) });
   } catch (failure) {
-    self.postMessage({ type: 'unreadable', why: failure instanceof Failure ? failure.message : `Unexpected error: ${failure}` });
+    self.postMessage({ type: 'unreadable',
+      reason: failure instanceof Failure ? failure.message : `Unexpected error: ${failure}` });
   }
 }
 
@@ -120,8 +124,9 @@ async function get(index, handle) {
     report.end({ type: 'done', ...result });
   } catch (failure) {
     gate.cancel();
-    await sink?.abandon().catch(() => {}); // it is the failure before it that the user is to read
-    report.end({ type: 'failed', why: failure instanceof Failure ? failure.message : `The file could not be written: ${failure.message ?? failure}` });
+    await sink?.abort().catch(() => {}); // the user needs the original error
+    report.end({ type: 'failed', reason: failure instanceof Failure ? failure.message
+      : `The file could not be written: ${failure.message ?? failure}` });
   }
 }
 

@@ -1,10 +1,12 @@
-// Requests to the API. The session's cookie says who calls, and its CSRF token proves that the request comes from this page.
+// Requests to the API. The session's cookie identifies the caller, and its CSRF token proves that the request comes
+// from this page.
 
-const SIGNED_OUT = 'none'; // a request with any token gets no Basic challenge, so the browser opens no dialog of its own
+// a request with any token gets no Basic challenge, so the browser opens no dialog of its own
+const SIGNED_OUT = 'none';
 let csrf = SIGNED_OUT;
 
-/** An error answer, with a message for people. Status 0 means that there was no answer. */
-export class Refusal extends Error {
+/** An error response, with a message for the user. Status 0 means that there was no response. */
+export class HttpError extends Error {
   constructor(status, detail) {
     super(detail);
     this.status = status;
@@ -24,15 +26,15 @@ export const csrfHeader = () => ({ 'X-CSRF-Token': csrf });
 export const drive = (route) => new URL(`../api/drive/${route}`, import.meta.url).href;
 
 /** Percent-encodes each name of a path. */
-export const encoded = (path) => path.split('/').map(encodeURIComponent).join('/');
+export const encodePath = (path) => path.split('/').map(encodeURIComponent).join('/');
 
-/** Sends `body` as JSON and returns the JSON of the answer, or null. Throws Refusal. */
+/** Sends `body` as JSON and returns the JSON of the answer, or null. Throws HttpError. */
 export async function send(method, url, body) {
   const text = await (await exchange(method, url, body)).text();
   return text ? JSON.parse(text) : null;
 }
 
-/** Sends `body` as JSON and returns the successful answer, which never comes from a cache. Throws Refusal. */
+/** Sends `body` as JSON and returns the successful answer, which never comes from a cache. Throws HttpError. */
 export async function exchange(method, url, body) {
   const headers = { Accept: 'application/json', ...csrfHeader(), ...(body && { 'Content-Type': 'application/json' }) };
   let answer;
@@ -42,24 +44,24 @@ export async function exchange(method, url, body) {
     throw unreachable();
   }
   if (!answer.ok) {
-    throw refusal(answer.status, await answer.text());
+    throw httpError(answer.status, await answer.text());
   }
   return answer;
 }
 
-export const unreachable = () => new Refusal(0, 'The server cannot be reached.');
+export const unreachable = () => new HttpError(0, 'The server cannot be reached.');
 
-/** The Refusal for an answer with this status and body. */
-export function refusal(status, body) {
+/** The HttpError for an answer with this status and body. */
+export function httpError(status, body) {
   const plain = `The server answered ${status}.`;
   try {
-    return new Refusal(status, JSON.parse(body).detail ?? plain);
+    return new HttpError(status, JSON.parse(body).detail ?? plain);
   } catch {
-    return new Refusal(status, plain); // a proxy answered
+    return new HttpError(status, plain); // a proxy answered
   }
 }
 
-/** A handler for `catch` that replaces the message of a Refusal if `messages` has one for its status. */
-export const reworded = (messages) => (failure) => {
-  throw messages[failure.status] ? new Refusal(failure.status, messages[failure.status]) : failure;
+/** A handler for `catch` that replaces the message of a HttpError if `messages` has one for its status. */
+export const withMessages = (messages) => (failure) => {
+  throw messages[failure.status] ? new HttpError(failure.status, messages[failure.status]) : failure;
 };

@@ -1,4 +1,4 @@
-// Icons, and the tiles that stand before the names of files and people.
+// Icons, and the tiles shown before the names of files and people.
 
 import { el, svg } from './dom.js';
 
@@ -6,13 +6,16 @@ const PATHS = {
   delete: 'M4.5 7h15M9 7V4.5h6V7M6.5 7l.8 12.5h9.4L17.5 7M10.3 11v5M13.7 11v5',
   download: 'M12 4v11.5m0 0 4.5-4.5M12 15.5 7.5 11M4 15.5V19a1 1 0 0 0 1 1h14a1 1 0 0 0 1-1v-3.5',
   file: 'M6.5 3.5h7l4 4v13h-11zM13.5 3.5v4h4',
-  folder: 'M3.5 7.5A1.5 1.5 0 0 1 5 6h4l2 2.3h8a1.5 1.5 0 0 1 1.5 1.5v7.7A1.5 1.5 0 0 1 19 19H5a1.5 1.5 0 0 1-1.5-1.5z',
+  folder: 'M3.5 7.5A1.5 1.5 0 0 1 5 6h4l2 2.3h8a1.5 1.5 0 0 1 1.5 1.5v7.7A1.5 1.5 '
+    + '0 0 1 19 19H5a1.5 1.5 0 0 1-1.5-1.5z',
   key: 'M8 20a4 4 0 1 0 0-8 4 4 0 0 0 0 8zM11 13l8.5-8.5M16.5 7.5l3 3M14 10l2 2',
   left: 'M14.5 6l-6 6 6 6',
-  link: 'M10 13.5a4 4 0 0 0 5.9.4l2.8-2.8a4 4 0 0 0-5.7-5.7l-1.3 1.3M14 10.5a4 4 0 0 0-5.9-.4l-2.8 2.8a4 4 0 0 0 5.7 5.7l1.3-1.3',
+  link: 'M10 13.5a4 4 0 0 0 5.9.4l2.8-2.8a4 4 0 0 0-5.7-5.7l-1.3 1.3'
+    + 'M14 10.5a4 4 0 0 0-5.9-.4l-2.8 2.8a4 4 0 0 0 5.7 5.7l1.3-1.3',
   lock: 'M5.5 10.5h13v9.5h-13zM8.5 10.5v-3a3.5 3.5 0 0 1 7 0v3',
   pause: 'M9 6v12M15 6v12',
-  people: 'M9 11.5a3.5 3.5 0 1 0 0-7 3.5 3.5 0 0 0 0 7zM2.5 19.5c0-3 2.7-5 6.5-5s6.5 2 6.5 5M16 4.9a3.3 3.3 0 0 1 0 6.2M18.3 14.9c2 .8 3.2 2.5 3.2 4.6',
+  people: 'M9 11.5a3.5 3.5 0 1 0 0-7 3.5 3.5 0 0 0 0 7zM2.5 19.5c0-3 2.7-5 6.5-5s6.5 2 6.5 5'
+    + 'M16 4.9a3.3 3.3 0 0 1 0 6.2M18.3 14.9c2 .8 3.2 2.5 3.2 4.6',
   remove: 'M6.5 6.5l11 11M17.5 6.5l-11 11',
   resume: 'M8 5.5v13l10.5-6.5z',
   right: 'M9.5 6l6 6-6 6',
@@ -21,7 +24,8 @@ const PATHS = {
   upload: 'M12 15.5V4m0 0L7.5 8.5M12 4l4.5 4.5M4 15.5V19a1 1 0 0 0 1 1h14a1 1 0 0 0 1-1v-3.5',
 };
 
-export const icon = (name) => svg('svg', { class: 'icon', viewBox: '0 0 24 24', 'aria-hidden': 'true' }, svg('path', { d: PATHS[name] }));
+export const icon = (name) => svg('svg', { class: 'icon', viewBox: '0 0 24 24', 'aria-hidden': 'true' },
+  svg('path', { d: PATHS[name] }));
 
 export const iconTile = (name) => tile('', icon(name));
 

@@ -1,13 +1,13 @@
-// Reads .apidrive files, also such as are written by hand: members in any case, entries in any order, ids in any spelling,
-// with or without sizes and digests. A file of 50 GB has a manifest of 170 MB: it is read as a stream, and an entry is kept
-// as 56 bytes of typed arrays, not as an object. Everything in it is untrusted.
+// Reads .apidrive files, including handwritten ones: members in any case, entries in any order, ids in any format,
+// with or without sizes and digests. A file of 50 GB has a manifest of 170 MB, so the manifest is streamed, and an
+// entry is stored as 56 bytes of typed arrays, not as an object. All of its content is untrusted.
 
 import { DIGEST_BYTES } from './digest.js';
-import { ID_BYTES, MOST_BYTES, equal, fromHex, idOf, isDerived, parseId } from './chunk-id.js';
-import { Failure } from './exchange.js';
+import { ID_BYTES, MAX_CHUNK_BYTES, equal, fromHex, idOf, isDerived, parseId } from './chunk-id.js';
+import { Failure } from './batch.js';
 
-const MOST_ENTRY = 1 << 20; // characters
-const ENTRY_DEPTH = 2; // entries stand in an array in an object
+const MAX_ENTRY_CHARS = 1 << 20; // characters
+const ENTRY_DEPTH = 2; // entries are in an array in an object
 
 /** The chunks of all files of a manifest, in the sequence of their entries. */
 class Entries {
@@ -28,20 +28,24 @@ class Entries {
     const size = members.get('size') ?? -1;
     const digest = members.get('digest') ?? null;
     check(id, 'an entry has no Id that is a GUID');
-    check(Number.isInteger(order) && order >= 0, 'an entry has no Order that is an integer from 0');
-    check(Number.isInteger(size) && size >= -1 && size <= MOST_BYTES, `the chunk of order ${order} has a Size other than 0 to ${MOST_BYTES}`);
-    check(digest === null || /^[0-9a-f]{64}$/i.test(digest), `the chunk of order ${order} has a Digest that is no SHA-256`);
+    check(Number.isInteger(order) && order >= 0, 'an entry has no Order that is a non-negative integer');
+    check(Number.isInteger(size) && size >= -1 && size <= MAX_CHUNK_BYTES,
+      `the chunk of order ${order} has a Size other than 0 to ${MAX_CHUNK_BYTES}`);
+    check(digest === null || /^[0-9a-f]{64}$/i.test(digest),
+      `the chunk of order ${order} has a Digest that is not a SHA-256`);
     const urls = [...members.keys()].filter((name) => /^url\d{1,6}$/.test(name)).map((name) => members.get(name))
       .filter((url) => typeof url === 'string' && url.trim() !== '');
     check(urls.length > 0, `the chunk of order ${order} has no URL`);
-    urls.forEach((url) => check(/^https?:\/\//i.test(url) && URL.canParse(url), `'${url}' is not an http or https URL`));
+    urls.forEach((url) => check(/^https?:\/\//i.test(url) && URL.canParse(url),
+      `'${url}' is not an http or https URL`));
     this.#grow();
     this.orders[this.count] = order;
     this.sizes[this.count] = size;
     this.ids.set(id, this.count * ID_BYTES);
     if (digest !== null) {
       const bytes = fromHex(digest);
-      check(!isDerived(id) || equal(idOf(bytes), id), `the chunk of order ${order} has an Id that follows from another Digest than its own`);
+      check(!isDerived(id) || equal(idOf(bytes), id),
+        `the chunk of order ${order} has an Id that does not match its Digest`);
       this.digests.set(bytes, this.count * DIGEST_BYTES);
       this.isDigested[this.count] = 1;
     }
@@ -76,7 +80,8 @@ export class Manifest {
     for (const entry of indices) {
       const order = entries.orders[entry];
       check(order < this.count && this.#entryOf[order] === -1,
-        `in '${name}' an order is missing or stands twice: ${this.count} chunks have the orders 0 to ${this.count - 1}`);
+        `in '${name}' an order is missing or appears twice: `
+          + `${this.count} chunks need the orders 0 to ${this.count - 1}`);
       this.#entryOf[order] = entry;
     }
   }
@@ -86,31 +91,34 @@ export class Manifest {
     return this.#entries.ids.subarray(at, at + ID_BYTES);
   }
 
-  /** Bytes of the chunk; -1 where the manifest does not say. */
+  /** The chunk's size in bytes; -1 if the manifest omits it. */
   size(order) {
     return this.#entries.sizes[this.#entryOf[order]];
   }
 
-  /** Its SHA-256; null where the manifest does not say. */
+  /** The chunk's SHA-256; null if the manifest omits it. */
   digest(order) {
     const entry = this.#entryOf[order];
-    return this.#entries.isDigested[entry] ? this.#entries.digests.subarray(entry * DIGEST_BYTES, (entry + 1) * DIGEST_BYTES) : null;
+    return this.#entries.isDigested[entry]
+      ? this.#entries.digests.subarray(entry * DIGEST_BYTES, (entry + 1) * DIGEST_BYTES) : null;
   }
 
-  /** Whether bytes with this digest are the chunk, as far as the manifest can tell. */
+  /** Whether the length and digest match all that the manifest records about the chunk. */
   accepts(order, length, digest) {
     const size = this.size(order);
-    const wanted = this.digest(order);
-    return (size === -1 || size === length) && (!isDerived(this.id(order)) || equal(idOf(digest), this.id(order)))
-      && (wanted === null || equal(wanted, digest));
+    const expected = this.digest(order);
+    const sizeMatches = size === -1 || size === length;
+    const idMatches = !isDerived(this.id(order)) || equal(idOf(digest), this.id(order));
+    const digestMatches = expected === null || equal(expected, digest);
+    return sizeMatches && idMatches && digestMatches;
   }
 
-  /** How many chunks nothing in the manifest can check. */
+  /** Counts the chunks that have neither a derived id nor a digest. */
   unverifiable() {
-    return this.#ofAll((order) => !isDerived(this.id(order)) && this.digest(order) === null).length;
+    return this.#ordersWhere((order) => !isDerived(this.id(order)) && this.digest(order) === null).length;
   }
 
-  /** Bytes of the file; null where a size is not known. */
+  /** The file's size in bytes; null if the size of a chunk is unknown. */
   length() {
     let sum = 0;
     for (let order = 0; order < this.count; order++) {
@@ -122,13 +130,13 @@ export class Manifest {
     return sum;
   }
 
-  /** The servers that any chunk names, each once. */
+  /** The distinct servers of all chunks. */
   servers() {
-    const lists = new Set(this.#ofAll(() => true).map((order) => this.#entries.urls[this.#entryOf[order]]));
+    const lists = new Set(this.#ordersWhere(() => true).map((order) => this.#entries.urls[this.#entryOf[order]]));
     return [...new Set([...lists].flatMap((list) => this.#entries.urlLists[list]).map((url) => new URL(url).origin))];
   }
 
-  #ofAll(predicate) {
+  #ordersWhere(predicate) {
     const found = [];
     for (let order = 0; order < this.count; order++) {
       if (predicate(order)) {
@@ -139,26 +147,29 @@ export class Manifest {
   }
 }
 
-/** The files that a manifest, a File, describes; throws Failure with words for the user. */
+/** Reads a manifest from a File and returns its files. Throws Failure. */
 export async function readManifest(file) {
   const entries = new Entries();
   let skeleton;
   try {
     skeleton = JSON.parse(await skeletonOf(file, (text) => entries.add(text)));
   } catch (cause) {
-    throw cause instanceof Failure ? cause : new Failure(`This is no .apidrive file: it is not JSON (${cause.message}).`, { cause });
+    throw cause instanceof Failure ? cause
+      : new Failure(`This is not an .apidrive file: it is not JSON (${cause.message}).`, { cause });
   }
-  check(skeleton !== null && typeof skeleton === 'object' && !Array.isArray(skeleton) && Object.keys(skeleton).length > 0,
+  check(skeleton !== null && typeof skeleton === 'object' && !Array.isArray(skeleton) && Object.keys(skeleton)
+    .length > 0,
     'it names no file');
   const files = Object.entries(skeleton).map(([name, indices]) => {
-    check(Array.isArray(indices) && indices.every(Number.isInteger), `the value of '${name}' is not an array of chunks`);
+    check(Array.isArray(indices) && indices.every(Number.isInteger),
+      `the value of '${name}' is not an array of chunks`);
     return new Manifest(name, entries, indices);
   });
-  check(files.reduce((sum, one) => sum + one.count, 0) === entries.count, 'a file’s name stands twice');
+  check(files.reduce((sum, one) => sum + one.count, 0) === entries.count, 'a file name appears twice');
   return files;
 }
 
-/** The document with the number of each entry in the entry's place: small, and JSON's own parser checks what is left. */
+/** Passes each entry to `onEntry` and returns the rest of the JSON, with each entry replaced by its index. */
 async function skeletonOf(file, onEntry) {
   let skeleton = '';
   let entry = '';
@@ -195,7 +206,7 @@ async function skeletonOf(file, onEntry) {
     }
     if (depth > ENTRY_DEPTH) {
       entry += text.slice(from);
-      check(entry.length < MOST_ENTRY, 'an entry is far too long');
+      check(entry.length < MAX_ENTRY_CHARS, 'an entry is far too long');
     } else {
       skeleton += text.slice(from);
     }
@@ -203,8 +214,8 @@ async function skeletonOf(file, onEntry) {
   return skeleton;
 }
 
-function check(holds, what) {
-  if (!holds) {
-    throw new Failure(`This .apidrive file cannot be used: ${what}.`);
+function check(condition, problem) {
+  if (!condition) {
+    throw new Failure(`This .apidrive file cannot be used: ${problem}.`);
   }
 }

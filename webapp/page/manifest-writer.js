@@ -1,20 +1,21 @@
-// Writes .apidrive files as the command line does: the original's members, then Size and Digest; a line a chunk.
+// Writes .apidrive files as the command line does: the original's members, then Size and Digest; one line per chunk.
 
-import { MOST_BYTES, formatId, idOf, toHex } from './chunk-id.js';
+import { MAX_CHUNK_BYTES, formatId, idOf, toHex } from './chunk-id.js';
 import { DIGEST_BYTES } from './digest.js';
 
-const ENTRIES = 4_096; // of one part: the browser keeps parts on disk when there are many
+const ENTRIES = 4_096; // per Blob: the browser moves Blobs to disk when there are many
 
-/** The manifest, a Blob, of a file whose chunks have these digests, one behind the other; `placesOf` tells the URLs of one by its order. */
-export function manifestOf(name, size, digests, placesOf) {
+/** Builds a manifest Blob from the concatenated digests of the chunks. `urlsOf(order)` returns a chunk's URLs. */
+export function manifestOf(name, size, digests, urlsOf) {
   const count = digests.length / DIGEST_BYTES;
   const parts = [`{${JSON.stringify(name)}:[`];
   for (let from = 0; from < count; from += ENTRIES) {
     let text = '';
     for (let order = from; order < Math.min(count, from + ENTRIES); order++) {
       const digest = digests.subarray(order * DIGEST_BYTES, (order + 1) * DIGEST_BYTES);
-      const bytes = Math.min(MOST_BYTES, size - order * MOST_BYTES);
-      text += `\n${order > 0 ? ',' : ''}{"Id":"${formatId(idOf(digest))}","Order":${order},${placesOf(order).map((url, i) => `"URL${i + 1}":${JSON.stringify(url)},`).join('')}`
+      const bytes = Math.min(MAX_CHUNK_BYTES, size - order * MAX_CHUNK_BYTES);
+      const urls = urlsOf(order).map((url, i) => `"URL${i + 1}":${JSON.stringify(url)},`).join('');
+      text += `\n${order > 0 ? ',' : ''}{"Id":"${formatId(idOf(digest))}","Order":${order},${urls}`
         + `"Size":${bytes},"Digest":"${toHex(digest)}"}`;
     }
     parts.push(new Blob([text]));

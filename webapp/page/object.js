@@ -1,25 +1,25 @@
-// What an object is, as this node tells, and the link by which it is shared.
+// Reads the metadata of objects, deletes them, and builds their links.
 
-import { Failure, SignedOut } from './exchange.js';
+import { Failure, SignedOut } from './batch.js';
 import { csrfHeader } from './http.js';
 import { secretHeader } from './secret.js';
-import { Passing } from './tus.js';
+import { TransientError } from './tus.js';
 import { toHex } from './chunk-id.js';
 
 const ROOT = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 const HASH = /^([0-9a-f]{40}|[0-9a-f]{64}|[0-9a-f]{128})$/i;
 const API = new URL('../api/drive/', import.meta.url);
 
-/** There is none. */
-export class Unknown extends Error {
+/** The object does not exist. */
+export class NotFound extends Error {
 }
 
-/** The address of its bytes; of its root, or one of its hashes. */
+/** The URL of an object's bytes. `id` is its root or one of its hashes. */
 export function address(id) {
   return new URL(`object/${id}`, API).href;
 }
 
-/** The address of the page that shows it, on this node; on any other the same follows that one's own. */
+/** The URL of the page that shows an object. The same path works on every node. */
 export function link(id) {
   return new URL(`../view/#${id}`, import.meta.url).href;
 }
@@ -30,11 +30,11 @@ export function isId(text) {
 }
 
 /**
- * What the object is: {id, url, name, type, size, sha256, sha512}; its name is null where nobody knows it, its size
- * where a proxy keeps it back. Throws Unknown, and Passing where asking again may help.
+ * Returns an object's {id, url, name, type, size, sha256, sha512}. `name` is null if it is unknown, `size` if a proxy
+ * removed the header. Throws NotFound, or TransientError if a retry may help.
  */
 export async function describe(id) {
-  const answer = await asked(address(id), 'HEAD');
+  const answer = await request(address(id), 'HEAD');
   const field = (name) => answer.headers.get(name) ?? '';
   const digest = (algorithm) => {
     const base64 = new RegExp(`${algorithm}=:([^:]*):`).exec(field('Repr-Digest'))?.[1] ?? '';
@@ -45,32 +45,35 @@ export async function describe(id) {
     sha256: digest('sha-256'), sha512: digest('sha-512') };
 }
 
-/** Whether the server has the object; true also if it cannot tell now. */
+/** Whether the server has the object; also true if the request fails. */
 export function exists(id) {
-  return asked(address(id), 'HEAD').then(() => true, (failure) => !(failure instanceof Unknown));
+  return request(address(id), 'HEAD').then(() => true, (failure) => !(failure instanceof NotFound));
 }
 
-/** Deletes the object that this browser or account uploaded. Does nothing if it does not exist. Throws Passing and Failure. */
+/**
+ * Deletes the object that this browser or account uploaded. Does nothing if it does not exist. Throws TransientError
+ * and Failure.
+ */
 export async function remove(id) {
-  await asked(address(id), 'DELETE', secretHeader()).catch((failure) => {
-    if (!(failure instanceof Unknown)) {
+  await request(address(id), 'DELETE', secretHeader()).catch((failure) => {
+    if (!(failure instanceof NotFound)) {
       throw failure;
     }
   });
 }
 
-async function asked(url, method, headers = {}) {
+async function request(url, method, headers = {}) {
   let answer;
   try {
     answer = await fetch(url, { method, headers: { Accept: '*/*', ...csrfHeader(), ...headers }, cache: 'no-store' });
   } catch {
-    throw new Passing(navigator.onLine ? 'the server does not answer' : 'this device is offline');
+    throw new TransientError(navigator.onLine ? 'the server does not answer' : 'this device is offline');
   }
   if (answer.status === 429 || answer.status >= 500) {
-    throw new Passing('servers that have the file do not answer');
+    throw new TransientError('servers that have the file do not answer');
   }
   if ([400, 404, 410].includes(answer.status)) {
-    throw new Unknown();
+    throw new NotFound();
   }
   if (answer.status === 401) {
     throw new SignedOut();
@@ -84,9 +87,12 @@ async function asked(url, method, headers = {}) {
   return answer;
 }
 
-/** RFC 6266; the extended form, RFC 8187, counts. */
+/** Reads the file name from Content-Disposition (RFC 6266); the extended form (RFC 8187) takes precedence. */
 function fileName(disposition) {
   const extended = /;\s*filename\*=UTF-8''([^;]*)/i.exec(disposition);
   const simple = /;\s*filename="((?:[^"\\]|\\.)*)"/i.exec(disposition);
-  return extended ? decodeURIComponent(extended[1]) : simple ? simple[1].replace(/\\(.)/g, '$1') : null;
+  if (extended) {
+    return decodeURIComponent(extended[1]);
+  }
+  return simple ? simple[1].replace(/\\(.)/g, '$1') : null;
 }

@@ -1,26 +1,28 @@
-// The first page: uploads the files that are chosen or dropped. Under "Advanced" it stores files as loose chunks and gets them back.
+// The start page: uploads the files that are chosen or dropped. Under "Advanced" it stores files as loose chunks and
+// gets them back.
 
 import { onDrop } from './drop.js';
-import { Getting } from './getting.js';
+import { GetList } from './get-list.js';
 import { drive, send } from './http.js';
-import { Putting } from './putting.js';
+import { PutQueue } from './put-queue.js';
 import { showSession } from './session.js';
-import { tidy as tidySinks } from './sinks.js';
-import { tidy as tidyUploads } from './unfinished.js';
+import { cleanUp as cleanUpSinks } from './sinks.js';
+import { cleanUp as cleanUpUploads } from './unfinished.js';
 import { isUploading, showEarlier, upload } from './uploads.js';
-import { lifetime } from './words.js';
+import { lifetime } from './format.js';
 
 const advanced = document.getElementById('advanced');
 const rows = document.getElementById('chunk-rows');
-const putting = new Putting(rows);
-const getting = new Getting(rows);
+const putQueue = new PutQueue(rows);
+const getList = new GetList(rows);
 const mayRead = showAccess();
 
 /** Offers to upload, or to sign in if the server demands it. Returns whether this browser may read from the server. */
 async function showAccess() {
   const { Name: name, PublicAccess: access } = await showSession();
   const mayUpload = name !== null || access === 'write';
-  const show = (selector, isShown) => document.querySelectorAll(selector).forEach((part) => part.toggleAttribute('hidden', !isShown));
+  const show = (selector, isShown) =>
+    document.querySelectorAll(selector).forEach((part) => part.toggleAttribute('hidden', !isShown));
   show('#offer, #share-choose', mayUpload);
   show('[data-signed-out]', !mayUpload);
   show('#no-account', name === null);
@@ -28,43 +30,43 @@ async function showAccess() {
   return name !== null || access !== 'none';
 }
 
-/** `way`: share, put or get. */
-async function take(files, way) {
+/** Starts to transfer the files. `mode` is share, put or get. */
+async function transfer(files, mode) {
   await mayRead; // requests need the CSRF token of the session
-  if (way === 'share') {
+  if (mode === 'share') {
     upload(files);
     return;
   }
   advanced.open = true;
   for (const file of files) {
-    way === 'put' ? putting.add(file) : getting.open(file);
+    mode === 'put' ? putQueue.add(file) : getList.open(file);
   }
   rows.scrollIntoView({ block: 'nearest' });
 }
 
-for (const way of ['share', 'put', 'get']) {
-  const input = document.getElementById(`${way}-input`);
-  document.getElementById(`${way}-choose`).addEventListener('click', () => input.click());
+for (const mode of ['share', 'put', 'get']) {
+  const input = document.getElementById(`${mode}-input`);
+  document.getElementById(`${mode}-choose`).addEventListener('click', () => input.click());
   input.addEventListener('change', () => {
-    take([...input.files], way);
+    transfer([...input.files], mode);
     input.value = ''; // so that the same file can be chosen again
   });
 }
 
 onDrop((files, target) => {
   if (target instanceof Element && target.closest('[data-drop=put]')) {
-    take(files, 'put');
+    transfer(files, 'put');
     return;
   }
   const isManifest = (file) => file.name.toLowerCase().endsWith('.apidrive');
   const manifests = files.filter(isManifest);
   if (manifests.length > 0) {
-    take(manifests, 'get');
+    transfer(manifests, 'get');
   }
-  take(files.filter((file) => !isManifest(file)), 'share');
+  transfer(files.filter((file) => !isManifest(file)), 'share');
 });
 addEventListener('beforeunload', (event) => {
-  if (isUploading() || putting.isBusy || getting.isBusy) {
+  if (isUploading() || putQueue.isBusy || getList.isBusy) {
     event.preventDefault();
   }
 });
@@ -81,6 +83,6 @@ if (await mayRead) {
   }).catch(() => {}); // the sentence is true without the number
 }
 showEarlier();
-tidyUploads();
-tidySinks().catch(() => {}); // what cannot be removed now is removed another time
+cleanUpUploads();
+cleanUpSinks().catch(() => {}); // the next visit tries again
 document.documentElement.dataset.ready = '';

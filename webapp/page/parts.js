@@ -4,12 +4,13 @@ import { el } from './dom.js';
 import { button } from './forms.js';
 import { send } from './http.js';
 import { icon } from './icons.js';
-import { sentence } from './words.js';
+import { sentence } from './format.js';
 
 /** The top of a view. `title` is a text, or an element with the h1. */
 export function head(title, about, ...actions) {
   return el('div', { class: 'head' },
-    el('div', {}, title instanceof Node ? title : el('h1', {}, title), el('p', {}, about)), el('div', { class: 'actions' }, actions));
+    el('div', {}, title instanceof Node ? title : el('h1', {}, title), el('p', {}, about)),
+    el('div', { class: 'actions' }, actions));
 }
 
 /** A row of a list with the class rows. The name is a link if there is an `href`. */
@@ -19,21 +20,23 @@ export function row({ tile, name, href, about }, ...actions) {
     el('div', { class: 'actions' }, actions));
 }
 
-/** Stands in place of a list without rows. */
+/** A placeholder for an empty list. */
 export function empty(picture, title, text) {
   return el('div', { class: 'card empty' }, icon(picture), el('h2', {}, title), el('p', {}, text));
 }
 
-/** A narrow card that is all that the page shows. */
-export function lone(title, text, ...children) {
+/** A narrow card that is the only content of the page. */
+export function pageCard(title, text, ...children) {
   return el('div', { class: 'card lone stack' }, el('div', {}, el('h1', {}, title), el('p', {}, text)), children);
 }
 
-export function trouble(failure, again, title = 'This cannot be loaded now') {
-  return lone(title, sentence(failure.message), button('Try again', again, 'primary'));
+export function errorCard(failure, retry, title = 'This cannot be loaded now') {
+  return pageCard(title, sentence(failure.message), button('Try again', retry, 'primary'));
 }
 
-/** Calls `append` with the first entries of a list and whether more follow. Returns a button that loads the next page. */
+/**
+ * Calls `append` with the first entries of a list and whether more follow. Returns a button that loads the next page.
+ */
 export async function paged(url, append) {
   let after = null;
   const load = async () => {
@@ -52,17 +55,17 @@ export async function paged(url, append) {
 }
 
 /**
- * Returns a function that fills #main with the elements that `build` returns, and calls it whenever the part of the address after
- * the # changes. If calls overlap, the last one wins.
+ * Returns a function that fills #main with the elements that `build` returns, and calls it whenever the URL fragment
+ * changes. If calls overlap, the last one wins.
  */
 export function router(build) {
   const main = document.getElementById('main');
-  let turns = 0;
+  let latestRender = 0;
   const show = async () => {
-    const turn = ++turns;
+    const render = ++latestRender;
     delete document.documentElement.dataset.ready;
-    const view = await build().catch((failure) => trouble(failure, show));
-    if (turn === turns) {
+    const view = await build().catch((failure) => errorCard(failure, show));
+    if (render === latestRender) {
       const hadFocus = main.contains(document.activeElement);
       main.replaceChildren(el('div', {}, view));
       document.title = `${main.querySelector('h1').textContent} · API Drive`;
@@ -72,7 +75,7 @@ export function router(build) {
   };
   addEventListener('hashchange', () => show().then(() => scrollTo({ top: 0, behavior: 'instant' })));
   document.querySelector('.skip').addEventListener('click', (event) => {
-    event.preventDefault(); // the part after the # names the view
+    event.preventDefault(); // the URL fragment names the view
     main.focus();
   });
   return show;

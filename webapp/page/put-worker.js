@@ -1,82 +1,85 @@
-// Stores one file: cuts it, digests each chunk, sends those that are not here yet, and writes the manifest. Of the file
-// only what is under way is in memory: LANES exchanges of at most 2 MiB.
+// Stores one file: splits it, hashes each chunk, sends the chunks that the node lacks, and writes the manifest. Only
+// the running batches are in memory: LANES batches of at most 2 MiB.
 
-import { MOST_BYTES, idOf } from './chunk-id.js';
-import { idContract, storeContract } from './contracts.js';
-import { Failure, Pace, Route } from './exchange.js';
+import { MAX_CHUNK_BYTES, idOf } from './chunk-id.js';
+import { idRequest, storeRequest } from './bson.js';
+import { Failure, BatchSizer, Route } from './batch.js';
 import { Gate } from './gate.js';
 import { useCsrf } from './http.js';
 import { DIGEST_BYTES, digestOf } from './digest.js';
-import { Keepers } from './keepers.js';
+import { Replicas } from './replicas.js';
 import { manifestOf } from './manifest-writer.js';
 import { Reporter } from './reporter.js';
 
 const LANES = 4; // a browser opens six connections to a server; the rest is for the page
-const ASK_EVERY = 16; // exchanges, while nothing was found here
+const CHECK_EVERY = 16; // batches between checks for existing chunks, while none are found
 const NO_FREE_SLOT = 507;
 
 class Put {
   #next = 0;
-  #unasked = 0;
-  #areKnown = true;
+  #batchesWithoutHit = 0;
+  #foundExisting = true;
 
   constructor(file, gate) {
     this.file = file;
     this.gate = gate;
-    this.count = Math.ceil(file.size / MOST_BYTES);
+    this.count = Math.ceil(file.size / MAX_CHUNK_BYTES);
     this.digests = new Uint8Array(this.count * DIGEST_BYTES);
-    this.keepers = new Keepers(new URL('..', import.meta.url).href.replace(/\/$/, ''), this.count);
+    this.replicas = new Replicas(new URL('..', import.meta.url).href.replace(/\/$/, ''), this.count);
     this.report = new Reporter();
-    this.pace = new Pace();
-    this.store = new Route('store', gate, this.pace, (waiting) => this.report.waits(waiting));
-    this.renew = new Route('renew', gate, new Pace(), (waiting) => this.report.waits(waiting));
+    this.sizer = new BatchSizer();
+    this.store = new Route('store', gate, this.sizer, (waiting) => this.report.setWaiting(waiting));
+    this.renew = new Route('renew', gate, new BatchSizer(), (waiting) => this.report.setWaiting(waiting));
   }
 
   async run() {
-    await this.keepers.discover(this.gate.signal);
+    await this.replicas.discover(this.gate.signal);
     await Promise.all(Array.from({ length: LANES }, () => this.#lane()));
-    return manifestOf(this.file.name, this.file.size, this.digests, (order) => this.keepers.of(order));
+    return manifestOf(this.file.name, this.file.size, this.digests, (order) => this.replicas.of(order));
   }
 
   async #lane() {
     while (this.#next < this.count) {
       await this.gate.pass();
       const from = this.#next;
-      const until = Math.min(this.count, from + this.pace.size);
+      const until = Math.min(this.count, from + this.sizer.size);
       this.#next = until;
-      const chunks = await this.#cut(from, until);
-      const missing = this.#isToAsk() ? await this.#missing(chunks) : chunks;
+      const chunks = await this.#split(from, until);
+      const missing = this.#shouldCheck() ? await this.#missing(chunks) : chunks;
       await this.#send(missing);
     }
   }
 
-  async #cut(from, until) {
+  async #split(from, until) {
     let bytes;
     try {
-      bytes = new Uint8Array(await this.file.slice(from * MOST_BYTES, until * MOST_BYTES).arrayBuffer());
+      bytes = new Uint8Array(await this.file.slice(from * MAX_CHUNK_BYTES, until * MAX_CHUNK_BYTES).arrayBuffer());
     } catch (cause) {
-      throw new Failure('This cannot be read: it is a folder, or the file was changed or moved. Choose the file again.',
+      throw new Failure(
+        'This cannot be read: it is a folder, or the file was changed or moved. Choose the file again.',
         { cause });
     }
     return Promise.all(Array.from({ length: until - from }, async (_, i) => {
-      const data = bytes.subarray(i * MOST_BYTES, (i + 1) * MOST_BYTES);
+      const data = bytes.subarray(i * MAX_CHUNK_BYTES, (i + 1) * MAX_CHUNK_BYTES);
       const digest = await digestOf(data);
       this.digests.set(digest, (from + i) * DIGEST_BYTES);
       return { order: from + i, data, id: idOf(digest) };
     }));
   }
 
-  /** Asking costs a round trip, so it is done while it pays, as when an interrupted file is stored again. */
-  #isToAsk() {
-    this.#unasked = this.#areKnown ? 0 : this.#unasked + 1;
-    return this.#unasked % ASK_EVERY === 0;
+  /**
+   * Whether to check for existing chunks. A check costs a round trip, so it is rare unless the last one found some.
+   */
+  #shouldCheck() {
+    this.#batchesWithoutHit = this.#foundExisting ? 0 : this.#batchesWithoutHit + 1;
+    return this.#batchesWithoutHit % CHECK_EVERY === 0;
   }
 
-  /** Those that are not here; the leases of the others are renewed by asking. */
+  /** Returns the chunks that the node lacks, and renews the leases of the others. */
   async #missing(chunks) {
-    const results = await this.renew.post(chunks.map((chunk) => [idContract(chunk.id)]));
+    const results = await this.renew.post(chunks.map((chunk) => [idRequest(chunk.id)]));
     const missing = chunks.filter((_, i) => results[i].status !== undefined);
-    this.#areKnown = missing.length < chunks.length;
+    this.#foundExisting = missing.length < chunks.length;
     chunks.filter((_, i) => results[i].status === undefined)
       .forEach((chunk) => this.report.addKnown(chunk.data.length));
     return missing;
@@ -86,7 +89,7 @@ class Put {
     if (chunks.length === 0) {
       return;
     }
-    const results = await this.store.post(chunks.map((chunk) => storeContract(chunk.data)));
+    const results = await this.store.post(chunks.map((chunk) => storeRequest(chunk.data)));
     results.forEach((result, i) => {
       if (result.status === NO_FREE_SLOT) {
         throw new Failure('This server is full. Store the file on another server, or try again later.');
@@ -94,7 +97,7 @@ class Put {
       if (result.status !== undefined) {
         throw new Failure(`The server refused a chunk: ${result.detail}`);
       }
-      this.keepers.tell(chunks[i].order, result.holders);
+      this.replicas.record(chunks[i].order, result.holders);
       this.report.add(chunks[i].data.length);
     });
   }
@@ -113,6 +116,7 @@ self.addEventListener('message', async ({ data: message }) => {
     put.report.end({ type: 'done', manifest });
   } catch (failure) {
     gate.cancel();
-    put.report.end({ type: 'failed', why: failure instanceof Failure ? failure.message : `Unexpected error: ${failure}` });
+    put.report.end({ type: 'failed',
+      reason: failure instanceof Failure ? failure.message : `Unexpected error: ${failure}` });
   }
 });

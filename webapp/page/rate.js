@@ -1,4 +1,4 @@
-// Bytes a second over the last few seconds, for a rate that neither jumps nor lies long after a pause.
+// The transfer rate, averaged over a few seconds: smooth, but quick to recover after a pause.
 
 const WINDOW = 5_000; // ms
 
@@ -16,7 +16,7 @@ export class Rate {
     this.#points = [];
   }
 
-  /** 0 while it is not known. */
+  /** Bytes per second; 0 if not yet known. */
   get perSecond() {
     const first = this.#points[0];
     const last = this.#points.at(-1);

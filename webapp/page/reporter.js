@@ -1,4 +1,4 @@
-// Tells the page how a transfer of chunks is going, at most ten times a second.
+// Reports a worker's progress to the page, at most ten times per second.
 
 const INTERVAL = 100; // ms
 
@@ -8,40 +8,40 @@ export class Reporter {
   #waiting = null;
   #timer = null;
   #hasEnded = false;
-  #of;
+  #context;
 
-  /** `of`: members that every message has, such as which file of a manifest is meant. */
-  constructor(of = {}) {
-    this.#of = of;
+  /** `context` is added to every message, for example the index of a file in its manifest. */
+  constructor(context = {}) {
+    this.#context = context;
   }
 
-  /** So many more bytes are done. */
+  /** Counts transferred bytes. */
   add(bytes) {
     this.#done += bytes;
-    this.#soon();
+    this.#schedule();
   }
 
-  /** As many more bytes were on the server before. */
+  /** Counts bytes that the server already had. */
   addKnown(bytes) {
     this.#known += bytes;
     this.add(bytes);
   }
 
-  /** {why, seconds} of a pause that the node or the network forces, null when it is over. */
-  waits(waiting) {
-    this.#waiting = waiting && { why: waiting.why, until: Date.now() + waiting.seconds * 1_000 };
-    this.#soon();
+  /** Reports a wait before a retry as {reason, seconds}, or its end as null. */
+  setWaiting(waiting) {
+    this.#waiting = waiting && { reason: waiting.reason, until: Date.now() + waiting.seconds * 1_000 };
+    this.#schedule();
   }
 
-  /** The last message; what exchanges still under way report after it is not sent. */
+  /** Sends the final message. Later progress of running batches is ignored. */
   end(message) {
     clearTimeout(this.#timer);
     this.#send();
     this.#hasEnded = true;
-    self.postMessage({ ...this.#of, ...message });
+    self.postMessage({ ...this.#context, ...message });
   }
 
-  #soon() {
+  #schedule() {
     if (!this.#hasEnded) {
       this.#timer ??= setTimeout(() => this.#send(), INTERVAL);
     }
@@ -49,6 +49,7 @@ export class Reporter {
 
   #send() {
     this.#timer = null;
-    self.postMessage({ ...this.#of, type: 'progress', done: this.#done, known: this.#known, waiting: this.#waiting });
+    self.postMessage({ ...this.#context, type: 'progress', done: this.#done, known: this.#known,
+      waiting: this.#waiting });
   }
 }

@@ -1,9 +1,9 @@
-// A file in a list: its name, how far it is, and the buttons that make sense now.
+// A file in a list: its name, its progress, and the available actions.
 
 import { el } from './dom.js';
 import { fileTile, icon as iconOf } from './icons.js';
 import { Rate } from './rate.js';
-import { bytes, portion, time } from './words.js';
+import { bytes, portion, time } from './format.js';
 
 const SPOKEN_STEP = 25; // per cent: a screen reader announces steps, not each figure
 
@@ -24,7 +24,7 @@ export class Row {
       el('div', { class: 'actions' }));
   }
 
-  /** state: queued, ready, busy, paused, waiting, done, failed or gone. `more` shows only where there is room. */
+  /** Shows a state: queued, ready, busy, paused, waiting, done, failed or gone. `more` is for wide screens. */
   show(state, note, more = '') {
     clearInterval(this.#countdown);
     this.root.dataset.state = state;
@@ -49,13 +49,13 @@ export class Row {
     } };
     const busy = () => {
       this.#rate.reset();
-      this.#figures();
+      this.#showProgress();
       this.actions(pause, cancel);
     };
     busy();
   }
 
-  /** So many bytes are done. `waiting` is null, or says why the transfer waits and until when: {why, until}. */
+  /** Shows the progress in bytes. `waiting` is {reason, until} before a retry, otherwise null. */
   advance(done, waiting) {
     this.#done = done;
     this.#find('progress').value = this.#length === 0 ? 1 : done / this.#length;
@@ -63,7 +63,7 @@ export class Row {
       this.#pause();
     } else if (waiting) {
       const seconds = () => time(Math.max(1, (waiting.until - Date.now()) / 1_000));
-      const note = () => `Waiting: ${waiting.why}. Trying again in ${seconds()}`;
+      const note = () => `Waiting: ${waiting.reason}. Trying again in ${seconds()}`;
       this.#rate.reset();
       this.show('waiting', note());
       this.#countdown = setInterval(() => {
@@ -71,17 +71,17 @@ export class Row {
       }, 1_000);
     } else {
       this.#rate.add(done);
-      this.#figures();
+      this.#showProgress();
     }
   }
 
   /** Shows and announces the end: done, failed or gone. */
   end(state, note) {
     this.show(state, note);
-    this.say(note);
+    this.announce(note);
   }
 
-  /** Makes the name a link; null ends that. */
+  /** Makes the name a link; null removes the link. */
   link(href) {
     if (href) {
       this.#find('.named').href = href;
@@ -91,8 +91,8 @@ export class Row {
   }
 
   /**
-   * Replaces the buttons. Each is {label, act}, with `kind` as a class, `icon` to show in place of the label, or `href` and `download`
-   * for a link. If a button had the focus, the first new one gets it.
+   * Replaces the buttons. Each is {label, act}, with `kind` as a class, `icon` to show in place of the label, or
+   * `href` and `download` for a link. If a button had the focus, the first new one gets it.
    */
   actions(...actions) {
     const bar = this.#find('.actions');
@@ -104,7 +104,7 @@ export class Row {
   }
 
   /** The button that removes the row. */
-  get removal() {
+  get removeAction() {
     return { label: 'Remove from list', icon: 'remove', act: () => this.remove() };
   }
 
@@ -119,7 +119,7 @@ export class Row {
     }
   }
 
-  say(text) {
+  announce(text) {
     document.getElementById('spoken').textContent = `${this.name}: ${text}`;
   }
 
@@ -127,7 +127,7 @@ export class Row {
     this.show('paused', `Paused · ${portion(this.#done, this.#length)}`);
   }
 
-  #figures() {
+  #showProgress() {
     const left = this.#length - this.#done;
     const speed = left > 0 ? this.#rate.perSecond : 0; // all was sent: the server is storing the rest
     this.show('busy', portion(this.#done, this.#length) + (speed > 0 ? ` · ${time(left / speed)} left` : ''),
@@ -135,7 +135,7 @@ export class Row {
     const step = Math.floor(100 * this.#done / this.#length / SPOKEN_STEP) * SPOKEN_STEP;
     if (step > this.#spoken) {
       this.#spoken = step;
-      this.say(`${step} per cent`);
+      this.announce(`${step} per cent`);
     }
   }
 

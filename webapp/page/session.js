@@ -1,6 +1,7 @@
-// The session of this browser: {Name, Account, DisplayName, IsAdministrator, PublicAccess, Registration}. Name is null if signed out.
+// The session of this browser: {Name, Account, DisplayName, IsAdministrator, PublicAccess, Registration}. Name is null
+// if signed out.
 
-import { drive, reworded, send, useCsrf } from './http.js';
+import { drive, withMessages, send, useCsrf } from './http.js';
 
 const UNKNOWN = { Name: null, Account: null, PublicAccess: 'write' };
 const TIMEOUT = 10_000; // ms after which a page works without knowing the session
@@ -18,10 +19,10 @@ export async function startSession(route, body) {
 
 export function signIn(name, password) {
   return startSession('session', { Name: name.trim().toLowerCase(), Password: password })
-    .catch(reworded({ 401: 'The name or the password is wrong. Try again.', 429: LOCKED_OUT }));
+    .catch(withMessages({ 401: 'The name or the password is wrong. Try again.', 429: LOCKED_OUT }));
 }
 
-/** Loads the session and shows it in the link #account. Never fails: objects work also while the directory is away. */
+/** Loads the session and shows it in the link #account. Never fails: objects work without the directory. */
 export async function showSession() {
   const late = new Promise((resolve) => {
     setTimeout(resolve, TIMEOUT, UNKNOWN);

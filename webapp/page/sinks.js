@@ -1,11 +1,11 @@
-// Where a file that comes back is written. Each has write, end (what the page is to do with it) and abandon.
+// Destinations of a download. Each has write, abort, and end, which returns the result for the page.
 
-import { Failure } from './exchange.js';
+import { Failure } from './batch.js';
 
 const FOLDER = 'apidrive'; // in the browser's private file system of this site
-export const MOST_IN_MEMORY = 2 * 1024 ** 3; // bytes, where the browser has no place on disk for the page
+export const MAX_IN_MEMORY = 2 * 1024 ** 3; // bytes; applies if the browser gives the page no disk storage
 
-/** The best that this browser has; `handle` is a file that the user chose, or null. */
+/** Opens the best sink that this browser supports. `handle` is a file that the user chose, or null. */
 export async function openSink(handle, length) {
   if (handle) {
     return new FileSink(await handle.createWritable());
@@ -13,7 +13,7 @@ export async function openSink(handle, length) {
   if (navigator.storage?.getDirectory) {
     return PrivateSink.open(length);
   }
-  if (length !== null && length > MOST_IN_MEMORY) {
+  if (length !== null && length > MAX_IN_MEMORY) {
     throw new Failure('Over plain http your browser can save at most 2 GiB. '
       + 'Open this page over https, or use the command line: java -jar apidrive.war get FILE.apidrive');
   }
@@ -35,17 +35,18 @@ class FileSink {
     return { isSaved: true };
   }
 
-  async abandon() {
+  async abort() {
     await this.stream.abort();
   }
 }
 
-/** A file of the browser's own, handed over as a download when it is whole; the page removes it later. */
+/** A file in the browser's private file system, offered as a download when complete. The page removes it later. */
 class PrivateSink {
   static async open(length) {
     const { quota = Infinity, usage = 0 } = await navigator.storage.estimate();
     if (length !== null && length > quota - usage) {
-      throw new Failure('Your browser has not enough room for the file. Free some disk space, or use the command line: '
+      throw new Failure(
+        'Your browser does not have enough space for the file. Free some disk space, or use the command line: '
         + 'java -jar apidrive.war get FILE.apidrive');
     }
     const folder = await (await navigator.storage.getDirectory()).getDirectoryHandle(FOLDER, { create: true });
@@ -73,20 +74,20 @@ class PrivateSink {
     return { file: await this.handle.getFile() };
   }
 
-  async abandon() {
+  async abort() {
     this.access.close();
     await this.folder.removeEntry(this.handle.name);
   }
 }
 
-/** Blobs, for where there is nothing else. */
+/** The fallback: collects the file in Blobs. */
 class MemorySink {
   #parts = [];
   #length = 0;
 
   async write(data) {
     this.#length += data.length;
-    if (this.#length > MOST_IN_MEMORY) {
+    if (this.#length > MAX_IN_MEMORY) {
       throw new Failure('Over plain http your browser can save at most 2 GiB. Open this page over https.');
     }
     this.#parts.push(new Blob([data]));
@@ -96,13 +97,13 @@ class MemorySink {
     return { file: new Blob(this.#parts) };
   }
 
-  async abandon() {
+  async abort() {
     this.#parts = [];
   }
 }
 
-/** Removes files that pages left which are no longer open. */
-export async function tidy() {
+/** Removes the temporary files of pages that are no longer open. */
+export async function cleanUp() {
   if (!navigator.storage?.getDirectory || !navigator.locks) {
     return;
   }

@@ -1,4 +1,4 @@
-// Applies the remembered choice of light or dark before anything is painted; a classic script, for modules run too late.
+// Applies the saved theme before the first paint. This is a classic script because modules run too late.
 (() => {
   const root = document.documentElement;
   const choices = ['system', 'light', 'dark'];
@@ -30,7 +30,7 @@
         try {
           localStorage.setItem('theme', next);
         } catch {
-          // the choice then holds for this visit
+          // the choice then lasts only for this visit
         }
         show();
       });

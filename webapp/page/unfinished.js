@@ -1,20 +1,20 @@
-// Uploads that were begun, by what tells one file from another, so that they go on after the page was closed.
+// Saves the URLs of unfinished uploads, so that they can resume after the page was closed.
 
 const PREFIX = 'upload ';
 
 const key = (file) => `${PREFIX}${file.name} ${file.size} ${file.lastModified} ${file.type}`;
 
-/** The URL by which the upload of this file goes on, or null. */
+/** Returns the URL of this file's unfinished upload, or null. */
 export function recall(file) {
   return read(key(file))?.url ?? null;
 }
 
-/** Until then, a time in ms, the upload of this file goes on at that URL. */
+/** Saves the upload URL of this file. `until` is its expiry time in ms. */
 export function remember(file, url, until) {
   try {
     localStorage.setItem(key(file), JSON.stringify({ url, until }));
   } catch {
-    // without storage, or room in it, an upload goes on for as long as the page is open
+    // storage is unavailable or full: the upload can resume only while the page is open
   }
 }
 
@@ -22,16 +22,17 @@ export function forget(file) {
   try {
     localStorage.removeItem(key(file));
   } catch {
-    // then there is nothing to forget
+    // without storage there is nothing to remove
   }
 }
 
-/** Forgets what has been given up since. */
-export function tidy() {
+/** Removes expired uploads. */
+export function cleanUp() {
   try {
-    Object.keys(localStorage).filter((one) => one.startsWith(PREFIX) && !read(one)).forEach((one) => localStorage.removeItem(one));
+    Object.keys(localStorage).filter((one) => one.startsWith(PREFIX) && !read(one))
+      .forEach((one) => localStorage.removeItem(one));
   } catch {
-    // then there is nothing to forget
+    // without storage there is nothing to remove
   }
 }
 

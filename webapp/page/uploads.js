@@ -1,20 +1,20 @@
-// "Your uploads": files on their way to the server, and the links of those that arrived, also of earlier visits.
+// "Your uploads": running uploads, and the links of finished ones, including those of earlier visits.
 
-import { copyBy } from './copy.js';
-import { Failure } from './exchange.js';
+import { copyWithFeedback } from './copy.js';
+import { Failure } from './batch.js';
 import { add, finished, forget, isSame } from './finished.js';
 import { Cancelled } from './gate.js';
 import { exists, link, remove } from './object.js';
 import { Row } from './row.js';
 import { Upload } from './upload.js';
-import { bytes, date } from './words.js';
+import { bytes, date } from './format.js';
 
-const AT_ONCE = 3; // a browser opens six connections to a server; the rest is for the page
+const MAX_CONCURRENT = 3; // a browser opens six connections to a server; the rest is for the page
 const EARLIER = 10; // rows of earlier uploads that show without a click
 
 const list = document.getElementById('upload-rows');
 const dialog = document.getElementById('delete');
-const entries = new Map(); // what finished.js knows of an upload, by its row
+const entries = new Map(); // the entries of finished.js, by row
 let queue = [];
 let running = 0;
 
@@ -24,7 +24,7 @@ export function isUploading() {
 }
 
 export function upload(files) {
-  const now = Date.now(); // less 1 ms a file, which keeps their order after a reload
+  const now = Date.now(); // minus 1 ms per file, which keeps their order after a reload
   const uploads = Array.from(files, (file, i) => ({ file, at: now - i, row: new Row(file.name, file.size) }));
   list.prepend(...uploads.map(({ row }) => row.root));
   uploads[0]?.row.root.scrollIntoView({ block: 'nearest' });
@@ -45,27 +45,28 @@ export function showEarlier() {
 }
 
 document.getElementById('copy-all').addEventListener('click', ({ currentTarget }) => {
-  copyBy(currentTarget, Array.from(list.querySelectorAll('a[href]'), (one) => `${one.textContent}: ${one.href}`).join('\n'));
+  copyWithFeedback(currentTarget,
+    Array.from(list.querySelectorAll('a[href]'), (item) => `${item.textContent}: ${item.href}`).join('\n'));
 });
 
-function enqueue(one) {
-  one.row.show('queued', `${bytes(one.file.size)} · in the queue`);
-  one.row.actions({ label: 'Cancel', icon: 'remove', act: () => {
-    queue = queue.filter((other) => other !== one);
-    one.row.remove();
+function enqueue(item) {
+  item.row.show('queued', `${bytes(item.file.size)} · in the queue`);
+  item.row.actions({ label: 'Cancel', icon: 'remove', act: () => {
+    queue = queue.filter((other) => other !== item);
+    item.row.remove();
   } });
-  queue.push(one);
+  queue.push(item);
   advance();
 }
 
 function advance() {
-  while (running < AT_ONCE && queue.length > 0) {
+  while (running < MAX_CONCURRENT && queue.length > 0) {
     run(queue.shift());
   }
 }
 
-async function run(one) {
-  const { file, at, row } = one;
+async function run(item) {
+  const { file, at, row } = item;
   running++;
   const sending = new Upload(file, ({ done, waiting }) => row.advance(done, waiting));
   row.run(sending);
@@ -75,11 +76,11 @@ async function run(one) {
     rowsOf((other) => isSame(other, entry)).forEach(drop);
     add(entry);
     showLink(row, entry);
-    row.say('uploaded');
+    row.announce('uploaded');
   } catch (failure) {
     if (!(failure instanceof Cancelled)) {
       row.end('failed', failure instanceof Failure ? failure.message : `Unexpected error: ${failure}`);
-      row.actions({ label: 'Try again', act: () => enqueue(one) }, row.removal);
+      row.actions({ label: 'Try again', act: () => enqueue(item) }, row.removeAction);
     }
   }
   running--;
@@ -91,8 +92,8 @@ function showLink(row, entry) {
   entries.set(row, entry);
   row.link(address);
   row.show('done', `${bytes(entry.size)} · ${date(entry.at)}`, ` · ${address.replace(/^https?:\/\//, '')}`);
-  row.actions({ label: 'Copy link', act: ({ currentTarget }) => copyBy(currentTarget, address) },
-    { label: 'Delete', icon: 'delete', act: () => ask(row, entry) });
+  row.actions({ label: 'Copy link', act: ({ currentTarget }) => copyWithFeedback(currentTarget, address) },
+    { label: 'Delete', icon: 'delete', act: () => confirmDelete(row, entry) });
 }
 
 async function showAgain(entry) {
@@ -107,7 +108,7 @@ async function showAgain(entry) {
 }
 
 /** Asks whether to delete the file or only its row. */
-function ask(row, entry) {
+function confirmDelete(row, entry) {
   dialog.querySelector('span').textContent = entry.name;
   dialog.returnValue = '';
   dialog.addEventListener('close', () => {
@@ -123,7 +124,7 @@ function ask(row, entry) {
 async function erase(row, entry) {
   try {
     await remove(entry.id);
-    row.say('deleted');
+    row.announce('deleted');
     rowsOf((other) => other.id === entry.id).forEach(drop);
   } catch (failure) {
     row.end('failed', `Not deleted: ${failure.message}`);

@@ -1,7 +1,7 @@
-// How full a space is: a line, a bar and its key.
+// How full a space is: a line, a bar and its legend.
 
 import { el } from './dom.js';
-import { bytes } from './words.js';
+import { bytes } from './format.js';
 
 const PARTS = ['Files', 'Versions', 'Trash'];
 const NEARLY_FULL = 0.9;
@@ -17,7 +17,10 @@ export function usage(space) {
   };
   return el('div', { class: 'usage' },
     el('p', {}, el('b', {}, bytes(used)), quota === null ? ' used, no limit ' : ` of ${bytes(quota)} used `,
-      quota !== null && used >= NEARLY_FULL * quota && el('span', { class: 'badge warn' }, used >= quota ? 'Full' : 'Nearly full')),
+      quota !== null && used >= NEARLY_FULL * quota && el('span', { class: 'badge warn' },
+        used >= quota ? 'Full' : 'Nearly full')),
     quota !== null && el('div', {}, parts.map(segment)),
-    el('ul', {}, parts.map((part) => el('li', {}, quota !== null && el('i', { 'data-part': part }), `${part} ${bytes(space[part])}`))));
+    el('ul', {},
+      parts.map((part) => el('li', {}, quota !== null && el('i', { 'data-part': part }),
+        `${part} ${bytes(space[part])}`))));
 }

@@ -1,6 +1,6 @@
-// What is known of a file besides its name: for those who compare checksums.
+// The details of a file: type, size, id and checksums.
 
-import { count } from '../page/words.js';
+import { count } from '../page/format.js';
 
 /** The children of a dl. */
 export function details({ type, size, id, sha256, sha512 }) {

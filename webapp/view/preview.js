@@ -1,16 +1,16 @@
-// Previews that can do no harm: media in elements of the browser, text as text. An uploaded document never runs as a page of
-// this site; the header fields of the answer prevent that, too.
+// Safe previews: media in the browser's own elements, text as plain text. An uploaded document never runs as a page of
+// this site; the response headers prevent that, too.
 
 import { csrfHeader } from '../page/http.js';
 
-const MOST_TEXT = 65_536; // bytes
+const MAX_TEXT_BYTES = 65_536; // bytes
 const TEXTS = ['text/plain', 'text/csv', 'text/markdown', 'application/json'];
 const PDF = 'application/pdf';
 const NONE = { element: null, note: null, canOpen: false };
 
 /**
- * Previews a file, given as {url, name, type, size}. Returns {element, note, canOpen}: the element that shows the file, or null;
- * a remark, or null; whether a browser opens it at its address.
+ * Previews a file, given as {url, name, type, size}. Returns {element, note, canOpen}: the element that shows the
+ * file, or null; a remark, or null; whether a browser opens it at its address.
  */
 export async function preview(object) {
   const type = object.type.split(';')[0].trim().toLowerCase();
@@ -31,7 +31,7 @@ export async function preview(object) {
     : { ...NONE, note: 'No preview for this type of file.' };
 }
 
-/** With the browser's own controls, which seek by asking for ranges. */
+/** A player with the browser's own controls, which seek with range requests. */
 function media(kind, object) {
   const element = document.createElement(kind);
   element.controls = true;
@@ -42,7 +42,7 @@ function media(kind, object) {
   return element;
 }
 
-/** Scripts in a picture, as SVG may have them, do not run in an img. */
+/** An img element, in which the scripts of an SVG do not run. */
 function picture(object) {
   const element = document.createElement('img');
   element.alt = object.name ?? 'Picture';
@@ -51,7 +51,7 @@ function picture(object) {
 }
 
 async function text(object) {
-  const answer = await fetch(object.url, { headers: { Range: `bytes=0-${MOST_TEXT - 1}`, ...csrfHeader() } });
+  const answer = await fetch(object.url, { headers: { Range: `bytes=0-${MAX_TEXT_BYTES - 1}`, ...csrfHeader() } });
   if (!answer.ok) {
     return { ...NONE, note: 'The text cannot be loaded now.' };
   }
@@ -59,14 +59,16 @@ async function text(object) {
   element.tabIndex = 0;
   element.setAttribute('role', 'region');
   element.setAttribute('aria-label', 'Text of the file');
-  element.textContent = decoder(object.type).decode(await answer.arrayBuffer(), { stream: true }); // the last character may be cut
-  return { ...NONE, element, note: object.size > MOST_TEXT ? 'This is only the beginning. Download the file to read all of it.' : null };
+  // the last character may be cut
+  element.textContent = decoder(object.type).decode(await answer.arrayBuffer(), { stream: true });
+  return { ...NONE, element,
+    note: object.size > MAX_TEXT_BYTES ? 'This is only the beginning. Download the file to read all of it.' : null };
 }
 
 function decoder(type) {
   try {
     return new TextDecoder(/;\s*charset="?([^\s;"]+)/i.exec(type)?.[1] ?? 'utf-8');
   } catch {
-    return new TextDecoder(); // of a name that nobody knows
+    return new TextDecoder(); // unknown charset
   }
 }

@@ -1,50 +1,63 @@
 // App passwords, tokens and access keys: what programs use in place of the account's password.
 
 import { el } from '../../page/dom.js';
-import { askFirst, button, copyField, endField, endsAt, field, form, iconButton, openDialog, submit } from '../../page/forms.js';
+import {
+  confirmAction, button, copyField, endField, endsAt, field, form, iconButton, openDialog, submit,
+} from '../../page/forms.js';
 import { drive, send } from '../../page/http.js';
 import { iconTile } from '../../page/icons.js';
 import { head, row } from '../../page/parts.js';
-import { date, until } from '../../page/words.js';
+import { date, until } from '../../page/format.js';
 
 const CREDENTIALS = drive('account/credentials');
 const KINDS = [
-  { id: 'app-password', title: 'App passwords', noun: 'app password', use: 'For apps that ask for a name and a password.', user: 'Name', secret: 'Password' },
+  { id: 'app-password', title: 'App passwords', noun: 'app password',
+    use: 'For apps that ask for a name and a password.', user: 'Name', secret: 'Password' },
   { id: 'token', title: 'Tokens', noun: 'token', use: 'For scripts and the command line.', secret: 'Token' },
-  { id: 'access-key', title: 'Access keys', noun: 'access key', use: 'For programs that ask for a key ID and a secret.', user: 'Key ID', secret: 'Secret' },
+  { id: 'access-key', title: 'Access keys', noun: 'access key',
+    use: 'For programs that ask for a key ID and a secret.', user: 'Key ID', secret: 'Secret' },
 ];
 
 export const apps = {
   title: 'Apps and keys',
   icon: 'key',
-  async build({ again }) {
+  async build({ reload }) {
     const all = await send('GET', CREDENTIALS);
     const grants = all.filter((one) => one.Kind === 'grant');
     return [head('Apps and keys', 'Give programs one of these instead of your password. Each can use all your files.'),
       grants.length > 0 && el('section', { class: 'part' },
-        el('div', { class: 'head' }, el('div', {}, el('h2', {}, 'Connected apps'), el('p', {}, 'You allowed these apps to use your account.'))),
-        el('ul', { class: 'rows' }, grants.map((one) => credentialRow({ ...one, EndsAt: null }, again)))), // each use postpones the end
+        el('div', { class: 'head' },
+          el('div', {}, el('h2', {}, 'Connected apps'), el('p', {}, 'You allowed these apps to use your account.'))),
+        // each use postpones the end
+        el('ul', { class: 'rows' }, grants.map((one) => credentialRow({ ...one, EndsAt: null }, reload)))),
       ...KINDS.map((kind) => el('section', { class: 'part' },
-        el('div', { class: 'head' }, el('div', {}, el('h2', {}, kind.title), el('p', {}, kind.use)), button(`New ${kind.noun}`, () => create(kind, again))),
-        el('ul', { class: 'rows' }, all.filter((one) => one.Kind === kind.id).map((one) => credentialRow(one, again)))))];
+        el('div', { class: 'head' }, el('div', {}, el('h2', {}, kind.title), el('p', {}, kind.use)),
+          button(`New ${kind.noun}`, () => create(kind, reload))),
+        el('ul', { class: 'rows' },
+          all.filter((one) => one.Kind === kind.id).map((one) => credentialRow(one, reload)))))];
   },
 };
 
-function credentialRow({ Id, Name, CreatedAt, UsedAt, EndsAt }, again) {
-  const about = [`Made ${date(CreatedAt)}`, UsedAt ? `last used ${date(UsedAt)}` : 'never used', until(EndsAt)].filter(Boolean).join(' · ');
-  const remove = () => askFirst(`Delete “${Name}”?`, 'Programs that use it can no longer open your files. You cannot undo this.', 'Delete',
-    () => send('DELETE', `${CREDENTIALS}/${Id}`).then(again));
+function credentialRow({ Id, Name, CreatedAt, UsedAt, EndsAt }, reload) {
+  const about = [`Created ${date(CreatedAt)}`, UsedAt ? `last used ${date(UsedAt)}` : 'never used', until(EndsAt)]
+    .filter(Boolean).join(' · ');
+  const remove = () => confirmAction(`Delete “${Name}”?`,
+    'Programs that use it can no longer open your files. You cannot undo this.', 'Delete',
+    () => send('DELETE', `${CREDENTIALS}/${Id}`).then(reload));
   return row({ tile: iconTile('key'), name: Name, about }, iconButton('delete', 'Delete', Name, remove));
 }
 
-function create(kind, again) {
+function create(kind, reload) {
   const dialog = openDialog(`New ${kind.noun}`);
   dialog.show(form([el('div', { class: 'columns' },
-    field('What is it for?', { name: 'name', required: true, maxlength: 64, autocomplete: 'off', placeholder: 'My laptop' }), endField()),
-  ], [button('Cancel', dialog.close), submit(`Make ${kind.noun}`)], async ({ name, days }) => {
-    const made = await send('POST', CREDENTIALS, { Kind: kind.id, Name: name.trim(), EndsAt: endsAt(days) });
-    dialog.show(el('p', {}, `Copy the ${kind.secret.toLowerCase()} now: it is not shown again.`), kind.user && copyField(kind.user, made.User),
-      copyField(kind.secret, made.Secret, 'primary'), el('div', { class: 'buttons' }, button('Done', dialog.close)));
-    await again();
+    field('What is it for?', { name: 'name', required: true, maxlength: 64, autocomplete: 'off',
+      placeholder: 'My laptop' }), endField()),
+  ], [button('Cancel', dialog.close), submit(`Create ${kind.noun}`)], async ({ name, days }) => {
+    const credential = await send('POST', CREDENTIALS, { Kind: kind.id, Name: name.trim(), EndsAt: endsAt(days) });
+    dialog.show(el('p', {}, `Copy the ${kind.secret.toLowerCase()} now: it is not shown again.`),
+      kind.user && copyField(kind.user, credential.User),
+      copyField(kind.secret, credential.Secret, 'primary'),
+      el('div', { class: 'buttons' }, button('Done', dialog.close)));
+    await reload();
   }));
 }

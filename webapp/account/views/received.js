@@ -3,7 +3,7 @@
 import { browse } from '../../link/browse.js';
 import { el } from '../../page/dom.js';
 import { empty, head, row } from '../../page/parts.js';
-import { until } from '../../page/words.js';
+import { until } from '../../page/format.js';
 import { allShares, nameOf, termsOf, tileOf, urlOf } from '../shares.js';
 
 export const received = {
@@ -13,7 +13,8 @@ export const received = {
     const shares = (await allShares('shares/received')).filter((share) => !share.IsInTrash);
     const open = shares.find((share) => String(share.Id) === item);
     if (open) {
-      return browse({ url: urlOf(open), name: nameOf(open), rights: open.Rights, from: open.CreatedBy, about: until(open.EndsAt), hash: hashOf(open) }, place);
+      return browse({ url: urlOf(open), name: nameOf(open), rights: open.Rights, from: open.CreatedBy,
+        about: until(open.EndsAt), hash: hashOf(open) }, place);
     }
     const shareRow = (share) => row({ tile: tileOf(share), name: nameOf(share), href: hashOf(share),
       about: `From ${share.CreatedBy} · ${share.With === session.Account ? 'you' : share.With} ${termsOf(share)}` });

@@ -1,53 +1,58 @@
 // The password of the account, and where it is signed in.
 
 import { el } from '../../page/dom.js';
-import { askFirst, button, field, form, newPasswordField, openDialog, submit } from '../../page/forms.js';
-import { drive, reworded, send } from '../../page/http.js';
+import { confirmAction, button, field, form, newPasswordField, openDialog, submit } from '../../page/forms.js';
+import { drive, withMessages, send } from '../../page/http.js';
 import { iconTile } from '../../page/icons.js';
 import { head, row } from '../../page/parts.js';
 import { LOCKED_OUT } from '../../page/session.js';
-import { date } from '../../page/words.js';
+import { date } from '../../page/format.js';
 
 const SESSIONS = drive('account/sessions');
 // The first match counts: the User-Agent of Edge also names Chrome and Safari, that of Android also Linux.
 const BROWSERS = { Edg: 'Edge', Firefox: 'Firefox', Chrome: 'Chrome', Safari: 'Safari' };
-const SYSTEMS = { Android: 'Android', iPhone: 'iPhone', iPad: 'iPad', Windows: 'Windows', Macintosh: 'macOS', Linux: 'Linux' };
+const SYSTEMS = { Android: 'Android', iPhone: 'iPhone', iPad: 'iPad', Windows: 'Windows', Macintosh: 'macOS',
+  Linux: 'Linux' };
 
 export const security = {
   title: 'Security',
   icon: 'lock',
-  async build({ session, again }) {
+  async build({ session, reload }) {
     const sessions = (await send('GET', SESSIONS)).sort((one, other) => other.IsCurrent - one.IsCurrent);
     return [head('Security', `You sign in as ${session.Account}.`),
       el('section', { class: 'part' }, el('div', { class: 'head' },
         el('div', {}, el('h2', {}, 'Password'), el('p', {}, 'A new password signs you out everywhere else.')),
-        button('Change password', () => changePassword(session, again)))),
+        button('Change password', () => changePassword(session, reload)))),
       el('section', { class: 'part' }, el('div', { class: 'head' },
-        el('div', {}, el('h2', {}, 'Where you are signed in'), el('p', {}, 'If you do not recognize one of these, change your password.'))),
-      el('ul', { class: 'rows' }, sessions.map((one) => sessionRow(one, again))))];
+        el('div', {}, el('h2', {}, 'Where you are signed in'),
+          el('p', {}, 'If you do not recognize one of these, change your password.'))),
+      el('ul', { class: 'rows' }, sessions.map((one) => sessionRow(one, reload))))];
   },
 };
 
-function changePassword(session, again) {
+function changePassword(session, reload) {
   const dialog = openDialog('Change password');
   dialog.show(form([
-    el('input', { hidden: true, readonly: true, autocomplete: 'username', value: session.Account }), // for password managers
+    // for password managers
+    el('input', { hidden: true, readonly: true, autocomplete: 'username', value: session.Account }),
     field('Current password', { name: 'old', type: 'password', required: true, autocomplete: 'current-password' }),
     newPasswordField('New password'),
   ], [button('Cancel', dialog.close), submit('Save password')], async ({ old, password }) => {
     await send('PUT', drive('account/password'), { OldPassword: old, Password: password })
-      .catch(reworded({ 403: 'That is not your current password. Try again.', 429: LOCKED_OUT }));
-    await again();
-    dialog.show(el('p', { role: 'status' }, 'Your password is changed. App passwords, tokens and access keys still work.'),
+      .catch(withMessages({ 403: 'That is not your current password. Try again.', 429: LOCKED_OUT }));
+    await reload();
+    dialog.show(el('p', { role: 'status' },
+      'Your password is changed. App passwords, tokens and access keys still work.'),
       el('div', { class: 'buttons' }, button('Done', dialog.close, 'primary')));
   }));
 }
 
-function sessionRow({ Id, Client, UserAgent, CreatedAt, UsedAt, IsCurrent }, again) {
+function sessionRow({ Id, Client, UserAgent, CreatedAt, UsedAt, IsCurrent }, reload) {
   const name = device(UserAgent ?? '');
-  const end = () => askFirst(`Sign out ${name}?`, 'It needs your password to sign in again.', 'Sign out',
-    () => send('DELETE', `${SESSIONS}/${Id}`).then(again));
-  return row({ tile: iconTile('screen'), name, about: `${Client} · since ${date(CreatedAt)} · last used ${date(UsedAt ?? CreatedAt)}` },
+  const end = () => confirmAction(`Sign out ${name}?`, 'It needs your password to sign in again.', 'Sign out',
+    () => send('DELETE', `${SESSIONS}/${Id}`).then(reload));
+  return row({ tile: iconTile('screen'), name,
+    about: `${Client} · since ${date(CreatedAt)} · last used ${date(UsedAt ?? CreatedAt)}` },
     IsCurrent ? el('span', { class: 'badge good' }, 'This browser') : button('Sign out', end, '', name));
 }
 

@@ -11,20 +11,23 @@ import { actionsOf, allShares, subjectOf, termsOf, tileOf } from '../shares.js';
 export const shared = {
   title: 'Shared by me',
   icon: 'link',
-  async build({ session, again }) {
-    const shareRow = (share) => row({ tile: tileOf(share), name: pathOf(share, session), about: `${subjectOf(share)} ${termsOf(share)}` },
-      ...actionsOf(share, again));
+  async build({ session, reload }) {
+    const shareRow = (share) => row({ tile: tileOf(share), name: pathOf(share, session),
+      about: `${subjectOf(share)} ${termsOf(share)}` },
+      ...actionsOf(share, reload));
     const [account, shares] = await Promise.all([send('GET', drive('account')), allShares('shares')]);
     const share = async () => {
       const target = await pick(account.Spaces);
       if (target) {
         await openShareDialog(target);
-        await again();
+        await reload();
       }
     };
-    return [head('Shared by me', 'Who can open your files and those of your groups.', button('Share a file or folder', share, 'primary')),
+    return [head('Shared by me', 'Who can open your files and those of your groups.',
+      button('Share a file or folder', share, 'primary')),
       shares.length > 0 ? el('ul', { class: 'rows' }, shares.map(shareRow))
-        : empty('link', 'You share nothing yet', 'Share a file or folder with people here, or by link with anyone.')];
+        : empty('link', 'You have not shared anything yet',
+          'Share a file or folder with people here, or by link with anyone.')];
   },
 };
 

@@ -15,9 +15,11 @@ export const storage = {
     const { Spaces: spaces } = await send('GET', drive('account'));
     const space = spaces.find(({ Name }) => Name === item);
     if (space) {
-      return browse({ url: urlOf({ Space: item, Path: '' }), name: titleOf(space), rights: ['see', 'read', 'add', 'change'], hash: hashOf(space) }, place);
+      return browse({ url: urlOf({ Space: item, Path: '' }), name: titleOf(space),
+        rights: ['see', 'read', 'add', 'change'], hash: hashOf(space) }, place);
     }
-    return [head('Storage', 'Earlier versions and files in the trash take room, too.'), el('div', { class: 'stack' }, spaces.map(card))];
+    return [head('Storage', 'Earlier versions and files in the trash also use storage.'),
+      el('div', { class: 'stack' }, spaces.map(card))];
   },
 };
 

@@ -1,17 +1,21 @@
-// The last hour of this WAR, as it goes on.
+// Live charts of this WAR's activity in the last hour.
 
 import * as api from '../api.js';
 import { chart, draw } from '../charts.js';
 import { card, el, head } from '../dom.js';
-import { ms, rate } from '../words.js';
+import { ms, rate } from '../format.js';
 
-const KEPT = 720; // samples, five seconds apart
+const MAX_SAMPLES = 720; // samples, five seconds apart
 const CHARTS = [
-  ['Chunks', 'a second', [['stored', '--accent', (s) => s.Stores], ['retrieved', '--soon', (s) => s.Retrieves]]],
-  ['Store latency', 'ms', [['half within', '--accent', (s) => s.StoreMs.P50], ['99 % within', '--soon', (s) => s.StoreMs.P99]]],
-  ['Retrieve latency', 'ms', [['half within', '--accent', (s) => s.RetrieveMs.P50], ['99 % within', '--soon', (s) => s.RetrieveMs.P99]]],
-  ['Waiting and under way', 'requests', [['in the queue', '--accent', (s) => s.Queue], ['under way', '--soon', (s) => s.InFlight]]],
-  ['Errors', 'a second', [['refused (4xx)', '--soon', (s) => s.Refusals], ['failed (5xx)', '--bad', (s) => s.Failures]]],
+  ['Chunks', 'per second', [['stored', '--accent', (s) => s.Stores], ['retrieved', '--soon', (s) => s.Retrieves]]],
+  ['Store latency', 'ms',
+    [['median', '--accent', (s) => s.StoreMs.P50], ['99th percentile', '--soon', (s) => s.StoreMs.P99]]],
+  ['Retrieve latency', 'ms',
+    [['median', '--accent', (s) => s.RetrieveMs.P50], ['99th percentile', '--soon', (s) => s.RetrieveMs.P99]]],
+  ['Queued and running', 'requests',
+    [['queued', '--accent', (s) => s.Queue], ['running', '--soon', (s) => s.InFlight]]],
+  ['Errors', 'per second',
+    [['refused (4xx)', '--soon', (s) => s.Refusals], ['failed (5xx)', '--bad', (s) => s.Failures]]],
 ];
 
 export const activity = {
@@ -31,7 +35,7 @@ export const activity = {
     view.replaceChildren(title, now, el('div', { class: 'grid wide' }, ...cards));
     const drawn = charts.map(([canvas, unit, lines]) => chart(canvas, unit, lines));
     const refresh = () => {
-      const shown = samples.slice(-KEPT);
+      const shown = samples.slice(-MAX_SAMPLES);
       drawn.forEach((each) => draw(each, shown));
       now.replaceChildren(...figures(shown.at(-1)));
     };
@@ -39,7 +43,7 @@ export const activity = {
     const stop = api.samples((sample) => {
       if (sample.At !== samples.at(-1)?.At) {
         samples.push(sample);
-        samples.splice(0, Math.max(0, samples.length - KEPT));
+        samples.splice(0, Math.max(0, samples.length - MAX_SAMPLES));
         refresh();
       }
     }, (live) => {
@@ -57,12 +61,13 @@ function figures(sample) {
   if (!sample) {
     return [el('p', { class: 'empty' }, 'The first sample comes within five seconds.')];
   }
-  const figure = (title, value, hint) => el('section', { class: 'card' }, el('h2', {}, title), el('p', { class: 'figure' }, value),
+  const figure = (title, value, hint) =>
+    el('section', { class: 'card' }, el('h2', {}, title), el('p', { class: 'figure' }, value),
     el('p', { class: 'hint' }, hint));
   return [
     figure('Stored', `${rate(sample.Stores)}/s`, `99 % within ${ms(sample.StoreMs.P99)}`),
     figure('Retrieved', `${rate(sample.Retrieves)}/s`, `99 % within ${ms(sample.RetrieveMs.P99)}`),
-    figure('Queue', rate(sample.Queue), 'chunks and retrievals that wait'),
+    figure('Queue', rate(sample.Queue), 'chunks and retrievals waiting'),
     figure('Failed', `${rate(sample.Failures)}/s`, `${rate(sample.Refusals)}/s refused`),
   ];
 }

@@ -1,8 +1,8 @@
-// What administrators did; nothing here can be changed.
+// The read-only log of administrators' actions.
 
 import * as api from '../api.js';
 import { card, el, head, table } from '../dom.js';
-import { at } from '../words.js';
+import { at } from '../format.js';
 
 const ROWS = 50;
 
@@ -17,18 +17,21 @@ export const audit = {
         { title: 'When', kind: 'nowrap', cell: (row) => at(row.At) },
         { title: 'Who', cell: (row) => row.Actor },
         { title: 'From', kind: 'mono', cell: (row) => row.Client ?? 'this machine' },
-        { title: 'Did', cell: (row) => row.Action },
-        { title: 'To', kind: 'mono', cell: (row) => row.Subject },
-        { title: 'Outcome', cell: (row) => (/^(done|begun)$/.test(row.Outcome) ? row.Outcome : el('span', { class: 'pill bad' }, row.Outcome)) },
-      ], rows, 'Nothing was done yet.'),
-      isLast ? '' : el('div', { class: 'row end' }, el('button', { class: 'quiet', type: 'button', click: more }, 'Older')));
+        { title: 'Action', cell: (row) => row.Action },
+        { title: 'Subject', kind: 'mono', cell: (row) => row.Subject },
+        { title: 'Outcome',
+          cell: (row) => (/^(done|begun)$/.test(row.Outcome) ? row.Outcome
+            : el('span', { class: 'pill bad' }, row.Outcome)) },
+      ], rows, 'The audit log is empty.'),
+      isLast ? ''
+        : el('div', { class: 'row end' }, el('button', { class: 'quiet', type: 'button', click: more }, 'Older')));
     const more = () => attempt(async () => {
       const older = await api.get(`audit?limit=${ROWS}&before=${rows.at(-1).Number}`);
       isLast = older.length < ROWS;
       rows.push(...older);
       draw();
     });
-    view.replaceChildren(head('Audit', 'Rows are only ever added, also for whoever owns the tables'), box);
+    view.replaceChildren(head('Audit', 'Append-only, even for the owner of the tables'), box);
     draw();
   },
 };

@@ -1,100 +1,120 @@
-// The chunks kept here, by pages of their key.
+// The chunks of this node, paged by id.
 
 import * as api from '../api.js';
-import { confirmed } from '../confirm.js';
+import { confirmByTyping } from '../confirm.js';
 import { card, el, head, table } from '../dom.js';
-import { ago, at, bytes, dayOf } from '../words.js';
+import { ago, at, bytes, dayOf } from '../format.js';
 
 const ROWS = 50;
-const TYPED = 8; // characters of an id that must be typed to block it
+const CONFIRM_CHARS = 8; // characters of an id that must be typed to block it
 
 export const chunks = {
   title: 'Chunks',
-  async show(view, { attempt, tell }) {
-    const wanted = el('input', { type: 'search', placeholder: 'the beginning of an id', spellcheck: 'false', autocomplete: 'off' });
+  async show(view, { attempt, notify }) {
+    const search = el('input', { type: 'search', placeholder: 'the beginning of an id', spellcheck: 'false',
+      autocomplete: 'off' });
     const box = card('');
     const blocked = card('Blocked chunks');
     let pages = [''];
     const load = async () => {
-      const found = await api.get(`chunks?limit=${ROWS}&id=${encodeURIComponent(wanted.value)}&after=${pages.at(-1)}`);
-      const turn = (change) => () => attempt(async () => {
+      const found = await api.get(`chunks?limit=${ROWS}&id=${encodeURIComponent(search.value)}&after=${pages.at(-1)}`);
+      const turnPage = (change) => () => attempt(async () => {
         change();
         await load();
       });
       box.replaceChildren(
         table('Chunks', [
-          { title: 'Id', kind: 'mono nowrap', cell: (row) => el('a', { href: `../api/drive/chunk/${row.Id}`, download: row.Id, title: `SHA-256 ${row.Sha256}` }, row.Id) },
+          { title: 'Id', kind: 'mono nowrap',
+            cell: (row) => el('a',
+              { href: `../api/drive/chunk/${row.Id}`, download: row.Id, title: `SHA-256 ${row.Sha256}` }, row.Id) },
           { title: 'Size', kind: 'number', cell: (row) => bytes(row.Size) },
-          { title: 'Kept', kind: 'nowrap', cell: kept },
-          { title: 'Stored', kind: 'nowrap', cell: (row) => el('span', { title: at(row.StoredAt) }, ago(row.StoredAt)) },
-          { title: 'Last checked', kind: 'nowrap', cell: checked },
-          { title: 'Do', spoken: true, kind: 'nowrap', cell: (row) => [
+          { title: 'Kept', kind: 'nowrap', cell: retention },
+          { title: 'Stored', kind: 'nowrap',
+            cell: (row) => el('span', { title: at(row.StoredAt) }, ago(row.StoredAt)) },
+          { title: 'Last checked', kind: 'nowrap', cell: lastCheck },
+          { title: 'Actions', spoken: true, kind: 'nowrap', cell: (row) => [
             row.Pinned ? ''
-              : el('button', { class: 'small quiet', type: 'button', 'aria-label': `Renew ${row.Id}`, click: () => renew(row) }, 'Renew'), ' ',
+              : el('button', { class: 'small quiet', type: 'button', 'aria-label': `Renew ${row.Id}`,
+                click: () => renew(row) }, 'Renew'), ' ',
             row.Blocked ? unblockButton(row.Id)
-              : el('button', { class: 'small quiet', type: 'button', 'aria-label': `Block ${row.Id}`, click: () => block(row.Id) }, 'Block')] },
-        ], found.Chunks, wanted.value ? 'No chunk has an id that begins so.' : 'No chunk is kept here yet.'),
+              : el('button', { class: 'small quiet', type: 'button', 'aria-label': `Block ${row.Id}`,
+                click: () => block(row.Id) }, 'Block')] },
+        ], found.Chunks, search.value ? 'No chunk id starts with this text.' : 'This server has no chunks yet.'),
         el('div', { class: 'row end' },
-          el('button', { class: 'quiet', type: 'button', disabled: pages.length === 1, click: turn(() => pages.pop()) }, 'Previous'),
-          el('button', { class: 'quiet', type: 'button', disabled: found.Next === null, click: turn(() => pages.push(found.Next)) }, 'Next')));
+          el('button', { class: 'quiet', type: 'button', disabled: pages.length === 1,
+            click: turnPage(() => pages.pop()) }, 'Previous'),
+          el('button', { class: 'quiet', type: 'button', disabled: found.Next === null,
+            click: turnPage(() => pages.push(found.Next)) }, 'Next')));
     };
     const renew = (row) => attempt(async () => {
       const renewed = await api.post(`chunks/${row.Id}/renew`);
       await load();
-      tell(`${row.Id} is kept until ${at(renewed.ExpiresAt)}.`);
+      notify(`${row.Id} is kept until ${at(renewed.ExpiresAt)}.`);
     });
     const block = async (id) => {
-      if (await confirmed({
-        title: 'Block this chunk?', button: 'Block', word: id.slice(0, TYPED),
-        text: `No server stores or serves ${id} any more, and files that contain it cannot be read. Its bytes are deleted tomorrow; `
-          + 'until then you can unblock it without loss.',
+      if (await confirmByTyping({
+        title: 'Block this chunk?', button: 'Block', word: id.slice(0, CONFIRM_CHARS),
+        text: `No server will store or serve ${id} any more, and files that contain it cannot be read. `
+          + 'Its bytes are deleted tomorrow; until then you can unblock it without loss.',
       })) {
         await change(() => api.put(`blocks/${id}`), `${id} is blocked.`);
       }
     };
     const unblockButton = (id) => el('button', { class: 'small quiet', type: 'button', 'aria-label': `Unblock ${id}`,
       click: () => change(() => api.remove(`blocks/${id}`), `${id} is unblocked.`) }, 'Unblock');
-    const change = (action, news) => attempt(async () => {
+    const change = (action, message) => attempt(async () => {
       await action();
       await Promise.all([load(), loadBlocked()]);
-      tell(news);
+      notify(message);
     });
     const loadBlocked = async (after = '') => {
       const found = await api.get(`blocks?limit=${ROWS}&after=${after}`);
-      const id = el('input', { type: 'text', required: true, placeholder: 'the whole id', spellcheck: 'false', autocomplete: 'off' });
+      const id = el('input', { type: 'text', required: true, placeholder: 'the whole id', spellcheck: 'false',
+        autocomplete: 'off' });
       blocked.replaceChildren(el('h2', {}, 'Blocked chunks'),
         el('form', { class: 'row', submit: (event) => {
           event.preventDefault();
           block(id.value.trim());
-        } }, el('label', {}, 'Block a chunk, or an object by its root', id), el('button', { type: 'submit' }, 'Block')),
+        } }, el('label', {}, 'Block a chunk, or an object by its root', id),
+          el('button', { type: 'submit' }, 'Block')),
         table('Blocked chunks', [
           { title: 'Id', kind: 'mono nowrap', cell: (row) => row.Id },
           { title: 'Blocked', kind: 'nowrap', cell: (row) => el('span', { title: at(row.Since) }, ago(row.Since)) },
           { title: 'Bytes', kind: 'nowrap', cell: (row) => (row.HasBytes ? 'deleted after a day' : 'deleted') },
-          { title: 'Do', spoken: true, kind: 'nowrap', cell: (row) => unblockButton(row.Id) },
+          { title: 'Actions', spoken: true, kind: 'nowrap', cell: (row) => unblockButton(row.Id) },
         ], found.Blocks, 'No chunk is blocked.'),
         found.Next === null ? '' : el('div', { class: 'row end' },
-          el('button', { class: 'quiet', type: 'button', click: () => attempt(() => loadBlocked(found.Next)) }, 'Next')));
+          el('button', { class: 'quiet', type: 'button',
+            click: () => attempt(() => loadBlocked(found.Next)) }, 'Next')));
     };
-    view.replaceChildren(head('Chunks', 'In the order of their ids'),
+    view.replaceChildren(head('Chunks', 'Sorted by id'),
       card('', el('form', { class: 'row', role: 'search', submit: (event) => {
         event.preventDefault();
         pages = [''];
         attempt(load);
-      } }, el('label', {}, 'Search by id', wanted), el('button', { type: 'submit' }, 'Search'))), box, blocked);
+      } }, el('label', {}, 'Search by id', search), el('button', { type: 'submit' }, 'Search'))), box, blocked);
     await Promise.all([load(), loadBlocked()]);
   },
 };
 
 /** An object keeps its chunks until it is deleted; other chunks are kept for some time after each retrieval. */
-function kept(row) {
-  return row.Pinned ? el('span', { title: 'An object contains this chunk.' }, 'until deleted')
-    : !row.LeasedUntil ? el('span', { title: 'Its lease has ended, and the server deletes it within a day.' }, 'no longer')
-    : el('span', { title: `Until ${at(row.LeasedUntil)}; each retrieval extends this time.` }, `until ${dayOf(row.LeasedUntil.slice(0, 10))}`);
+function retention(row) {
+  if (row.Pinned) {
+    return el('span', { title: 'An object contains this chunk.' }, 'until deleted');
+  }
+  if (!row.LeasedUntil) {
+    return el('span', { title: 'Its lease has ended, and the server deletes it within a day.' }, 'expired');
+  }
+  return el('span', { title: `Until ${at(row.LeasedUntil)}; each retrieval extends this time.` },
+    `until ${dayOf(row.LeasedUntil.slice(0, 10))}`);
 }
 
-function checked(row) {
-  return row.Blocked ? el('span', { class: 'pill bad' }, 'blocked')
-    : row.DamagedAt ? el('span', { class: 'pill bad', title: at(row.DamagedAt) }, 'damaged')
-    : el('span', { title: at(row.CheckedAt ?? row.StoredAt) }, row.CheckedAt ? ago(row.CheckedAt) : 'when stored');
+function lastCheck(row) {
+  if (row.Blocked) {
+    return el('span', { class: 'pill bad' }, 'blocked');
+  }
+  if (row.DamagedAt) {
+    return el('span', { class: 'pill bad', title: at(row.DamagedAt) }, 'damaged');
+  }
+  return el('span', { title: at(row.CheckedAt ?? row.StoredAt) }, row.CheckedAt ? ago(row.CheckedAt) : 'when stored');
 }

@@ -1,80 +1,83 @@
 // The spaces of the drive, and their folders page by page. The address names the folder: #files/public/photos/
 
-import { encoded } from '../../page/http.js';
+import { encodePath } from '../../page/http.js';
 import { fileTile, folderTile } from '../../page/icons.js';
 import * as api from '../api.js';
-import { confirmed } from '../confirm.js';
+import { confirmByTyping } from '../confirm.js';
 import { card, el, table } from '../dom.js';
-import { bytes, count, date, some } from '../words.js';
+import { bytes, count, date, plural } from '../format.js';
 import { showHifadhi } from './hifadhi.js';
 
 const ROWS = 50;
 const PURPOSES = {
-  public: 'Everybody can add files', sos: 'Files of SOS clients', dtfc: 'Files of dtfc clients',
+  public: 'Anyone can add files', sos: 'Files of SOS clients', dtfc: 'Files of dtfc clients',
   hifadhi: 'Files of Hifadhi clients',
 };
 
 export const files = {
   title: 'Files',
-  async show(view, { attempt, tell, place }) {
+  async show(view, { attempt, notify, place }) {
     if (place) {
-      await showFolder(view, decodeURIComponent(place), attempt, tell);
+      await showFolder(view, decodeURIComponent(place), attempt, notify);
     } else {
-      showSpaces(view, (await api.get('files')).Spaces, attempt, tell);
+      showSpaces(view, (await api.get('files')).Spaces, attempt, notify);
     }
   },
 };
 
-/** All spaces. Their sizes follow when they are counted. */
-function showSpaces(view, spaces, attempt, tell) {
+/** Lists all spaces, and adds their sizes once they are counted. */
+function showSpaces(view, spaces, attempt, notify) {
   const sum = el('p', { role: 'status' });
   const box = card('');
   const draw = (usage) => box.replaceChildren(table('Spaces', [
-    { title: 'Space', cell: (name) => named(folderTile(), el('a', { href: link(`${name}/`) }, name), PURPOSES[name]) },
+    { title: 'Space',
+      cell: (name) => nameCell(folderTile(), el('a', { href: link(`${name}/`) }, name), PURPOSES[name]) },
     { title: 'Files', kind: 'number', cell: (name) => (usage ? count(usage.get(name).Files) : '…') },
     { title: 'Size', kind: 'number', cell: (name) => (usage ? bytes(usage.get(name).Bytes) : '…') },
     { title: 'In the trash', kind: 'number spread', cell: (name) => (usage ? count(usage.get(name).InTrash) : '…') },
-  ], spaces, 'There is no space.'));
+  ], spaces, 'There are no spaces.'));
   const free = async () => {
-    if (await confirmed({
+    if (await confirmByTyping({
       title: 'Free the space of deleted files now?', button: 'Free space', word: 'free',
-      text: 'If you restore the database from a backup of the last days, files that were deleted since then cannot be opened any more.',
+      text: 'If you restore the database from a recent backup, files that were deleted since then '
+        + 'cannot be opened any more.',
     })) {
       await attempt(async () => {
         await api.post('network/release');
-        tell('The space of deleted files is being freed.');
+        notify('The space of deleted files is being freed.');
       });
     }
   };
   draw(null);
   view.replaceChildren(el('div', { class: 'head' }, el('h1', {}, 'Files'), sum), box,
     card('Deleted files', el('div', { class: 'aside' },
-      el('p', {}, 'Their space is freed after a few days. Until then, a restored backup of the database has all its files.'),
+      el('p', {},
+        'Their space is freed after a few days. Until then, a restored backup of the database has all its files.'),
       el('button', { class: 'quiet', type: 'button', click: free }, 'Free it now'))));
   attempt(async () => {
     const usage = await api.get('spaces');
     const total = (member) => usage.reduce((all, space) => all + space[member], 0);
     draw(new Map(usage.map((space) => [space.Name, space])));
-    sum.textContent = `${some(total('Files'), 'file', 'files')}, ${bytes(total('Bytes'))}`;
+    sum.textContent = `${plural(total('Files'), 'file', 'files')}, ${bytes(total('Bytes'))}`;
   });
 }
 
 /** A folder; `place` is the space and the path below it, with a slash at the end. */
-async function showFolder(view, place, attempt, tell) {
+async function showFolder(view, place, attempt, notify) {
   const space = place.split('/', 1)[0];
-  const above = place.slice(space.length + 1);
+  const parent = place.slice(space.length + 1);
   const address = (path) => `files/${encodeURIComponent(space)}?path=${encodeURIComponent(path)}`;
   const box = card('');
   let pages = [''];
 
   const load = async () => {
-    const found = await api.get(`${address(above)}&limit=${ROWS}&after=${encodeURIComponent(pages.at(-1))}`);
+    const found = await api.get(`${address(parent)}&limit=${ROWS}&after=${encodeURIComponent(pages.at(-1))}`);
     if (found.Entries.length === 0 && pages.length > 1) {
       pages.pop(); // its last file has been deleted
       await load();
       return;
     }
-    const turn = (change) => () => attempt(async () => {
+    const turnPage = (change) => () => attempt(async () => {
       change();
       await load();
     });
@@ -83,55 +86,63 @@ async function showFolder(view, place, attempt, tell) {
       { title: 'Size', kind: 'number spread', cell: (entry) => (entry.Kind === 'file' ? bytes(entry.Size) : '') },
       { title: 'Changed', kind: 'nowrap spread', cell: (entry) => date(entry.ModifiedAt) },
       { title: 'Actions', spoken: true, kind: 'actions', cell: (entry) => [
-        entry.Root ? el('a', { class: 'spread', href: `#objects/${entry.Root}`, 'aria-label': `Copies of ${entry.Name}` }, 'Copies') : null,
-        el('button', { class: 'small quiet danger', type: 'button', 'aria-label': `Delete ${entry.Name}`, click: () => drop(entry) }, 'Delete')]
+        entry.Root
+          ? el('a', { class: 'spread', href: `#objects/${entry.Root}`, 'aria-label': `Copies of ${entry.Name}` },
+            'Copies') : null,
+        el('button', { class: 'small quiet danger', type: 'button', 'aria-label': `Delete ${entry.Name}`,
+          click: () => drop(entry) }, 'Delete')]
         .filter((part) => part) },
     ], found.Entries, 'This folder is empty.'),
     pages.length === 1 && found.Next === null ? '' : el('div', { class: 'row end' },
-      el('button', { class: 'quiet', type: 'button', disabled: pages.length === 1, click: turn(() => pages.pop()) }, 'Previous'),
-      el('button', { class: 'quiet', type: 'button', disabled: found.Next === null, click: turn(() => pages.push(found.Next)) }, 'Next')));
+      el('button', { class: 'quiet', type: 'button', disabled: pages.length === 1,
+        click: turnPage(() => pages.pop()) }, 'Previous'),
+      el('button', { class: 'quiet', type: 'button', disabled: found.Next === null,
+        click: turnPage(() => pages.push(found.Next)) }, 'Next')));
   };
   const drop = async (entry) => {
     const isFolder = entry.Kind === 'folder';
-    if (await confirmed({
+    if (await confirmByTyping({
       title: `Delete “${entry.Name}”?`, button: 'Delete', word: 'delete',
-      text: `${isFolder ? 'The folder is deleted with everything in it' : 'The file is deleted with all its versions'}, for everybody. `
-        + 'It does not go to the trash.',
+      text: (isFolder ? 'The folder is deleted with everything in it' : 'The file is deleted with all its versions')
+        + ', for everyone. It does not go to the trash.',
     })) {
       await attempt(async () => {
-        await api.remove(address(above + entry.Name + (isFolder ? '/' : '')));
+        await api.remove(address(parent + entry.Name + (isFolder ? '/' : '')));
         await load();
-        tell(`“${entry.Name}” is deleted.`);
+        notify(`“${entry.Name}” is deleted.`);
       });
     }
   };
   view.replaceChildren(crumbs(place), box);
   await load();
   if (place === 'hifadhi/') {
-    await showHifadhi(view, attempt, tell);
+    await showHifadhi(view, attempt, notify);
   }
 }
 
-/** The way from all spaces to the folder. */
+/** Breadcrumbs from the list of spaces to the folder. */
 function crumbs(place) {
   const names = place.split('/').slice(0, -1);
-  const above = names.slice(0, -1).map((name, i) => el('li', {}, el('a', { href: link(`${names.slice(0, i + 1).join('/')}/`) }, name)));
+  const parent = names.slice(0, -1)
+    .map((name, i) => el('li', {}, el('a', { href: link(`${names.slice(0, i + 1).join('/')}/`) }, name)));
   return el('nav', { class: 'crumbs', 'aria-label': 'Folder' }, el('ol', {},
-    el('li', {}, el('a', { href: '#files' }, 'Files')), ...above, el('li', {}, el('h1', {}, names.at(-1)))));
+    el('li', {}, el('a', { href: '#files' }, 'Files')), ...parent, el('li', {}, el('h1', {}, names.at(-1)))));
 }
 
 function entryName(place, entry) {
   if (entry.Kind === 'folder') {
-    return named(folderTile(), el('a', { href: link(`${place}${entry.Name}/`) }, entry.Name));
+    return nameCell(folderTile(), el('a', { href: link(`${place}${entry.Name}/`) }, entry.Name));
   }
-  const path = /^(sos|dtfc)\//.test(place) ? `object/${entry.Root}` : `files/${encoded(place + entry.Name)}`;
-  return named(fileTile(entry.Name),
-    el('a', { href: `../api/drive/${path}` }, entry.Name), `${bytes(entry.Size)}, ${date(entry.ModifiedAt)}`, 'folded');
+  const path = /^(sos|dtfc)\//.test(place) ? `object/${entry.Root}` : `files/${encodePath(place + entry.Name)}`;
+  return nameCell(fileTile(entry.Name),
+    el('a', { href: `../api/drive/${path}` }, entry.Name),
+    `${bytes(entry.Size)}, ${date(entry.ModifiedAt)}`, 'folded');
 }
 
-/** A picture, a name, and what is said below it; `kind` is a class of that. */
-function named(picture, name, below, kind = '') {
-  return el('div', { class: 'named' }, picture, el('div', {}, name, below ? el('p', { class: `under ${kind}` }, below) : null));
+/** An icon and a name, with an optional caption that has the CSS class `kind`. */
+function nameCell(picture, name, below, kind = '') {
+  return el('div', { class: 'named' }, picture,
+    el('div', {}, name, below ? el('p', { class: `under ${kind}` }, below) : null));
 }
 
-const link = (place) => `#files/${encoded(place)}`;
+const link = (place) => `#files/${encodePath(place)}`;

@@ -2,22 +2,23 @@
 
 import * as api from '../api.js';
 import { card, el, table } from '../dom.js';
-import { at } from '../words.js';
+import { at } from '../format.js';
 
-export async function showHifadhi(view, attempt, tell) {
+export async function showHifadhi(view, attempt, notify) {
   const instances = el('div');
   const shares = el('div');
   const revoke = (share) => attempt(async () => {
     await api.remove(`../drive/shares/${share.Id}`);
     await load();
-    tell(`Access to “${share.File}” is revoked.`);
+    notify(`Access to “${share.File}” is revoked.`);
   });
   const load = async () => {
     const shard = await api.get('hifadhi');
     instances.replaceChildren(table('Other instances', [
       { title: 'Name', cell: (one) => one.Name },
       { title: 'Address', kind: 'mono spread', cell: (one) => one.Address },
-      { title: 'State', cell: (one) => (one.IsHealthy ? 'Healthy' : el('span', { class: 'pill bad' }, 'Unreachable')) },
+      { title: 'State',
+        cell: (one) => (one.IsHealthy ? 'Healthy' : el('span', { class: 'pill bad' }, 'Unreachable')) },
     ], shard.Instances, 'No other instance has registered.'));
     shares.replaceChildren(table('Signatures and grants', [
       { title: 'File', kind: 'name', cell: (one) => [one.File, el('p', { class: 'under' },

@@ -1,25 +1,26 @@
-// The server, its slots as a picture, and when they fall due.
+// The overview: this server, its slot usage, and when its chunks expire.
 
 import * as api from '../api.js';
 import { card, el, facts, figure, head, svg } from '../dom.js';
 import { morphChildren } from '../morph.js';
-import { keepFresh } from '../refresh.js';
-import { ago, at, bytes, count, dayOf, percent } from '../words.js';
+import { poll } from '../poll.js';
+import { ago, at, bytes, count, dayOf, percent } from '../format.js';
 import { copiesCard, copiesUnknown } from './network/copies.js';
-import { counted, first } from './network/members.js';
+import { countServers, fetchServers } from './network/members.js';
 import { state } from './network/servers.js';
 
 const CELLS = 400;
-const CELLS_A_ROW = 50;
+const CELLS_PER_ROW = 50;
 const CELL = 10;
-const OFTEN = 2_000; // ms
+const POLL_MS = 2_000; // ms
 const DAYS = 30;
 const DAY_MS = 86_400_000;
 
 export const overview = {
   title: 'Overview',
   async show(view, { attempt }) {
-    const [node, slots, servers, here, repair] = await Promise.all([api.get('node'), api.get('slots'), first(), api.get('network'),
+    const [node, slots, servers, here, repair] = await Promise.all([api.get('node'), api.get('slots'), fetchServers(),
+      api.get('network'),
       api.get('network/repair')]);
     const copies = el('div', {}, copiesCard(repair.Copies, here.Members));
     const days = upcoming(slots);
@@ -31,21 +32,23 @@ export const overview = {
         figure('Slots used', count(slots.Used), `of ${count(slots.Total)}, ${percent(slots.Used, slots.Total)}`),
         figure('Free', count(slots.Free), `room for ${bytes(slots.Free * 65_536)}`),
         files,
-        figure('Due tomorrow', count(days.list[1].Chunks), `${bytes(days.list[1].Bytes)}, unless they are retrieved`)),
+        figure('Expiring tomorrow', count(days.list[1].Chunks),
+          `${bytes(days.list[1].Bytes)}, unless they are retrieved`)),
       card('Slots', picture(slots, days), legend(slots, days)),
-      card('When they fall due', el('p', { class: 'hint' },
-        `Chunks that were stored one by one, by the day (UTC) on which they are deleted. Each retrieval keeps a chunk for another `
-          + `${lifetime(slots.LifetimeSeconds)}. Chunks of files stay until the files are deleted.`),
+      card('When chunks expire', el('p', { class: 'hint' },
+        `Chunks that were stored one by one, by the day (UTC) on which they are deleted. `
+        + `Each retrieval keeps a chunk for another ${lifetime(slots.LifetimeSeconds)}. `
+        + `Chunks of files stay until the files are deleted.`),
       calendar(days)),
       card('This server', facts([['Address', node.Url], ['State', state(node.State)], ['Zone', node.Zone],
-        ['Network', network(counted(servers, here))],
+        ['Network', network(countServers(servers, here))],
         ['Id', el('span', { class: 'mono' }, node.Id)], ['Started', at(node.StartedAt)], ['Java', node.Java],
         ['System', node.System]])));
     attempt(() => countFiles(files));
-    return keepFresh(async () => {
+    return poll(async () => {
       const [members, now] = await Promise.all([api.get('network'), api.get('network/repair')]);
       morphChildren(copies, [copiesCard(now.Copies, members.Members)]);
-    }, OFTEN, (error) => {
+    }, POLL_MS, (error) => {
       if (error?.status === 401) {
         attempt(() => Promise.reject(error));
       } else if (error) {
@@ -55,18 +58,19 @@ export const overview = {
   },
 };
 
-/** Replaces the element by the number of files when that is counted. */
+/** Replaces the element with the number of files once they are counted. */
 async function countFiles(element) {
   const spaces = await api.get('spaces');
   const total = (member) => spaces.reduce((all, space) => all + space[member], 0);
-  element.replaceWith(figure('Files', count(total('Files')), [bytes(total('Bytes')), ' (', el('a', { href: '#files' }, 'show'), ')']));
+  element.replaceWith(figure('Files', count(total('Files')),
+    [bytes(total('Bytes')), ' (', el('a', { href: '#files' }, 'show'), ')']));
 }
 
-function network({ all, total, away }) {
-  return [`${total} ${all === 1 ? 'server' : 'servers'}, ${away} (`, el('a', { href: '#network' }, 'look'), ')'];
+function network({ all, total, offline }) {
+  return [`${total} ${all === 1 ? 'server' : 'servers'}, ${offline} (`, el('a', { href: '#network' }, 'show'), ')'];
 }
 
-/** The next 30 days, each with what falls due on it, and sums by how soon; `kept` never falls due. */
+/** Counts the chunks that expire on each of the next 30 days, and in longer periods. `kept` chunks never expire. */
 function upcoming({ Calendar: calendar, Used: used }) {
   const known = new Map(calendar.map((day) => [day.Day, day]));
   const today = new Date().toISOString().slice(0, 10);
@@ -87,41 +91,45 @@ function upcoming({ Calendar: calendar, Used: used }) {
   };
 }
 
-/** Each cell is a four-hundredth of all slots; what is used at all shows in one cell at least. */
+/** Draws the slots as 400 cells. A category that is not empty gets at least one cell. */
 function picture(slots, days) {
   const cells = (chunks) => (chunks === 0 || slots.Total === 0 ? 0
     : Math.max(1, Math.round(chunks / Math.max(slots.Total, slots.Used) * CELLS)));
-  const kinds = [['soon', cells(days.soon)], ['week', cells(days.week)], ['later', cells(days.later)], ['kept', cells(days.kept)]]
+  const kinds = [['soon', cells(days.soon)], ['week', cells(days.week)], ['later', cells(days.later)],
+    ['kept', cells(days.kept)]]
     .flatMap(([kind, number]) => Array(number).fill(kind));
   return svg('svg', {
-    class: 'slots', viewBox: `0 0 ${CELLS_A_ROW * CELL} ${CELLS / CELLS_A_ROW * CELL}`, role: 'img',
-    'aria-label': `${slots.Used} of ${slots.Total} slots used, ${days.soon} of them due by tomorrow`,
+    class: 'slots', viewBox: `0 0 ${CELLS_PER_ROW * CELL} ${CELLS / CELLS_PER_ROW * CELL}`, role: 'img',
+    'aria-label': `${slots.Used} of ${slots.Total} slots used, ${days.soon} of them expire by tomorrow`,
   }, ...Array.from({ length: CELLS }, (_, i) => svg('rect', {
-    class: kinds[i] ?? null, x: i % CELLS_A_ROW * CELL + 1, y: Math.floor(i / CELLS_A_ROW) * CELL + 1,
+    class: kinds[i] ?? null, x: i % CELLS_PER_ROW * CELL + 1, y: Math.floor(i / CELLS_PER_ROW) * CELL + 1,
     width: CELL - 2, height: CELL - 2, rx: 2,
   })));
 }
 
 function legend(slots, days) {
   const item = (kind, text) => el('li', { class: kind }, el('i', {}), text);
-  return el('ul', { class: 'key' }, item('soon', `due by tomorrow: ${count(days.soon)}`),
+  return el('ul', { class: 'key' }, item('soon', `expiring by tomorrow: ${count(days.soon)}`),
     item('week', `within a week: ${count(days.week)}`), item('later', `later: ${count(days.later)}`),
     item('kept', `until deleted: ${count(days.kept)}`),
     item('', `free: ${count(slots.Free)}`));
 }
 
 function calendar(days) {
-  const most = Math.max(1, ...days.list.map((day) => day.Chunks));
-  const items = days.list.map((day, i) => el('li', { class: i === 1 ? 'tomorrow' : day.Chunks ? null : 'none' },
-    i === 0 ? 'Today' : i === 1 ? 'Tomorrow' : dayOf(day.Day), el('b', {}, count(day.Chunks)), day.Chunks ? bytes(day.Bytes) : '–',
+  const max = Math.max(1, ...days.list.map((day) => day.Chunks));
+  const classOf = (day) => (day.Chunks ? null : 'none');
+  const items = days.list.map((day, i) => el('li', { class: i === 1 ? 'tomorrow' : classOf(day) },
+    ['Today', 'Tomorrow'][i] ?? dayOf(day.Day), el('b', {}, count(day.Chunks)), day.Chunks ? bytes(day.Bytes) : '–',
     svg('svg', { viewBox: '0 0 100 5', preserveAspectRatio: 'none', 'aria-hidden': 'true' },
-      svg('rect', { x: 0, y: 0, height: 5, width: day.Chunks / most * 100 }))));
+      svg('rect', { x: 0, y: 0, height: 5, width: day.Chunks / max * 100 }))));
   const beyond = days.beyond.reduce((total, day) => total + day.Chunks, 0);
   return el('div', {}, el('ul', { class: 'calendar' }, ...items),
-    beyond ? el('p', { class: 'hint' }, `${count(beyond)} fall due later.`) : null);
+    beyond ? el('p', { class: 'hint' }, `${count(beyond)} expire later.`) : null);
 }
 
 function lifetime(seconds) {
-  return seconds >= DAY_MS / 1000 ? `${count(seconds / 86_400)} days` : seconds >= 3600 ? `${count(seconds / 3600)} hours`
-    : `${count(seconds / 60)} minutes`;
+  if (seconds >= DAY_MS / 1000) {
+    return `${count(seconds / 86_400)} days`;
+  }
+  return seconds >= 3600 ? `${count(seconds / 3600)} hours` : `${count(seconds / 60)} minutes`;
 }

@@ -3,10 +3,10 @@
 import { faceTile, iconTile } from '../../page/icons.js';
 import * as api from '../api.js';
 import { card, el, table } from '../dom.js';
-import { date } from '../words.js';
+import { date } from '../format.js';
 import { createGroup, edit, invite, titleOf } from './people/dialogs.js';
 
-const MANY = 10; // accounts and groups from which on there is a search field
+const FILTER_THRESHOLD = 10; // accounts and groups; a shorter list has no search field
 
 export const people = {
   title: 'People',
@@ -17,38 +17,43 @@ export const people = {
     const groupsOf = (account) => groups.filter((group) => group.Members.includes(account.Name));
     const membersOf = (group) => accounts.filter((account) => group.Members.includes(account.Name));
     const actions = { title: 'Actions', spoken: true, kind: 'actions', cell: (one) => el('button', {
-      class: 'small quiet', type: 'button', 'aria-label': `Edit ${one.Name}`, click: () => tools.attempt(() => edit(one, accounts, tools)),
+      class: 'small quiet', type: 'button', 'aria-label': `Edit ${one.Name}`,
+      click: () => tools.attempt(() => edit(one, accounts, tools)),
     }, 'Edit') };
     const lists = el('div', {});
     const draw = (text) => {
       const matches = (one) => `${one.Name} ${titleOf(one)}`.toLowerCase().includes(text);
       lists.replaceChildren(
         card('Accounts', table('Accounts', [
-          { title: 'Name', cell: named },
+          { title: 'Name', cell: nameCell },
           { title: 'State', kind: 'spread', cell: state },
           { title: 'Groups', kind: 'spread', cell: (account) => groupsOf(account).map(titleOf).join(', ') },
           { title: 'Created', kind: 'nowrap spread', cell: (account) => date(account.CreatedAt) },
           actions,
-        ], accounts.filter(matches), text ? 'No account has this name.' : 'There is no account yet. Invite a person: you get a link to send to them.')),
+        ], accounts.filter(matches), text ? 'No account has this name.'
+          : 'There is no account yet. Invite a person: you get a link to send to them.')),
         card('Groups', table('Groups', [
-          { title: 'Name', cell: named },
-          { title: 'Members', kind: 'spread', cell: (group) => membersOf(group).map(titleOf).join(', ') || 'None yet' },
+          { title: 'Name', cell: nameCell },
+          { title: 'Members', kind: 'spread',
+            cell: (group) => membersOf(group).map(titleOf).join(', ') || 'None yet' },
           actions,
-        ], groups.filter(matches), text ? 'No group has this name.' : 'There is no group yet. A group has files that all its members can use.')));
+        ], groups.filter(matches), text ? 'No group has this name.'
+          : 'There is no group yet. A group has files that all its members can use.')));
     };
     draw('');
     view.replaceChildren(
       el('div', { class: 'head' }, el('h1', {}, 'People'), el('div', { class: 'row' },
         el('button', { class: 'quiet', type: 'button', click: () => createGroup(accounts, tools) }, 'New group'),
         el('button', { type: 'button', click: () => invite(tools) }, 'Invite a person'))),
-      all.length < MANY ? '' : card('', el('input', {
-        type: 'search', placeholder: 'Search by name', 'aria-label': 'Search by name', input: ({ target }) => draw(target.value.trim().toLowerCase()),
+      all.length < FILTER_THRESHOLD ? '' : card('', el('input', {
+        type: 'search', placeholder: 'Search by name', 'aria-label': 'Search by name',
+        input: ({ target }) => draw(target.value.trim().toLowerCase()),
       })),
       lists);
   },
 };
 
-function named(one) {
+function nameCell(one) {
   return el('div', { class: 'named' }, one.IsGroup ? iconTile('people') : faceTile(titleOf(one)),
     el('div', {}, titleOf(one), titleOf(one) !== one.Name && el('p', { class: 'under' }, one.Name),
       !one.IsGroup && el('div', { class: 'folded' }, state(one))));
@@ -59,5 +64,6 @@ function state({ IsAdministrator, IsDisabled, HasPassword }) {
   if (IsDisabled) {
     return pill('warm', 'Disabled');
   }
-  return [HasPassword ? pill('', 'Active') : pill('faint', 'Invited'), ' ', IsAdministrator && pill('', 'Administrator')];
+  return [HasPassword ? pill('', 'Active') : pill('faint', 'Invited'), ' ',
+    IsAdministrator && pill('', 'Administrator')];
 }

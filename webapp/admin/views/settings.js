@@ -1,4 +1,4 @@
-// The settings in force, and where each came from.
+// The effective settings, and the source of each.
 
 import * as api from '../api.js';
 import { card, el, head, table } from '../dom.js';
@@ -9,11 +9,12 @@ export const settings = {
   title: 'Settings',
   async show(view) {
     const list = await api.get('settings');
-    view.replaceChildren(head('Settings', 'Read at the start; a change needs a restart'),
+    view.replaceChildren(head('Settings', 'Read at startup; a change needs a restart'),
       card('', table('Settings', [
         { title: 'Key', kind: 'mono nowrap', cell: (row) => row.Key },
         { title: 'Value', kind: 'mono', cell: (row) => row.Value || '–' },
-        { title: 'From', kind: 'nowrap', cell: (row) => (row.Origin === 'default' ? 'default' : el('span', { class: 'pill' }, ORIGINS[row.Origin])) },
+        { title: 'Source', kind: 'nowrap',
+          cell: (row) => (row.Origin === 'default' ? 'default' : el('span', { class: 'pill' }, ORIGINS[row.Origin])) },
         { title: 'Meaning', cell: (row) => row.Meaning },
       ], list, 'There are none.')));
   },

@@ -1,31 +1,36 @@
-// Whether all chunks have their copies, when repair begins and how far it is: the first thing on the overview and the network page.
+// The first card of the overview and the network view: missing copies, and the start and progress of their repair.
 
 import { el } from '../../dom.js';
-import { count, some, span } from '../../words.js';
+import { count, plural, span } from '../../format.js';
 
 const HOUR = 3_600; // seconds
 
-/** `copies` is that of `network/repair`, `members` that of `network`. */
+/** Builds the card from the Copies of `network/repair` and the Members of `network`. */
 export function copiesCard(copies, { Suspect, Dead }) {
   const { Wanted, Lacking, IsCounted, RepairInSeconds } = copies;
   const silent = Suspect + Dead;
   const isReadable = Dead < Wanted;
   if (Lacking === 0 && RepairInSeconds === null && Suspect === 0 && isReadable) {
-    return state('good', 'No copies are missing', Wanted === 1 ? 'This server is alone: each chunk has one copy.' : `A chunk usually has ${count(Wanted)}.`);
+    return state('good', 'No copies are missing', Wanted === 1 ? 'This is the only server: each chunk has one copy.'
+      : `A chunk usually has ${count(Wanted)}.`);
   }
-  const servers = silent ? `${some(silent, 'server does', 'servers do')} not answer` : '';
-  return state('warn', Lacking ? `${IsCounted ? '' : 'At least '}${some(Lacking, 'chunk has', 'chunks have')} fewer than ${count(Wanted)} copies` : servers,
-    [Lacking && servers ? `${servers}.` : '', isReadable ? '' : 'Chunks that no other server has cannot be read until one of them comes back.']
-      .join(' ').trim(), next(copies));
+  const servers = silent ? `${plural(silent, 'server does', 'servers do')} not answer` : '';
+  const prefix = IsCounted ? '' : 'At least ';
+  const title = Lacking
+    ? `${prefix}${plural(Lacking, 'chunk has', 'chunks have')} fewer than ${count(Wanted)} copies` : servers;
+  const cause = Lacking && servers ? `${servers}.` : '';
+  const warning = isReadable ? '' : 'Chunks that no other server has cannot be read until one of them comes back.';
+  return state('warn', title, `${cause} ${warning}`.trim(), next(copies));
 }
 
-/** While this server cannot be asked, an old answer may be wrong. */
+/** Replaces the card while this server is unreachable, because its last response may be out of date. */
 export function copiesUnknown(error) {
   return state('warn', 'It is not known whether copies are missing', error.message);
 }
 
 function state(kind, title, text, ...more) {
-  return el('section', { class: `card copies ${kind}` }, el('div', {}, el('h2', {}, title), text ? el('p', {}, text) : null), ...more);
+  return el('section', { class: `card copies ${kind}` },
+    el('div', {}, el('h2', {}, title), text ? el('p', {}, text) : null), ...more);
 }
 
 function next({ Wanted, Possible, Lacking, Most, RepairInSeconds: wait }) {
@@ -36,13 +41,14 @@ function next({ Wanted, Possible, Lacking, Most, RepairInSeconds: wait }) {
     return null;
   }
   if (Possible < Wanted) {
-    return el('p', { class: 'next' }, `There are too few servers for ${count(Wanted)} copies: start the missing one, or add another.`);
+    return el('p', { class: 'next' },
+      `There are too few servers for ${count(Wanted)} copies: start the missing one, or add another.`);
   }
   return el('div', { class: 'next' }, el('progress', { max: Most, value: Most - Lacking, 'aria-label': 'Repaired' }),
-    el('p', {}, `${count(Most - Lacking)} of ${some(Most, 'chunk', 'chunks')} repaired`));
+    el('p', {}, `${count(Most - Lacking)} of ${plural(Most, 'chunk', 'chunks')} repaired`));
 }
 
-/** Minutes and seconds, from an hour on in words. */
+/** Formats seconds as m:ss, or in words if they are an hour or more. */
 function clock(seconds) {
   return seconds < HOUR ? `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}` : span(seconds);
 }

@@ -1,30 +1,31 @@
-// The servers that this one knows: fetched page by page, and counted.
+// Fetches and counts the servers that this node knows.
 
 import * as api from '../../api.js';
-import { count, some } from '../../words.js';
+import { count, plural } from '../../format.js';
 
-const FIRST = 1_000;
+const MAX_SERVERS = 1_000;
 const ROWS = 50;
-const AWAY = ['dead', 'left'];
+const OFFLINE_STATES = ['dead', 'left'];
 
-export const STATES = ['active', 'read-only', 'draining', 'suspect', ...AWAY];
+export const STATES = ['active', 'read-only', 'draining', 'suspect', ...OFFLINE_STATES];
 
-export const isAway = (server) => AWAY.includes(server.State);
+export const isOffline = (server) => OFFLINE_STATES.includes(server.State);
 
-/** A page of {servers, next}: those in the zone and the state, where these are told; `next` is the `after` of the one that follows. */
+/** Fetches {servers, next}, optionally filtered by zone and state. `next` is the `after` of the next page. */
 export const page = (wanted) => api.servers({ ...wanted, limit: ROWS });
 
-/** The first servers: in most networks all. */
-export const first = () => api.servers({ limit: FIRST });
+/** Fetches the first 1,000 servers, which in most networks is all of them. */
+export const fetchServers = () => api.servers({ limit: MAX_SERVERS });
 
-/** How many servers there are and how many of them are away, in words; `network` counts them where they are too many to list. */
-export function counted({ servers, next }, network) {
+/** Counts all servers and the offline ones. Uses the totals of `network` if the list is incomplete. */
+export function countServers({ servers, next }, network) {
   const { Alive, Suspect, Dead } = network.Members;
   const all = next === null ? servers.length : Alive + Suspect + Dead;
-  const away = next === null ? servers.filter(isAway).length : Dead;
+  const offline = next === null ? servers.filter(isOffline).length : Dead;
+  const noneOffline = all === 1 ? 'no others known' : 'all online';
   return {
     all,
     total: count(all),
-    away: away ? some(away, 'is away', 'are away') : all === 1 ? 'no other is known' : 'none is away',
+    offline: offline ? plural(offline, 'is offline', 'are offline') : noneOffline,
   };
 }

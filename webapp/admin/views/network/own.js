@@ -1,36 +1,50 @@
-// This server's own state, how far it has handed over what it keeps, and how it joins others.
+// This server's state, its drain progress, and the form for joining a network.
 
 import { el, facts } from '../../dom.js';
-import { count, some } from '../../words.js';
+import { count, plural } from '../../format.js';
 import { state } from './servers.js';
 
 const CHOICES = [
-  ['active', 'Active', 'It takes chunks and keeps its share of them.'],
-  ['read-only', 'Read-only', 'It serves what it keeps and takes nothing new; others take its place, and it keeps its copies.'],
-  ['draining', 'Drain', 'It hands over all that it keeps, and tells when it may be switched off.'],
+  ['active', 'Active', 'It accepts new chunks and stores its share of them.'],
+  ['read-only', 'Read-only', 'It keeps and serves its chunks. New chunks go to other servers.'],
+  ['draining', 'Drain', 'It copies all its chunks to other servers, and reports when it may be switched off.'],
 ];
 
-/** `here` is the answer of `network`, `used` are the chunks here. */
+/** Shows this server's state. `here` is the response of `network`; `used` is the number of local chunks. */
 export function ownState(here, drain, used) {
   const name = here.State;
   const refused = Object.entries(here.Refused).filter(([, times]) => times > 0);
   return [
     el('p', {}, 'It is ', state(name), ` ${CHOICES.find(([value]) => value === name)?.[2] ?? ''}`),
-    el('div', { class: 'choices', role: 'group', 'aria-label': 'State of this server' }, ...CHOICES.map(([value, title, meaning]) =>
+    el('div', { class: 'choices', role: 'group', 'aria-label': 'State of this server' },
+      ...CHOICES.map(([value, title, meaning]) =>
       el('button', {
-        class: 'quiet', type: 'button', title: meaning, 'aria-pressed': String(value === name), 'data-do': 'state', 'data-state': value,
+        class: 'quiet', type: 'button', title: meaning, 'aria-pressed': String(value === name), 'data-do': 'state',
+        'data-state': value,
       }, title))),
-    drain.Done ? el('p', { class: 'notice good' }, el('strong', {}, 'This server may be switched off.'),
-      ' Every chunk it keeps is with the servers it belongs on.')
-      : drain.Draining ? el('div', {}, el('progress', { max: Math.max(1, used), value: Math.max(0, used - drain.Left), 'aria-label': 'Handed over' }),
-        el('p', { class: 'hint' }, drain.Left === 0 ? 'Looking for chunks that others lack: do not switch it off yet.'
-          : `${some(drain.Left, 'chunk is', 'chunks are')} still to be handed over, of ${count(used)}: do not switch it off yet.`))
-        : null,
-    here.Misfit ? el('p', { class: 'notice bad' }, el('strong', {}, 'A server does not fit.'), ` ${here.Misfit}.`) : null,
+    drainProgress(drain, used),
+    here.Misfit ? el('p', { class: 'notice bad' }, el('strong', {}, 'A server is incompatible.'),
+      ` ${here.Misfit}.`) : null,
     facts([['Network', `${here.Name}, ${here.Closed ? 'closed: its servers share a key' : 'open'}`],
-      ['Health', here.Health === 0 ? 'others answer as they should' : `slow or cut off, ${here.Health} of 8`],
-      ['Refused', refused.length ? refused.map(([why, times]) => `${spaced(why)}: ${count(times)}`).join(', ') : 'nothing']]),
+      ['Health', here.Health === 0 ? 'other servers answer normally' : `slow or cut off, ${here.Health} of 8`],
+      ['Refused', refused.length ? refused.map(([reason, times]) => `${spaced(reason)}: ${count(times)}`).join(', ')
+        : 'nothing']]),
   ];
+}
+
+function drainProgress(drain, used) {
+  if (drain.Done) {
+    return el('p', { class: 'notice good' }, el('strong', {}, 'This server may be switched off.'),
+      ' All its chunks are on the servers that should have them.');
+  }
+  if (!drain.Draining) {
+    return null;
+  }
+  const status = drain.Left === 0 ? 'Looking for chunks that other servers lack'
+    : `${count(drain.Left)} of ${plural(used, 'chunk', 'chunks')} left to copy`;
+  return el('div', {},
+    el('progress', { max: Math.max(1, used), value: Math.max(0, used - drain.Left), 'aria-label': 'Drained' }),
+    el('p', { class: 'hint' }, `${status}: do not switch it off yet.`));
 }
 
 /** "WrongKey" as "wrong key". */
@@ -38,12 +52,13 @@ const spaced = (name) => name.replace(/\B[A-Z]/g, ' $&').toLowerCase();
 
 /** Calls `onJoin` with the addresses typed. */
 export function joinForm(onJoin) {
-  const urls = el('textarea', { rows: 2, required: true, spellcheck: 'false', autocomplete: 'off', placeholder: 'https://drive.example.org' });
+  const urls = el('textarea', { rows: 2, required: true, spellcheck: 'false', autocomplete: 'off',
+    placeholder: 'https://drive.example.org' });
   return el('form', { submit: async (event) => {
     event.preventDefault();
     if (await onJoin(urls.value.split(/[\s,]+/).filter((url) => url))) {
       urls.value = '';
     }
-  } }, el('label', {}, 'Addresses of servers that are in it, one a line', urls),
+  } }, el('label', {}, 'Addresses of servers in that network, one per line', urls),
   el('div', { class: 'row end' }, el('button', { type: 'submit' }, 'Join')));
 }

@@ -1,16 +1,15 @@
-// The servers as a table, a page at a time, one zone or state if wanted.
+// A paged table of servers, with a filter for zone and state.
 
 import { el, svg, table } from '../../dom.js';
 import { morphChildren } from '../../morph.js';
-import { count, percent, span } from '../../words.js';
-import { STATES, isAway, page } from './members.js';
+import { count, percent, span } from '../../format.js';
+import { STATES, isOffline, page } from './members.js';
 
-const MANY = 8; // servers from which on somebody may want to filter them
-const ID = 8; // characters that tell one from others
-const USUAL_GROUP = 'default';
+const FILTER_THRESHOLD = 8; // servers; a shorter list has no filter
+const ID_CHARS = 8; // characters of an id that are shown
+const DEFAULT_GROUP = 'default';
 const FULL = 90; // percent
-const CALM = ['active'];
-const AT_REST = ['left'];
+const STATE_CLASSES = { active: '', dead: 'bad', left: 'faint' };
 
 export class Servers {
   #pages = [''];
@@ -21,15 +20,16 @@ export class Servers {
   #filter;
   #rows = [];
 
-  /** Calls `onChange` when another page or other servers are wanted. */
+  /** Calls `onChange` when the filter changes. */
   constructor(onChange) {
-    const again = () => {
+    const reload = () => {
       this.#pages = [''];
       onChange();
     };
-    this.#zone.addEventListener('change', again);
-    this.#state.addEventListener('change', again);
-    this.#filter = el('form', { class: 'row', role: 'search', hidden: true, submit: (event) => event.preventDefault() },
+    this.#zone.addEventListener('change', reload);
+    this.#state.addEventListener('change', reload);
+    this.#filter = el('form', { class: 'row', role: 'search', hidden: true,
+      submit: (event) => event.preventDefault() },
       el('label', {}, 'Zone', this.#zone), el('label', {}, 'State', this.#state), this.#zones);
   }
 
@@ -38,10 +38,11 @@ export class Servers {
   }
 
   async load() {
-    const { servers, next } = await page({ zone: this.#zone.value.trim(), state: this.#state.value, after: this.#pages.at(-1) });
+    const { servers, next } = await page({ zone: this.#zone.value.trim(), state: this.#state.value,
+      after: this.#pages.at(-1) });
     this.#rows = servers;
     this.#next = next;
-    if (this.#rows.length >= MANY) {
+    if (this.#rows.length >= FILTER_THRESHOLD) {
       this.#filter.hidden = false;
     }
   }
@@ -58,52 +59,56 @@ export class Servers {
     return this.#rows;
   }
 
-  /** Whether these rows are every server that there is. */
+  /** Whether the rows include all servers. */
   get isAll() {
     return this.#next === null && this.#pages.length === 1 && !this.#zone.value && !this.#state.value;
   }
 
-  /** `own` is this server's id, `risk` the chunks that would be lost with each. */
+  /** Builds the table. `own` is this server's id; `risk` counts the chunks whose only copy is on each server. */
   draw(own, risk) {
     const lost = new Map(risk.map(({ Id, Chunks }) => [Id, Chunks]));
-    morphChildren(this.#zones, [...new Set(this.#rows.map((server) => server.Zone))].map((zone) => el('option', { value: zone })));
+    morphChildren(this.#zones,
+      [...new Set(this.#rows.map((server) => server.Zone))].map((zone) => el('option', { value: zone })));
     const isPaged = this.#next !== null || this.#pages.length > 1;
     return [
       table('Servers', [
-        { title: 'Server', cell: (server) => named(server, own) },
+        { title: 'Server', cell: (server) => nameCell(server, own) },
         { title: 'Zone', cell: (server) => [server.Zone,
-          server.Group === USUAL_GROUP ? null : el('p', { class: 'under' }, `group ${server.Group}`)] },
+          server.Group === DEFAULT_GROUP ? null : el('p', { class: 'under' }, `group ${server.Group}`)] },
         { title: 'State', cell: (server) => state(server.State) },
         { title: 'Slots used', cell: (server) => slots(server.Slots) },
-        { title: 'Load', kind: 'number', cell: (server) => (isAway(server) || server.Load === null ? '–' : percent(server.Load, 1)) },
-        { title: 'Last heard', kind: 'nowrap', cell: (server) => heard(server, own) },
-        { title: 'Only copy', kind: 'number', cell: (server) => only(lost.get(server.Id)) },
+        { title: 'Load', kind: 'number',
+          cell: (server) => (isOffline(server) || server.Load === null ? '–' : percent(server.Load, 1)) },
+        { title: 'Last seen', kind: 'nowrap', cell: (server) => lastSeen(server, own) },
+        { title: 'Only copy', kind: 'number', cell: (server) => onlyCopies(lost.get(server.Id)) },
         { title: 'Version', cell: (server) => server.Version },
-        { title: 'Do', spoken: true, cell: (server) => (isAway(server) && server.Id !== own ? el('button', {
-          class: 'small quiet', type: 'button', 'data-do': 'forget', 'data-id': server.Id, 'aria-label': `Forget ${server.Url}`,
+        { title: 'Actions', spoken: true, cell: (server) => (isOffline(server) && server.Id !== own ? el('button', {
+          class: 'small quiet', type: 'button', 'data-do': 'forget', 'data-id': server.Id,
+          'aria-label': `Forget ${server.Url}`,
         }, 'Forget') : '') },
-      ], this.#rows, 'No server is so.', (server) => server.Id),
+      ], this.#rows, 'No server matches the filter.', (server) => server.Id),
       el('div', { class: 'row end', hidden: !isPaged },
-        el('button', { class: 'quiet', type: 'button', 'data-do': 'page-back', disabled: this.#pages.length === 1 }, 'Previous servers'),
-        el('button', { class: 'quiet', type: 'button', 'data-do': 'page-on', disabled: this.#next === null }, 'Next servers')),
+        el('button', { class: 'quiet', type: 'button', 'data-do': 'page-back', disabled: this.#pages.length === 1 },
+          'Previous servers'),
+        el('button', { class: 'quiet', type: 'button', 'data-do': 'page-next', disabled: this.#next === null },
+          'Next servers')),
     ];
   }
 }
 
-/** The state as a word that stands out where somebody should look. */
+/** A badge for a state, highlighted if the state needs attention. */
 export function state(name) {
-  return el('span', { class: `pill ${CALM.includes(name) ? '' : name === 'dead' ? 'bad' : AT_REST.includes(name) ? 'faint' : 'warm'}` },
-    name);
+  return el('span', { class: `pill ${STATE_CLASSES[name] ?? 'warm'}` }, name);
 }
 
-/** The address without what all have in common. */
+/** A URL without its scheme and trailing slash. */
 export const host = (url) => url.replace(/^https?:\/\//, '').replace(/\/$/, '');
 
-function named(server, own) {
-  const isWeb = /^https?:\/\//.test(server.Url); // it comes from elsewhere
+function nameCell(server, own) {
+  const isWeb = /^https?:\/\//.test(server.Url); // untrusted: a peer sent it
   return [
     isWeb ? el('a', { href: server.Url, rel: 'noreferrer', class: 'nowrap' }, host(server.Url)) : server.Url,
-    el('p', { class: 'under' }, el('span', { class: 'mono', title: server.Id }, server.Id.slice(0, ID)),
+    el('p', { class: 'under' }, el('span', { class: 'mono', title: server.Id }, server.Id.slice(0, ID_CHARS)),
       server.Id === own ? [' ', el('span', { class: 'pill' }, 'this server')] : null,
       server.Preferred ? [' ', el('span', { class: 'pill faint' }, 'preferred')] : null),
   ];
@@ -115,18 +120,21 @@ function slots({ Total, Used }) {
   }
   const share = Total === 0 ? 0 : Math.min(100, Used / Total * 100);
   return [el('span', { class: 'nowrap' }, `${count(Used)} of ${count(Total)}`),
-    svg('svg', { class: share > FULL ? 'filled full' : 'filled', viewBox: '0 0 100 6', preserveAspectRatio: 'none', 'aria-hidden': 'true' },
+    svg('svg', { class: share > FULL ? 'filled full' : 'filled', viewBox: '0 0 100 6', preserveAspectRatio: 'none',
+      'aria-hidden': 'true' },
       svg('rect', { class: 'track', width: 100, height: 6 }), svg('rect', { width: share, height: 6 }))];
 }
 
-function heard(server, own) {
+function lastSeen(server, own) {
   if (server.Id === own) {
     return 'now';
   }
-  return server.LastHeard === null ? 'not yet'
-    : server.LastHeard < 1 ? 'now' : `${span(server.LastHeard)} ago`;
+  if (server.LastHeard === null) {
+    return 'not yet';
+  }
+  return server.LastHeard < 1 ? 'now' : `${span(server.LastHeard)} ago`;
 }
 
-function only(chunks) {
-  return chunks ? el('span', { class: 'pill warm', title: 'Chunks of which no other copy is known here' }, count(chunks)) : '–';
+function onlyCopies(chunks) {
+  return chunks ? el('span', { class: 'pill warm', title: 'Chunks with no other known copy' }, count(chunks)) : '–';
 }

@@ -1,13 +1,13 @@
-// How many copies the chunks of an object have, counted part by part.
+// Counts the copies of an object's chunks, one batch at a time.
 
 import * as api from '../../api.js';
 import { card, el, table } from '../../dom.js';
 import { morphChildren } from '../../morph.js';
-import { count, percent, some } from '../../words.js';
+import { count, percent, plural } from '../../format.js';
 
-const AT_ONCE = 1_025; // chunks that are counted without being asked: one answer's
+const MAX_AUTO_COUNT = 1_025; // chunks in one response; larger objects are counted only on request
 
-/** A card that counts them; of a large object when somebody wants it. */
+/** A card that counts the copies: immediately for a small object, after a click for a large one. */
 export function copies(object, attempt, isShown) {
   const box = el('div', { 'aria-live': 'polite' });
   let isRunning = false;
@@ -27,12 +27,14 @@ export function copies(object, attempt, isShown) {
     }
     draw(counts, known, false);
   });
-  const draw = (counts, known, isGoing) => morphChildren(box, [
-    isGoing || counts.counted < object.Chunks ? el('div', { class: 'row' },
+  const draw = (counts, known, isCounting) => morphChildren(box, [
+    isCounting || counts.counted < object.Chunks ? el('div', { class: 'row' },
       el('progress', { max: object.Chunks, value: counts.counted, 'aria-label': 'Chunks counted' }),
       el('p', { class: 'hint' }, `${count(counts.counted)} of ${count(object.Chunks)} chunks`),
-      el('button', { class: 'small quiet', type: 'button', 'data-do': isGoing ? 'stop' : 'run' }, isGoing ? 'Stop' : 'Count all')) : null,
-    ...(counts.counted === 0 ? [] : [verdict(counts, object), ...tables(counts, known)])].filter((part) => part !== null));
+      el('button', { class: 'small quiet', type: 'button', 'data-do': isCounting ? 'stop' : 'run' },
+        isCounting ? 'Stop' : 'Count all')) : null,
+    ...(counts.counted === 0 ? [] : [verdict(counts, object), ...tables(counts, known)])]
+    .filter((part) => part !== null));
   box.addEventListener('click', ({ target }) => {
     if (target.dataset.do === 'stop') {
       isRunning = false;
@@ -40,7 +42,7 @@ export function copies(object, attempt, isShown) {
       run();
     }
   });
-  if (object.Chunks <= AT_ONCE) {
+  if (object.Chunks <= MAX_AUTO_COUNT) {
     run();
   } else {
     draw({ counted: 0 }, new Map(), false);
@@ -56,29 +58,32 @@ function add(counts, answer) {
 }
 
 function verdict(counts, object) {
-  const least = Math.min(...counts.copies.keys());
+  const min = Math.min(...counts.copies.keys());
   const wanted = Math.min(object.Wanted, counts.servers.size + counts.silent.size);
-  const words = least > 0 ? `Every chunk has ${some(least, 'copy', 'copies')} or more`
-    : some(counts.copies.get(0), 'chunk has no copy where it belongs', 'chunks have no copy where they belong');
-  return el('p', {}, el('span', { class: `pill ${least === 0 ? 'bad' : least < wanted ? 'warm' : ''}` }, words));
+  const text = min > 0 ? `Every chunk has ${plural(min, 'copy', 'copies')} or more`
+    : plural(counts.copies.get(0), 'chunk has no copy on its assigned servers',
+      'chunks have no copy on their assigned servers');
+  const warning = min < wanted ? 'warm' : '';
+  return el('p', {}, el('span', { class: `pill ${min === 0 ? 'bad' : warning}` }, text));
 }
 
 function tables({ counted, copies: all, servers, silent }, known) {
-  const named = (id) => el('span', { title: id }, known.get(id) ?? id);
+  const serverName = (id) => el('span', { title: id }, known.get(id) ?? id);
   return [el('div', { class: 'grid wide' },
     table('Copies of chunks', [
       { title: 'Copies', kind: 'number', cell: ([copy]) => count(copy) },
       { title: 'Chunks', kind: 'number', cell: ([, chunks]) => count(chunks) },
-      { title: 'Share', kind: 'number', cell: ([, chunks]) => percent(chunks, counted) },
+      { title: 'Percent', kind: 'number', cell: ([, chunks]) => percent(chunks, counted) },
     ], [...all].sort(([one], [other]) => one - other), ''),
-    table('Servers that keep it', [
-      { title: 'Server', kind: 'words', cell: ([id]) => named(id) },
+    table('Servers that store it', [
+      { title: 'Server', kind: 'words', cell: ([id]) => serverName(id) },
       { title: 'Chunks', kind: 'number',
         cell: ([, chunks]) => (chunks === null ? el('span', { class: 'pill bad' }, 'no answer') : count(chunks)) },
-    ], [...servers, ...[...silent].filter((id) => !servers.has(id)).map((id) => [id, null])], 'No server keeps any of it.'))];
+    ], [...servers, ...[...silent].filter((id) => !servers.has(id)).map((id) => [id, null])],
+      'No server stores any of it.'))];
 }
 
-/** The addresses of servers by their ids, of a page of them. */
+/** Maps the ids of the first 1,000 servers to their URLs. */
 async function urls() {
   const { servers } = await api.servers({ limit: 1_000 });
   return new Map(servers.map((server) => [server.Id, server.Url]));

@@ -1,23 +1,23 @@
 // The dialogs that create and change accounts and groups. `tools` are what main.js gives to each view.
 
 import { button, copyField, field, form, nameField, openDialog, option, submit } from '../../../page/forms.js';
-import { reworded } from '../../../page/http.js';
+import { withMessages } from '../../../page/http.js';
 import { usage } from '../../../page/usage.js';
-import { until } from '../../../page/words.js';
+import { until } from '../../../page/format.js';
 import * as api from '../../api.js';
-import { confirmed } from '../../confirm.js';
+import { confirmByTyping } from '../../confirm.js';
 import { el } from '../../dom.js';
 
 const GB = 1e9; // bytes
 
 export const titleOf = (account) => account.DisplayName || account.Name;
 
-export function invite({ again }) {
+export function invite({ reload }) {
   const dialog = openDialog('Invite a person');
   dialog.show(form([displayNameField(), nameField('Name for signing in'), administratorOption({})],
-    [button('Cancel', dialog.close), submit('Make invitation')], async (values) => {
+    [button('Cancel', dialog.close), submit('Create invitation')], async (values) => {
       showLink(dialog, await create(values, { IsAdministrator: 'administrator' in values }));
-      await again();
+      await reload();
     }));
 }
 
@@ -31,13 +31,14 @@ export function createOwnAccount() {
     }));
 }
 
-export function createGroup(accounts, { attempt, again }) {
+export function createGroup(accounts, { attempt, reload }) {
   const dialog = openDialog('New group');
-  dialog.show(form([nameField('Name'), membersField([], accounts)], [button('Cancel', dialog.close), submit('Create group')], async (values) => {
-    await create(values, { IsGroup: true });
-    dialog.close();
-    await attempt(() => saveMembers({ Name: values.name, Members: [] }, accounts, values).finally(again));
-  }));
+  dialog.show(form([nameField('Name'), membersField([], accounts)],
+    [button('Cancel', dialog.close), submit('Create group')], async (values) => {
+      await create(values, { IsGroup: true });
+      dialog.close();
+      await attempt(() => saveMembers({ Name: values.name, Members: [] }, accounts, values).finally(reload));
+    }));
 }
 
 export async function edit(account, accounts, tools) {
@@ -50,18 +51,22 @@ export async function edit(account, accounts, tools) {
   };
   dialog.show(usage(space), form([
     el('div', { class: 'columns' }, displayNameField(account.DisplayName), field('Storage limit in GB', {
-      name: 'quota', type: 'number', min: 0, max: 1e6, step: 'any', placeholder: 'No limit', value: space.Quota === null ? null : space.Quota / GB,
+      name: 'quota', type: 'number', min: 0, max: 1e6, step: 'any', placeholder: 'No limit',
+      value: space.Quota === null ? null : space.Quota / GB,
     })),
     account.IsGroup ? membersField(account.Members, accounts) : el('div', {},
       administratorOption({ checked: account.IsAdministrator, disabled }),
-      option('Disabled', { type: 'checkbox', name: 'disabled', checked: account.IsDisabled, disabled }, 'Cannot sign in. The files stay.')),
+      option('Disabled', { type: 'checkbox', name: 'disabled', checked: account.IsDisabled, disabled },
+        'Cannot sign in. The files stay.')),
   ], [
     !disabled && button('Delete', instead(remove), 'quiet danger first'),
-    !account.IsGroup && !account.IsDisabled && button(account.HasPassword ? 'Reset password' : 'Invite again', instead(resetPassword)),
+    !account.IsGroup && !account.IsDisabled && button(account.HasPassword ? 'Reset password' : 'Invite again',
+      instead(resetPassword)),
     submit('Save'),
   ], async (values) => {
     const quota = values.quota === '' ? null : Math.round(values.quota * GB);
-    const flags = account.IsGroup || disabled ? {} : { IsAdministrator: 'administrator' in values, IsDisabled: 'disabled' in values };
+    const flags = account.IsGroup || disabled ? {}
+      : { IsAdministrator: 'administrator' in values, IsDisabled: 'disabled' in values };
     const changes = Object.entries({ DisplayName: values.displayName.trim() || account.Name, ...flags })
       .filter(([key, value]) => value !== account[key]);
     if (changes.length > 0) {
@@ -74,14 +79,14 @@ export async function edit(account, accounts, tools) {
       await saveMembers(account, accounts, values);
     }
     dialog.close();
-    await tools.again();
-    tools.tell(`The changes to ${account.Name} are saved.`);
+    await tools.reload();
+    tools.notify(`The changes to ${account.Name} are saved.`);
   }));
 }
 
 function create({ name, displayName }, more) {
   return api.post('accounts', { Name: name, DisplayName: displayName?.trim() || undefined, ...more })
-    .catch(reworded({ 409: 'This name is taken. Choose another one.' }));
+    .catch(withMessages({ 409: 'This name is taken. Choose another one.' }));
 }
 
 async function saveMembers(group, accounts, values) {
@@ -98,27 +103,32 @@ async function resetPassword(account) {
   showLink(openDialog(account.HasPassword ? 'Reset password' : 'Invite again'), link);
 }
 
-async function remove({ Name }, { again, tell }) {
-  if (await confirmed({
-    title: `Delete ${Name}?`, button: 'Delete', word: Name, text: 'This works only if its files are deleted and its trash is empty. You cannot undo it.',
+async function remove({ Name }, { reload, notify }) {
+  if (await confirmByTyping({
+    title: `Delete ${Name}?`, button: 'Delete', word: Name,
+    text: 'This works only if its files are deleted and its trash is empty. You cannot undo it.',
   })) {
     await api.remove(`accounts/${Name}`);
-    await again();
-    tell(`${Name} is deleted.`);
+    await reload();
+    notify(`${Name} is deleted.`);
   }
 }
 
 function showLink(dialog, { Name, Url, EndsAt }) {
-  dialog.show(el('p', {}, `Send this link to ${Name}, who chooses a password with it. It works once, ${until(EndsAt)}, and is not shown again.`),
+  dialog.show(el('p', {}, `Send this link to ${Name}, who chooses a password with it. `
+    + `It works once, ${until(EndsAt)}, and is not shown again.`),
     copyField('Link', Url, 'primary'), el('div', { class: 'buttons' }, button('Done', dialog.close)));
 }
 
 function membersField(members, accounts) {
-  return accounts.length > 0 && el('fieldset', {}, el('legend', {}, 'Members'), el('div', { class: 'members' }, accounts.map((one) =>
-    option(titleOf(one), { type: 'checkbox', name: `member:${one.Name}`, checked: members.includes(one.Name) }, one.Name))));
+  return accounts.length > 0 && el('fieldset', {}, el('legend', {}, 'Members'),
+    el('div', { class: 'members' }, accounts.map((one) =>
+    option(titleOf(one), { type: 'checkbox', name: `member:${one.Name}`, checked: members.includes(one.Name) },
+      one.Name))));
 }
 
 const displayNameField = (value) => field('Full name (optional)', { name: 'displayName', autocomplete: 'off', value });
 
 const administratorOption = (attributes) =>
-  option('Administrator', { type: 'checkbox', name: 'administrator', ...attributes }, 'Manages people and servers, and can open all files.');
+  option('Administrator', { type: 'checkbox', name: 'administrator', ...attributes },
+    'Manages people and servers, and can open all files.');

@@ -8,21 +8,21 @@ import org.openqa.selenium.By;
 import apidrive.Browser;
 import apidrive.TestNode;
 
-/** A browser in which somebody administers a node. */
+/** A browser that operates the admin page of a node. */
 final class AdminBrowser extends Browser {
     /** Downloads go to {@code downloads}. */
     AdminBrowser(Path downloads) {
         super(downloads);
     }
 
-    /** Signs in by a fresh link, on a wide screen. */
+    /** Signs in with a fresh link, on a wide screen. */
     void signIn(TestNode node) {
         size(1280, 900);
         driver.manage().deleteAllCookies();
         openAnew(node.uri("/admin/#" + new AdminCaller(node).linkToken()));
     }
 
-    /** Shows a view, also if it is shown already. After a slash may follow what it is to show. */
+    /** Opens or reloads a view. The item to show may follow after a slash. */
     void show(String view) {
         driver.executeScript("delete document.documentElement.dataset.ready;"
                 + "if (location.hash === arguments[0]) { dispatchEvent(new HashChangeEvent('hashchange')); }"
@@ -31,7 +31,8 @@ final class AdminBrowser extends Browser {
     }
 
     void awaitView(String view) {
-        await("the view " + view, () -> view.equals(driver.executeScript("return document.documentElement.dataset.ready")));
+        await("the view " + view,
+                () -> view.equals(driver.executeScript("return document.documentElement.dataset.ready")));
     }
 
     void click(String label) {
@@ -42,7 +43,7 @@ final class AdminBrowser extends Browser {
         driver.findElement(By.linkText(link)).click();
     }
 
-    /** All that the view says, as it is rendered; the driver's own would ask for the style of each word and all around it. */
+    /** Returns the rendered text of the view. WebDriver's getText is slower: it checks the style of every word. */
     String text() {
         String rendered = (String) driver.executeScript("return document.querySelector('#view')?.innerText ?? ''");
         return rendered.replaceAll("[ \\t\\u00a0]+", " ").replaceAll(" ?\\n[ \\n]*", "\n").strip();
@@ -61,8 +62,10 @@ final class AdminBrowser extends Browser {
         return driver.findElements(By.cssSelector("#view tbody tr")).size();
     }
 
-    /** Screenshots of each view, and what does not fit: on a wide screen and a phone, in light and dark. */
-    List<String> misfits(List<String> views, String name) {
+    /**
+     * Takes screenshots of each view, wide and narrow, light and dark; returns the views that are empty or too wide.
+     */
+    List<String> layoutProblems(List<String> views, String name) {
         return List.of("light", "dark").stream().flatMap(scheme -> List.of(1280, 320).stream().flatMap(width -> {
             colours(scheme);
             size(width, 900);
@@ -72,7 +75,8 @@ final class AdminBrowser extends Browser {
                     await("a sample", () -> !text().contains("The first sample comes"));
                 }
                 screenshot(name + "-" + view + "-" + scheme + "-" + width);
-                return text().length() < 50 || (Long) driver.executeScript("return document.documentElement.scrollWidth") > width;
+                return text().length() < 50
+                        || (Long) driver.executeScript("return document.documentElement.scrollWidth") > width;
             }).map(view -> view + " at " + width);
         })).toList();
     }

@@ -70,19 +70,20 @@ class AdminPageIT {
         browser.awaitView("sign-in");
         assertThat(browser.driver.manage().getCookieNamed("apidrive_session")).isNull();
         browser.find("#token").sendKeys("wrong", Keys.ENTER);
-        browser.await("the refusal", () -> browser.find("#sign-in-error").getText().contains("the token is not valid"));
+        browser.await("the refusal",
+                () -> browser.find("#sign-in-error").getText().contains("the token is not valid"));
         browser.screenshot("admin-sign-in");
     }
 
     @Test
-    void every_view_is_shown_without_a_complaint_or_a_request_elsewhere_and_fits_a_phone() {
-        assertThat(browser.misfits(VIEWS, "admin")).isEmpty();
+    void every_view_fits_a_phone_without_errors_or_external_requests() {
+        assertThat(browser.layoutProblems(VIEWS, "admin")).isEmpty();
         assertThat(browser.complaints()).isEmpty();
         browser.assertAsksOnly(node.uri("").toString());
     }
 
     @Test
-    void it_is_accessible_as_far_as_rules_can_tell() {
+    void every_view_passes_the_accessibility_checks() {
         for (String view : VIEWS) {
             browser.show(view);
             assertThat(browser.violations()).as(view).isEmpty();
@@ -90,13 +91,13 @@ class AdminPageIT {
     }
 
     @Test
-    void the_overview_tells_what_is_used_and_what_drops_tomorrow() {
-        assertThat(browser.text()).contains(CHUNKS + "\nof 1,000, 7.0 %", "Due tomorrow\n12\n");
+    void the_overview_shows_used_slots_and_chunks_expiring_tomorrow() {
+        assertThat(browser.text()).contains(CHUNKS + "\nof 1,000, 7.0 %", "Expiring tomorrow\n12\n");
         assertThat(browser.driver.findElements(By.cssSelector(".slots .soon"))).hasSize(5);
     }
 
     @Test
-    void a_chunk_is_blocked_only_after_its_id_was_typed_and_all_by_keyboard() {
+    void blocking_a_chunk_by_keyboard_requires_typing_its_id() {
         String id = Chunk.of(bytes(0)).id().toString();
         browser.show("chunks");
         WebElement search = browser.find("input[type=search]");
@@ -135,17 +136,18 @@ class AdminPageIT {
         browser.await("the light theme", () -> light.equals(chartColours()));
         browser.find("[data-theme-toggle]").click();
         browser.await("the dark theme", () -> dark.equals(chartColours()));
-        browser.find("[data-theme-toggle]").click();  // back to that of the system
+        browser.find("[data-theme-toggle]").click();  // back to the system theme
     }
 
     /** The colours of text and grid lines, which all charts share. */
     private static Object chartColours() {
-        return browser.driver.executeScript("return [...new Set(Object.values(Chart.instances).map(({ options: { scales } }) => "
+        return browser.driver.executeScript(
+                "return [...new Set(Object.values(Chart.instances).map(({ options: { scales } }) => "
                 + "`${scales.x.ticks.color} on ${scales.y.grid.color}`))].join()");
     }
 
     @Test
-    void chunks_are_turned_page_by_page() {
+    void lists_chunks_page_by_page() {
         browser.show("chunks");
         assertThat(browser.rows()).isEqualTo(50);
         browser.click("Next");
@@ -155,20 +157,21 @@ class AdminPageIT {
     }
 
     @Test
-    void a_chunk_of_an_object_is_kept_until_that_is_deleted_and_others_until_a_day() {
+    void only_unpinned_chunks_show_an_expiry_date() {
         Web web = new Web(node);
         byte[] object = "an object of the admin page's test".getBytes(StandardCharsets.UTF_8);
         String root = web.stored(object);
         try {
-            assertThat(kept(Chunk.of(object))).isEqualTo("until deleted");
-            assertThat(kept(Chunk.of(bytes(1)))).matches("until .*\\d.*");
+            assertThat(retentionOf(Chunk.of(object))).isEqualTo("until deleted");
+            assertThat(retentionOf(Chunk.of(bytes(1)))).matches("until .*\\d.*");
         } finally {
             new AdminCaller(node).signedIn().delete("objects/" + root);
-            browser.await("that its chunks are deleted", () -> node.database().number("SELECT count(*) FROM apidrive.chunk") == CHUNKS);
+            browser.await("that its chunks are deleted",
+                    () -> node.database().number("SELECT count(*) FROM apidrive.chunk") == CHUNKS);
         }
     }
 
-    private static String kept(Chunk chunk) {
+    private static String retentionOf(Chunk chunk) {
         browser.show("chunks");
         browser.find("input[type=search]").sendKeys(chunk.id().toString(), Keys.ENTER);
         browser.await("one row", () -> browser.rows() == 1);
@@ -176,23 +179,24 @@ class AdminPageIT {
     }
 
     @Test
-    void a_limit_is_set_and_lifted() {
+    void sets_and_clears_a_client_limit() {
         browser.show("clients");
         browser.find("form input:not([type])").sendKeys("192.0.2.99");
         browser.find("form input[type=number]").sendKeys("5", Keys.ENTER);
         browser.awaitNotice("192.0.2.99 may now store 5 chunks");
-        assertThat(node.database().number("SELECT chunks FROM apidrive.client_limit WHERE client = '192.0.2.99'")).isEqualTo(5);
+        assertThat(node.database()
+                .number("SELECT chunks FROM apidrive.client_limit WHERE client = '192.0.2.99'")).isEqualTo(5);
         browser.find("button[aria-label='Clear the limit of 192.0.2.99/32']").click();
-        browser.awaitNotice("holds again");
-        browser.find("form input:not([type])").sendKeys("nobody", Keys.ENTER);
+        browser.awaitNotice("has the default limit again");
+        browser.find("form input:not([type])").sendKeys("nonsense", Keys.ENTER);
         browser.awaitNotice("is not an IPv4 or IPv6 address");
     }
 
     @Test
-    void a_job_is_run_and_a_token_is_made_shown_once_and_revoked() {
+    void runs_a_job_and_creates_and_revokes_a_token() {
         browser.show("jobs");
         browser.find("button[aria-label='Run expiry now']").click();
-        browser.awaitNotice("expiry was told to run");
+        browser.awaitNotice("expiry is scheduled to run now");
 
         browser.show("access");
         browser.find("#view form input").sendKeys("of the page test", Keys.ENTER);
@@ -217,7 +221,7 @@ class AdminPageIT {
     }
 
     @Test
-    void what_a_node_keeps_is_shown_as_text_never_as_markup() {
+    void stored_names_are_shown_as_text_never_as_markup() {
         AdminCaller admin = new AdminCaller(node).signedIn();
         admin.send("POST", "tokens", new Document().with("Name", "<img src=x onerror=alert(1)>"));
         browser.show("access");

@@ -44,7 +44,8 @@ class FilesPageIT {
     @BeforeAll
     static void start() throws Exception {
         browser = new AdminBrowser(folder);
-        Path key = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share, and long enough");
+        Path key = Files.writeString(folder.resolve("key"),
+                "a key that the nodes of this test share, and long enough");
         Map<String, String> settings = new HashMap<>(TestNetwork.closed(key));
         settings.put("restore-window", "P2D");
         node = TestNode.start(settings);
@@ -79,7 +80,7 @@ class FilesPageIT {
     @Test
     void shows_the_size_of_each_space_and_its_folders_page_by_page() {
         browser.await("the number of files", () -> browser.text()
-                .contains("public\nEverybody can add files\n" + (MANY + 4)));
+                .contains("public\nAnyone can add files\n" + (MANY + 4)));
         browser.follow("public");
         browser.awaitView("files");
         browser.follow("many");
@@ -124,7 +125,7 @@ class FilesPageIT {
         browser.show("objects");
         for (String member : List.of("Root", "Sha1", "Sha256", "Sha512")) {
             search(text(member));
-            browser.await(() -> "the object by its " + member + ", there is: " + browser.text(), () -> browser.text()
+            browser.await(() -> "the object by its " + member + ", found: " + browser.text(), () -> browser.text()
                     .contains("Every chunk has 2 copies or more") && browser.text().contains(text("Sha512")));
             browser.show("objects");
         }
@@ -150,8 +151,8 @@ class FilesPageIT {
     }
 
     @Test
-    void says_how_many_chunks_are_kept_for_a_server_that_does_not_answer() {
-        String id = "c41f0c5e-6d1b-8f6e-";  // with which its pins begin
+    void counts_the_chunks_pinned_by_an_unreachable_server() {
+        String id = "c41f0c5e-6d1b-8f6e-";  // the prefix of its pins
         node.database().execute("INSERT INTO apidrive.silent_owner VALUES ('" + id + "8000-000000000000', 'epoch')");
         node.database().execute("INSERT INTO apidrive.pin SELECT '" + id
                 + "8000-000000000001', id FROM apidrive.chunk LIMIT 7");
@@ -172,7 +173,8 @@ class FilesPageIT {
                     browser.await("numbers", () -> !browser.text().contains("…")
                             && (!view.contains("objects/") || browser.text().contains("Every chunk")));
                     browser.screenshot("admin-" + view.replaceAll("/|(?<=objects/).*", "-") + scheme + "-" + width);
-                    assertThat(browser.driver.executeScript("return document.documentElement.scrollWidth - innerWidth"))
+                    assertThat(browser.driver.executeScript("return document.documentElement.scrollWidth - "
+                            + "innerWidth"))
                             .as("sideways scroll of " + view).isEqualTo(0L);
                     assertThat(browser.violations()).as("%s, %s, %d", view, scheme, width).isEmpty();
                 }

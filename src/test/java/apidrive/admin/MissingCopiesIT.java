@@ -22,7 +22,7 @@ import apidrive.TestNetwork;
 import apidrive.TestNode;
 import apidrive.wire.Document;
 
-/** Compares the missing copies that a node reports with the databases, while a server is lost and replaced. */
+/** Compares the reported missing copies with the databases of all nodes while a server is lost and replaced. */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class MissingCopiesIT {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -32,25 +32,25 @@ class MissingCopiesIT {
             "heal-delay", "PT1H");
 
     @Test
-    void reports_the_copies_of_a_lost_server_until_healed() throws Exception {
+    void copies_of_a_lost_server_count_as_missing_until_healed() throws Exception {
         try (TestNetwork network = TestNetwork.start(4, SETTINGS)) {
             AdminCaller admin = new AdminCaller(network.node(0)).signedIn();
             for (int i = 0; i < CHUNKS; i++) {
                 store(network.node(0), "a chunk of which a copy is lost, number " + i);
             }
             long lost = network.node(3).database().number("SELECT count(*) FROM apidrive.chunk");
-            List<TestNode> left = List.of(network.node(0), network.node(1), network.node(2));
+            List<TestNode> survivors = List.of(network.node(0), network.node(1), network.node(2));
             network.stop(3);
 
             Document waiting = await(admin, copies -> number(copies, "Lacking") >= lost);
             assertThat(number(waiting, "Lacking")).isEqualTo(lost);
             assertThat(number(waiting, "RepairInSeconds")).isBetween(3_000L, 3_600L);
 
-            String dead = left.get(0).database()
+            String dead = survivors.get(0).database()
                     .texts("SELECT id::text FROM apidrive_view.peers WHERE state = 'dead'").get(0);
-            left.forEach(node -> new AdminCaller(node).signedIn().delete("network/servers/" + dead));
+            survivors.forEach(node -> new AdminCaller(node).signedIn().delete("network/servers/" + dead));
             Document healed = await(admin, copies -> number(copies, "Lacking") == 0);
-            assertThat(lacking(left)).isZero();
+            assertThat(countUnderReplicated(survivors)).isZero();
             assertThat(healed.number("RepairInSeconds")).isEmpty();
         }
     }
@@ -68,7 +68,7 @@ class MissingCopiesIT {
     }
 
     /** Chunks that are in fewer than three databases. */
-    private static long lacking(List<TestNode> nodes) {
+    private static long countUnderReplicated(List<TestNode> nodes) {
         Map<String, Integer> copies = new HashMap<>();
         nodes.forEach(node -> node.database().texts("SELECT id::text FROM apidrive.chunk")
                 .forEach(id -> copies.merge(id, 1, Integer::sum)));

@@ -18,7 +18,7 @@ import org.openqa.selenium.WebElement;
 
 import apidrive.wire.Document;
 
-/** The network in the admin page: each test leaves the three servers as they were, but for chunks. */
+/** The network view of the admin page. Tests may add chunks, but otherwise leave the three servers unchanged. */
 @Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class NetworkPageIT extends NetworkScene {
     @BeforeAll
@@ -37,19 +37,20 @@ class NetworkPageIT extends NetworkScene {
     }
 
     @Test
-    void every_server_is_listed_with_its_state_and_this_one_is_marked() {
-        browser.await("three", () -> browser.driver.findElements(By.cssSelector("[aria-label=Servers] tr[data-key] .pill")).stream()
+    void lists_every_server_and_marks_this_one() {
+        browser.await("three",
+                () -> browser.driver.findElements(By.cssSelector("[aria-label=Servers] tr[data-key] .pill")).stream()
                 .filter(pill -> pill.getText().equals("active")).count() == 3);
         assertThat(row(one)).contains("this server", "berlin", "now", "of 327,680");
         assertThat(row(NODES.get(1))).contains("oslo").doesNotContain("this server");
-        assertThat(browser.text()).contains("Servers\n3\nnone is away");
+        assertThat(browser.text()).contains("Servers\n3\nall online");
         browser.show("overview");
-        assertThat(browser.text()).contains("3 servers, none is away");
+        assertThat(browser.text()).contains("3 servers, all online");
     }
 
     @Test
-    void it_fits_a_phone_is_accessible_and_asks_nobody_else() {
-        assertThat(browser.misfits(List.of("network", "overview"), "network")).isEmpty();
+    void is_accessible_and_fits_a_phone_without_external_requests() {
+        assertThat(browser.layoutProblems(List.of("network", "overview"), "network")).isEmpty();
         for (String scheme : List.of("light", "dark")) {
             browser.colours(scheme);
             browser.show("network");
@@ -60,44 +61,48 @@ class NetworkPageIT extends NetworkScene {
     }
 
     @Test
-    void a_sync_makes_the_parts_known_to_be_whole_and_each_is_told_in_words_by_keys_alone() {
+    void partitions_are_complete_after_a_sync_and_selectable_by_keyboard() {
         browser.click("Sync now");
-        browser.awaitNotice("compares its chunks");
+        browser.awaitNotice("comparing its chunks");
         AdminCaller admin = new AdminCaller(one).signedIn();
         await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
             admin.send("POST", "network/sync", null);
-            List<?> parts = document(admin.get("network/partitions")).get("Partitions", List.class).orElseThrow();
-            assertThat(parts).hasSize(1_024).allMatch(part -> ((Document) part).number("Whole").orElse(0) == 3);
+            List<?> partitions = document(admin.get("network/partitions")).get("Partitions", List.class).orElseThrow();
+            assertThat(partitions).hasSize(1_024)
+                    .allMatch(partition -> ((Document) partition).number("Whole").orElse(0) == 3);
         });
         browser.show("network");
-        assertThat(browser.text()).contains("Parts that are whole\n1,024\nof 1,024 kept here");
-        assertThat(browser.find(".key").getText()).contains("3 of 3 copies whole: 1,024");
+        assertThat(browser.text()).contains("Complete partitions\n1,024\nof 1,024 stored here");
+        assertThat(browser.find(".key").getText()).contains("3 of 3 copies complete: 1,024");
 
         WebElement field = browser.find("[role=slider]");
         field.sendKeys(Keys.END);
-        assertThat(field.getDomAttribute("aria-valuetext")).startsWith("Part 1,024: ").contains("3 of 3 copies known to be whole",
+        assertThat(field.getDomAttribute("aria-valuetext")).startsWith("Partition 1,024: ")
+                .contains("3 of 3 copies known to be complete",
                 "zone berlin, this server", "zone oslo", "zone porto");
         field.sendKeys(Keys.ARROW_UP, Keys.ARROW_LEFT);
         assertThat(field.getDomAttribute("aria-valuenow")).isEqualTo("959");
-        assertThat(browser.find(".part").getText()).contains("Part 959", "ids from ef8…");
+        assertThat(browser.find(".part").getText()).contains("Partition 959", "ids from ef8…");
         browser.find("summary").click();
-        assertThat(browser.find("details tbody").getText()).contains("3 of 3 copies whole", "1,024", Long.toString(one.database().number("SELECT count(*) FROM apidrive.chunk")));
+        assertThat(browser.find("details tbody").getText()).contains("3 of 3 copies complete", "1,024",
+                Long.toString(one.database().number("SELECT count(*) FROM apidrive.chunk")));
     }
 
     @Test
-    void what_has_the_focus_keeps_it_and_nothing_scrolls_while_numbers_change() {
+    void live_updates_preserve_focus_and_scroll_position() {
         browser.driver.executeScript("document.querySelector('[data-state=draining]').focus(); scrollTo(0, 300);"
-                + "window.marked = document.querySelector('tr[data-key] td'); window.stood = scrollY;");
+                + "window.marked = document.querySelector('tr[data-key] td'); window.oldScrollY = scrollY;");
         int used = used();
         store(CHUNKS, CHUNKS + 5);
         browser.await("the new number", () -> used() >= used + 5);
         assertThat(browser.driver.executeScript("return document.activeElement.dataset.state")).isEqualTo("draining");
-        assertThat(browser.driver.executeScript("return scrollY === stood && marked.isConnected")).isEqualTo(true);
+        assertThat(browser.driver.executeScript("return scrollY === oldScrollY && marked.isConnected"))
+                .isEqualTo(true);
         browser.driver.executeScript("scrollTo(0, 0)");
     }
 
     @Test
-    void the_state_is_changed_and_undone_and_the_others_hear_of_it() {
+    void a_state_change_reaches_peers_and_can_be_undone() {
         browser.click("Read-only");
         browser.awaitNotice("This server is read-only");
         browser.await("that it shows", () -> row(one).contains("read-only"));
@@ -113,7 +118,7 @@ class NetworkPageIT extends NetworkScene {
     }
 
     @Test
-    void a_server_that_drains_tells_when_it_may_be_switched_off() {
+    void a_draining_server_reports_when_it_may_be_switched_off() {
         browser.click("Drain");
         browser.awaitNotice("This server is draining");
         browser.await("that it is done", () -> browser.text().contains("This server may be switched off"));
@@ -123,7 +128,7 @@ class NetworkPageIT extends NetworkScene {
         assertThat(browser.text()).doesNotContain("may be switched off");
     }
 
-    /** Slots of this server that the table tells as used. */
+    /** Returns this server's used slots as the table shows them. */
     private static int used() {
         return Integer.parseInt(row(one).replaceAll("(?s).*?(\\d+) of [\\d,]+.*", "$1"));
     }

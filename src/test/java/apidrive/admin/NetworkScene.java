@@ -21,16 +21,18 @@ import org.junit.jupiter.api.io.TempDir;
 import apidrive.TestNode;
 import apidrive.wire.Document;
 
-/** The admin page of a real node among others, each with a database of its own. */
+/** Base class for tests of the admin page in a network of real nodes, each with its own database. */
 abstract class NetworkScene {
     static final int CHUNKS = 60;
-    /** In zones berlin, oslo and porto, the first of which is shown; then whoever joined. */
+    /** The nodes in berlin (whose page is shown), oslo and porto, followed by nodes that joined later. */
     static final List<TestNode> NODES = new ArrayList<>();
     static AdminBrowser browser;
     static TestNode one;
     private static final HttpClient HTTP = HttpClient.newHttpClient();
-    private static final Map<String, String> QUICK = Map.of("allow-private-peers", "true", "gossip-period", "PT0.1S",
-            "heal-delay", "PT20S", "pool", "6");  // so long that what is owed to a dead server is seen, and then made elsewhere
+    /** The heal delay is long enough to see the copies queued for a dead server before they are made elsewhere. */
+    private static final Map<String, String> SETTINGS = Map.of("allow-private-peers", "true", "gossip-period",
+            "PT0.1S",
+            "heal-delay", "PT20S", "pool", "6");
 
     @TempDir
     private static Path folder;
@@ -47,13 +49,14 @@ abstract class NetworkScene {
         }
     }
 
-    /** Starts the three, which know each other then, and stores chunks. */
+    /** Starts three nodes, waits until they form a network, and stores chunks. */
     static void begin() {
         one = node("berlin");
         joined("oslo");
         joined("porto");
         AdminCaller admin = new AdminCaller(one).signedIn();
-        browser.await("three servers", () -> document(admin.get("network")).get("Members", Document.class).orElseThrow()
+        browser.await("three servers",
+                () -> document(admin.get("network")).get("Members", Document.class).orElseThrow()
                 .number("Alive").orElseThrow() == 3);
         store(0, CHUNKS);
     }
@@ -63,7 +66,7 @@ abstract class NetworkScene {
         NODES.clear();
     }
 
-    /** Shows the network as the first sees it. */
+    /** Signs in to the first node and opens its network view. */
     static void signIn() {
         browser.colours("light");
         browser.signIn(one);
@@ -79,7 +82,7 @@ abstract class NetworkScene {
     }
 
     private static TestNode node(Map<String, String> settings) {
-        Map<String, String> all = new HashMap<>(QUICK);
+        Map<String, String> all = new HashMap<>(SETTINGS);
         all.putAll(settings);
         TestNode node = TestNode.start(all);
         NODES.add(node);
@@ -94,7 +97,8 @@ abstract class NetworkScene {
     static void store(int from, int to) {
         for (int i = from; i < to; i++) {
             byte[] bytes = ("a chunk of the network page's test, number " + i).getBytes(StandardCharsets.UTF_8);
-            assertThat(HTTP.sendAsync(HttpRequest.newBuilder(one.uri("/api/drive/chunk")).PUT(BodyPublishers.ofByteArray(bytes)).build(),
+            assertThat(HTTP.sendAsync(HttpRequest.newBuilder(one.uri("/api/drive/chunk"))
+                    .PUT(BodyPublishers.ofByteArray(bytes)).build(),
                     BodyHandlers.discarding()).join().statusCode()).isEqualTo(200);
         }
     }
@@ -103,7 +107,7 @@ abstract class NetworkScene {
         return row(node.uri("").toString());
     }
 
-    /** The row of a server in the table, empty where it has none. */
+    /** The row of a server in the table, empty if it has none. */
     static String row(String url) {
         return (String) browser.driver.executeScript("return [...document.querySelectorAll('tr[data-key]')]"
                 + ".find((row) => row.querySelector('a')?.href === arguments[0])?.innerText ?? ''", url + "/");

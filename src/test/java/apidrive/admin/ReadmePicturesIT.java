@@ -16,10 +16,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.OutputType;
 
-/** Takes the two pictures of the README. When a page has changed, copy them from target/screenshots to src/site/resources/images. */
+/**
+ * Takes the two pictures of the README. When a page has changed, copy them from target/screenshots to
+ * src/site/resources/images.
+ */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ReadmePicturesIT extends NetworkScene {
-    private static final Map<String, Integer> FILES = Map.of("Holiday in Lisbon.mp4", 24_300_000, "Invoice December.pdf", 184_000,
+    private static final Map<String, Integer> FILES = Map.of("Holiday in Lisbon.mp4", 24_300_000,
+            "Invoice December.pdf", 184_000,
             "Team photo.jpg", 3_450_000, "Slides for Monday.pptx", 8_120_000, "backup-2026-12.zip", 17_800_000);
 
     @TempDir
@@ -41,19 +45,20 @@ class ReadmePicturesIT extends NetworkScene {
         browser.size(1100, 760);
         browser.openAnew(one.uri("/"));
         browser.find("#share-input").sendKeys(paths().stream().map(Path::toString).collect(Collectors.joining("\n")));
-        browser.await("all uploads are done", () -> browser.driver.findElements(By.cssSelector("#upload-rows [data-state=done]"))
+        browser.await("all uploads are done",
+                () -> browser.driver.findElements(By.cssSelector("#upload-rows [data-state=done]"))
                 .size() == FILES.size());
-        take("upload-page.png");
+        saveScreenshot("upload-page.png");
 
         browser.signIn(one);
         browser.size(1100, 760);
         browser.show("network");
         browser.await("no copies are missing", () -> browser.text().contains("No copies are missing"));
-        take("admin-page.png");
+        saveScreenshot("admin-page.png");
     }
 
-    /** Takes what the window shows, not the whole page. */
-    private static void take(String file) throws IOException {
+    /** Saves a screenshot of the window, not of the whole page. */
+    private static void saveScreenshot(String file) throws IOException {
         Path pictures = Files.createDirectories(Path.of("target", "screenshots"));
         Files.write(pictures.resolve(file), browser.driver.getScreenshotAs(OutputType.BYTES));
     }

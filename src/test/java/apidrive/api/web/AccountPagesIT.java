@@ -83,7 +83,7 @@ class AccountPagesIT {
         open("/admin/#people");
         click("Invite a person");
         type("name", "ben", Keys.ENTER);
-        URI invitation = URI.create(shownOnce());
+        URI invitation = URI.create(copyFieldValue());
         click("Done");
         awaitText("Invited");
         click("New group");
@@ -91,14 +91,14 @@ class AccountPagesIT {
         type("name", "family", Keys.ENTER);
         click("Edit family");
         type("quota", "2.5");
-        assertSound("people");
+        assertFitsAndIsAccessible("people");
         click("Save");
         awaitText("are saved");
 
         browser.openAnew(invitation);
         type("password", PASSWORD, Keys.ENTER);
         awaitText("0 B of 2.5 GB used");
-        assertSound("storage");
+        assertFitsAndIsAccessible("storage");
         browser.openAnew(invitation);
         awaitText("This link has ended");
         open("/admin/#people");
@@ -118,7 +118,7 @@ class AccountPagesIT {
         click("Apps and keys");
         click("New token");
         type("name", MARKUP, Keys.ENTER);
-        String token = shownOnce();
+        String token = copyFieldValue();
         click("Done");
         awaitText(MARKUP);
         assertThat(call(token, "GET", "account", null).statusCode()).isEqualTo(200);
@@ -128,14 +128,14 @@ class AccountPagesIT {
         assertThat(call(token, "GET", "account", null).statusCode()).isEqualTo(401);
 
         awaitText("This browser");
-        assertSound("security");
+        assertFitsAndIsAccessible("security");
         click("Change password");
         type("old", PASSWORD, Keys.TAB, PASSWORD + "!", Keys.ENTER);
         click("Done");
         click("Sign out");
         signIn("cleo");
         awaitText("The name or the password is wrong");
-        assertSound("sign-in");
+        assertFitsAndIsAccessible("sign-in");
         type("password", "!", Keys.ENTER);
         awaitText("My files");
     }
@@ -144,9 +144,9 @@ class AccountPagesIT {
     void a_link_opens_a_folder_after_its_password() {
         share("Plans");
         type("password", PASSWORD, Keys.ENTER);
-        URI link = URI.create(shownOnce());
-        click("Make another link");
-        assertSound("share");
+        URI link = URI.create(copyFieldValue());
+        click("Create another link");
+        assertFitsAndIsAccessible("share");
 
         forgetSession();
         browser.openAnew(link);
@@ -155,7 +155,7 @@ class AccountPagesIT {
         type("password", Keys.BACK_SPACE, Keys.ENTER);
         click("2027");
         awaitText(MARKUP);
-        assertSound("link-folder");
+        assertFitsAndIsAccessible("link-folder");
         click(MARKUP);
         awaitText("by Mara");
         browser.driver.get(link + "#%2E%2E/%2E%2E/api/drive/files/public/");
@@ -188,11 +188,11 @@ class AccountPagesIT {
 
         assertThat(text()).doesNotContain("offer.txt");
         assertThat(Web.text(call(mara, "GET", "files/mara/Inbox/reply%20%232.txt", null))).isEqualTo("by a guest");
-        assertSound("link-add");
+        assertFitsAndIsAccessible("link-add");
     }
 
     @Test
-    void a_shared_file_is_replaced_only_after_a_question() throws IOException {
+    void a_shared_file_is_replaced_only_after_confirmation() throws IOException {
         register("jonas");
         share("Team");
         click("With people");
@@ -241,7 +241,7 @@ class AccountPagesIT {
         open(request);
         signIn("mara");
         awaitText(MARKUP);
-        assertSound("consent");
+        assertFitsAndIsAccessible("consent");
         click("Cancel");
         browser.await("a refusal", () -> browser.driver.getCurrentUrl().endsWith("/?error=access_denied&state=a%2Fb"));
         open(request);
@@ -255,15 +255,16 @@ class AccountPagesIT {
     }
 
     @Test
-    void cs_41_consent_is_only_for_the_place_that_the_page_shows() {
-        FormClient maker = new FormClient(Person.stranger(node)).bearer(mara);
-        String id = maker.expect(201, "POST /oauth2/applications/", "name", "Bank",
+    void cs_41_consent_applies_only_to_the_displayed_redirect_uri() {
+        FormClient developer = new FormClient(Person.stranger(node)).bearer(mara);
+        String id = developer.expect(201, "POST /oauth2/applications/", "name", "Bank",
                 "redirect_uris", "https.evil://bank.example/").get("client_id");
         open("/oauth2/authorize/?response_type=code&REDIRECT_URI=&client_id=" + id);
         signIn("mara");
         awaitText("runs at https.evil");
 
-        maker.expect(200, "POST /oauth2/applications/" + id + "/update/", "redirect_uris", node.uri("/").toString());
+        developer.expect(200, "POST /oauth2/applications/" + id + "/update/", "redirect_uris",
+                node.uri("/").toString());
         click("Allow");
 
         awaitText("has not registered this address");
@@ -297,7 +298,7 @@ class AccountPagesIT {
     }
 
     /** The link or secret that a dialog offers to copy. */
-    private static String shownOnce() {
+    private static String copyFieldValue() {
         return awaitElement(By.cssSelector("dialog input[readonly]")).getDomProperty("value");
     }
 
@@ -315,7 +316,7 @@ class AccountPagesIT {
     }
 
     /** Checks the page in dark colours on a small phone, and in light colours on a wide screen. */
-    private static void assertSound(String name) {
+    private static void assertFitsAndIsAccessible(String name) {
         for (int width : List.of(320, 1280)) {
             browser.size(width, 900);
             browser.colours(width == 320 ? "dark" : "light");

@@ -14,14 +14,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A line to a real node, byte for byte, as slow as a test wants it, which breaks when it says so. */
+/** A TCP proxy to a real node. A test can throttle it and break its connections. */
 final class Line implements AutoCloseable {
-    private static final int PIECE = 16 * 1024;
+    private static final int BUFFER_BYTES = 16 * 1024;
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
     private final AtomicLong sent = new AtomicLong();
-    private final ServerSocket listening;
+    private final ServerSocket listener;
     private final URI node;
     private volatile long bytesPerSecond = Long.MAX_VALUE;
     private volatile int lag;
@@ -29,7 +29,7 @@ final class Line implements AutoCloseable {
     Line(URI node) {
         this.node = node;
         try {
-            listening = new ServerSocket(0, 100, InetAddress.getLoopbackAddress());
+            listener = new ServerSocket(0, 100, InetAddress.getLoopbackAddress());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -37,22 +37,22 @@ final class Line implements AutoCloseable {
     }
 
     URI uri(String path) {
-        return URI.create("http://127.0.0.1:" + listening.getLocalPort() + path);
+        return URI.create("http://127.0.0.1:" + listener.getLocalPort() + path);
     }
 
-    /** What goes to the node from now on goes no faster. */
+    /** Limits the rate of traffic to the node. */
     void slow(long bytesPerSecond) {
         this.bytesPerSecond = bytesPerSecond;
     }
 
-    /** From now on the node learns so many milliseconds later that the browser is gone. */
+    /** Delays closing the connection to the node after the browser has disconnected. */
     void lag(int milliseconds) {
         lag = milliseconds;
     }
 
-    /** Breaks all connections; new ones are let through. */
+    /** Breaks all connections; new ones are accepted. */
     void cut() {
-        open.forEach(Line::end);
+        open.forEach(Line::closeSocket);
     }
 
     /** Bytes that went to the node so far. */
@@ -63,7 +63,7 @@ final class Line implements AutoCloseable {
     @Override
     public void close() {
         try {
-            listening.close();
+            listener.close();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -72,33 +72,33 @@ final class Line implements AutoCloseable {
     }
 
     private void listen() {
-        while (!listening.isClosed()) {
+        while (!listener.isClosed()) {
             try {
-                Socket here = listening.accept();
-                open.add(here);
-                threads.execute(() -> connect(here));
+                Socket client = listener.accept();
+                open.add(client);
+                threads.execute(() -> connect(client));
             } catch (IOException e) {
                 cut();
             }
         }
     }
 
-    private void connect(Socket here) {
+    private void connect(Socket client) {
         try {
-            Socket there = new Socket(node.getHost(), node.getPort());
-            open.add(there);
-            threads.execute(() -> pass(there, here, false));
-            pass(here, there, true);
+            Socket upstream = new Socket(node.getHost(), node.getPort());
+            open.add(upstream);
+            threads.execute(() -> forward(upstream, client, false));
+            forward(client, upstream, true);
         } catch (IOException e) {
-            end(here);  // the node is away
+            closeSocket(client);  // the node is down
         }
     }
 
-    private void pass(Socket from, Socket to, boolean isToNode) {
+    private void forward(Socket from, Socket to, boolean isToNode) {
         try {
-            carry(from.getInputStream(), to.getOutputStream(), isToNode);
+            copy(from.getInputStream(), to.getOutputStream(), isToNode);
         } catch (IOException e) {
-            // one end is gone, as it goes on a line: so is the other, below
+            // one side has disconnected; the finally block closes the other
         } finally {
             PageScene.delay(isToNode ? lag : 0);
             cut(from, to);
@@ -107,10 +107,10 @@ final class Line implements AutoCloseable {
         }
     }
 
-    private void carry(InputStream in, OutputStream out, boolean isToNode) throws IOException {
-        byte[] piece = new byte[PIECE];
-        for (int read = in.read(piece); read >= 0; read = in.read(piece)) {
-            out.write(piece, 0, read);
+    private void copy(InputStream in, OutputStream out, boolean isToNode) throws IOException {
+        byte[] buffer = new byte[BUFFER_BYTES];
+        for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+            out.write(buffer, 0, read);
             if (isToNode) {
                 sent.addAndGet(read);
                 PageScene.delay((int) (read * 1_000L / bytesPerSecond));
@@ -120,11 +120,11 @@ final class Line implements AutoCloseable {
 
     private static void cut(Socket... sockets) {
         for (Socket socket : sockets) {
-            end(socket);
+            closeSocket(socket);
         }
     }
 
-    private static void end(Socket socket) {
+    private static void closeSocket(Socket socket) {
         try {
             socket.close();
         } catch (IOException e) {

@@ -11,7 +11,7 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.NoSuchElementException;
 import org.openqa.selenium.StaleElementReferenceException;
 
-/** A browser in which somebody stores and gets back files by the page. */
+/** A browser that uploads and downloads files through the start page. */
 final class PageBrowser extends Browser {
     private String list = "#upload-rows";
 
@@ -20,33 +20,36 @@ final class PageBrowser extends Browser {
         super(downloads);
     }
 
-    /** Chooses files in the field that {@code input} selects; what follows is about the newest row of their list. */
+    /** Chooses files in the field that {@code input} selects. Later calls refer to the newest row of its list. */
     void choose(String input, Path... files) {
         list = input.equals("#share-input") ? "#upload-rows" : "#chunk-rows";
-        find(input).sendKeys(Arrays.stream(files).map(file -> file.toAbsolutePath().toString()).collect(Collectors.joining("\n")));
+        find(input).sendKeys(Arrays.stream(files).map(file -> file.toAbsolutePath().toString())
+                .collect(Collectors.joining("\n")));
     }
 
     /** Clicks the button or link of the newest row that has this label. */
     void press(String label) {
         By button = By.cssSelector(list + " > :first-child [aria-label^='" + label + ": ']");
-        await(() -> "a button " + label + ", there is: " + row(), () -> {
+        await(() -> "a button " + label + ", found: " + row(), () -> {
             try {
                 driver.findElement(button).click();
                 return true;
             } catch (NoSuchElementException | StaleElementReferenceException e) {
-                return false;  // the page has not made it yet, or is making the row anew
+                return false;  // the button does not exist yet, or the row is being redrawn
             }
         });
     }
 
     /** The state of the newest row. */
     String state() {
-        return (String) driver.executeScript("return document.querySelector(arguments[0])?.dataset.state", list + " > li");
+        return (String) driver.executeScript("return document.querySelector(arguments[0])?.dataset.state",
+                list + " > li");
     }
 
     /** The text of the newest row. */
     String row() {
-        return (String) driver.executeScript("return document.querySelector(arguments[0])?.textContent", list + " > li");
+        return (String) driver.executeScript("return document.querySelector(arguments[0])?.textContent",
+                list + " > li");
     }
 
     /** The link to the uploaded file of this name. */
@@ -55,13 +58,15 @@ final class PageBrowser extends Browser {
     }
 
     void awaitState(String state) {
-        await(() -> "state " + state + ", it is " + state() + ": " + row() + complaints(), () -> state.equals(state()));
+        await(() -> "state " + state + ", it is " + state() + ": " + row() + complaints(),
+                () -> state.equals(state()));
     }
 
-    /** The file of this name, once it has come. */
+    /** Waits for the download with this name and returns its path. */
     Path download(String name) {
         Path file = downloads().resolve(name);
-        await("a download " + name, () -> Files.exists(file) && !Files.exists(downloads().resolve(name + ".crdownload")));
+        await("a download " + name, () -> Files.exists(file)
+                && !Files.exists(downloads().resolve(name + ".crdownload")));
         return file;
     }
 
@@ -81,13 +86,13 @@ final class PageBrowser extends Browser {
         return download(name);
     }
 
-    /** From now on remembers what the page offers as downloads: over plain http the browser wants each confirmed. */
+    /** Starts recording the downloads that the page offers, because over plain http each needs a confirmation. */
     void rememberOffers() {
         driver.executeScript("window.offers = []; const create = URL.createObjectURL;"
                 + "URL.createObjectURL = (offer) => { window.offers.push(offer); return create.call(URL, offer); }");
     }
 
-    /** The last that the page offered. */
+    /** Returns the bytes of the last download that the page offered. */
     byte[] lastOffer() {
         String url = (String) driver.executeAsyncScript("const end = arguments[0]; const reader = new FileReader();"
                 + "reader.onload = () => end(reader.result); reader.readAsDataURL(window.offers.at(-1))");

@@ -23,26 +23,26 @@ import apidrive.wire.Digest;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/** Files stored and got back in a real browser, on a real node. */
+/** Stores and retrieves files in a real browser, on a real node. */
 class PageIT extends PageScene {
     @Test
-    void a_file_comes_back_byte_for_byte_and_what_is_here_is_not_sent_again() throws IOException {
+    void retrieves_a_stored_file_and_does_not_resend_existing_chunks() throws IOException {
         browser.openAnew(node.uri("/"));
         Path file = file("film.bin", 40_000_000, 1);
 
         Path manifest = browser.put(file);
-        Path back = browser.get(manifest, "film (1).bin");
-        assertThat(back).hasSameBinaryContentAs(file);
+        Path retrieved = browser.get(manifest, "film (1).bin");
+        assertThat(retrieved).hasSameBinaryContentAs(file);
 
         browser.choose("#put-input", file);
         browser.awaitState("done");
-        assertThat(browser.row()).contains("40 MB were there before");
+        assertThat(browser.row()).contains("40 MB were already stored");
         assertThat(browser.complaints()).isEmpty();
         browser.assertAsksOnly(node.uri("").toString());
     }
 
     @Test
-    void it_waits_while_it_is_paused_and_goes_on_when_told() throws IOException {
+    void transfers_can_be_paused_and_resumed() throws IOException {
         try (Proxy proxy = new Proxy(node.uri(""))) {
             proxy.misbehave((exchange, body) -> {
                 if (exchange.getRequestURI().getPath().contains("/batch/")) {
@@ -55,9 +55,9 @@ class PageIT extends PageScene {
             browser.choose("#put-input", file);
             browser.press("Pause");
             delay(600);
-            String held = browser.row();
+            String pausedRow = browser.row();
             delay(600);
-            assertThat(browser.row()).isEqualTo(held).contains("Paused");
+            assertThat(browser.row()).isEqualTo(pausedRow).contains("Paused");
             browser.press("Resume");
             browser.awaitState("done");
             browser.press("Save .apidrive file");
@@ -67,9 +67,9 @@ class PageIT extends PageScene {
             browser.press("Get file");
             browser.press("Pause");
             delay(600);
-            held = browser.row();
+            pausedRow = browser.row();
             delay(600);
-            assertThat(browser.row()).isEqualTo(held).contains("Paused");
+            assertThat(browser.row()).isEqualTo(pausedRow).contains("Paused");
             browser.press("Resume");
             browser.awaitState("done");
             assertThat(browser.download("paused (1).bin")).hasSameBinaryContentAs(file);
@@ -77,23 +77,24 @@ class PageIT extends PageScene {
     }
 
     @Test
-    void what_the_page_stores_the_command_line_gets_and_the_other_way_round() throws IOException {
+    void the_page_and_the_command_line_share_manifests() throws IOException {
         browser.open(node.uri("/"));
         Path file = file("both ways ü.bin", 3_000_001, 6);
         Path manifest = browser.put(file);
-        Path back = folder.resolve("back.bin");
-        assertThat(run("get", manifest, "--out", back)).isZero();
-        assertThat(back).hasSameBinaryContentAs(file);
+        Path retrieved = folder.resolve("back.bin");
+        assertThat(run("get", manifest, "--out", retrieved)).isZero();
+        assertThat(retrieved).hasSameBinaryContentAs(file);
 
-        Path own = folder.resolve("own.apidrive");
-        assertThat(run("put", file, "--server", node.uri(""), "--out", own)).isZero();
-        assertThat(own).hasSameTextualContentAs(manifest);
-        assertThat(browser.get(own, "both ways ü (1).bin")).hasSameBinaryContentAs(file);
+        Path cliManifest = folder.resolve("own.apidrive");
+        assertThat(run("put", file, "--server", node.uri(""), "--out", cliManifest)).isZero();
+        assertThat(cliManifest).hasSameTextualContentAs(manifest);
+        assertThat(browser.get(cliManifest, "both ways ü (1).bin")).hasSameBinaryContentAs(file);
     }
 
     @Test
-    void in_a_network_the_manifest_names_those_that_keep_each_chunk() throws IOException {
-        try (TestNetwork network = TestNetwork.start(4, Map.of("allow-private-peers", "true", "gossip-period", "PT0.2S", "pool", "6", "ack", "all"))) {
+    void the_manifest_lists_the_replicas_of_each_chunk() throws IOException {
+        try (TestNetwork network = TestNetwork.start(4,
+                Map.of("allow-private-peers", "true", "gossip-period", "PT0.2S", "pool", "6", "ack", "all"))) {
             browser.open(network.node(0).uri("/"));
             Path file = file("kept.bin", 3_000_001, 8);
 
@@ -104,9 +105,10 @@ class PageIT extends PageScene {
             assertThat(manifest.count()).isEqualTo(46);
             for (int order = 0; order < manifest.count(); order++) {
                 assertThat(manifest.urls(order)).hasSizeGreaterThanOrEqualTo(3).doesNotHaveDuplicates();
-                for (URI place : manifest.urls(order)) {
-                    assertThat(nodes.get(place).database().number("SELECT count(*) FROM apidrive.chunk WHERE id = '" + manifest.id(order) + "'"))
-                            .as("chunk %d at %s", order, place).isOne();
+                for (URI url : manifest.urls(order)) {
+                    assertThat(nodes.get(url).database()
+                            .number("SELECT count(*) FROM apidrive.chunk WHERE id = '" + manifest.id(order) + "'"))
+                            .as("chunk %d at %s", order, url).isOne();
                 }
             }
             assertThat(manifest.places()).hasSize(4);
@@ -114,7 +116,7 @@ class PageIT extends PageScene {
     }
 
     @Test
-    void an_empty_file_is_a_file() throws IOException {
+    void stores_and_retrieves_an_empty_file() throws IOException {
         browser.open(node.uri("/"));
         Path file = file("empty.bin", 0, 0);
         assertThat(browser.get(browser.put(file), "empty (1).bin")).isEmptyFile();
@@ -123,20 +125,25 @@ class PageIT extends PageScene {
     @Test
     void a_manifest_written_by_hand_is_read() throws IOException {
         Path file = file("hand.bin", 200_000, 7);
-        Path own = folder.resolve("hand.own.apidrive");
-        assertThat(run("put", file, "--server", node.uri(""), "--out", own)).isZero();
-        List<String> entries = new ArrayList<>(Files.readString(own).lines().filter(line -> line.contains("Digest"))
-                .map(line -> line.replaceAll("^,", "").replaceAll(",\"Size\".*", "}").replace("\"Id\":\"", "\"ID\":\"{").replaceFirst("\",\"Order\"", "}\",\"order\"")
-                        .replace("\"URL1\"", "\"URL2\":\"https://b.example/api/drive/retrieve\",\"URL3\":\"\",\"Note\":[{\"x\":\"}\"}],\"url1\""))
+        Path cliManifest = folder.resolve("hand.own.apidrive");
+        assertThat(run("put", file, "--server", node.uri(""), "--out", cliManifest)).isZero();
+        List<String> entries = new ArrayList<>(Files.readString(cliManifest).lines()
+                .filter(line -> line.contains("Digest"))
+                .map(line -> line.replaceAll("^,", "").replaceAll(",\"Size\".*", "}")
+                        .replace("\"Id\":\"", "\"ID\":\"{").replaceFirst("\",\"Order\"", "}\",\"order\"")
+                        .replace("\"URL1\"",
+                                "\"URL2\":\"https://b.example/api/drive/retrieve\","
+                                + "\"URL3\":\"\",\"Note\":[{\"x\":\"}\"}],\"url1\""))
                 .toList());
         Collections.reverse(entries);
-        Path manifest = Files.writeString(folder.resolve("hand.apidrive"), ("{\"hand.back\":[" + String.join(",\n", entries) + "]}").toLowerCase());
+        Path manifest = Files.writeString(folder.resolve("hand.apidrive"),
+                ("{\"hand.back\":[" + String.join(",\n", entries) + "]}").toLowerCase());
         browser.open(node.uri("/"));
         assertThat(browser.get(manifest, "hand.back")).hasSameBinaryContentAs(file);
     }
 
     @Test
-    void without_crypto_of_the_browser_all_is_still_checked() throws IOException {
+    void chunks_are_verified_without_web_crypto() throws IOException {
         browser.open(URI.create(node.uri("/").toString().replace("127.0.0.1", "drive.test")));
         assertThat(browser.driver.executeScript("return String(crypto.subtle)")).isEqualTo("undefined");
         Path file = file("plain.bin", 5_000_000, 10);
@@ -162,7 +169,8 @@ class PageIT extends PageScene {
         browser.awaitState("done");
         assertThat(browser.row()).contains("Saved and checked");
         assertThat(browser.driver.executeAsyncScript("const end = arguments[0]; (async () => {"
-                + "const file = await (await (await navigator.storage.getDirectory()).getFileHandle('stream.bin')).getFile();"
+                + "const file = await (await (await navigator.storage.getDirectory())"
+                + ".getFileHandle('stream.bin')).getFile();"
                 + "const digest = new Uint8Array(await crypto.subtle.digest('SHA-256', await file.arrayBuffer()));"
                 + "end(Array.from(digest, (byte) => byte.toString(16).padStart(2, '0')).join(''))})()"))
                 .isEqualTo(Digest.of(Files.readAllBytes(file)).toString());
@@ -194,6 +202,7 @@ class PageIT extends PageScene {
     }
 
     private static int run(Object... arguments) {
-        return ApiDriveCommand.commandLine().execute(Arrays.stream(arguments).map(Object::toString).toArray(String[]::new));
+        return ApiDriveCommand.commandLine()
+                .execute(Arrays.stream(arguments).map(Object::toString).toArray(String[]::new));
     }
 }

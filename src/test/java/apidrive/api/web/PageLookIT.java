@@ -17,17 +17,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.By;
 
-/** How the page looks and is sent; screenshots are kept in target/screenshots. */
+/** The layout and the response headers of the pages. Screenshots go to target/screenshots. */
 class PageLookIT extends PageScene {
     @ParameterizedTest
     @CsvSource({"wide, light, 1280, 900", "wide, dark, 1280, 900", "phone, light, 390, 844", "phone, dark, 390, 844",
         "small, light, 320, 640"})
-    void is_accessible_and_never_wider_than_the_screen(String name, String scheme, int width, int height) throws IOException {
+    void is_accessible_and_never_wider_than_the_screen(String name, String scheme, int width, int height)
+    throws IOException {
         browser.size(width, height);
         browser.colours(scheme);
         browser.open(node.uri("/"));
         browser.screenshot(name + "-" + scheme);
-        assertSound();
+        assertFitsAndIsAccessible();
 
         try (Proxy proxy = new Proxy(node.uri(""))) {
             browser.open(proxy.uri("/"));
@@ -55,9 +56,9 @@ class PageLookIT extends PageScene {
             browser.choose("#put-input", file("Letters and drawings.zip", 24_000_000, width + scheme.length()));
             browser.await("a part is done", () -> browser.row().matches("(?s).*\\d of 24 MB.*MB/s.*"));
             browser.screenshot(name + "-" + scheme + "-rows");
-            assertSound();
+            assertFitsAndIsAccessible();
             browser.press("Cancel");
-            browser.open(node.uri("/"));  // the page would go on asking the proxy, which is closed
+            browser.open(node.uri("/"));  // otherwise the page would keep calling the closed proxy
         }
         assertThat(browser.complaints()).allMatch(complaint -> complaint.contains("503 (Service Unavailable)"));
     }
@@ -71,15 +72,18 @@ class PageLookIT extends PageScene {
         browser.find(toggle).click();
         assertThat(browser.find(toggle).getText()).contains("Dark");
         browser.open(node.uri("/"));
-        assertThat(browser.driver.executeScript("return getComputedStyle(document.body).backgroundColor")).isEqualTo("rgb(17, 23, 26)");
+        assertThat(browser.driver.executeScript("return getComputedStyle(document.body).backgroundColor"))
+                .isEqualTo("rgb(17, 23, 26)");
         browser.find(toggle).click();
-        assertThat(browser.driver.executeScript("return getComputedStyle(document.body).backgroundColor")).isEqualTo("rgb(246, 245, 241)");
+        assertThat(browser.driver.executeScript("return getComputedStyle(document.body).backgroundColor"))
+                .isEqualTo("rgb(246, 245, 241)");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/", "/index.html", "/style.css", "/favicon.svg", "/page/page.js", "/view/", "/view/view.js",
+    @ValueSource(strings = {"/", "/index.html", "/style.css", "/favicon.svg", "/page/page.js", "/view/",
+            "/view/view.js",
         "/lib/js-sha256.js"})
-    void every_part_is_kept_to_itself_and_asked_for_again_by_its_bytes(String path) throws Exception {
+    void static_files_have_security_headers_and_an_etag(String path) throws Exception {
         HttpResponse<byte[]> first = get(path, null);
         assertThat(first.statusCode()).isEqualTo(200);
         assertThat(first.headers().firstValue("Content-Security-Policy").orElse("")).contains("default-src 'none'")
@@ -93,11 +97,11 @@ class PageLookIT extends PageScene {
     }
 
     @Test
-    void an_unknown_address_shows_a_page_that_leads_to_the_first() throws Exception {
+    void the_not_found_page_links_to_the_start_page() throws Exception {
         browser.driver.get(node.uri("/no/such/page").toString());
         assertThat(browser.find("h1").getText()).isEqualTo("Page not found");
         browser.screenshot("not-found");
-        assertSound();
+        assertFitsAndIsAccessible();
         assertThat(browser.complaints()).singleElement(STRING).contains("404");
         browser.driver.findElement(By.linkText("Go to the start page")).click();
         browser.await("the first page", () -> browser.driver.getCurrentUrl().equals(node.uri("/").toString()));
@@ -108,17 +112,19 @@ class PageLookIT extends PageScene {
     void a_page_is_found_without_the_slash_at_its_end(String path) throws Exception {
         HttpResponse<byte[]> answer = get(path, null);
         assertThat(answer.statusCode()).isEqualTo(302);
-        assertThat(node.uri(path).resolve(answer.headers().firstValue("Location").orElseThrow())).isEqualTo(node.uri(path + "/"));
+        assertThat(node.uri(path).resolve(answer.headers().firstValue("Location").orElseThrow()))
+                .isEqualTo(node.uri(path + "/"));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/page/none.js", "/page/", "/WEB-INF/web.xml", "/page/../WEB-INF/web.xml", "/lib/other.js"})
-    void nothing_else_is_sent(String path) throws Exception {
+    @ValueSource(strings = {"/page/none.js", "/page/", "/WEB-INF/web.xml", "/page/../WEB-INF/web.xml",
+            "/lib/other.js"})
+    void other_paths_are_not_served(String path) throws Exception {
         assertThat(get(path, null).statusCode()).isIn(400, 404);
     }
 
     @Test
-    void the_api_keeps_its_own_header_fields() throws Exception {
+    void api_responses_have_no_content_security_policy() throws Exception {
         assertThat(get("/api/drive/slots", null).headers().firstValue("Content-Security-Policy")).isEmpty();
     }
 
@@ -130,8 +136,9 @@ class PageLookIT extends PageScene {
         return HttpClient.newHttpClient().send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
     }
 
-    private static void assertSound() {
-        assertThat(browser.driver.executeScript("return document.documentElement.scrollWidth - innerWidth")).as("sideways scroll")
+    private static void assertFitsAndIsAccessible() {
+        assertThat(browser.driver.executeScript("return document.documentElement.scrollWidth - innerWidth"))
+                .as("sideways scroll")
                 .isEqualTo(0L);
         assertThat(browser.violations()).isEmpty();
     }

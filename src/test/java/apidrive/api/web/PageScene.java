@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A page of a real node, open in a real browser. */
+/** Base class for tests of a real node's pages in a real browser. */
 abstract class PageScene {
     static final int CHUNK = 65_536;
 

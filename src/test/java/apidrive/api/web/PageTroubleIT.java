@@ -15,15 +15,15 @@ import apidrive.wire.Document;
 import apidrive.wire.Format;
 import org.junit.jupiter.api.Test;
 
-/** What the page says and does when something is wrong. */
+/** How the start page handles and reports errors. */
 class PageTroubleIT extends PageScene {
     @Test
-    void it_waits_as_a_busy_node_asks_and_survives_a_line_that_breaks() throws IOException {
-        AtomicInteger asked = new AtomicInteger();
+    void honours_retry_after_and_survives_a_broken_connection() throws IOException {
+        AtomicInteger batches = new AtomicInteger();
         try (Proxy proxy = new Proxy(node.uri(""))) {
             proxy.misbehave((exchange, body) -> {
                 boolean isBatch = exchange.getRequestURI().getPath().contains("/batch/");
-                int number = isBatch ? asked.incrementAndGet() : 0;
+                int number = isBatch ? batches.incrementAndGet() : 0;
                 if (number == 3 || number == 13) {
                     exchange.close();
                 } else if (number > 4 && number < 10) {
@@ -36,7 +36,8 @@ class PageTroubleIT extends PageScene {
             browser.open(proxy.uri("/"));
             Path file = file("patient.bin", 9_000_000, 3);
             browser.choose("#put-input", file);
-            browser.await("it says why it waits", () -> browser.row().contains("Waiting: the queue is full. Trying again in"));
+            browser.await("it says why it waits",
+                    () -> browser.row().contains("Waiting: the queue is full. Trying again in"));
             browser.awaitState("done");
             browser.press("Save .apidrive file");
             Path manifest = browser.download("patient.bin.apidrive");
@@ -45,10 +46,11 @@ class PageTroubleIT extends PageScene {
     }
 
     @Test
-    void a_quota_is_waited_for() throws IOException {
+    void waits_when_the_rate_limit_is_reached() throws IOException {
         try (TestNode small = TestNode.start(Map.of("rate-chunks", "40", "rate-period", "PT3S"))) {
             browser.open(small.uri("/"));
-            Path file = file("much.bin", 100 * CHUNK, 4);  // three periods' worth: of two the bound may fall where it disturbs nobody
+            // Needs three periods: with two, the period could change just in time to avoid any wait.
+            Path file = file("much.bin", 100 * CHUNK, 4);
             browser.choose("#put-input", file);
             browser.awaitState("waiting");
             assertThat(browser.row()).contains("Trying again in");
@@ -57,7 +59,7 @@ class PageTroubleIT extends PageScene {
     }
 
     @Test
-    void a_full_node_says_so_and_what_to_do() throws IOException {
+    void reports_a_full_node_with_advice() throws IOException {
         try (TestNode small = TestNode.start(Map.of("slots", "10"))) {
             browser.open(small.uri("/"));
             browser.choose("#put-input", file("large.bin", 30 * CHUNK, 5));
@@ -67,14 +69,15 @@ class PageTroubleIT extends PageScene {
     }
 
     @Test
-    void missing_and_damaged_chunks_are_told_with_what_to_do() throws IOException {
+    void reports_missing_and_damaged_chunks_with_advice() throws IOException {
         try (TestNode other = TestNode.start()) {
             browser.open(other.uri("/"));
             Path manifest = browser.put(file("lost.bin", 4 * CHUNK, 8));
             String id = Files.readString(manifest).replaceAll("(?s).*?\"Id\":\"(.*?)\".*", "$1").toLowerCase();
             Path elsewhere = Files.writeString(folder.resolve("elsewhere.apidrive"), Files.readString(manifest)
                     .replaceFirst("\"Size\"", "\"URL2\":\"https://b.example/api/drive/retrieve\",\"Size\""));
-            other.database().execute("UPDATE apidrive.chunk_data SET data = set_byte(data, 1, get_byte(data, 1) # 1) WHERE id = '%s'"
+            other.database().execute(
+                    "UPDATE apidrive.chunk_data SET data = set_byte(data, 1, get_byte(data, 1) # 1) WHERE id = '%s'"
                     .formatted(id));
             browser.choose("#get-input", manifest);
             browser.press("Get file");
@@ -90,13 +93,14 @@ class PageTroubleIT extends PageScene {
     }
 
     @Test
-    void bytes_that_were_changed_on_the_way_are_never_saved() throws IOException {
+    void bytes_changed_in_transit_are_never_saved() throws IOException {
         browser.open(node.uri("/"));
         Path manifest = browser.put(file("changed.bin", 3 * CHUNK, 9));
         try (Proxy proxy = new Proxy(node.uri(""))) {
             browser.open(proxy.uri("/"));
             Path forged = Files.writeString(folder.resolve("forged.apidrive"),
-                    Files.readString(manifest).replaceAll("\"Id\":\"(.{14})8", "\"Id\":\"$14").replaceAll("\"Digest\":\"....", "\"Digest\":\"0000"));
+                    Files.readString(manifest).replaceAll("\"Id\":\"(.{14})8", "\"Id\":\"$14")
+                    .replaceAll("\"Digest\":\"....", "\"Digest\":\"0000"));
             browser.choose("#get-input", forged);
             browser.press("Get file");
             browser.awaitState("failed");
@@ -117,27 +121,30 @@ class PageTroubleIT extends PageScene {
             browser.choose("#get-input", manifest);
             browser.press("Get file");
             browser.awaitState("failed");
-            assertThat(browser.row()).contains("is damaged: it is not what the .apidrive file describes", "Nothing was saved");
+            assertThat(browser.row())
+                    .contains("is damaged: it is not what the .apidrive file describes", "Nothing was saved");
             assertThat(folder.resolve("changed (1).bin")).doesNotExist();
         }
     }
 
     @Test
-    void a_file_that_is_no_manifest_is_told() throws IOException {
+    void reports_why_a_manifest_is_invalid() throws IOException {
         browser.open(node.uri("/"));
         assertUnreadable("this is a letter", "it is not JSON");
         assertUnreadable("[1, 2]", "it names no file");
         assertUnreadable("{\"a\": [{\"Id\": \"x\", \"Order\": 0}]}", "no Id that is a GUID");
-        assertUnreadable("{\"a\": [{\"Id\": \"4D3158B3-6FD2-473E-8648-1D8B3D0E3987\", \"Order\": 1, \"URL1\": \"http://a.example/x\"}]}",
-                "an order is missing or stands twice");
-        assertUnreadable("{\"a\": [{\"Id\": \"4D3158B3-6FD2-473E-8648-1D8B3D0E3987\", \"Order\": 0, \"URL1\": \"ftp://a.example/x\"}]}",
+        assertUnreadable("{\"a\": [{\"Id\": \"4D3158B3-6FD2-473E-8648-1D8B3D0E3987\", \"Order\": 1, \"URL1\": "
+                + "\"http://a.example/x\"}]}",
+                "an order is missing or appears twice");
+        assertUnreadable("{\"a\": [{\"Id\": \"4D3158B3-6FD2-473E-8648-1D8B3D0E3987\", \"Order\": 0, \"URL1\": "
+                + "\"ftp://a.example/x\"}]}",
                 "not an http or https URL");
     }
 
-    private void assertUnreadable(String content, String why) throws IOException {
+    private void assertUnreadable(String content, String reason) throws IOException {
         browser.choose("#get-input", Files.writeString(folder.resolve("wrong.apidrive"), content));
         browser.awaitState("failed");
-        assertThat(browser.row()).contains(why);
+        assertThat(browser.row()).contains(reason);
         browser.press("Remove from list");
     }
 

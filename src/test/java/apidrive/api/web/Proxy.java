@@ -14,18 +14,18 @@ import java.util.concurrent.Executors;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
-/** Stands before a real node, passes everything on, and misbehaves as a test tells it to. */
+/** An HTTP proxy to a real node, into which a test can inject faults. */
 final class Proxy implements AutoCloseable {
-    /** Answers in the node's place, or breaks off; returns false to pass the request on. */
-    interface Mischief {
-        boolean on(HttpExchange exchange, byte[] body) throws IOException;
+    /** Answers or aborts a request instead of the node; returns false to forward it. */
+    interface Fault {
+        boolean intercept(HttpExchange exchange, byte[] body) throws IOException;
     }
 
     private final HttpClient client = HttpClient.newHttpClient();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final HttpServer server;
     private final URI node;
-    private volatile Mischief mischief = (exchange, body) -> false;
+    private volatile Fault fault = (exchange, body) -> false;
 
     Proxy(URI node) {
         this.node = node;
@@ -43,8 +43,8 @@ final class Proxy implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + path);
     }
 
-    void misbehave(Mischief own) {
-        mischief = own;
+    void misbehave(Fault fault) {
+        this.fault = fault;
     }
 
     static void answer(HttpExchange exchange, int status, byte[] body) throws IOException {
@@ -56,12 +56,13 @@ final class Proxy implements AutoCloseable {
     private void handle(HttpExchange exchange) throws IOException {
         try {
             byte[] body = exchange.getRequestBody().readAllBytes();
-            if (mischief.on(exchange, body)) {
+            if (fault.intercept(exchange, body)) {
                 return;
             }
             HttpRequest.Builder request = HttpRequest.newBuilder(node.resolve(exchange.getRequestURI()))
                     .method(exchange.getRequestMethod(), HttpRequest.BodyPublishers.ofByteArray(body));
-            for (String name : new String[] {"Accept", "Content-Type", "If-None-Match", "Range", "Tus-Resumable", "Upload-Length",
+            for (String name : new String[] {"Accept", "Content-Type", "If-None-Match", "Range", "Tus-Resumable",
+                    "Upload-Length",
                 "Upload-Metadata", "Upload-Offset"}) {
                 if (exchange.getRequestHeaders().getFirst(name) != null) {
                     request.header(name, exchange.getRequestHeaders().getFirst(name));
@@ -69,8 +70,9 @@ final class Proxy implements AutoCloseable {
             }
             HttpResponse<byte[]> response = client.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
             response.headers().map().forEach((name, values) -> {
-                boolean isLengthOfNothing = exchange.getRequestMethod().equals("HEAD") && name.equalsIgnoreCase("content-length");
-                if (isLengthOfNothing || !name.matches("(?i)content-length|transfer-encoding|connection|date")) {
+                boolean isHeadLength = exchange.getRequestMethod().equals("HEAD")
+                        && name.equalsIgnoreCase("content-length");
+                if (isHeadLength || !name.matches("(?i)content-length|transfer-encoding|connection|date")) {
                     exchange.getResponseHeaders().put(name, values);
                 }
             });

@@ -19,11 +19,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.By;
 
-/** The list "Your uploads" of the first page, which the browser remembers. */
+/** The list "Your uploads" of the start page, which the browser remembers. */
 class UploadListIT extends PageScene {
     private static final String ROWS = "#upload-rows li";
-    private static final String VISIBLE_ROWS = "return [...document.querySelectorAll('" + ROWS + "')].filter((row) => {"
-            + "const { top, bottom } = row.getBoundingClientRect(); return top >= 0 && bottom <= innerHeight; }).length";
+    private static final String VISIBLE_ROWS = "return [...document.querySelectorAll('" + ROWS
+            + "')].filter((row) => {"
+            + "const { top, bottom } = row.getBoundingClientRect(); return top >= 0 && bottom <= innerHeight; "
+            + "}).length";
 
     @BeforeEach
     void withoutUploads() {
@@ -127,7 +129,8 @@ class UploadListIT extends PageScene {
     /** The status of a request for the file that the link leads to. */
     private static int status(String method, String link) throws Exception {
         URI file = node.uri("/api/drive/object/" + URI.create(link).getFragment());
-        return HttpClient.newHttpClient().send(HttpRequest.newBuilder(file).method(method, HttpRequest.BodyPublishers.noBody()).build(),
+        return HttpClient.newHttpClient()
+                .send(HttpRequest.newBuilder(file).method(method, HttpRequest.BodyPublishers.noBody()).build(),
                 BodyHandlers.discarding()).statusCode();
     }
 }

@@ -22,17 +22,17 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.WebElement;
 
-/** Whole files uploaded in a real browser over lines that break, to a network of real nodes, and what became of them. */
+/** Uploads files in a real browser, over unreliable connections, to a network of real nodes. */
 @Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class UploadPageIT {
     private static final int SIZE = 24_000_000;
-    private static final int BROWSER_ASIDE = 3_000_000;  // bytes that a line may carry twice, since they were under way when it broke
+    private static final int MAX_RESENT_BYTES = 3_000_000;  // in transit when a connection breaks, so sent twice
 
     @TempDir
     private static Path folder;
     private static TestNetwork network;
     private static PageBrowser browser;
-    private Line line;
+    private Line proxy;
 
     @BeforeAll
     static void start() {
@@ -52,23 +52,24 @@ class UploadPageIT {
 
     @BeforeEach
     void connect() {
-        line = new Line(network.node(0).uri(""));
-        browser.openAnew(line.uri("/"));
+        proxy = new Line(network.node(0).uri(""));
+        browser.openAnew(proxy.uri("/"));
     }
 
-    /** What is still under way would have the browser ask before it leaves the page. */
+    /** Suppresses the confirmation that a running upload would cause when the page is left. */
     @AfterEach
     void disconnect() {
-        browser.driver.executeScript("addEventListener('beforeunload', (event) => event.stopImmediatePropagation(), true)");
-        line.close();
+        browser.driver.executeScript(
+                "addEventListener('beforeunload', (event) => event.stopImmediatePropagation(), true)");
+        proxy.close();
     }
 
     @Test
-    void a_file_goes_on_after_its_node_went_away_and_came_back_and_its_link_leads_to_it_on_another_node() throws IOException {
+    void an_upload_survives_a_restart_and_opens_on_another_node() throws IOException {
         Path file = file("Summer film.bin", SIZE, 1);
-        line.slow(12_000_000);
+        proxy.slow(12_000_000);
         browser.choose("#share-input", file);
-        awaitShare(70);
+        awaitPercent(70);
         network.stop(0);
         try {
             browser.awaitState("waiting");
@@ -76,11 +77,11 @@ class UploadPageIT {
         } finally {
             network.startAgain(0);
         }
-        // What a node that died was writing to it holds for a minute.
+        // The stopped node's write lock on the upload would last another minute.
         network.node(0).database().execute("UPDATE apidrive.upload SET writer_until = now()");
         browser.awaitState("done");
 
-        assertThat(line.sent()).as("what was saved is not sent again").isLessThan(SIZE + 20_000_000L);
+        assertThat(proxy.sent()).as("stored bytes are not sent again").isLessThan(SIZE + 20_000_000L);
         URI link = URI.create(browser.link("Summer film.bin"));
         network.awaitWhole();
         browser.open(network.node(1).uri("/view/#" + link.getFragment()));
@@ -90,63 +91,65 @@ class UploadPageIT {
     }
 
     @Test
-    void a_line_that_breaks_again_and_again_costs_what_was_under_way_and_no_more() throws IOException {
+    void broken_connections_resend_only_the_bytes_in_transit() throws IOException {
         Path file = file("broken.bin", SIZE, 2);
-        line.slow(12_000_000);
+        proxy.slow(12_000_000);
         browser.choose("#share-input", file);
-        for (int share : List.of(25, 60)) {
-            awaitShare(share);
-            line.cut();
+        for (int percent : List.of(25, 60)) {
+            awaitPercent(percent);
+            proxy.cut();
         }
         browser.awaitState("done");
-        assertThat(line.sent()).isLessThan(SIZE + 2L * BROWSER_ASIDE);
-        assertThat(stored(file)).isTrue();
+        assertThat(proxy.sent()).isLessThan(SIZE + 2L * MAX_RESENT_BYTES);
+        assertThat(isStored(file)).isTrue();
     }
 
     @Test
-    void after_the_page_was_closed_the_same_file_goes_on_where_it_was_though_the_node_learns_of_it_late() throws IOException {
+    void resumes_after_a_reload_while_the_old_connection_lingers() throws IOException {
         Path file = file("again.bin", SIZE, 3);
-        line.slow(12_000_000);
-        line.lag(4_000);
+        proxy.slow(12_000_000);
+        proxy.lag(4_000);
         browser.choose("#share-input", file);
-        awaitShare(45);
-        browser.openAnew(line.uri("/"));
-        long before = line.sent();
+        awaitPercent(45);
+        browser.openAnew(proxy.uri("/"));
+        long before = proxy.sent();
         browser.choose("#share-input", file);
         browser.awaitState("done");
-        assertThat(line.sent() - before).isLessThan(SIZE * 6L / 10 + BROWSER_ASIDE);
-        assertThat(stored(file)).isTrue();
+        assertThat(proxy.sent() - before).isLessThan(SIZE * 6L / 10 + MAX_RESENT_BYTES);
+        assertThat(isStored(file)).isTrue();
         assertThat(unfinished()).isZero();
     }
 
     @Test
-    void it_waits_while_it_is_paused_and_leaves_nothing_when_it_is_cancelled() throws IOException {
-        line.slow(12_000_000);
+    void an_upload_pauses_resumes_and_leaves_nothing_when_cancelled() throws IOException {
+        proxy.slow(12_000_000);
         browser.choose("#share-input", file("paused.bin", SIZE, 4));
-        awaitShare(20);
+        awaitPercent(20);
         browser.press("Pause");
         PageScene.delay(300);
-        String held = browser.row();
+        String pausedRow = browser.row();
         PageScene.delay(700);
-        assertThat(browser.row()).isEqualTo(held).contains("Paused");
+        assertThat(browser.row()).isEqualTo(pausedRow).contains("Paused");
         browser.press("Resume");
-        awaitShare(50);
+        awaitPercent(50);
         browser.press("Cancel");
         browser.await("that the upload is ended",
-                () -> network.node(0).database().number("SELECT count(*) FROM apidrive.upload WHERE file_name = 'paused.bin'") == 0);
+                () -> network.node(0).database()
+                .number("SELECT count(*) FROM apidrive.upload WHERE file_name = 'paused.bin'") == 0);
         assertThat(unfinished()).isZero();
     }
 
     @Test
-    void files_that_are_dropped_are_taken_some_at_a_time_and_an_empty_one_is_a_file() {
+    void uploads_all_dropped_files_including_an_empty_one() {
         browser.driver.executeScript("const data = new DataTransfer();"
                 + "for (const name of ['one.txt', 'two.txt', 'three.txt', 'four.txt', 'empty.txt']) {"
-                + "  data.items.add(new File(name === 'empty.txt' ? [] : [name.repeat(1_000)], name, {type: 'text/plain'})); }"
+                + "  data.items.add(new File(name === 'empty.txt' ? [] : [name.repeat(1_000)], "
+                + "name, {type: 'text/plain'})); }"
                 + "document.querySelector('#title').dispatchEvent("
                 + "  new DragEvent('drop', {dataTransfer: data, bubbles: true, cancelable: true}))");
-        browser.await("all are there", () -> states("done") == 5);
+        browser.await("all are there", () -> countRows("done") == 5);
         assertThat(browser.complaints()).isEmpty();
-        browser.assertAsksOnly(line.uri("").toString());
+        browser.assertAsksOnly(proxy.uri("").toString());
     }
 
     @Test
@@ -164,33 +167,37 @@ class UploadPageIT {
     }
 
     @Test
-    void a_full_node_says_so_and_what_to_do() throws IOException {
+    void reports_a_full_node_with_advice() throws IOException {
         try (TestNode small = TestNode.start(Map.of("slots", "10"))) {
             browser.open(small.uri("/"));
             browser.choose("#share-input", file("large.bin", 3_000_000, 5));
             browser.awaitState("failed");
-            assertThat(browser.row()).contains("This server is full", "Upload the file to another server", "Try again");
+            assertThat(browser.row())
+                    .contains("This server is full", "Upload the file to another server", "Try again");
         }
     }
 
-    private static boolean stored(Path file) throws IOException {
+    private static boolean isStored(Path file) throws IOException {
         return network.node(0).database().number("SELECT count(*) FROM apidrive.object WHERE encode(sha256, 'hex') = '"
                 + Digest.of(Files.readAllBytes(file)) + "'") == 1;
     }
 
     /** How many uploads the browser could resume. */
     private static long unfinished() {
-        return (Long) browser.driver.executeScript("return Object.keys(localStorage).filter((key) => key.startsWith('upload ')).length");
+        return (Long) browser.driver.executeScript(
+                "return Object.keys(localStorage).filter((key) => key.startsWith('upload ')).length");
     }
 
-    /** Returns when so many per cent have left the browser. */
-    private static void awaitShare(int share) {
-        browser.await(() -> share + " %, there is: " + browser.row(), () -> browser.find("#upload-rows progress").getDomProperty("value")
-                .transform(Double::parseDouble) * 100 >= share);
+    /** Waits until the browser has sent this percentage of the file. */
+    private static void awaitPercent(int percent) {
+        browser.await(() -> percent + " %, found: " + browser.row(),
+                () -> browser.find("#upload-rows progress").getDomProperty("value")
+                .transform(Double::parseDouble) * 100 >= percent);
     }
 
-    private static long states(String state) {
-        return (Long) browser.driver.executeScript("return document.querySelectorAll(`#upload-rows [data-state=${arguments[0]}]`).length",
+    private static long countRows(String state) {
+        return (Long) browser.driver.executeScript(
+                "return document.querySelectorAll(`#upload-rows [data-state=${arguments[0]}]`).length",
                 state);
     }
 

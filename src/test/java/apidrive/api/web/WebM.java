@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * A film in WebM (RFC 9559), a frame a second, each one to begin at, with an index of them in front. Each is padded, so that the film is
- * longer in bytes than a player reads ahead.
+ * Builds a WebM video (RFC 9559) with one key frame per second and an index at the start. Frames are padded, so that
+ * the video is larger than a player's read-ahead.
  */
 final class WebM {
     private static final int SECOND = 1_000;  // ms, the unit of all times in it
@@ -15,31 +15,37 @@ final class WebM {
     private WebM() {
     }
 
-    /** Of frames in VP8, so wide and so high; each takes {@code padding} bytes more. */
+    /** Builds a video from VP8 frames, adding {@code padding} bytes to each. */
     static byte[] film(List<byte[]> frames, int width, int height, int padding) {
-        byte[] header = element(0x1A45DFA3, element(0x4286, number(1)), element(0x42F7, number(1)), element(0x42F2, number(4)),
-                element(0x42F3, number(8)), element(0x4282, text("webm")), element(0x4287, number(4)), element(0x4285, number(2)));
-        byte[] info = element(0x1549A966, element(0x2AD7B1, number(1_000_000)), element(0x4489, real(frames.size() * SECOND)),
+        byte[] header = element(0x1A45DFA3, element(0x4286, number(1)), element(0x42F7, number(1)),
+                element(0x42F2, number(4)),
+                element(0x42F3, number(8)), element(0x4282, text("webm")), element(0x4287, number(4)),
+                element(0x4285, number(2)));
+        byte[] info = element(0x1549A966, element(0x2AD7B1, number(1_000_000)),
+                element(0x4489, real(frames.size() * SECOND)),
                 element(0x4D80, text("test")), element(0x5741, text("test")));
-        byte[] tracks = element(0x1654AE6B, element(0xAE, element(0xD7, number(1)), element(0x73C5, number(1)), element(0x83, number(1)),
-                element(0x86, text("V_VP8")), element(0xE0, element(0xB0, number(width)), element(0xBA, number(height)))));
+        byte[] tracks = element(0x1654AE6B,
+                element(0xAE, element(0xD7, number(1)), element(0x73C5, number(1)), element(0x83, number(1)),
+                element(0x86, text("V_VP8")),
+                element(0xE0, element(0xB0, number(width)), element(0xBA, number(height)))));
         byte[][] clusters = new byte[frames.size()][];
         for (int i = 0; i < clusters.length; i++) {
-            byte[] block = join(new byte[] {(byte) 0x81, 0, 0, (byte) 0x80}, frames.get(i));  // track 1, at the cluster's time, a key frame
+            // track 1, at the cluster's time, a key frame
+            byte[] block = join(new byte[] {(byte) 0x81, 0, 0, (byte) 0x80}, frames.get(i));
             clusters[i] = element(0x1F43B675, element(0xE7, number((long) i * SECOND)), element(0xA3, block),
                     element(0xEC, new byte[padding]));
         }
-        int first = info.length + tracks.length + cues(clusters, 0).length;  // an index is as long wherever it points
+        int first = info.length + tracks.length + cues(clusters, 0).length;  // the index has a fixed size
         return join(header, element(0x18538067, info, tracks, cues(clusters, first), join(clusters)));
     }
 
     private static byte[] cues(byte[][] clusters, long first) {
         byte[][] points = new byte[clusters.length][];
-        long place = first;
+        long offset = first;
         for (int i = 0; i < points.length; i++) {
             points[i] = element(0xBB, element(0xB3, number((long) i * SECOND)),
-                    element(0xB7, element(0xF7, number(1)), element(0xF1, number(place))));
-            place += clusters[i].length;
+                    element(0xB7, element(0xF7, number(1)), element(0xF1, number(offset))));
+            offset += clusters[i].length;
         }
         return element(0x1C53BB6B, points);
     }

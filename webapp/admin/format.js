@@ -1,6 +1,6 @@
-// Numbers, sizes and times as people read them, in the browser's language and time zone.
+// Formats numbers, sizes and times in the browser's language and time zone.
 
-export { bytes, date } from '../page/words.js';
+export { bytes, date } from '../page/format.js';
 
 const number = new Intl.NumberFormat(undefined, { maximumFractionDigits: 0 });
 const few = new Intl.NumberFormat(undefined, { maximumSignificantDigits: 3 });
@@ -16,15 +16,19 @@ export const rate = (value) => few.format(value);
 export const at = (text) => (text ? moment.format(new Date(text)) : '–');
 export const dayOf = (text) => day.format(new Date(`${text}T00:00:00Z`));
 
-export const percent = (part, whole) => (whole === 0 ? '–' : `${(part / whole * 100).toFixed(part / whole < 0.1 ? 1 : 0)} %`);
+export const percent = (part, whole) =>
+  (whole === 0 ? '–' : `${(part / whole * 100).toFixed(part / whole < 0.1 ? 1 : 0)} %`);
 
-export const some = (value, one, many) => `${count(value)} ${value === 1 ? one : many}`;
+export const plural = (value, one, many) => `${count(value)} ${value === 1 ? one : many}`;
 
 export function ms(value) {
-  return value === null || value === undefined ? '–' : value < 1000 ? `${few.format(value)} ms` : `${few.format(value / 1000)} s`;
+  if (value === null || value === undefined) {
+    return '–';
+  }
+  return value < 1000 ? `${few.format(value)} ms` : `${few.format(value / 1000)} s`;
 }
 
-/** How long ago, or in how long. */
+/** Formats a time relative to now, such as "5 minutes ago" or "in 2 days". */
 export function ago(text) {
   if (!text) {
     return '–';
@@ -39,7 +43,7 @@ export function ago(text) {
   return '–';
 }
 
-/** Seconds in the largest unit that they fill. */
+/** Formats a duration in its largest whole unit. */
 export function span(seconds) {
   let rest = seconds;
   let unit = 0;

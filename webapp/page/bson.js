@@ -1,5 +1,5 @@
-// The contracts of the batch routes in BSON (bsonspec.org, 1.1), and the results that answer them. The documents are
-// small but for the bytes of a chunk, which are never copied here.
+// Writes the request bodies of the batch routes and reads their results, in BSON (bsonspec.org, 1.1). The bytes of a
+// chunk are never copied here.
 
 import { dotNet } from './chunk-id.js';
 
@@ -8,8 +8,8 @@ const LENGTH_BYTES = 4;
 const utf8 = new TextEncoder();
 const text = new TextDecoder();
 
-/** The parts of a store contract: {Data: bytes}. */
-export function storeContract(data) {
+/** Encodes a store request, {Data: bytes}, as a list of byte arrays. */
+export function storeRequest(data) {
   const name = utf8.encode('Data\0');
   const head = new Uint8Array(LENGTH_BYTES + 1 + name.length + LENGTH_BYTES + 1);
   const view = new DataView(head.buffer);
@@ -20,27 +20,27 @@ export function storeContract(data) {
   return [head, data, new Uint8Array(1)];
 }
 
-/** A retrieve or renew contract: {Id: GUID}. */
-export function idContract(id) {
-  const contract = new Uint8Array(30);
-  contract[0] = contract.length;
-  contract[4] = BINARY;
-  contract.set(utf8.encode('Id\0'), 5);
-  contract[8] = id.length;
-  contract[12] = 4; // the subtype of GUIDs
-  contract.set(dotNet(id), 13);
-  return contract;
+/** Encodes a retrieve or renew request: {Id: GUID}. */
+export function idRequest(id) {
+  const body = new Uint8Array(30);
+  body[0] = body.length;
+  body[4] = BINARY;
+  body.set(utf8.encode('Id\0'), 5);
+  body[8] = id.length;
+  body[12] = 4; // the subtype of GUIDs
+  body.set(dotNet(id), 13);
+  return body;
 }
 
-/** The documents in an answer, each an object of its members in lower case; binary values are views into the answer. */
-export function readDocuments(answer) {
-  const view = new DataView(answer.buffer, answer.byteOffset, answer.byteLength);
+/** Parses the documents of a response. Member names are lower-cased; binary values are views into the response. */
+export function readDocuments(response) {
+  const view = new DataView(response.buffer, response.byteOffset, response.byteLength);
   const documents = [];
-  for (let at = 0; at < answer.length; at += view.getInt32(at, true)) {
-    if (view.getInt32(at, true) < 5 || at + view.getInt32(at, true) > answer.length) {
-      throw new RangeError('the answer does not consist of whole BSON documents');
+  for (let at = 0; at < response.length; at += view.getInt32(at, true)) {
+    if (view.getInt32(at, true) < 5 || at + view.getInt32(at, true) > response.length) {
+      throw new RangeError('the response contains an incomplete BSON document');
     }
-    documents.push(readDocument(answer, view, at));
+    documents.push(readDocument(response, view, at));
   }
   return documents;
 }
@@ -63,7 +63,7 @@ function readDocument(bytes, view, from) {
         at += 4 + view.getInt32(at, true);
         break;
       case 0x03: // document
-      case 0x04: { // array: a document whose names are places
+      case 0x04: { // array: a document whose names are indexes
         const members = readDocument(bytes, view, at);
         document[name] = type === 0x04 ? Object.values(members) : members;
         at += view.getInt32(at, true);
@@ -89,7 +89,7 @@ function readDocument(bytes, view, from) {
         at += 4;
         break;
       default:
-        throw new RangeError(`the answer holds a BSON value of type ${type}, which results do not have`);
+        throw new RangeError(`the response contains the unexpected BSON type ${type}`);
     }
   }
   return document;

@@ -1,4 +1,4 @@
-// Sizes, times and dates in words.
+// Formats sizes, times and dates.
 
 const UNITS = ['B', 'kB', 'MB', 'GB', 'TB'];
 const MINUTE = 60; // s
@@ -51,7 +51,7 @@ export function until(at) {
 }
 
 /** 3 and "file" as "3 files". */
-export function some(value, noun) {
+export function plural(value, noun) {
   return `${count(value)} ${noun}${value === 1 ? '' : 's'}`;
 }
 

@@ -1,39 +1,40 @@
-// One object: what it is, and where its chunks are.
+// The details of an object, and the locations of its chunks.
 
 import * as api from '../../api.js';
-import { confirmed } from '../../confirm.js';
+import { confirmByTyping } from '../../confirm.js';
 import { card, el, facts } from '../../dom.js';
-import { bytes, count } from '../../words.js';
+import { bytes, count } from '../../format.js';
 import { copies } from './copies.js';
 
-const TYPED = 8; // characters of a root that must be typed to delete or block its object
+const CONFIRM_CHARS = 8; // characters of a root that must be typed to delete or block its object
 
 /** An element that shows the object with this root or hash; `close` is called when it has been deleted or blocked. */
-export async function one(id, { attempt, tell, close, isShown }) {
+export async function objectDetails(id, { attempt, notify, close, isShown }) {
   const object = await api.get(`objects/${id}`);
   const name = object.FileName ?? object.Root;
   const address = `../api/drive/object/${object.Root}`;
-  const act = async (question, action, news) => {
-    if (await confirmed({ ...question, word: object.Root.slice(0, TYPED) })) {
+  const act = async (question, action, message) => {
+    if (await confirmByTyping({ ...question, word: object.Root.slice(0, CONFIRM_CHARS) })) {
       await attempt(async () => {
         await action();
         close();
-        tell(news);
+        notify(message);
       });
     }
   };
   const drop = () => act({
     title: 'Delete this object?', button: 'Delete',
-    text: `All servers that answer delete ${name}. Files with the same bytes stay: delete them under “Files”.`,
+    text: `All reachable servers will delete ${name}. Files with the same bytes stay: delete them under “Files”.`,
   }, () => api.remove(`objects/${object.Root}`), `${name} is deleted. Files with the same bytes stay.`);
   const block = () => act({
     title: 'Block this object?', button: 'Block',
-    text: `Nobody can open ${name} any more, nor any file with the same bytes, and nobody can store it again. `
+    text: `${name} and all files with the same bytes can no longer be opened or stored. `
       + 'If you unblock its root under “Chunks” within a day, nothing is lost.',
   }, () => api.put(`blocks/${object.Root}`), `${name} is blocked.`);
   return el('div', {},
     card(object.FileName ?? 'An object without a name',
-      facts([['Size', `${bytes(object.Size)}${object.Size < 1000 ? '' : ` (${count(object.Size)} bytes)`}`], ['Type', object.MediaType],
+      facts([['Size', `${bytes(object.Size)}${object.Size < 1000 ? '' : ` (${count(object.Size)} bytes)`}`],
+        ['Type', object.MediaType],
         ...[['Root', object.Root], ['SHA-1', object.Sha1], ['SHA-256', object.Sha256], ['SHA-512', object.Sha512]]
           .map(([term, value]) => [term, el('span', { class: 'mono' }, value)])]),
       el('div', { class: 'row end' },

@@ -1,10 +1,10 @@
-// Files that are being stored, one after another, each by a worker of its own.
+// Stores files as chunks, one file at a time, each in its own worker.
 
 import { csrfToken } from './http.js';
 import { Row } from './row.js';
-import { bytes } from './words.js';
+import { bytes } from './format.js';
 
-export class Putting {
+export class PutQueue {
   #queue = [];
   #current = null;
 
@@ -44,10 +44,12 @@ export class Putting {
     const put = this.#queue.shift();
     this.#current = put;
     put.worker = new Worker(new URL('put-worker.js', import.meta.url), { type: 'module' });
-    put.worker.addEventListener('message', ({ data }) => this.#told(put, data));
-    put.worker.addEventListener('error', () => this.#told(put, { type: 'failed', why: 'The page’s worker could not be started. Reload the page.' }));
-    const tell = (type) => () => put.worker.postMessage({ type });
-    put.row.run({ pause: tell('pause'), resume: tell('resume'), cancel: () => this.#end(put) });
+    put.worker.addEventListener('message', ({ data }) => this.#onMessage(put, data));
+    put.worker.addEventListener('error',
+      () => this.#onMessage(put,
+        { type: 'failed', reason: 'The page’s worker could not be started. Reload the page.' }));
+    const send = (type) => () => put.worker.postMessage({ type });
+    put.row.run({ pause: send('pause'), resume: send('resume'), cancel: () => this.#end(put) });
     put.worker.postMessage({ type: 'put', file: put.file, csrf: csrfToken() });
   }
 
@@ -57,13 +59,13 @@ export class Putting {
     this.#advance();
   }
 
-  #told(put, message) {
+  #onMessage(put, message) {
     if (message.type === 'progress') {
       put.known = message.known;
       put.row.advance(message.done, message.waiting);
     } else if (message.type === 'done') {
       this.unsaved++;
-      const known = put.known > 0 ? ` (${bytes(put.known)} were there before)` : '';
+      const known = put.known > 0 ? ` (${bytes(put.known)} were already stored)` : '';
       put.row.end('done', `Stored${known}. Without its .apidrive file you cannot get it back.`);
       let isSaved = false;
       put.row.actions({ label: 'Save .apidrive file', kind: 'primary', href: URL.createObjectURL(message.manifest),
@@ -73,8 +75,8 @@ export class Putting {
         } });
       this.#end(put);
     } else {
-      put.row.end('failed', message.why);
-      put.row.actions({ label: 'Try again', act: () => this.#enqueue(put) }, put.row.removal);
+      put.row.end('failed', message.reason);
+      put.row.actions({ label: 'Try again', act: () => this.#enqueue(put) }, put.row.removeAction);
       this.#end(put);
     }
   }

@@ -1,11 +1,11 @@
-// Files that are being brought back: a worker for each .apidrive file, a row for each file that it names.
+// Downloads from manifests: a worker for each .apidrive file, a row for each file that it lists.
 
-import { MOST_BYTES } from './chunk-id.js';
+import { MAX_CHUNK_BYTES } from './chunk-id.js';
 import { csrfToken } from './http.js';
 import { Row } from './row.js';
-import { bytes, count } from './words.js';
+import { bytes, count } from './format.js';
 
-export class Getting {
+export class GetList {
   #busy = 0;
 
   constructor(list) {
@@ -16,7 +16,7 @@ export class Getting {
     return this.#busy > 0;
   }
 
-  /** Reads the manifest and offers what it names. */
+  /** Reads the manifest and offers its files for download. */
   open(manifest) {
     const reading = new Row(manifest.name, manifest.size);
     this.list.prepend(reading.root);
@@ -29,52 +29,54 @@ export class Getting {
         gets = message.files.map((file, index) => this.#offer(worker, file, index));
         gets[0].row.root.querySelector('button').focus();
       } else if (message.type === 'unreadable') {
-        reading.end('failed', message.why);
-        reading.actions(reading.removal);
+        reading.end('failed', message.reason);
+        reading.actions(reading.removeAction);
       } else {
-        this.#told(gets[message.index], message);
+        this.#onMessage(gets[message.index], message);
       }
     });
-    worker.addEventListener('error', () => reading.end('failed', 'The page’s worker could not be started. Reload the page.'));
+    worker.addEventListener('error',
+      () => reading.end('failed', 'The page’s worker could not be started. Reload the page.'));
     worker.postMessage({ type: 'open', file: manifest });
   }
 
   #offer(worker, file, index) {
-    const length = file.length ?? file.count * MOST_BYTES; // an older .apidrive file may not say it: then nearly so much
+    const length = file.length ?? file.count * MAX_CHUNK_BYTES; // an estimate if an older manifest has no sizes
     const get = { worker, file, index, row: new Row(file.name, length) };
     this.list.prepend(get.row.root);
-    const unchecked = file.unverifiable > 0 ? ` · ${count(file.unverifiable)} chunks cannot be checked: the .apidrive file has no digests` : '';
+    const unchecked = file.unverifiable > 0
+      ? ` · ${count(file.unverifiable)} chunks cannot be checked: the .apidrive file has no digests` : '';
     get.row.show('ready', `${bytes(length)}${unchecked}`);
     this.#ready(get, 'Get file');
     return get;
   }
 
   #ready(get, label) {
-    get.row.actions({ label, kind: 'primary', act: () => this.#begin(get) }, get.row.removal);
+    get.row.actions({ label, kind: 'primary', act: () => this.#begin(get) }, get.row.removeAction);
   }
 
   async #begin(get) {
     let handle = null;
     if (window.showSaveFilePicker) {
       try {
-        handle = await window.showSaveFilePicker({ suggestedName: plain(get.file.name) });
+        handle = await window.showSaveFilePicker({ suggestedName: safeFileName(get.file.name) });
       } catch (failure) {
         if (failure.name === 'AbortError') {
-          return; // the user thought better of it
+          return; // the user cancelled the dialog
         }
-        handle = null; // the browser forbids it here: the file then comes as a download
+        handle = null; // the picker is not allowed here: use a normal download
       }
     }
     this.#busy++;
-    const tell = (type) => get.worker.postMessage({ type, index: get.index });
-    get.row.run({ pause: () => tell('pause'), resume: () => tell('resume'), cancel: () => {
+    const send = (type) => get.worker.postMessage({ type, index: get.index });
+    get.row.run({ pause: () => send('pause'), resume: () => send('resume'), cancel: () => {
       get.isCancelled = true;
-      tell('cancel');
+      send('cancel');
     } });
     get.worker.postMessage({ type: 'get', index: get.index, handle, csrf: csrfToken() });
   }
 
-  #told(get, message) {
+  #onMessage(get, message) {
     if (message.type === 'progress') {
       get.row.advance(message.done, message.waiting);
       return;
@@ -84,20 +86,21 @@ export class Getting {
       return;
     }
     if (message.type === 'failed') {
-      get.row.end('failed', message.why);
+      get.row.end('failed', message.reason);
       this.#ready(get, 'Try again');
     } else if (message.isSaved) {
       get.row.end('done', 'Saved and checked');
-      get.row.actions(get.row.removal);
+      get.row.actions(get.row.removeAction);
     } else {
       get.row.end('done', 'Downloaded and checked');
-      get.row.actions({ label: 'Save again', href: URL.createObjectURL(message.file), download: plain(get.file.name) }, get.row.removal);
+      get.row.actions({ label: 'Save again', href: URL.createObjectURL(message.file),
+        download: safeFileName(get.file.name) }, get.row.removeAction);
       get.row.root.querySelector('.actions a').click();
     }
   }
 }
 
-/** A name from a manifest, which anybody may have written, as one that leads nowhere else. */
-function plain(name) {
+/** Sanitizes an untrusted file name from a manifest, so that it cannot be a path. */
+function safeFileName(name) {
   return name.replace(/[/\\\p{Cc}]/gu, '_').replace(/^\.+$/, '_') || 'file';
 }

@@ -1,13 +1,14 @@
-// Adds the files that are chosen or dropped to the folder that the page shows. Uploads continue while it shows another one.
+// Adds the files that are chosen or dropped to the folder that the page shows. Uploads continue while it shows another
+// one.
 
 import { el } from '../page/dom.js';
 import { onDrop } from '../page/drop.js';
 import { button } from '../page/forms.js';
-import { csrfHeader, refusal, send, unreachable } from '../page/http.js';
+import { csrfHeader, httpError, send, unreachable } from '../page/http.js';
 import { Row } from '../page/row.js';
-import { bytes, sentence } from '../page/words.js';
+import { bytes, sentence } from '../page/format.js';
 
-const AT_ONCE = 3; // a browser opens six connections to a server; the rest is for the page
+const MAX_CONCURRENT = 3; // a browser opens six connections to a server; the rest is for the page
 const EXISTS = 412;
 const MESSAGES = {
   0: 'Not added: the connection broke, there is not enough room, or this is a folder.',
@@ -18,7 +19,7 @@ const MESSAGES = {
 };
 
 const lists = new Map(); // the rows of uploads, by the URL of their folder
-const receivers = new WeakMap(); // what to do with files, by the input of their folder
+const receivers = new WeakMap(); // upload handlers, by the file input of their folder
 let queue = [];
 let running = 0;
 
@@ -30,10 +31,11 @@ addEventListener('beforeunload', (event) => {
 });
 
 /** Returns {chooser, uploads}: the elements that choose files for the folder at `url`, and the list of its uploads. */
-export function adding(url, rights, label, onAdded) {
+export function uploader(url, rights, label, onAdded) {
   const list = lists.get(url) ?? el('ul', { class: 'rows', id: 'upload-rows' });
   const receive = (files) => {
-    const uploads = files.map((file) => ({ file, url: url + encodeURIComponent(file.name), rights, onAdded, row: new Row(file.name, file.size) }));
+    const uploads = files.map((file) => ({ file, url: url + encodeURIComponent(file.name), rights, onAdded,
+      row: new Row(file.name, file.size) }));
     list.prepend(...uploads.map(({ row }) => row.root));
     uploads.forEach(enqueue);
   };
@@ -62,7 +64,7 @@ function enqueue(upload) {
 }
 
 function advance() {
-  while (running < AT_ONCE && queue.length > 0) {
+  while (running < MAX_CONCURRENT && queue.length > 0) {
     start(queue.shift());
   }
 }
@@ -75,7 +77,8 @@ function start(upload) {
   Object.entries({ Accept: 'application/json', ...csrfHeader(), ...(mustBeNew && { 'If-None-Match': '*' }) })
     .forEach(([name, value]) => request.setRequestHeader(name, value));
   request.upload.onprogress = ({ loaded }) => row.advance(loaded, null);
-  request.onload = () => (request.status < 300 ? finish(upload) : fail(upload, refusal(request.status, request.responseText)));
+  request.onload = () => (request.status < 300 ? finish(upload)
+    : fail(upload, httpError(request.status, request.responseText)));
   request.onerror = async () => { // Firefox hides an answer that comes before it has sent the whole file
     const exists = mustBeNew && await send('GET', `${upload.url}?info`).catch(() => false);
     fail(upload, exists ? { status: EXISTS } : unreachable());
@@ -98,10 +101,10 @@ function fail(upload, { status, message }) {
   const { row } = upload;
   row.end('failed', MESSAGES[status] ?? sentence(message));
   if (status !== EXISTS) {
-    row.actions({ label: 'Try again', act: () => enqueue(upload) }, row.removal);
+    row.actions({ label: 'Try again', act: () => enqueue(upload) }, row.removeAction);
   } else if (upload.rights.includes('change')) {
-    row.actions({ label: 'Replace', act: () => enqueue({ ...upload, replaces: true }) }, row.removal);
+    row.actions({ label: 'Replace', act: () => enqueue({ ...upload, replaces: true }) }, row.removeAction);
   } else {
-    row.actions(row.removal);
+    row.actions(row.removeAction);
   }
 }
