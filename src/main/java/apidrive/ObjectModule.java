@@ -83,7 +83,7 @@ final class ObjectModule implements AutoCloseable {
         this.responder = new ObjectResponder(downloadLimit);
         this.resources =
                 List.of(new ObjectResource(writer, reader, pins, peers, chunks, new ObjectDownload(downloadLimit),
-                downloadLimit, traffic.rateLimit(), traffic.addresses(), authenticator),
+                traffic.rateLimit(), traffic.addresses(), authenticator),
                 new UploadResource(uploads, chunks, traffic.rateLimit(), authenticator), new TusFilter());
     }
 

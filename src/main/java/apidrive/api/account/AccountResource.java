@@ -69,7 +69,8 @@ public final class AccountResource {
     @Path("spaces/{name}")
     public Document settings(@PathParam("name") String name, @Context HttpServletRequest request) {
         SpaceSettings settings = settings(name, authenticator.require(request));
-        return new Document().with("MaxVersions", settings.maxVersions()).with("Copies", settings.copies().orElse(null))
+        return new Document().with("MaxVersions", settings.maxVersions())
+                .with("Copies", settings.copies().orElse(null))
                 .with("IsCompressed", settings.isCompressed());
     }
 
@@ -85,7 +86,8 @@ public final class AccountResource {
         Optional<Integer> copies = fields.has("Copies")
                 ? fields.number("Copies", 1, DriveRequest.MOST_COPIES).map(Long::intValue) : old.copies();
         boolean isCompressed = fields.flag("IsCompressed").orElse(old.isCompressed());
-        spaces.configure(name, new SpaceSettings(versions, copies, isCompressed), authenticator.requireCaller(request));
+        spaces.configure(name, new SpaceSettings(versions, copies, isCompressed),
+                authenticator.requireCaller(request));
     }
 
     @PUT

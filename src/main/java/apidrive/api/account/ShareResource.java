@@ -64,7 +64,8 @@ public final class ShareResource {
                 .only("Space", "Path", "Kind", "With", "Rights", "EndsAt", "Password", "MaxDownloads");
         Rights rights = new Rights(fields.texts("Rights").orElse(List.of(Right.READ.text())).stream().map(Right::parse)
                 .collect(Collectors.toSet()));
-        Shares.Grant grant = new Shares.Grant(FilePath.parse(fields.required("Space"), fields.required("Path")), rights,
+        Shares.Grant grant = new Shares.Grant(FilePath.parse(fields.required("Space"), fields.required("Path")),
+                rights,
                 fields.future("EndsAt", clock.instant()));
         Optional<String> password = fields.text("Password");
         Optional<Integer> limit = fields.number("MaxDownloads", 1, Integer.MAX_VALUE).map(Long::intValue);
@@ -86,7 +87,8 @@ public final class ShareResource {
 
     @GET
     @Path("shares")
-    public Document given(@QueryParam("after") @DefaultValue(FIRST) String after, @Context HttpServletRequest request) {
+    public Document given(@QueryParam("after") @DefaultValue(FIRST) String after,
+            @Context HttpServletRequest request) {
         Caller caller = sharer(request);
         return page(shares.given(caller, Fields.id(after)), caller);
     }

@@ -20,7 +20,8 @@ import jakarta.servlet.http.HttpServletResponse;
  */
 public final class AccessFilter extends HttpFilter {
     /** The routes of accounts and shares. */
-    public static final Set<String> ACCOUNTS = Set.of("/api/drive/session", "/api/drive/jwt", "/api/drive/registration",
+    public static final Set<String> ACCOUNTS = Set.of("/api/drive/session", "/api/drive/jwt",
+            "/api/drive/registration",
             "/api/drive/password-link", "/api/drive/account", "/api/drive/people", "/api/drive/shares");
     /** The routes of files, whose rights the directory checks. */
     public static final Set<String> FILES = Set.of("/api/drive/files", "/s");

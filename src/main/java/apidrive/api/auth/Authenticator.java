@@ -39,7 +39,8 @@ public final class Authenticator {
     private final Cache<String, Identity> recent = Caffeine.newBuilder().maximumSize(MAX_CACHED)
             .expireAfterWrite(CACHED_FOR).executor(Runnable::run).build();
 
-    public Authenticator(IdentitySource source, PublicAccess publicAccess, LoginThrottle lock, ClientAddresses addresses) {
+    public Authenticator(IdentitySource source, PublicAccess publicAccess, LoginThrottle lock,
+            ClientAddresses addresses) {
         this.source = source;
         this.publicAccess = publicAccess;
         this.lock = lock;

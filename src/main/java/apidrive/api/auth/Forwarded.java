@@ -47,7 +47,8 @@ public record Forwarded(String client, boolean isSecure, PublicAccess publicAcce
                 Optional<Document> claims = signer.flatMap(key -> key.verify(header)).filter(signed ->
                         signed.text("request").orElseThrow().equals(hash(request.getMethod(), target(request))));
                 if (claims.isEmpty()) {
-                    ProblemAnswers.refusal(WRONG_NETWORK_KEY.because("the node that forwarded this request has another "
+                    ProblemAnswers.refusal(
+                            WRONG_NETWORK_KEY.because("the node that forwarded this request has another "
                             + "network key, its clock is more than " + JwtSigner.LIFETIME.toMinutes()
                             + " minutes behind, or a proxy changed the path"), request)
                             .write((HttpServletResponse) response);

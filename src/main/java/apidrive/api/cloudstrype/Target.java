@@ -49,7 +49,8 @@ record Target(String path, Map<String, String> query, Optional<String> format, S
         Map<String, String> parameters = new HashMap<>();
         for (String pair : query.split("&")) {
             String[] parts = pair.split("=", 2);
-            if (!pair.isEmpty() && parameters.put(decode(parts[0]), parts.length < 2 ? "" : decode(parts[1])) != null) {
+            if (!pair.isEmpty()
+                    && parameters.put(decode(parts[0]), parts.length < 2 ? "" : decode(parts[1])) != null) {
                 throw MALFORMED.because("the parameter " + parts[0] + " is repeated");
             }
         }

@@ -12,8 +12,8 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
 /**
- * The original matches paths without regard to case and accepts one trailing slash: such a path is sent on in its plain form. What
- * people chose to name things is left as it is.
+ * Forwards API paths in lower case and without a trailing slash, because the original API Drive accepts both variants.
+ * Paths that contain file names are not changed.
  */
 public final class ApiPathFilter extends HttpFilter {
     private static final long serialVersionUID = 1L;
@@ -24,15 +24,15 @@ public final class ApiPathFilter extends HttpFilter {
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         String path = RequestPath.of(request);
-        String plain = plain(path);
-        if (path.equals(plain)) {
+        String normalized = normalized(path);
+        if (path.equals(normalized)) {
             chain.doFilter(request, response);
         } else {
-            request.getRequestDispatcher(plain).forward(request, response);
+            request.getRequestDispatcher(normalized).forward(request, response);
         }
     }
 
-    private static String plain(String path) {
+    private static String normalized(String path) {
         if (!API.matcher(path).matches()) {
             return path;
         }

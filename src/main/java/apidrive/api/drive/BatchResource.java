@@ -45,47 +45,49 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Many chunks in one exchange: contracts in BSON, one after another, answered by as many results in the same order, each
- * its own success or problem. An exchange whose framing is broken is refused as a whole; what came before stays stored,
- * and storing it again is harmless. The request is read to its end before the answer begins, so that a client which
- * sends everything before it reads cannot lock up with the server; that is why an exchange is bounded in number.
+ * Stores, retrieves or renews many chunks in one request. The body is a sequence of BSON items; the answer has one
+ * result for each, in the same order, and each succeeds or fails on its own. If the framing is broken, the whole
+ * request fails; earlier chunks stay stored, and storing them again is harmless.
+ *
+ * <p>The whole request is read before the answer begins, so a client that sends everything before it reads cannot
+ * deadlock with the server. This is why the number of items is limited.
  */
 @Path("/api/drive/batch")
 @Consumes(Format.BSON_TYPE)
 @Produces(Format.BSON_TYPE)
 public final class BatchResource {
-    /** Contracts in one exchange: 256 MiB of full chunks. */
+    /** Items in one request: 256 MiB of full chunks. */
     static final int MOST = 4_096;
     private static final Logger LOG = LoggerFactory.getLogger(BatchResource.class);
-    private static final int MOST_STORE_BYTES = 1 << 20;  // so that a chunk somewhat too large fails alone
-    private static final int MOST_ID_BYTES = 1_024;
-    private static final int UNDER_WAY = 128;  // chunks of one exchange that wait to be stored: 8 MiB
-    private static final int RENEWED_TOGETHER = 1_000;
+    private static final int MAX_STORE_BYTES = 1 << 20;  // a slightly oversized chunk does not fail the batch
+    private static final int MAX_ID_BYTES = 1_024;
+    private static final int MAX_IN_FLIGHT = 128;  // chunks of one request that wait to be stored: 8 MiB
+    private static final int RENEW_BATCH = 1_000;
 
     private final ReplicatedChunks chunks;
-    private final StoreRateLimit admission;
+    private final StoreRateLimit rateLimit;
 
-    public BatchResource(ReplicatedChunks chunks, StoreRateLimit admission) {
+    public BatchResource(ReplicatedChunks chunks, StoreRateLimit rateLimit) {
         this.chunks = chunks;
-        this.admission = admission;
+        this.rateLimit = rateLimit;
     }
 
     @POST
     @Path("store")
-    public StreamingOutput store(InputStream body, @Context HttpServletRequest sender) {
-        BsonSequence contracts = new BsonSequence(body, MOST_STORE_BYTES);
+    public StreamingOutput store(InputStream body, @Context HttpServletRequest httpRequest) {
+        BsonSequence items = new BsonSequence(body, MAX_STORE_BYTES);
         List<Document> results = new ArrayList<>();
-        Deque<CompletableFuture<Document>> underWay = new ArrayDeque<>();
+        Deque<CompletableFuture<Document>> inFlight = new ArrayDeque<>();
         try {
-            for (Optional<byte[]> next = contracts.next(); next.isPresent(); next = contracts.next()) {
-                bound(results.size() + underWay.size());
-                if (underWay.size() == UNDER_WAY) {
-                    results.add(underWay.remove().join());
+            for (Optional<byte[]> next = items.next(); next.isPresent(); next = items.next()) {
+                requireBelowLimit(results.size() + inFlight.size());
+                if (inFlight.size() == MAX_IN_FLIGHT) {
+                    results.add(inFlight.remove().join());
                 }
-                underWay.add(submit(next.get(), sender, underWay, results));
+                inFlight.add(submit(next.get(), httpRequest, inFlight, results));
             }
         } finally {
-            underWay.forEach(result -> results.add(result.join()));
+            inFlight.forEach(result -> results.add(result.join()));
         }
         return out -> {
             for (Document result : results) {
@@ -110,28 +112,28 @@ public final class BatchResource {
     public StreamingOutput renew(InputStream body) {
         List<Object> wanted = ids(body);
         return out -> {
-            for (int from = 0; from < wanted.size(); from += RENEWED_TOGETHER) {
-                renew(wanted.subList(from, Math.min(wanted.size(), from + RENEWED_TOGETHER)), out);
+            for (int from = 0; from < wanted.size(); from += RENEW_BATCH) {
+                renew(wanted.subList(from, Math.min(wanted.size(), from + RENEW_BATCH)), out);
             }
         };
     }
 
-    /** The result of one store, never failing; where the queue is full it first waits for this exchange's own chunks. */
-    private CompletableFuture<Document> submit(byte[] contract, HttpServletRequest sender,
-            Deque<CompletableFuture<Document>> underWay, List<Document> results) {
+    /** Starts one store; the future never fails. If the queue is full, waits for earlier chunks of this request. */
+    private CompletableFuture<Document> submit(byte[] item, HttpServletRequest httpRequest,
+            Deque<CompletableFuture<Document>> inFlight, List<Document> results) {
         try {
-            DriveRequest request = Format.BSON.readRequest(contract);
+            DriveRequest request = Format.BSON.readRequest(item);
             Chunk chunk = Chunk.of(request.requireData());
-            admission.admit(sender);
+            rateLimit.admit(httpRequest);
             while (true) {
                 try {
                     return chunks.submit(chunk, chunks.writeConcern(request.copies(), request.ack()))
                             .handle((stored, thrown) -> result(chunk.id(), stored, thrown));
                 } catch (ProblemException failure) {
-                    if (failure.problem() != BUSY || underWay.isEmpty()) {
+                    if (failure.problem() != BUSY || inFlight.isEmpty()) {
                         return CompletableFuture.completedFuture(ChunkDocuments.failed(chunk.id(), failure));
                     }
-                    results.add(underWay.remove().join());
+                    results.add(inFlight.remove().join());
                 }
             }
         } catch (ProblemException failure) {
@@ -140,11 +142,13 @@ public final class BatchResource {
     }
 
     private Document result(ChunkId id, WriteResult stored, Throwable thrown) {
-        return thrown == null ? ChunkDocuments.stored(stored.info()).with("Holders", ReplicaHeader.texts(chunks, stored)) : failed(id, thrown);
+        return thrown == null ? ChunkDocuments.stored(stored.info())
+                .with("Holders", ReplicaHeader.texts(chunks, stored)) : failed(id, thrown);
     }
 
     private static Document failed(ChunkId id, Throwable thrown) {
-        Throwable cause = thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
+        Throwable cause = thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause()
+                : thrown;
         if (cause instanceof ProblemException failure) {
             return ChunkDocuments.failed(id, failure);
         }
@@ -160,12 +164,14 @@ public final class BatchResource {
     }
 
     private static Document retrieved(ChunkId id, GetResult result) {
-        return result.failure(id).map(failure -> ChunkDocuments.failed(id, failure)).orElseGet(() -> ChunkDocuments.retrieved(id, result.stored().chunk().data()));
+        return result.failure(id).map(failure -> ChunkDocuments.failed(id, failure))
+                .orElseGet(() -> ChunkDocuments.retrieved(id, result.stored().chunk().data()));
     }
 
     private void renew(List<Object> wanted, OutputStream out) throws IOException {
         answerEach(wanted, chunks::renew, (id, until) -> until == null
-                ? ChunkDocuments.failed(id, ChunkProblems.of(CHUNK_NOT_FOUND, id)) : ChunkDocuments.renewed(id, until), out);
+                ? ChunkDocuments.failed(id, ChunkProblems.of(CHUNK_NOT_FOUND, id)) : ChunkDocuments.renewed(id, until),
+                out);
     }
 
     /** Makes one call for all valid ids, and writes one document for each of {@code wanted}. */
@@ -173,7 +179,7 @@ public final class BatchResource {
             BiFunction<ChunkId, T, Document> reply, OutputStream out) throws IOException {
         Function<ChunkId, Document> answer;
         try {
-            Map<ChunkId, T> results = call.apply(understood(wanted));
+            Map<ChunkId, T> results = call.apply(validIds(wanted));
             answer = id -> reply.apply(id, results.get(id));
         } catch (RuntimeException failure) {
             answer = id -> failed(id, failure);
@@ -183,33 +189,33 @@ public final class BatchResource {
         }
     }
 
-    /** The ids of all contracts in order; in place of one that is malformed, the result that says so. */
+    /** Returns the ids of all items in order, with an error document in place of each malformed item. */
     private static List<Object> ids(InputStream body) {
-        BsonSequence contracts = new BsonSequence(body, MOST_ID_BYTES);
+        BsonSequence items = new BsonSequence(body, MAX_ID_BYTES);
         List<Object> ids = new ArrayList<>();
-        for (Optional<byte[]> next = contracts.next(); next.isPresent(); next = contracts.next()) {
-            bound(ids.size());
+        for (Optional<byte[]> next = items.next(); next.isPresent(); next = items.next()) {
+            requireBelowLimit(ids.size());
             ids.add(id(next.get()));
         }
         return ids;
     }
 
-    private static Object id(byte[] contract) {
+    private static Object id(byte[] item) {
         try {
-            DriveRequest request = Format.BSON.readRequest(contract);
+            DriveRequest request = Format.BSON.readRequest(item);
             return request.requireId();
         } catch (ProblemException failure) {
             return ChunkDocuments.failed(null, failure);
         }
     }
 
-    private static List<ChunkId> understood(List<Object> wanted) {
+    private static List<ChunkId> validIds(List<Object> wanted) {
         return wanted.stream().filter(ChunkId.class::isInstance).map(ChunkId.class::cast).toList();
     }
 
-    private static void bound(int count) {
+    private static void requireBelowLimit(int count) {
         if (count == MOST) {
-            throw TOO_LARGE.because("an exchange has at most " + MOST + " contracts");
+            throw TOO_LARGE.because("a batch has at most " + MOST + " items");
         }
     }
 

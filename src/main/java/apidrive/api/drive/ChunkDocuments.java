@@ -7,23 +7,23 @@ import apidrive.problem.ProblemException;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Document;
 
-/** The members of answers, in the order in which they are written. */
+/** Builds the documents that the chunk routes answer with. Members are written in the order shown. */
 public final class ChunkDocuments {
     private ChunkDocuments() {
     }
 
-    /** The original's answer to a store ({@code Data} is null), and what it did not say. */
+    /** The original API Drive's answer to a store ({@code Data} is null), plus size, digest and expiry. */
     static Document stored(ChunkInfo info) {
         return new Document().with("Id", info.id()).with("Data", null).with("Size", info.size())
                 .with("Digest", info.digest().toString()).with("ExpiresAt", info.leasedUntil().orElse(null));
     }
 
-    /** The original's answer to a retrieve: {@code Id} is null. */
+    /** The original API Drive's answer to a retrieve: {@code Id} is null. */
     static Document retrieved(byte[] data) {
         return OffHeapResponse.document(data);
     }
 
-    /** One result of a batch retrieve, which names the chunk, since there are many. */
+    /** One result of a batch retrieve; it includes the id. */
     static Document retrieved(ChunkId id, byte[] data) {
         return new Document().with("Id", id).with("Data", data);
     }
@@ -32,15 +32,15 @@ public final class ChunkDocuments {
         return new Document().with("Id", id).with("ExpiresAt", expiresAt);
     }
 
-    /** RFC 9457 members; {@code Message} is what the original's clients read. */
+    /** A problem document (RFC 9457), plus {@code Message} for clients of the original API Drive. */
     public static Document problem(Problem problem, String detail) {
         return new Document().with("type", problem.type()).with("title", problem.title())
                 .with("status", problem.status()).with("detail", detail).with("Message", detail);
     }
 
     /**
-     * One failed result of a batch; {@code id} may be null where none was understood. {@code RetryAfter}, in seconds, is
-     * what the header field of that name would say of an exchange by itself.
+     * One failed result of a batch; {@code id} is null if the item was malformed. {@code RetryAfter}, in seconds,
+     * replaces the Retry-After header of a single request.
      */
     static Document failed(ChunkId id, ProblemException failure) {
         Document document = new Document().with("Id", id);

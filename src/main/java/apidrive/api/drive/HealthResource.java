@@ -14,18 +14,18 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Response;
 
-/** For whoever watches: is the process alive, can it do its work, what has it done. */
+/** The routes for monitoring: liveness, readiness and metrics. */
 @Path("/")
 @Produces({Format.JSON_TYPE, Format.TEXT_JSON_TYPE, Format.BSON_TYPE})
 public final class HealthResource {
-    private static final Duration PATIENCE = Duration.ofMillis(2_500);  // monitors wait for 3 s or longer
+    private static final Duration TIMEOUT = Duration.ofMillis(2_500);  // monitors wait for 3 s or longer
 
     private final Readiness readiness;
     private final SharedRun<String> scrape;
 
     public HealthResource(Readiness readiness, PrometheusMeterRegistry metrics) {
         this.readiness = readiness;
-        this.scrape = new SharedRun<>("apidrive-metrics", metrics::scrape, PATIENCE);
+        this.scrape = new SharedRun<>("apidrive-metrics", metrics::scrape, TIMEOUT);
     }
 
     @GET
@@ -34,7 +34,7 @@ public final class HealthResource {
         return new Document().with("Status", "up");
     }
 
-    /** 503 while anything that the node needs is missing. */
+    /** Answers 503 while any readiness check fails. */
     @GET
     @Path("health/ready")
     public Response ready() {
@@ -46,7 +46,7 @@ public final class HealthResource {
                 .entity(new Document().with("Status", isReady ? "up" : "down").with("Checks", details)).build();
     }
 
-    /** In Prometheus' text format 0.0.4. */
+    /** Returns the metrics in the Prometheus text format 0.0.4. */
     @GET
     @Path("metrics")
     @Produces("text/plain; version=0.0.4; charset=utf-8")

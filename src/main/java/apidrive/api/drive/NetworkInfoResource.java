@@ -6,23 +6,23 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 
-/** What a client needs to know of the network, beside its servers, to send chunks straight to where they belong. */
+/**
+ * Returns the network settings that a client needs, besides the server list, to send chunks directly to their
+ * replicas.
+ */
 @Path("/api/drive/network")
 @Produces({Format.JSON_TYPE, Format.TEXT_JSON_TYPE, Format.BSON_TYPE})
 public final class NetworkInfoResource {
-    private final Document facts;
+    private final Document info;
 
-    /**
-     * {@code partitionBits}: ids fall into two to the power of this parts; {@code copies} and {@code ack} hold for stores that
-     * write concern for nothing else.
-     */
+    /** There are 2^{@code partitionBits} partitions; {@code copies} and {@code ack} are the default write concern. */
     public NetworkInfoResource(String name, int partitionBits, int copies, int ack, boolean isClosed) {
-        this.facts = new Document().with("Network", name).with("PartitionBits", partitionBits).with("Copies", copies)
+        this.info = new Document().with("Network", name).with("PartitionBits", partitionBits).with("Copies", copies)
                 .with("Ack", Math.min(ack, copies)).with("Closed", isClosed);
     }
 
     @GET
-    public Document facts() {
-        return facts;
+    public Document info() {
+        return info;
     }
 }

@@ -3,20 +3,20 @@ package apidrive.api.drive;
 import apidrive.api.http.RequestMetrics;
 import apidrive.chunk.ChunkService;
 
-/** How full this node is. */
+/** Measures how busy this node is. */
 public final class NodeLoad {
-    private static final int FULL = 200;  // requests under way at which a node counts as full: a container's usual threads
+    private static final int FULL = 200;  // active requests at full load: the usual size of a container's thread pool
 
     private final ChunkService chunks;
-    private final RequestMetrics traffic;
+    private final RequestMetrics requestMetrics;
 
-    public NodeLoad(ChunkService chunks, RequestMetrics traffic) {
+    public NodeLoad(ChunkService chunks, RequestMetrics requestMetrics) {
         this.chunks = chunks;
-        this.traffic = traffic;
+        this.requestMetrics = requestMetrics;
     }
 
-    /** From 0, idle, to 1, full: the fullest of the threads and the two queues. */
+    /** Returns the highest utilisation among the request threads and the two queues, from 0 (idle) to 1 (full). */
     public double score() {
-        return Math.max(chunks.pressure(), Math.min(1, Math.max(0, traffic.underWay() - 1) / (double) FULL));
+        return Math.max(chunks.pressure(), Math.min(1, Math.max(0, requestMetrics.underWay() - 1) / (double) FULL));
     }
 }

@@ -22,23 +22,23 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Response;
 
-/** What a node says of itself: its room, its load, its API. */
+/** Reports this node's capacity, load and API description. */
 @Path("/api/drive")
 @Produces({Format.JSON_TYPE, Format.TEXT_JSON_TYPE, Format.BSON_TYPE})
 public final class NodeResource {
-    /** Who the node is; {@code version} is the build's. */
+    /** Identifies a node; {@code version} is the build version. */
     public record Identity(NodeId id, URI url, String zone, String version) {
     }
 
     private final ChunkService chunks;
     private final NodeLoad load;
-    private final RequestMetrics traffic;
+    private final RequestMetrics requestMetrics;
     private final MeterRegistry metrics;
 
-    public NodeResource(ChunkService chunks, NodeLoad load, RequestMetrics traffic, MeterRegistry metrics) {
+    public NodeResource(ChunkService chunks, NodeLoad load, RequestMetrics requestMetrics, MeterRegistry metrics) {
         this.chunks = chunks;
         this.load = load;
-        this.traffic = traffic;
+        this.requestMetrics = requestMetrics;
         this.metrics = metrics;
     }
 
@@ -53,7 +53,7 @@ public final class NodeResource {
     @GET
     @Path("load")
     public Document load() {
-        return new Document().with("InFlight", traffic.underWay()).with("Queue", chunks.waiting())
+        return new Document().with("InFlight", requestMetrics.underWay()).with("Queue", chunks.waiting())
                 .with("StoreMs", latencies("apidrive.store")).with("RetrieveMs", latencies("apidrive.retrieve"))
                 .with("Score", load.score());
     }
@@ -70,12 +70,13 @@ public final class NodeResource {
         }
     }
 
-    /** ISO 8601, in days where it is whole days: P30D rather than PT720H. */
+    /** Formats as ISO 8601, in whole days if possible: P30D rather than PT720H. */
     private static String iso(Duration duration) {
-        return duration.equals(Duration.ofDays(duration.toDays())) ? "P" + duration.toDays() + "D" : duration.toString();
+        return duration.equals(Duration.ofDays(duration.toDays())) ? "P" + duration.toDays() + "D"
+                : duration.toString();
     }
 
-    /** Milliseconds that half, 95 and 99 of a hundred recent calls took at most. */
+    /** Returns the 50th, 95th and 99th percentile of recent calls, in milliseconds. */
     private Document latencies(String timer) {
         Document latencies = new Document();
         Timer found = metrics.find(timer).timer();

@@ -28,18 +28,18 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.DriveRequest;
 import jakarta.servlet.http.HttpServletRequest;
 
-/** Chunks as plain bytes under their id, for HTTP's own tools: strong ETag, conditions, ranges. */
+/** Stores and returns chunks as raw bytes for ordinary HTTP tools, with strong ETags, conditions and ranges. */
 public final class RawChunkServlet extends ApiServlet {
     private static final long serialVersionUID = 1L;
     private static final String PATH = "/api/drive/chunk";
     private static final String OCTETS = "application/octet-stream";
-    /** Bytes under an id never change; a day keeps caches from hiding the retrievals that renew the lease. */
+    /** A chunk never changes, but only reads that reach a node renew its lease, so caches keep it for just a day. */
     private static final String CACHE_CONTROL = "max-age=86400, immutable, no-transform";
 
     private final transient ReplicatedChunks chunks;
 
-    public RawChunkServlet(ReplicatedChunks chunks, RequestMetrics traffic, StoreRateLimit admission) {
-        super(traffic, admission);
+    public RawChunkServlet(ReplicatedChunks chunks, RequestMetrics requestMetrics, StoreRateLimit rateLimit) {
+        super(requestMetrics, rateLimit);
         this.chunks = chunks;
     }
 
@@ -75,41 +75,48 @@ public final class RawChunkServlet extends ApiServlet {
         Chunk chunk = stored.chunk();
         String tag = tag(chunk.digest().toString());
         if (Conditions.areUnmet(request, tag)) {
-            return described(304, tag);
+            return withHeaders(304, tag);
         }
         String ifRange = request.getHeader("If-Range");
-        boolean partly = ifRange == null || ifRange.strip().equals(tag);
-        Optional<ByteRange> part = partly ? ByteRange.parse(request.getHeader("Range"), chunk.size()) : Optional.empty();
+        boolean rangeApplies = ifRange == null || ifRange.strip().equals(tag);
+        Optional<ByteRange> part = rangeApplies ? ByteRange.parse(request.getHeader("Range"), chunk.size())
+                : Optional.empty();
         if (part.isEmpty()) {
-            return described(200, tag).body(OCTETS, stored.bytes());
+            return withHeaders(200, tag).body(OCTETS, stored.bytes());
         }
-        return described(206, tag).with("Content-Range", part.get().of(chunk.size()))
+        return withHeaders(206, tag).with("Content-Range", part.get().of(chunk.size()))
                 .body(OCTETS, Arrays.copyOfRange(chunk.data(), part.get().first(), part.get().last() + 1));
     }
 
-    /** As GET would answer, without reading the bytes and without renewing the lease; with {@code here=true} of this node alone. */
+    /** Answers like GET, but neither reads the bytes nor renews the lease. {@code here=true} checks only this node. */
     private Answer head(HttpServletRequest request) {
         ChunkId id = id(request);
         boolean isHere = parameter(request, "here").filter("true"::equals).isPresent();
-        ChunkInfo info = (isHere ? chunks.infoHere(id) : chunks.info(id)).orElseThrow(() -> ChunkProblems.of(CHUNK_NOT_FOUND, id));
+        ChunkInfo info = (isHere ? chunks.infoHere(id) : chunks.info(id))
+                .orElseThrow(() -> ChunkProblems.of(CHUNK_NOT_FOUND, id));
         String tag = tag(info.digest().toString());
-        Answer answer = Conditions.areUnmet(request, tag) ? described(304, tag)
-                : described(200, tag).with("Content-Type", OCTETS).with("Content-Length", info.size());
+        Answer answer = Conditions.areUnmet(request, tag) ? withHeaders(304, tag)
+                : withHeaders(200, tag).with("Content-Type", OCTETS).with("Content-Length", info.size());
         return info.leasedUntil().map(until -> answer.with("Lease-Expires", until)).orElse(answer);
     }
 
-    /** Under an id, refuses bytes that do not hash to it, and, under {@code If-None-Match: *}, a chunk that is kept already. */
+    /**
+     * Stores a chunk. If the path has an id, the bytes must hash to it, and {@code If-None-Match: *} refuses a chunk
+     * that already exists.
+     */
     private Answer put(HttpServletRequest request) throws IOException {
         Optional<ChunkId> wanted = request.getPathInfo() == null ? Optional.empty() : Optional.of(id(request));
-        if (wanted.isPresent() && "*".equals(request.getHeader("If-None-Match")) && chunks.info(wanted.get()).isPresent()) {
-            throw PRECONDITION_FAILED.because("chunk " + wanted.get() + " is kept already");
+        boolean mustBeNew = wanted.isPresent() && "*".equals(request.getHeader("If-None-Match"));
+        if (mustBeNew && chunks.info(wanted.get()).isPresent()) {
+            throw PRECONDITION_FAILED.because("chunk " + wanted.get() + " already exists");
         }
         Chunk chunk = Chunk.of(Bodies.read(request.getInputStream(), Bodies.declared(request), Chunk.MAX_BYTES));
         if (wanted.isPresent() && !chunk.id().equals(wanted.get())) {
             throw DIGEST_MISMATCH.because("these bytes have the id " + chunk.id() + ", not " + wanted.get());
         }
         admit(request);
-        return ReplicaHeader.name(chunks, chunks.store(chunk, writeConcern(request)), ContentNegotiation.type(request));
+        return ReplicaHeader.name(chunks, chunks.store(chunk, writeConcern(request)),
+                ContentNegotiation.type(request));
     }
 
     private WriteConcern writeConcern(HttpServletRequest request) {
@@ -117,7 +124,10 @@ public final class RawChunkServlet extends ApiServlet {
                 parameter(request, "ack").map(DriveRequest::ack).orElse(null));
     }
 
-    /** Of the query alone: the container would look for it in a body that calls itself a form, as curl's does, and eat the chunk. */
+    /**
+     * Reads a parameter from the query string only. {@code getParameter} would consume the chunk if the body has the
+     * media type of a form, which is curl's default.
+     */
     private static Optional<String> parameter(HttpServletRequest request, String name) {
         String query = Optional.ofNullable(request.getQueryString()).orElse("");
         return Arrays.stream(query.split("&")).filter(pair -> pair.startsWith(name + "="))
@@ -133,7 +143,7 @@ public final class RawChunkServlet extends ApiServlet {
         return '"' + digest + '"';
     }
 
-    private static Answer described(int status, String tag) {
+    private static Answer withHeaders(int status, String tag) {
         return Answer.of(status).with("ETag", tag).with("Accept-Ranges", "bytes").with("Cache-Control", CACHE_CONTROL);
     }
 }

@@ -12,17 +12,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether a node can do its work. Answers within two seconds, also when the database accepts connections and then says
- * nothing.
+ * Checks whether a node can serve requests. Answers within two seconds, even if the database accepts connections and
+ * then hangs.
  */
 public final class Readiness {
     private static final Logger LOG = LoggerFactory.getLogger(Readiness.class);
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final long VALID_NANOS = Duration.ofSeconds(1).toNanos();  // one request for metrics checks once
 
     private final Map<String, BooleanSupplier> checks;
     private final Map<String, Boolean> passed = new ConcurrentHashMap<>();
-    private final SharedRun<Boolean> run = new SharedRun<>("apidrive-readiness", this::check, PATIENCE);
+    private final SharedRun<Boolean> run = new SharedRun<>("apidrive-readiness", this::check, TIMEOUT);
     private Map<String, Boolean> last = Map.of();
     private long lastNanos;
 

@@ -7,17 +7,20 @@ import apidrive.api.http.Answer;
 import apidrive.replication.ReplicatedChunks;
 import apidrive.replication.write.WriteResult;
 
-/** Tells who keeps a chunk that was stored, so that the client can note it down. */
+/** Reports the replicas of a stored chunk, so that the client can record them. */
 final class ReplicaHeader {
-    /** The base URLs of the servers that keep the chunk durably by the time of the answer, comma-separated. */
+    /** The comma-separated base URLs of the servers that have the chunk on disk when the answer is sent. */
     static final String FIELD = "Chunk-Holders";
 
     private ReplicaHeader() {
     }
 
-    /** The answer to a store, with the holders in a header field: the original's contract has no member for them. */
+    /**
+     * Returns the answer to a store. The replicas go in a header, because the original body has no member for them.
+     */
     static Answer name(ReplicatedChunks chunks, WriteResult stored, String mediaType) {
-        return Answer.of(ChunkDocuments.stored(stored.info()), mediaType).with(FIELD, String.join(", ", texts(chunks, stored)));
+        return Answer.of(ChunkDocuments.stored(stored.info()), mediaType)
+                .with(FIELD, String.join(", ", texts(chunks, stored)));
     }
 
     static List<String> texts(ReplicatedChunks chunks, WriteResult stored) {

@@ -39,20 +39,20 @@ import jakarta.ws.rs.core.Response;
 @Path("/api/drive/servers")
 @Produces({Format.JSON_TYPE, Format.TEXT_JSON_TYPE, Format.BSON_TYPE})
 public final class ServersResource {
-    private static final int MOST_ROWS = 10_000;
-    private static final int MOST_LOOKED_AT = 200_000;  // for one page: a filter that few pass is no reason to work for seconds
-    private static final int MOST_NEAR = 100;
-    private static final int MOST_LINKS = 20;
-    private static final int MOST_ZONES_KEPT = 100;
-    private static final Duration NEAR_KEPT = Duration.ofSeconds(30);
+    private static final int MAX_ROWS = 10_000;
+    private static final int MAX_SCANNED = 200_000;  // members for each page: limits the work if few match the filter
+    private static final int MAX_NEAR = 100;
+    private static final int MAX_LINKS = 20;
+    private static final int MAX_CACHED_ZONES = 100;
+    private static final Duration NEAR_CACHE_TTL = Duration.ofSeconds(30);
 
     private final Membership membership;
     private final ChunkService chunks;
     private final NodeLoad load;
     private final InstantSource clock;
-    private final String salt = UUID.randomUUID().toString();  // revisions begin anew with each process
-    private final Cache<String, List<NodeId>> near = Caffeine.newBuilder().maximumSize(MOST_ZONES_KEPT)
-            .expireAfterWrite(NEAR_KEPT).executor(Runnable::run).build();
+    private final String salt = UUID.randomUUID().toString();  // revision numbers restart with each process
+    private final Cache<String, List<NodeId>> near = Caffeine.newBuilder().maximumSize(MAX_CACHED_ZONES)
+            .expireAfterWrite(NEAR_CACHE_TTL).executor(Runnable::run).build();
 
     public ServersResource(Membership membership, ChunkService chunks, NodeLoad load, InstantSource clock) {
         this.membership = membership;
@@ -62,9 +62,10 @@ public final class ServersResource {
     }
 
     /**
-     * At most {@code limit} servers, 1 to 10,000, ascending by id, those with an id above {@code after}; a Link to the
-     * next page while there may be more. With {@code near}, a zone, empty for this node's: some of that zone and some
-     * links outside it, on one page, others every day. The tag changes with the list, not with how its servers fare.
+     * Returns up to {@code limit} servers (1 to 10,000) with ids above {@code after}, ascending; a Link header points
+     * to the next page. With {@code near} (a zone; empty for this node's zone), returns a single page with some
+     * servers inside and some outside that zone; the selection changes daily. The ETag changes with the list, but not
+     * with the load of its servers.
      */
     @GET
     public Response servers(@QueryParam("zone") String zone, @QueryParam("state") String state,
@@ -73,56 +74,59 @@ public final class ServersResource {
         Predicate<Member> filter = filter(zone, state);
         NodeId first = after.isEmpty() ? NodeId.LOWEST
                 : NodeId.parse(after).orElseThrow(() -> MALFORMED.because("after is not a server's id"));
-        int most = limit(limit);
-        EntityTag tag = new EntityTag(salt + "-" + membership.table().revision() + (nearTo == null ? "" : "-" + today()), true);
+        int maxRows = limit(limit);
+        EntityTag tag = new EntityTag(salt + "-" + membership.table().revision()
+                + (nearTo == null ? "" : "-" + today()), true);
         Response.ResponseBuilder unchanged = request.evaluatePreconditions(tag);
         if (unchanged != null) {
             return unchanged.build();
         }
         if (nearTo != null) {
             return Response.ok(near(nearTo.isEmpty() ? membership.self().profile().zone() : nearTo).stream()
-                    .flatMap(id -> membership.table().find(id).stream()).filter(filter).map(this::described).toList())
+                    .flatMap(id -> membership.table().find(id).stream()).filter(filter).map(this::describe).toList())
                     .tag(tag).build();
         }
-        return page(first, most, filter, (zone == null ? "" : "&zone=" + escaped(zone)) + (state == null ? "" : "&state="
-                + escaped(state))).tag(tag).build();
+        String zoneQuery = zone == null ? "" : "&zone=" + urlEncode(zone);
+        String stateQuery = state == null ? "" : "&state=" + urlEncode(state);
+        return page(first, maxRows, filter, zoneQuery + stateQuery).tag(tag).build();
     }
 
-    private Response.ResponseBuilder page(NodeId first, int most, Predicate<Member> filter, String filters) {
+    private Response.ResponseBuilder page(NodeId first, int maxRows, Predicate<Member> filter, String filters) {
         List<Document> found = new ArrayList<>();
         NodeId after = first;
-        int lookedAt = 0;
+        int scanned = 0;
         while (true) {
-            List<Member> page = membership.table().page(after, Math.min(MemberTable.MAX_PAGE, most));
+            List<Member> page = membership.table().page(after, Math.min(MemberTable.MAX_PAGE, maxRows));
             for (Member member : page) {
                 if (filter.test(member)) {
-                    found.add(described(member));
+                    found.add(describe(member));
                 }
                 after = member.id();
-                if (found.size() == most) {
+                if (found.size() == maxRows) {
                     break;
                 }
             }
-            lookedAt += page.size();
+            scanned += page.size();
             boolean isLast = membership.table().page(after, 1).isEmpty();
-            if (isLast || found.size() == most || lookedAt >= MOST_LOOKED_AT) {
+            if (isLast || found.size() == maxRows || scanned >= MAX_SCANNED) {
                 Response.ResponseBuilder answer = Response.ok(found);
                 return isLast ? answer
-                        : answer.header("Link", "<?after=" + after + "&limit=" + most + filters + ">; rel=\"next\"");
+                        : answer.header("Link",
+                                "<?after=" + after + "&limit=" + maxRows + filters + ">; rel=\"next\"");
             }
         }
     }
 
-    /** Goes through the whole list, one caller at a time, and keeps what it chose for a while. */
+    /** Returns the cached selection for a zone. A cache miss scans the whole list, one caller at a time. */
     private List<NodeId> near(String zone) {
-        List<NodeId> kept = near.getIfPresent(zone);
-        return kept != null ? kept : chosen(zone);
+        List<NodeId> cached = near.getIfPresent(zone);
+        return cached != null ? cached : choose(zone);
     }
 
-    private synchronized List<NodeId> chosen(String zone) {
+    private synchronized List<NodeId> choose(String zone) {
         return near.get(zone, name -> {
             long seed = today() * 31 + name.hashCode() * 0x9E3779B97F4A7C15L + membership.id().low();
-            Neighbourhood neighbourhood = new Neighbourhood(name, seed, MOST_NEAR, MOST_LINKS);
+            Neighbourhood neighbourhood = new Neighbourhood(name, seed, MAX_NEAR, MAX_LINKS);
             NodeId after = NodeId.LOWEST;
             while (true) {
                 List<Member> page = membership.table().page(after, MemberTable.MAX_PAGE);
@@ -140,10 +144,11 @@ public final class ServersResource {
         return clock.instant().atZone(ZoneOffset.UTC).toLocalDate().toEpochDay();
     }
 
-    private Document described(Member member) {
+    private Document describe(Member member) {
         boolean isSelf = member.id().equals(membership.id());
         Optional<LoadReport> vitals = isSelf
-                ? Optional.of(new LoadReport(chunks.slots().used(), (float) load.score(), membership.vitals().lacking()))
+                ? Optional.of(new LoadReport(chunks.slots().used(), (float) load.score(),
+                        membership.vitals().lacking()))
                 : member.vitals();
         long total = member.profile().slots();
         Long used = vitals.map(LoadReport::slotsUsed).orElse(null);
@@ -164,19 +169,19 @@ public final class ServersResource {
             return inZone;
         }
         ServerState wanted = ServerState.parse(state).orElseThrow(() -> MALFORMED.because(
-                "state is none of active, read-only, draining, suspect, dead, left"));
+                "state must be one of active, read-only, draining, suspect, dead, left"));
         return inZone.and(member -> ServerState.of(member) == wanted);
     }
 
     private static int limit(String text) {
         try {
-            return (int) Math.max(1, Math.min(MOST_ROWS, Long.parseLong(text)));
+            return (int) Math.max(1, Math.min(MAX_ROWS, Long.parseLong(text)));
         } catch (NumberFormatException e) {
             throw MALFORMED.because("limit is not a whole number", e);
         }
     }
 
-    private static String escaped(String text) {
+    private static String urlEncode(String text) {
         return URLEncoder.encode(text, UTF_8);
     }
 }

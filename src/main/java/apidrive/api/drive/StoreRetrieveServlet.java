@@ -21,18 +21,21 @@ import apidrive.wire.Format;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
-/** Stores and returns chunks by the original's contracts. Bodies: {@link apidrive.wire}; examples: the documentation page "API". */
+/**
+ * Stores and returns chunks with the request bodies of the original API Drive. Bodies: {@link apidrive.wire};
+ * examples: the documentation page "API".
+ */
 public final class StoreRetrieveServlet extends ApiServlet {
     private static final long serialVersionUID = 1L;
     private static final String STORE = "/api/drive/store";
     private static final String RETRIEVE = "/api/drive/retrieve";
-    /** A full chunk as a JSON array of numbers takes four characters a byte; the same again for spaces and other members. */
+    /** A full chunk as a JSON array takes four characters for each byte; doubled for whitespace and other members. */
     static final int MOST_BYTES = 512 * 1024;
 
     private final transient ReplicatedChunks chunks;
 
-    public StoreRetrieveServlet(ReplicatedChunks chunks, RequestMetrics traffic, StoreRateLimit admission) {
-        super(traffic, admission);
+    public StoreRetrieveServlet(ReplicatedChunks chunks, RequestMetrics requestMetrics, StoreRateLimit rateLimit) {
+        super(requestMetrics, rateLimit);
         this.chunks = chunks;
     }
 
@@ -51,22 +54,23 @@ public final class StoreRetrieveServlet extends ApiServlet {
         return Set.of("POST");
     }
 
-    /** A retrieve contract sent to {@code store} is answered as one: the original served both under this route. */
+    /** Also accepts a retrieve request at {@code store}, because the original API Drive served both there. */
     @Override
     protected Answer answer(HttpServletRequest request) throws IOException {
-        DriveRequest contract = read(request);
-        if (request.getServletPath().equals(RETRIEVE) || contract.isRetrieve()) {
-            return retrieved(retrieve(contract), ContentNegotiation.type(request));
+        DriveRequest body = read(request);
+        if (request.getServletPath().equals(RETRIEVE) || body.isRetrieve()) {
+            return retrieved(retrieve(body), ContentNegotiation.type(request));
         }
-        Chunk chunk = Chunk.of(contract.requireData());
+        Chunk chunk = Chunk.of(body.requireData());
         admit(request);
-        return ReplicaHeader.name(chunks, chunks.store(chunk, chunks.writeConcern(contract.copies(), contract.ack())), ContentNegotiation.type(request));
+        return ReplicaHeader.name(chunks, chunks.store(chunk, chunks.writeConcern(body.copies(), body.ack())),
+                ContentNegotiation.type(request));
     }
 
-    private StoredChunk retrieve(DriveRequest contract) {
-        return chunks.find(contract.requireId())
-                .or(() -> contract.otherReading().flatMap(chunks::find))
-                .orElseGet(() -> chunks.retrieve(contract.id()));
+    private StoredChunk retrieve(DriveRequest body) {
+        return chunks.find(body.requireId())
+                .or(() -> body.otherReading().flatMap(chunks::find))
+                .orElseGet(() -> chunks.retrieve(body.id()));
     }
 
     private static Answer retrieved(StoredChunk stored, String mediaType) {

@@ -16,27 +16,28 @@ final class AttachmentStub {
     }
 
     /** Describes a file that was stored, or found by its name. */
-    static Answer of(DtfcFile content) {
-        return answer(TYPE, described(new Document(), content, content.mediaType()).with("stub", true));
+    static Answer of(DtfcFile file) {
+        return answer(TYPE, describe(new Document(), file, file.mediaType()).with("stub", true));
     }
 
     /** Describes a file that was deleted. The media type has no parameters; it is empty if it is the default type. */
-    static Answer deleted(DtfcFile content) {
-        String type = Label.of(content.mediaType(), null).plainType();
-        return answer(TYPE_IN_UTF8, described(new Document().with("deleted", true), content, type.equals(Label.OCTETS) ? "" : type)
+    static Answer deleted(DtfcFile file) {
+        String type = Label.of(file.mediaType(), null).plainType();
+        return answer(TYPE_IN_UTF8,
+                describe(new Document().with("deleted", true), file, type.equals(Label.OCTETS) ? "" : type)
                 .with("stub", true));
     }
 
     /** Describes a file together with the metadata in it, for which dtfc defines no format. */
-    static Answer facts(DtfcFile content, Map<String, Object> facts) {
+    static Answer facts(DtfcFile file, Map<String, Object> facts) {
         Document metadata = new Document();
         facts.forEach(metadata::with);
-        return answer(Format.JSON_TYPE, described(new Document(), content, content.mediaType()).with("metadata", metadata));
+        return answer(Format.JSON_TYPE, describe(new Document(), file, file.mediaType()).with("metadata", metadata));
     }
 
-    private static Document described(Document document, DtfcFile content, String type) {
-        return document.with("sha512", content.sha512()).with("filename", content.fileName())
-                .with("length", content.object().size())
+    private static Document describe(Document document, DtfcFile file, String type) {
+        return document.with("sha512", file.sha512()).with("filename", file.fileName())
+                .with("length", file.object().size())
                 .with("content_type", type);
     }
 

@@ -23,12 +23,14 @@ public final class CopyRules {
      * without parameters; null for the usual number.
      */
     Integer of(String fileName, String type) {
-        return rules.stream().filter(rule -> rule.pattern().matcher(fileName).matches() || rule.pattern().matcher(type).matches())
+        return rules.stream()
+                .filter(rule -> rule.pattern().matcher(fileName).matches() || rule.pattern().matcher(type).matches())
                 .findFirst().map(Rule::copies).orElse(null);
     }
 
     private static Pattern pattern(String glob) {
-        return Pattern.compile(Arrays.stream(glob.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*")),
+        return Pattern.compile(Arrays.stream(glob.split("\\*", -1)).map(Pattern::quote)
+                .collect(Collectors.joining(".*")),
                 Pattern.CASE_INSENSITIVE);
     }
 }

@@ -31,18 +31,18 @@ final class CouchSessions {
     /** Base64 as CouchDB writes it: without characters that could end the header field. */
     private static final Pattern VALUE = Pattern.compile("[A-Za-z0-9+/=_-]{1,1024}");
     private static final String PREFIX = "couchdb:";
-    private static final int MOST_BYTES = 64 * 1024;
-    private static final int MOST_NAME = 256;
-    private static final int MOST_KNOWN = 10_000;
-    private static final int ASKED_AT_ONCE = 4;  // requests to CouchDB for one address, which may send invented cookies
-    private static final Duration KNOWN = Duration.ofMinutes(1);
-    private static final Duration LIMIT = Duration.ofSeconds(2);
+    private static final int MAX_BYTES = 64 * 1024;
+    private static final int MAX_NAME_LENGTH = 256;
+    private static final int MAX_CACHED = 10_000;
+    private static final int MAX_CONCURRENT_LOOKUPS = 4;  // for one address, which may send invented cookies
+    private static final Duration CACHE_TTL = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final Optional<URI> session;
-    private final ConcurrencyLimit asking = new ConcurrencyLimit(ASKED_AT_ONCE);
+    private final ConcurrencyLimit asking = new ConcurrencyLimit(MAX_CONCURRENT_LOOKUPS);
     /** The users by the SHA-256 of their cookies: a cookie is as secret as a password. */
-    private final Cache<Digest, Optional<String>> known =
-            Caffeine.newBuilder().maximumSize(MOST_KNOWN).expireAfterWrite(KNOWN).executor(Runnable::run).build();
+    private final Cache<Digest, Optional<String>> cache =
+            Caffeine.newBuilder().maximumSize(MAX_CACHED).expireAfterWrite(CACHE_TTL).executor(Runnable::run).build();
 
     /** {@code couch} is the URL of the CouchDB; if it is empty, no request has a user. */
     CouchSessions(Optional<URI> couch) {
@@ -57,15 +57,17 @@ final class CouchSessions {
         if (session.isEmpty() || request.getCookies() == null) {
             return Optional.empty();
         }
-        return Arrays.stream(request.getCookies()).filter(cookie -> cookie.getName().equals(COOKIE)).map(Cookie::getValue)
-                .filter(value -> VALUE.matcher(value).matches()).findFirst().flatMap(value -> user(value, address)).map(PREFIX::concat);
+        return Arrays.stream(request.getCookies()).filter(cookie -> cookie.getName().equals(COOKIE))
+                .map(Cookie::getValue)
+                .filter(value -> VALUE.matcher(value).matches()).findFirst().flatMap(value -> user(value, address))
+                .map(PREFIX::concat);
     }
 
     private Optional<String> user(String cookie, String address) {
         Digest key = Digest.of(cookie.getBytes(StandardCharsets.US_ASCII));
-        Optional<String> before = known.getIfPresent(key);
-        if (before != null) {
-            return before;
+        Optional<String> cached = cache.getIfPresent(key);
+        if (cached != null) {
+            return cached;
         }
         try {
             asking.enter(address);
@@ -73,8 +75,8 @@ final class CouchSessions {
             return Optional.empty();
         }
         try {
-            Optional<String> name = ask(cookie);
-            known.put(key, name);
+            Optional<String> name = fetchUser(cookie);
+            cache.put(key, name);
             return name;
         } catch (IOException | ProblemException e) {
             LOG.warn("CouchDB session not checked url={} cause={}", session.get(), e.toString());
@@ -84,14 +86,14 @@ final class CouchSessions {
         }
     }
 
-    private Optional<String> ask(String cookie) throws IOException {
+    private Optional<String> fetchUser(String cookie) throws IOException {
         HttpURLConnection request = (HttpURLConnection) session.get().toURL().openConnection();
-        request.setConnectTimeout((int) LIMIT.toMillis());
-        request.setReadTimeout((int) LIMIT.toMillis());
+        request.setConnectTimeout((int) TIMEOUT.toMillis());
+        request.setReadTimeout((int) TIMEOUT.toMillis());
         request.setInstanceFollowRedirects(false);
         request.setRequestProperty("Accept", Format.JSON_TYPE);
         request.setRequestProperty("Cookie", COOKIE + "=" + cookie);
-        try (DelayedAction alarm = new DelayedAction(LIMIT, request::disconnect)) {
+        try (DelayedAction timeout = new DelayedAction(TIMEOUT, request::disconnect)) {
             int status = request.getResponseCode();
             if (status == 401) {
                 return Optional.empty();
@@ -100,7 +102,7 @@ final class CouchSessions {
                 throw new IOException("status " + status);
             }
             try (InputStream body = request.getInputStream()) {
-                return name(body.readNBytes(MOST_BYTES));
+                return name(body.readNBytes(MAX_BYTES));
             }
         } finally {
             request.disconnect();
@@ -109,10 +111,10 @@ final class CouchSessions {
 
     /** Reads the name of the user; empty if there is no session. */
     private static Optional<String> name(byte[] body) throws IOException {
-        if (body.length == MOST_BYTES) {
-            throw new IOException("more than " + MOST_BYTES + " bytes");
+        if (body.length == MAX_BYTES) {
+            throw new IOException("more than " + MAX_BYTES + " bytes");
         }
         return Format.JSON.readDocument(body).get("userCtx", Document.class).flatMap(user -> user.text("name"))
-                .filter(name -> !name.isEmpty() && name.length() <= MOST_NAME);
+                .filter(name -> !name.isEmpty() && name.length() <= MAX_NAME_LENGTH);
     }
 }

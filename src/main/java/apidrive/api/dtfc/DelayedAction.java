@@ -3,8 +3,8 @@ package apidrive.api.dtfc;
 import java.time.Duration;
 
 /**
- * Runs an action after a delay, unless it is closed before. (The thread of {@code CompletableFuture.delayedExecutor}
- * would keep the classes of a web application in memory that has been removed.)
+ * Runs an action after a delay, unless it is closed first. (The thread of {@code CompletableFuture.delayedExecutor}
+ * would keep the classes of an undeployed web application in memory.)
  */
 final class DelayedAction implements AutoCloseable {
     private final Thread thread;

@@ -15,27 +15,27 @@ import jakarta.servlet.http.HttpServletRequest;
 /** Answers reads of files and of their metadata. */
 public final class DownloadHandler {
     private final ObjectReader reader;
-    private final LocalObjects own;
-    private final ObjectResponder handout;
-    private final MediaMetadata facts = new MediaMetadata();
+    private final LocalObjects localObjects;
+    private final ObjectResponder responder;
+    private final MediaMetadata media = new MediaMetadata();
 
-    public DownloadHandler(ObjectReader reader, LocalObjects own, ObjectResponder handout) {
+    public DownloadHandler(ObjectReader reader, LocalObjects localObjects, ObjectResponder responder) {
         this.reader = reader;
-        this.own = own;
-        this.handout = handout;
+        this.localObjects = localObjects;
+        this.responder = responder;
     }
 
     /** Returns the answer to a GET or HEAD; empty if {@code hereOnly} and a chunk is not on this node. */
-    Optional<Answer> give(DtfcFile content, boolean hereOnly, HttpServletRequest request) {
-        Optional<OpenObject> object = hereOnly ? own.find(content.object())
-                : Optional.of(reader.open(content.object(), content.sha512()));
-        Optional<String> name = Optional.of(content.fileName()).filter(text -> !text.isEmpty());
-        return object.map(open -> handout.of(open, content.shown(), content.storedAt(),
+    Optional<Answer> give(DtfcFile file, boolean hereOnly, HttpServletRequest request) {
+        Optional<OpenObject> object = hereOnly ? localObjects.find(file.object())
+                : Optional.of(reader.open(file.object(), file.sha512()));
+        Optional<String> name = Optional.of(file.fileName()).filter(text -> !text.isEmpty());
+        return object.map(open -> responder.of(open, file.shown(), file.storedAt(),
                 Map.of("Content-Disposition", Disposition.of(true, name)), request));
     }
 
     /** Returns the metadata in the file; empty if it cannot be read. Throws what a retrieval throws. */
-    Optional<Map<String, Object>> facts(DtfcFile content) throws IOException {
-        return facts.of(reader.open(content.object()), content.fileName());
+    Optional<Map<String, Object>> facts(DtfcFile file) throws IOException {
+        return media.of(reader.open(file.object()), file.fileName());
     }
 }

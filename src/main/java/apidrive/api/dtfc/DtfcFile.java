@@ -6,13 +6,13 @@ import apidrive.manifest.Label;
 import apidrive.manifest.StoredObject;
 
 /**
- * What clients of dtfc get for a SHA-512.
+ * The file that clients of dtfc get for a SHA-512.
  *
  * @param fileName the last file name of the bytes, as dtfc writes it; empty if there is none
  * @param storedAt when the bytes were last stored; {@link Instant#EPOCH} if another protocol stored them
  */
 record DtfcFile(String fileName, StoredObject object, Instant storedAt) {
-    /** In lower-case hexadecimal digits. */
+    /** Returns the hash in lower-case hexadecimal digits. */
     String sha512() {
         return object.digests().sha512();
     }

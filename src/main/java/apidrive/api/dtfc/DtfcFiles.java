@@ -35,17 +35,17 @@ public final class DtfcFiles {
     private final Directory directory;
     private final Listing listing;
     private final ObjectReader reader;
-    private final Tombstones marks;
+    private final Tombstones tombstones;
     private final boolean deletedStays;
 
     /** If {@code deletedStays}, bytes that were deleted cannot be stored again. */
-    public DtfcFiles(Files files, Directory directory, Listing listing, ObjectReader reader, Tombstones marks,
+    public DtfcFiles(Files files, Directory directory, Listing listing, ObjectReader reader, Tombstones tombstones,
             boolean deletedStays) {
         this.files = files;
         this.directory = directory;
         this.listing = listing;
         this.reader = reader;
-        this.marks = marks;
+        this.tombstones = tombstones;
         this.deletedStays = deletedStays;
     }
 
@@ -54,28 +54,29 @@ public final class DtfcFiles {
      * it.
      */
     Optional<DtfcFile> find(String sha512, Caller caller) {
-        Optional<Tombstone> mark = marks.find(sha512);
-        requireAllowed(mark);
-        return mark.isPresent() ? Optional.empty()
-                : files.find(path(sha512), caller).map(DtfcFiles::content).or(() -> reader.openByHash(sha512).map(open ->
+        Optional<Tombstone> tombstone = tombstones.find(sha512);
+        requireAllowed(tombstone);
+        return tombstone.isPresent() ? Optional.empty()
+                : files.find(path(sha512), caller).map(DtfcFiles::content)
+                .or(() -> reader.openByHash(sha512).map(open ->
                         new DtfcFile(FileNames.plain(open.object().label().fileName().orElse("")), open.object(),
                                 Instant.EPOCH)));
     }
 
-    /** Whether the bytes were deleted or are marked, so that no client gets them. */
+    /** Whether the hash has a tombstone, so that no client gets the bytes. */
     boolean isHidden(String sha512) {
-        return marks.find(sha512).isPresent();
+        return tombstones.find(sha512).isPresent();
     }
 
-    /** Returns those of these hashes that are marked. */
+    /** Returns the hashes that have a tombstone. */
     Set<String> marked(Collection<String> sha512s) {
-        return marks.among(sha512s);
+        return tombstones.among(sha512s);
     }
 
-    /** Returns the bytes that were last stored under a file name. Throws as {@link #find}. */
+    /** Returns the bytes that were last stored under a file name. Throws FORBIDDEN if they are forbidden. */
     Optional<DtfcFile> named(String fileName, Caller caller) {
         String plain = FileNames.plain(fileName);
-        return plain.isEmpty() ? Optional.empty() : marks.named(plain).flatMap(sha512 -> find(sha512, caller))
+        return plain.isEmpty() ? Optional.empty() : tombstones.named(plain).flatMap(sha512 -> find(sha512, caller))
                 .map(found -> new DtfcFile(plain, found.object(), found.storedAt()));
     }
 
@@ -89,7 +90,7 @@ public final class DtfcFiles {
             return path(object.digests().sha512());
         }, caller, Precondition.NONE, upload);
         DtfcFile content = content(written.version());
-        marks.stored(content.sha512(), content.fileName());
+        tombstones.stored(content.sha512(), content.fileName());
         return content;
     }
 
@@ -99,7 +100,7 @@ public final class DtfcFiles {
     Optional<DtfcFile> delete(String sha512, Caller caller) {
         Optional<DtfcFile> content = find(sha512, caller);
         content.ifPresent(found -> {
-            marks.deleted(sha512);
+            tombstones.deleted(sha512);
             delete(sha512, caller, Precondition.NONE);
         });
         return content;
@@ -121,7 +122,7 @@ public final class DtfcFiles {
             }
         });
         if (isDeleted) {
-            marks.deleted(sha512);
+            tombstones.deleted(sha512);
         }
         return isDeleted;
     }
@@ -139,15 +140,15 @@ public final class DtfcFiles {
     }
 
     private void requireStorable(String sha512) {
-        Optional<Tombstone> mark = marks.find(sha512);
-        requireAllowed(mark);
-        if (mark.filter(one -> one == Tombstone.HIDDEN || deletedStays).isPresent()) {
-            throw OBJECT_DELETED.because("these bytes were deleted here for good");
+        Optional<Tombstone> tombstone = tombstones.find(sha512);
+        requireAllowed(tombstone);
+        if (tombstone.filter(one -> one == Tombstone.HIDDEN || deletedStays).isPresent()) {
+            throw OBJECT_DELETED.because("these bytes were deleted permanently");
         }
     }
 
-    private static void requireAllowed(Optional<Tombstone> mark) {
-        if (mark.filter(Tombstone.FORBIDDEN::equals).isPresent()) {
+    private static void requireAllowed(Optional<Tombstone> tombstone) {
+        if (tombstone.filter(Tombstone.FORBIDDEN::equals).isPresent()) {
             throw FORBIDDEN.because("an administrator has forbidden these bytes");
         }
     }

@@ -8,20 +8,20 @@ import java.util.Optional;
 public enum DtfcMethod {
     PUT("Uploading"), GET("Downloading"), HEAD("Asking"), DELETE("Deletion");
 
-    private final String deed;
+    private final String action;
 
-    DtfcMethod(String deed) {
-        this.deed = deed;
+    DtfcMethod(String action) {
+        this.action = action;
     }
 
     /** Returns the method of a request; empty for others. */
     static Optional<DtfcMethod> of(String text) {
-        return Arrays.stream(values()).filter(verb -> verb.name().equals(text)).findFirst();
+        return Arrays.stream(values()).filter(method -> method.name().equals(text)).findFirst();
     }
 
     /** Returns the method from its name in lower case; empty for other texts. */
     public static Optional<DtfcMethod> ofText(String text) {
-        return Arrays.stream(values()).filter(verb -> verb.text().equals(text)).findFirst();
+        return Arrays.stream(values()).filter(method -> method.text().equals(text)).findFirst();
     }
 
     /** Returns the name in lower case, as administrators write it. */
@@ -31,6 +31,6 @@ public enum DtfcMethod {
 
     /** Returns the text of the error while the method is turned off. */
     String refusal() {
-        return "403 Forbidden. " + deed + " is disabled.\n";
+        return "403 Forbidden. " + action + " is disabled.\n";
     }
 }

@@ -15,12 +15,14 @@ record DtfcPath(String first, Optional<String> option) {
     static final int DIGITS = 128;
     private static final Pattern SHA512 = Pattern.compile("[0-9a-fA-F]{" + DIGITS + "}");
 
-    /** Returns the address; empty for other paths. */
+    /** Parses a path; empty if it has another form. */
     static Optional<DtfcPath> of(String path) {
         String[] segments = path.split("/", -1);
-        boolean isOne = segments.length == 2;
-        return !isOne && segments.length != 3 || segments[1].isEmpty() ? Optional.empty()
-                : Optional.of(new DtfcPath(segments[1], isOne || segments[2].isEmpty() ? Optional.empty() : Optional.of(segments[2])));
+        if (segments.length < 2 || segments.length > 3 || segments[1].isEmpty()) {
+            return Optional.empty();
+        }
+        boolean hasOption = segments.length == 3 && !segments[2].isEmpty();
+        return Optional.of(new DtfcPath(segments[1], hasOption ? Optional.of(segments[2]) : Optional.empty()));
     }
 
     /** Returns the hash in lower case; empty if {@link #first} is not a hash. */

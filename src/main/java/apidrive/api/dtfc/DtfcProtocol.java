@@ -17,32 +17,33 @@ import jakarta.servlet.http.HttpServletRequest;
 public final class DtfcProtocol implements Protocol {
     private static final String HEALTH = "/health.html";
     private static final String REFRESH = "/refreshpeers.html";
-    private static final String FACTS = "ffmetadata";
-    private static final String EVERYWHERE = "allpeers";
+    private static final String METADATA = "ffmetadata";
+    private static final String ALL_PEERS = "allpeers";
     private static final String LOOK_UP = "sha512";
 
-    private final UploadHandler storing;
-    private final DownloadHandler giving;
-    private final PeerFetch loading;
-    private final DtfcFiles contents;
+    private final UploadHandler uploads;
+    private final DownloadHandler downloads;
+    private final PeerFetch peerFetch;
+    private final DtfcFiles files;
     private final MethodSwitches switches;
     private final BooleanSupplier isReady;
     private final HttpsRedirect redirect;
-    private final ConcurrencyLimit crowd;
+    private final ConcurrencyLimit transfers;
     private final CouchSessions sessions;
     private final ClientAddresses addresses;
 
-    /** {@code isReady} tells whether the node can do its work. */
-    public DtfcProtocol(UploadHandler storing, DownloadHandler giving, PeerFetch loading, DtfcFiles contents, MethodSwitches switches, BooleanSupplier isReady,
+    /** {@code isReady} reports whether the node can serve requests. */
+    public DtfcProtocol(UploadHandler uploads, DownloadHandler downloads, PeerFetch peerFetch, DtfcFiles files,
+            MethodSwitches switches, BooleanSupplier isReady,
             NodeConfig.Dtfc settings, ClientAddresses addresses) {
-        this.storing = storing;
-        this.giving = giving;
-        this.loading = loading;
-        this.contents = contents;
+        this.uploads = uploads;
+        this.downloads = downloads;
+        this.peerFetch = peerFetch;
+        this.files = files;
         this.switches = switches;
         this.isReady = isReady;
         this.redirect = new HttpsRedirect(settings.https(), addresses);
-        this.crowd = new ConcurrencyLimit(settings.transfers());
+        this.transfers = new ConcurrencyLimit(settings.transfers());
         this.sessions = new CouchSessions(settings.couchdb());
         this.addresses = addresses;
     }
@@ -54,90 +55,102 @@ public final class DtfcProtocol implements Protocol {
 
     /** Claims each PUT of a single name, and each request for a hash. */
     @Override
-    public boolean claims(String verb, String path) {
-        boolean isOne = path.length() > 1 && path.indexOf('/', 1) < 0;
-        boolean isRead = verb.equals("GET") || verb.equals("HEAD");
-        return verb.equals("PUT") && isOne || isRead && path.equals(HEALTH)
-                || path.length() > DtfcPath.DIGITS && DtfcMethod.of(verb).isPresent() && DtfcPath.of(path).flatMap(DtfcPath::sha512).isPresent();
+    public boolean claims(String method, String path) {
+        boolean isSingleName = path.length() > 1 && path.indexOf('/', 1) < 0;
+        boolean isRead = method.equals("GET") || method.equals("HEAD");
+        if (method.equals("PUT") && isSingleName) {
+            return true;
+        }
+        if (path.equals(HEALTH)) {
+            return isRead;
+        }
+        return path.length() > DtfcPath.DIGITS && DtfcMethod.of(method).isPresent()
+                && DtfcPath.of(path).flatMap(DtfcPath::sha512).isPresent();
     }
 
     @Override
     public Answer answer(HttpServletRequest request, String path) {
         try {
-            return DtfcMethod.of(request.getMethod()).map(verb -> answer(verb, path, request)).orElseGet(DtfcErrors::notFound);
+            return DtfcMethod.of(request.getMethod()).map(method -> answer(method, path, request))
+                    .orElseGet(DtfcErrors::notFound);
         } catch (RuntimeException | Error e) {
             return DtfcErrors.of(e, request);
         }
     }
 
     @Override
-    public Answer refusal(RuntimeException why, HttpServletRequest request) {
-        return DtfcErrors.of(why, request);
+    public Answer refusal(RuntimeException cause, HttpServletRequest request) {
+        return DtfcErrors.of(cause, request);
     }
 
-    private Answer answer(DtfcMethod verb, String path, HttpServletRequest request) {
-        boolean isRead = verb == DtfcMethod.GET || verb == DtfcMethod.HEAD;
+    private Answer answer(DtfcMethod method, String path, HttpServletRequest request) {
+        boolean isRead = method == DtfcMethod.GET || method == DtfcMethod.HEAD;
         if (isRead && path.equals(HEALTH)) {
             return isReady.getAsBoolean() ? DtfcErrors.worded(Answer.of(200), "All systems go.") : DtfcErrors.of(503);
         }
-        if (verb == DtfcMethod.PUT && path.equals(REFRESH)) {
-            loading.refresh();
+        if (method == DtfcMethod.PUT && path.equals(REFRESH)) {
+            peerFetch.refresh();
             return Answer.of(200).with("Content-Length", 0);
         }
-        Optional<DtfcPath> address = DtfcPath.of(path);
-        Optional<Answer> elsewhere = verb == DtfcMethod.GET && address.filter(DtfcPath::isHereOnly).isEmpty() ? redirect.of(request) : Optional.empty();
-        if (elsewhere.isPresent() || address.isEmpty()) {
-            return elsewhere.orElseGet(DtfcErrors::notFound);
+        Optional<DtfcPath> target = DtfcPath.of(path);
+        boolean mayRedirect = method == DtfcMethod.GET && target.filter(DtfcPath::isHereOnly).isEmpty();
+        Optional<Answer> toHttps = mayRedirect ? redirect.of(request) : Optional.empty();
+        if (toHttps.isPresent() || target.isEmpty()) {
+            return toHttps.orElseGet(DtfcErrors::notFound);
         }
-        if (switches.off().contains(verb)) {
-            return DtfcErrors.worded(Answer.of(403), verb.refusal());
+        if (switches.off().contains(method)) {
+            return DtfcErrors.worded(Answer.of(403), method.refusal());
         }
-        return inTurn(verb, address.get(), request);
+        return dispatchWithinLimit(method, target.get(), request);
     }
 
-    private Answer inTurn(DtfcMethod verb, DtfcPath address, HttpServletRequest request) {
+    private Answer dispatchWithinLimit(DtfcMethod method, DtfcPath target, HttpServletRequest request) {
         String from = ClientAddressResolver.client(addresses, request);
         String client = sessions.user(request, from).orElse(from);
-        crowd.enter(client);
+        transfers.enter(client);
         Answer answer;
         try {
-            answer = done(verb, address, request);
+            answer = dispatch(method, target, request);
         } catch (IOException | RuntimeException | Error e) {
             answer = DtfcErrors.of(e, request);
         }
-        return answer.afterwards(() -> crowd.leave(client));
+        return answer.afterwards(() -> transfers.leave(client));
     }
 
-    private Answer done(DtfcMethod verb, DtfcPath address, HttpServletRequest request) throws IOException {
-        return switch (verb) {
-            case PUT -> address.option().isEmpty() ? AttachmentStub.of(storing.store(address.first(), request)) : DtfcErrors.notFound();
-            case GET -> read(address, request, hash -> address.isHereOnly() ? Optional.empty() : loading.load(hash, request));
-            case HEAD -> read(address, request, hash -> Optional.empty());
-            case DELETE -> delete(address, request);
+    private Answer dispatch(DtfcMethod method, DtfcPath target, HttpServletRequest request) throws IOException {
+        return switch (method) {
+            case PUT -> target.option().isEmpty() ? AttachmentStub.of(uploads.store(target.first(), request))
+                    : DtfcErrors.notFound();
+            case GET -> read(target, request, hash -> target.isHereOnly() ? Optional.empty()
+                    : peerFetch.load(hash, request));
+            case HEAD -> read(target, request, hash -> Optional.empty());
+            case DELETE -> delete(target, request);
         };
     }
 
-    /** {@code elsewhere} finds bytes that no node has. */
-    private Answer read(DtfcPath address, HttpServletRequest request, Function<String, Optional<DtfcFile>> elsewhere) throws IOException {
-        if (address.sha512().isEmpty()) {
-            Optional<DtfcFile> named = address.has(LOOK_UP) ? contents.named(address.first(), storing.caller(request))
+    /** {@code fallback} finds bytes that no node has. */
+    private Answer read(DtfcPath target, HttpServletRequest request, Function<String, Optional<DtfcFile>> fallback)
+            throws IOException {
+        if (target.sha512().isEmpty()) {
+            Optional<DtfcFile> named = target.has(LOOK_UP) ? files.named(target.first(), uploads.caller(request))
                     : Optional.empty();
             return named.map(AttachmentStub::of).orElseGet(DtfcErrors::notFound);
         }
-        String sha512 = address.sha512().get();
-        Optional<DtfcFile> found = contents.find(sha512, storing.caller(request)).or(() -> elsewhere.apply(sha512));
+        String sha512 = target.sha512().get();
+        Optional<DtfcFile> found = files.find(sha512, uploads.caller(request)).or(() -> fallback.apply(sha512));
         if (found.isEmpty()) {
             return DtfcErrors.notFound();
         }
-        if (address.has(FACTS)) {
-            return giving.facts(found.get()).map(facts -> AttachmentStub.facts(found.get(), facts)).orElseGet(() -> DtfcErrors.of(422));
+        if (target.has(METADATA)) {
+            return downloads.facts(found.get()).map(facts -> AttachmentStub.facts(found.get(), facts))
+                    .orElseGet(() -> DtfcErrors.of(422));
         }
-        return giving.give(found.get(), address.isHereOnly(), request).orElseGet(DtfcErrors::notFound);
+        return downloads.give(found.get(), target.isHereOnly(), request).orElseGet(DtfcErrors::notFound);
     }
 
-    private Answer delete(DtfcPath address, HttpServletRequest request) {
-        boolean isMeant = address.option().isEmpty() || address.has(EVERYWHERE);
-        return address.sha512().filter(hash -> isMeant).flatMap(hash -> storing.delete(hash, request))
+    private Answer delete(DtfcPath target, HttpServletRequest request) {
+        boolean isValidOption = target.option().isEmpty() || target.has(ALL_PEERS);
+        return target.sha512().filter(hash -> isValidOption).flatMap(hash -> uploads.delete(hash, request))
                 .map(AttachmentStub::deleted).orElseGet(DtfcErrors::notFound);
     }
 }

@@ -14,11 +14,12 @@ import org.apache.tika.mime.MimeTypes;
 
 /** Changes file names as dtfc does, and finds their media types. */
 final class FileNames {
-    /** Letters that are more than a letter with an accent, and their replacements. */
+    /** Replacements for letters that do not decompose into a base letter and an accent. */
     private static final Map<String, String> LETTERS =
             Map.of("ß", "ss", "æ", "ae", "œ", "oe", "ø", "o", "ł", "l", "đ", "d", "ð", "d", "þ", "th", "ı", "i");
     /** Media types by file extension for which dtfc differs from the usual ones. */
-    private static final Map<String, String> TYPES = Map.of("md", "text/x-markdown; charset=utf-8", "mkv", "video/webm");
+    private static final Map<String, String> TYPES = Map.of("md", "text/x-markdown; charset=utf-8", "mkv",
+            "video/webm");
     private static final String TEXT = "text";
     private static final String CHARSET = "; charset=utf-8";
 
@@ -42,10 +43,10 @@ final class FileNames {
         if (own != null) {
             return Optional.of(own);
         }
-        Metadata called = new Metadata();
-        called.set(TikaCoreProperties.RESOURCE_NAME_KEY, plain);
+        Metadata metadata = new Metadata();
+        metadata.set(TikaCoreProperties.RESOURCE_NAME_KEY, plain);
         try {
-            MediaType type = MimeTypes.getDefaultMimeTypes().detect(null, called);
+            MediaType type = MimeTypes.getDefaultMimeTypes().detect(null, metadata);
             return type.equals(MediaType.OCTET_STREAM) ? Optional.empty()
                     : Optional.of(type.getType().equals(TEXT) ? type + CHARSET : type.toString());
         } catch (IOException e) {

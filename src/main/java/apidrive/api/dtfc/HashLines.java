@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /** Reads a sorted list of SHA-512s, one in each line. Lines may be blank, and hashes may be repeated. */
 final class HashLines {
-    private static final int LONGEST = 200;  // bytes of a line
+    private static final int MAX_LINE_BYTES = 200;
 
     private final InputStream in;
     private String last = "";
@@ -32,13 +32,13 @@ final class HashLines {
             if (read >= 0 && read != '\n') {
                 line.append((char) read);
             } else if (!line.toString().isBlank()) {
-                return Optional.of(checked(line.toString().strip().toLowerCase(Locale.ROOT)));
+                return Optional.of(validate(line.toString().strip().toLowerCase(Locale.ROOT)));
             } else {
                 line.setLength(0);
             }
-        } while (read >= 0 && line.length() <= LONGEST);
+        } while (read >= 0 && line.length() <= MAX_LINE_BYTES);
         if (read >= 0) {
-            throw MALFORMED.because("the line after " + count + " hashes has more than " + LONGEST + " bytes");
+            throw MALFORMED.because("the line after " + count + " hashes has more than " + MAX_LINE_BYTES + " bytes");
         }
         return Optional.empty();
     }
@@ -48,7 +48,7 @@ final class HashLines {
         return count;
     }
 
-    private String checked(String line) {
+    private String validate(String line) {
         if (DtfcPath.of("/" + line).flatMap(DtfcPath::sha512).isEmpty()) {
             throw MALFORMED.because("'" + line + "' is not a SHA-512 of 128 hexadecimal digits");
         }

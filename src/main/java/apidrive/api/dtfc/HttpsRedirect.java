@@ -25,12 +25,16 @@ final class HttpsRedirect {
 
     /** Returns the redirect; empty if the client uses TLS, also to a trusted proxy, or runs on this host. */
     Optional<Answer> of(HttpServletRequest request) {
+        if (!isOn || ClientAddressResolver.isSecure(addresses, request)) {
+            return Optional.empty();
+        }
         Matcher host = HOST.matcher(Optional.ofNullable(request.getHeader("Host")).orElse(""));
-        if (!isOn || ClientAddressResolver.isSecure(addresses, request) || !host.matches() || LOOPBACK.contains(host.group(1))) {
+        if (!host.matches() || LOOPBACK.contains(host.group(1))) {
             return Optional.empty();
         }
         String query = request.getQueryString() == null ? "" : "?" + request.getQueryString();
-        return Optional.of(Answer.of(301).with("Location", "https://" + host.group(1) + request.getRequestURI() + query)
+        return Optional.of(Answer.of(301)
+                .with("Location", "https://" + host.group(1) + request.getRequestURI() + query)
                 .with("Content-Length", 0));
     }
 }

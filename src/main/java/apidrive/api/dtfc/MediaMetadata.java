@@ -38,26 +38,29 @@ import org.slf4j.LoggerFactory;
  */
 final class MediaMetadata {
     private static final Logger LOG = LoggerFactory.getLogger(MediaMetadata.class);
-    /**
-     * If a file is larger than two of these parts, only its beginning and its end are read, because metadata is there.
-     */
+    /** Bytes that are read at each end of a large file, which is where formats put their metadata. */
     static final long PART = 8L << 20;
-    private static final int AT_ONCE = 2;  // processes, each of up to 200 MiB
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
-    private static final int MOST_BYTES = 64 << 10;  // of metadata
-    private static final long REMEMBERED = 1_000;  // files
-    private static final List<String> COMMAND = List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx64m",
-            "-Xss1m", "-XX:MaxMetaspaceSize=64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:+ExitOnOutOfMemoryError",
+    private static final int MAX_PROCESSES = 2;  // each needs up to 200 MiB
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final int MAX_BYTES = 64 << 10;  // of metadata
+    private static final long MAX_CACHED_FILES = 1_000;
+    private static final List<String> COMMAND = List.of(Path.of(System.getProperty("java.home"), "bin", "java")
+            .toString(), "-Xmx64m",
+            "-Xss1m", "-XX:MaxMetaspaceSize=64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
+            "-XX:+ExitOnOutOfMemoryError",
             "-Djava.awt.headless=true");
     /** One class from each library that the process needs. */
     private static final List<String> LIBRARIES = List.of(MediaProbe.class.getName(), "org.apache.tika.Tika",
-            "org.apache.tika.parser.mp4.MP4Parser", "org.apache.tika.parser.image.JpegParser", "org.apache.tika.parser.xmp.JempboxExtractor",
-            "com.drew.imaging.ImageMetadataReader", "com.adobe.internal.xmp.XMPException", "org.apache.jempbox.xmp.XMPMetadata",
-            "org.apache.xmpbox.XMPMetadata", "org.apache.commons.io.IOUtils", "org.apache.commons.logging.Log", "org.slf4j.Logger");
+            "org.apache.tika.parser.mp4.MP4Parser", "org.apache.tika.parser.image.JpegParser",
+            "org.apache.tika.parser.xmp.JempboxExtractor",
+            "com.drew.imaging.ImageMetadataReader", "com.adobe.internal.xmp.XMPException",
+            "org.apache.jempbox.xmp.XMPMetadata",
+            "org.apache.xmpbox.XMPMetadata", "org.apache.commons.io.IOUtils", "org.apache.commons.logging.Log",
+            "org.slf4j.Logger");
 
-    private final TransferLimit places = new TransferLimit("files looked at", AT_ONCE);
-    private final Cache<ChunkId, Optional<Map<String, Object>>> known =
-            Caffeine.newBuilder().maximumSize(REMEMBERED).executor(Runnable::run).build();
+    private final TransferLimit probeLimit = new TransferLimit("media probes", MAX_PROCESSES);
+    private final Cache<ChunkId, Optional<Map<String, Object>>> cache =
+            Caffeine.newBuilder().maximumSize(MAX_CACHED_FILES).executor(Runnable::run).build();
 
     /**
      * Returns the metadata of a file: a text, or a list of texts, for each name. It is empty if the process needs too
@@ -65,23 +68,23 @@ final class MediaMetadata {
      */
     Optional<Map<String, Object>> of(OpenObject object, String fileName) throws IOException {
         ChunkId root = object.object().id();
-        Optional<Map<String, Object>> facts = known.getIfPresent(root);
-        if (facts == null) {
-            TransferLimit.Place place = places.take();
-            try (place) {
-                facts = look(object, fileName);
+        Optional<Map<String, Object>> metadata = cache.getIfPresent(root);
+        if (metadata == null) {
+            TransferLimit.Place permit = probeLimit.take();
+            try (permit) {
+                metadata = probe(object, fileName);
             }
-            known.put(root, facts);
+            cache.put(root, metadata);
         }
-        return facts;
+        return metadata;
     }
 
-    /** Returns the start of the names of the temporary folders of this process. */
+    /** Returns the name prefix of this process's temporary folders. */
     static String folders() {
         return "apidrive-media-" + ProcessHandle.current().pid() + "-";
     }
 
-    private static Optional<Map<String, Object>> look(OpenObject object, String fileName) throws IOException {
+    private static Optional<Map<String, Object>> probe(OpenObject object, String fileName) throws IOException {
         Path folder = Files.createTempDirectory(folders());
         try {
             Path file = folder.resolve("file");
@@ -97,7 +100,8 @@ final class MediaMetadata {
     /** Copies the beginning and the end of a large file. Between them is a hole, which needs no space on disk. */
     private static void copy(OpenObject object, Path file) throws IOException {
         long size = object.object().size();
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE, StandardOpenOption.SPARSE)) {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE,
+                StandardOpenOption.SPARSE)) {
             OutputStream out = Channels.newOutputStream(channel);
             write(object, 0, Math.min(size, PART), out);
             long rest = Math.max(PART, size - PART);
@@ -116,21 +120,24 @@ final class MediaMetadata {
 
     private static Optional<Map<String, Object>> run(Path folder, Path file, String fileName) throws IOException {
         List<String> command = new ArrayList<>(COMMAND);
-        command.addAll(List.of("-Djava.io.tmpdir=" + folder, "-cp", classes(), MediaProbe.class.getName(), file.toString(), fileName,
-                Long.toString(PATIENCE.toSeconds())));
-        ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile()).redirectError(ProcessBuilder.Redirect.DISCARD);
+        command.addAll(List.of("-Djava.io.tmpdir=" + folder, "-cp", classPath(), MediaProbe.class.getName(),
+                file.toString(), fileName,
+                Long.toString(TIMEOUT.toSeconds())));
+        ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile())
+                .redirectError(ProcessBuilder.Redirect.DISCARD);
         builder.environment().clear();
         Process process = builder.start();
-        try (DelayedAction alarm = new DelayedAction(PATIENCE, process::destroyForcibly); InputStream told = process.getInputStream()) {
-            byte[] bytes = told.readNBytes(MOST_BYTES);
+        try (DelayedAction timeout = new DelayedAction(TIMEOUT, process::destroyForcibly);
+                InputStream output = process.getInputStream()) {
+            byte[] bytes = output.readNBytes(MAX_BYTES);
             process.getOutputStream().close();
-            told.transferTo(OutputStream.nullOutputStream());
+            output.transferTo(OutputStream.nullOutputStream());
             int code = process.waitFor();
             if (code != 0) {
-                LOG.info("metadata of a file not read exit={}", code);
+                LOG.info("media probe failed or exceeded its limits exit={}", code);
                 return Optional.empty();
             }
-            return Optional.of(facts(new String(bytes, StandardCharsets.UTF_8)));
+            return Optional.of(metadata(new String(bytes, StandardCharsets.UTF_8)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the node is stopping");
@@ -140,20 +147,21 @@ final class MediaMetadata {
     }
 
     /** Parses the output of the process. If it was cut off, its last line is incomplete and left out. */
-    private static Map<String, Object> facts(String lines) {
-        Map<String, List<String>> facts = new TreeMap<>();
-        lines.substring(0, lines.lastIndexOf('\n') + 1).lines().map(line -> line.split("\t", 2)).filter(line -> line.length == 2)
-                .forEach(line -> facts.computeIfAbsent(line[0], name -> new ArrayList<>()).add(line[1]));
+    private static Map<String, Object> metadata(String lines) {
+        Map<String, List<String>> metadata = new TreeMap<>();
+        lines.substring(0, lines.lastIndexOf('\n') + 1).lines().map(line -> line.split("\t", 2))
+                .filter(line -> line.length == 2)
+                .forEach(line -> metadata.computeIfAbsent(line[0], name -> new ArrayList<>()).add(line[1]));
         Map<String, Object> all = new LinkedHashMap<>();
-        facts.forEach((name, values) -> all.put(name, values.size() == 1 ? values.get(0) : values));
+        metadata.forEach((name, values) -> all.put(name, values.size() == 1 ? values.get(0) : values));
         return all;
     }
 
     /**
-     * Returns the class path for the process. Throws IllegalStateException if the servlet container does not unpack the
-     * WAR.
+     * Returns the class path for the process. Throws IllegalStateException if the servlet container does not unpack
+     * the WAR.
      */
-    private static String classes() {
+    private static String classPath() {
         return LIBRARIES.stream().map(MediaMetadata::file).distinct().collect(Collectors.joining(File.pathSeparator));
     }
 

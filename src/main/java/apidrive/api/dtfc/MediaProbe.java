@@ -17,21 +17,21 @@ import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
 /**
- * A separate program that {@link MediaMetadata} starts. It prints the metadata of a file, which may be malicious: a name
- * and a value in each line, separated by a tab. If it runs out of memory or time, it ends without output.
+ * A separate program that {@link MediaMetadata} starts. It prints the metadata of a file, which may be malicious: a
+ * name and a value in each line, separated by a tab. If it runs out of memory or time, it ends without output.
  */
 public final class MediaProbe {
-    private static final int MOST_NAMES = 300;
-    private static final int MOST_VALUES = 20;  // for each name
-    private static final int MOST_CHARACTERS = 1_000;  // in each value
-    private static final int GIVEN_UP = 1;
+    private static final int MAX_NAMES = 300;
+    private static final int MAX_VALUES = 20;  // for each name
+    private static final int MAX_CHARACTERS = 1_000;  // in each value
+    private static final int EXIT_TIMEOUT = 1;
 
     private MediaProbe() {
     }
 
     /** Arguments: the path of the file, its name, and the time limit in seconds. */
     public static void main(String[] arguments) throws IOException {
-        endAfter(Duration.ofSeconds(Long.parseLong(arguments[2])));
+        haltAfter(Duration.ofSeconds(Long.parseLong(arguments[2])));
         Metadata found = new Metadata();
         if (!arguments[1].isEmpty()) {
             found.set(TikaCoreProperties.RESOURCE_NAME_KEY, arguments[1]);
@@ -41,30 +41,31 @@ public final class MediaProbe {
         } catch (TikaException | SAXException e) {
             found.add("error", e.toString());  // keeps the metadata that was found before
         }
-        tell(found, new PrintStream(System.out, false, StandardCharsets.UTF_8));
+        print(found, new PrintStream(System.out, false, StandardCharsets.UTF_8));
     }
 
-    private static void tell(Metadata found, PrintStream out) {
-        Arrays.stream(found.names()).sorted().limit(MOST_NAMES).forEach(name -> Arrays.stream(found.getValues(name)).limit(MOST_VALUES)
+    private static void print(Metadata found, PrintStream out) {
+        Arrays.stream(found.names()).sorted().limit(MAX_NAMES)
+                .forEach(name -> Arrays.stream(found.getValues(name)).limit(MAX_VALUES)
                 .forEach(value -> out.print(printable(name) + '\t' + printable(value) + '\n')));
         out.flush();
     }
 
     private static String printable(String text) {
-        return text.substring(0, Math.min(text.length(), MOST_CHARACTERS)).replaceAll("\\p{Cntrl}", " ");
+        return text.substring(0, Math.min(text.length(), MAX_CHARACTERS)).replaceAll("\\p{Cntrl}", " ");
     }
 
     /** Ends the program after the limit, because the process that started it may have ended. */
-    private static void endAfter(Duration time) {
-        Thread end = new Thread(() -> {
+    private static void haltAfter(Duration time) {
+        Thread watchdog = new Thread(() -> {
             try {
                 Thread.sleep(time.toMillis());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
-            Runtime.getRuntime().halt(GIVEN_UP);
+            Runtime.getRuntime().halt(EXIT_TIMEOUT);
         }, "end");
-        end.setDaemon(true);
-        end.start();
+        watchdog.setDaemon(true);
+        watchdog.start();
     }
 }

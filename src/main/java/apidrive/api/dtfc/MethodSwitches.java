@@ -10,20 +10,20 @@ import apidrive.sql.Database;
 import apidrive.sql.Sql;
 
 /**
- * The HTTP methods that an administrator turned off on this node. They are read from the database again after a second,
- * because another process may have changed them. Thread-safe.
+ * The HTTP methods that an administrator turned off on this node. They are read from the database again after a
+ * second, because another process may have changed them. Thread-safe.
  */
 public final class MethodSwitches {
-    private static final Duration MOMENT = Duration.ofSeconds(1);
+    private static final Duration CACHE_TTL = Duration.ofSeconds(1);
     private static final String SELECT = "SELECT verb FROM apidrive.dtfc_switch";
     private static final String OFF = "INSERT INTO apidrive.dtfc_switch (verb) VALUES (?) ON CONFLICT DO NOTHING";
     private static final String ON = "DELETE FROM apidrive.dtfc_switch WHERE verb = ?";
 
-    private record Known(Set<DtfcMethod> off, long readNanos) {
+    private record Snapshot(Set<DtfcMethod> off, long readNanos) {
     }
 
     private final Database database;
-    private volatile Known known;
+    private volatile Snapshot cached;
 
     public MethodSwitches(Database database) {
         this.database = database;
@@ -31,13 +31,13 @@ public final class MethodSwitches {
 
     /** Returns the methods that are turned off. */
     public Set<DtfcMethod> off() {
-        Known last = known;
-        return last == null || System.nanoTime() - last.readNanos() > MOMENT.toNanos() ? refresh() : last.off();
+        Snapshot last = cached;
+        return last == null || System.nanoTime() - last.readNanos() > CACHE_TTL.toNanos() ? refresh() : last.off();
     }
 
     /** Turns a method off or on, within the caller's transaction. */
-    public void set(Connection connection, DtfcMethod verb, boolean isOff) throws SQLException {
-        Sql.run(connection, isOff ? OFF : ON, verb.text());
+    public void set(Connection connection, DtfcMethod method, boolean isOff) throws SQLException {
+        Sql.run(connection, isOff ? OFF : ON, method.text());
     }
 
     /** Reads the methods that are turned off from the database, and returns them. */
@@ -46,7 +46,7 @@ public final class MethodSwitches {
         Set<DtfcMethod> off = EnumSet.noneOf(DtfcMethod.class);
         off.addAll(database.autocommit(connection ->
                 Sql.rows(connection, SELECT, row -> DtfcMethod.ofText(row.getString(1)).orElseThrow())));
-        known = new Known(off, now);
+        cached = new Snapshot(off, now);
         return off;
     }
 }

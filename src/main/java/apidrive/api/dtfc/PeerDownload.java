@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /** Reads a file from a dtfc server. If the connection breaks, it continues where it stopped. Not thread-safe. */
 final class PeerDownload extends InputStream {
     private static final Logger LOG = LoggerFactory.getLogger(PeerDownload.class);
-    private static final int MOST_BREAKS = 3;
+    private static final int MAX_RESUMES = 3;
 
     /** Requests the rest of the file from {@code offset} on; empty if the server does not have it any more. */
     interface Rest {
@@ -21,24 +21,24 @@ final class PeerDownload extends InputStream {
     }
 
     private final Rest rest;
-    private final PeerReader.Patience patience;
+    private final PeerReader.Patience timeouts;
     private final String peer;
     private final long length;
     private final Optional<String> fileName;
-    private final long beganNanos = System.nanoTime();
+    private final long startNanos = System.nanoTime();
     private PeerReader.Reply reply;
     private InputStream body;
-    private long taken;
-    private int breaks;
+    private long received;
+    private int resumes;
 
-    PeerDownload(PeerReader.Reply reply, Rest rest, PeerReader.Patience patience, String peer) throws IOException {
+    PeerDownload(PeerReader.Reply reply, Rest rest, PeerReader.Patience timeouts, String peer) throws IOException {
         this.reply = reply;
         this.body = reply.answer().getEntity().getContent();
         this.length = reply.answer().getEntity().getContentLength();
         this.fileName = Optional.ofNullable(reply.answer().getFirstHeader("Content-Disposition")).map(Header::getValue)
                 .flatMap(PeerDownload::name);
         this.rest = rest;
-        this.patience = patience;
+        this.timeouts = timeouts;
         this.peer = peer;
     }
 
@@ -54,22 +54,23 @@ final class PeerDownload extends InputStream {
     }
 
     @Override
-    public int read(byte[] into, int offset, int most) throws IOException {
+    public int read(byte[] into, int offset, int maxBytes) throws IOException {
         while (true) {
             try {
-                int read = taken == length ? -1 : body.read(into, offset, (int) Math.min(most, length - taken));
-                if (read < 0 && taken < length) {
-                    throw new IOException("it ended after " + taken + " of " + length + " bytes");
+                int read = received == length ? -1
+                        : body.read(into, offset, (int) Math.min(maxBytes, length - received));
+                if (read < 0 && received < length) {
+                    throw new IOException("the download ended after " + received + " of " + length + " bytes");
                 }
-                taken += Math.max(0, read);
-                requireQuick();
+                received += Math.max(0, read);
+                requireMinRate();
                 return read;
             } catch (IOException e) {
-                if (++breaks > MOST_BREAKS || e instanceof Slow) {
+                if (++resumes > MAX_RESUMES || e instanceof TooSlowException) {
                     throw e;
                 }
-                LOG.debug("dtfc server interrupted a download url={} bytes={}", peer, taken, e);
-                goOn();
+                LOG.debug("dtfc server interrupted a download url={} bytes={}", peer, received, e);
+                resume();
             }
         }
     }
@@ -80,21 +81,22 @@ final class PeerDownload extends InputStream {
         reply.close();
     }
 
-    private void goOn() throws IOException {
+    private void resume() throws IOException {
         reply.close();
-        reply = rest.from(taken).orElseThrow(() -> new IOException(peer + " does not have the file any more"));
+        reply = rest.from(received).orElseThrow(() -> new IOException(peer + " does not have the file any more"));
         Header range = reply.answer().getFirstHeader("Content-Range");
-        if (taken > 0 && (range == null || !range.getValue().strip().startsWith("bytes " + taken + "-"))) {
+        if (received > 0 && (range == null || !range.getValue().strip().startsWith("bytes " + received + "-"))) {
             throw new IOException(peer + " did not continue at the requested byte");
         }
         body = reply.answer().getEntity().getContent();
     }
 
     /** Throws if the average speed is too low. */
-    private void requireQuick() throws Slow {
-        double seconds = (System.nanoTime() - beganNanos - patience.grace().toNanos()) / 1e9;
-        if (seconds > 0 && taken < seconds * patience.leastRate()) {
-            throw new Slow(peer + " gave " + taken + " bytes in " + Math.round(seconds + patience.grace().toSeconds()) + " s");
+    private void requireMinRate() throws TooSlowException {
+        double seconds = (System.nanoTime() - startNanos - timeouts.grace().toNanos()) / 1e9;
+        if (seconds > 0 && received < seconds * timeouts.leastRate()) {
+            throw new TooSlowException(peer + " sent only " + received + " bytes in "
+                    + Math.round(seconds + timeouts.grace().toSeconds()) + " s");
         }
     }
 
@@ -107,11 +109,11 @@ final class PeerDownload extends InputStream {
     }
 
     /** The server is too slow. */
-    private static final class Slow extends IOException {
+    private static final class TooSlowException extends IOException {
         private static final long serialVersionUID = 1L;
 
-        private Slow(String why) {
-            super(why);
+        private TooSlowException(String message) {
+            super(message);
         }
     }
 }

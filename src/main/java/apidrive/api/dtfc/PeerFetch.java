@@ -26,44 +26,45 @@ import org.slf4j.LoggerFactory;
  */
 public final class PeerFetch {
     private static final Logger LOG = LoggerFactory.getLogger(PeerFetch.class);
-    private static final Duration LEFT_ALONE = Duration.ofSeconds(30);
-    private static final long MOST_LEFT_ALONE = 10_000;
+    private static final Duration BACKOFF = Duration.ofSeconds(30);
+    private static final long MAX_FAILED_PEERS = 10_000;
     private static final Duration RETRY = Duration.ofMinutes(2);  // as the text of the 503 says
 
     private final PeerList list;
     private final PeerReader reader;
-    private final UploadHandler storing;
-    private final DtfcFiles contents;
-    private final Set<String> underWay = ConcurrentHashMap.newKeySet();
-    /** Servers that have failed in the last {@link #LEFT_ALONE}. */
-    private final Cache<URI, Boolean> away =
-            Caffeine.newBuilder().maximumSize(MOST_LEFT_ALONE).expireAfterWrite(LEFT_ALONE).executor(Runnable::run).build();
+    private final UploadHandler uploads;
+    private final DtfcFiles files;
+    private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
+    /** Servers that have failed in the last {@link #BACKOFF}. */
+    private final Cache<URI, Boolean> failedPeers =
+            Caffeine.newBuilder().maximumSize(MAX_FAILED_PEERS).expireAfterWrite(BACKOFF)
+            .executor(Runnable::run).build();
 
-    public PeerFetch(PeerList list, PeerReader reader, UploadHandler storing, DtfcFiles contents) {
+    public PeerFetch(PeerList list, PeerReader reader, UploadHandler uploads, DtfcFiles files) {
         this.list = list;
         this.reader = reader;
-        this.storing = storing;
-        this.contents = contents;
+        this.uploads = uploads;
+        this.files = files;
     }
 
     /**
-     * Loads the bytes from a dtfc server, stores them, and returns them; empty if no server has them, or they are
-     * marked. They count against the client's quota. Throws BUSY while another request loads them, CHUNK_AWAY if a
+     * Loads the bytes from a dtfc server, stores them, and returns them; empty if no server has them, or they have a
+     * tombstone. They count against the client's quota. Throws BUSY while another request loads them, CHUNK_AWAY if a
      * server does not answer, and what a store throws.
      */
-    Optional<DtfcFile> load(String sha512, HttpServletRequest sender) {
+    Optional<DtfcFile> load(String sha512, HttpServletRequest request) {
         List<URI> peers = list.peers();
-        if (peers.isEmpty() || contents.isHidden(sha512)) {
+        if (peers.isEmpty() || files.isHidden(sha512)) {
             return Optional.empty();
         }
-        if (!underWay.add(sha512)) {
+        if (!inFlight.add(sha512)) {
             throw BUSY.because("another request is loading these bytes", RETRY);
         }
         try {
-            Optional<DtfcFile> meanwhile = contents.find(sha512, storing.caller(sender));
-            return meanwhile.isPresent() ? meanwhile : load(sha512, peers, sender);
+            Optional<DtfcFile> existing = files.find(sha512, uploads.caller(request));
+            return existing.isPresent() ? existing : load(sha512, peers, request);
         } finally {
-            underWay.remove(sha512);
+            inFlight.remove(sha512);
         }
     }
 
@@ -72,37 +73,37 @@ public final class PeerFetch {
         list.refresh();
     }
 
-    private Optional<DtfcFile> load(String sha512, List<URI> peers, HttpServletRequest sender) {
-        List<URI> notAsked = new ArrayList<>();
+    private Optional<DtfcFile> load(String sha512, List<URI> peers, HttpServletRequest request) {
+        List<URI> unreachable = new ArrayList<>();
         for (URI peer : peers) {
-            if (away.getIfPresent(peer) != null) {
-                notAsked.add(peer);
+            if (failedPeers.getIfPresent(peer) != null) {
+                unreachable.add(peer);
                 continue;
             }
             try {
-                Optional<DtfcFile> content = load(sha512, peer, sender);
+                Optional<DtfcFile> content = load(sha512, peer, request);
                 if (content.isPresent()) {
                     return content;
                 }
             } catch (IOException e) {
                 LOG.info("dtfc server failed url={} cause={}", peer, e.toString());
-                away.put(peer, Boolean.TRUE);
-                notAsked.add(peer);
+                failedPeers.put(peer, Boolean.TRUE);
+                unreachable.add(peer);
             }
         }
-        if (!notAsked.isEmpty()) {
+        if (!unreachable.isEmpty()) {
             throw CHUNK_AWAY.because("dtfc servers that may have these bytes do not answer", RETRY);
         }
         return Optional.empty();
     }
 
-    private Optional<DtfcFile> load(String sha512, URI peer, HttpServletRequest sender) throws IOException {
+    private Optional<DtfcFile> load(String sha512, URI peer, HttpServletRequest request) throws IOException {
         Optional<PeerDownload> found = reader.open(peer, sha512);
         if (found.isEmpty()) {
             return Optional.empty();
         }
         try (PeerDownload download = found.get()) {
-            DtfcFile content = storing.keep(sha512, download, sender);
+            DtfcFile content = uploads.keep(sha512, download, request);
             LOG.info("content loaded sha512={} from={} bytes={}", sha512, peer, content.object().size());
             return Optional.of(content);
         } catch (ProblemException e) {

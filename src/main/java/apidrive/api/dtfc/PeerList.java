@@ -20,28 +20,28 @@ import org.slf4j.LoggerFactory;
  */
 public final class PeerList {
     private static final Logger LOG = LoggerFactory.getLogger(PeerList.class);
-    private static final long MOST_BYTES = 1L << 20;
+    private static final long MAX_BYTES = 1L << 20;
 
-    /** The URLs in the file, and the time and size by which a change is noticed. */
-    private record Read(FileTime changedAt, long size, List<URI> peers) {
-        private static final Read NOTHING = new Read(FileTime.fromMillis(0), -1, List.of());
+    /** The URLs in the file, with its modification time and size for detecting changes. */
+    private record Snapshot(FileTime changedAt, long size, List<URI> peers) {
+        private static final Snapshot NOTHING = new Snapshot(FileTime.fromMillis(0), -1, List.of());
     }
 
     private final Optional<Path> file;
-    private final URI own;
+    private final URI ownUrl;
     private final PeerAddress addresses;
-    private Read last = Read.NOTHING;
+    private Snapshot last = Snapshot.NOTHING;
 
-    /** {@code own} is the URL of this node; {@code addresses} decides which addresses it may call. */
-    public PeerList(Optional<Path> file, URI own, PeerAddress addresses) {
+    /** {@code ownUrl} is the URL of this node; {@code addresses} decides which addresses it may call. */
+    public PeerList(Optional<Path> file, URI ownUrl, PeerAddress addresses) {
         this.file = file;
-        this.own = own;
+        this.ownUrl = ownUrl;
         this.addresses = addresses;
     }
 
     /**
-     * Returns the URLs in the order of the file, without a slash at their ends. If the file cannot be read, returns the
-     * last ones.
+     * Returns the URLs in the order of the file, without a slash at their ends. If the file cannot be read, returns
+     * the last ones.
      */
     synchronized List<URI> peers() {
         if (file.isPresent()) {
@@ -49,7 +49,7 @@ public final class PeerList {
                 FileTime changedAt = Files.getLastModifiedTime(file.get());
                 long size = Files.size(file.get());
                 if (!changedAt.equals(last.changedAt()) || size != last.size()) {
-                    last = new Read(changedAt, size, read(file.get(), size));
+                    last = new Snapshot(changedAt, size, read(file.get(), size));
                     LOG.info("list of dtfc peers read file={} peers={}", file.get(), last.peers().size());
                 }
             } catch (IOException e) {
@@ -61,13 +61,13 @@ public final class PeerList {
 
     /** Reads the file, even if it has not changed. */
     synchronized void refresh() {
-        last = new Read(Read.NOTHING.changedAt(), Read.NOTHING.size(), last.peers());
+        last = new Snapshot(Snapshot.NOTHING.changedAt(), Snapshot.NOTHING.size(), last.peers());
         peers();
     }
 
     private List<URI> read(Path path, long size) throws IOException {
-        if (size > MOST_BYTES) {
-            throw new IOException("the file has more than " + MOST_BYTES + " bytes");
+        if (size > MAX_BYTES) {
+            throw new IOException("the file has more than " + MAX_BYTES + " bytes");
         }
         List<URI> peers = new ArrayList<>();
         for (String line : Files.readAllLines(path)) {
@@ -79,7 +79,7 @@ public final class PeerList {
                 LOG.warn("wrong URL in the list of dtfc peers file={} cause={}", path, refused.getMessage());
             }
         }
-        peers.removeIf(peer -> peer.equals(own) || peer.toString().startsWith(own + "/"));
+        peers.removeIf(peer -> peer.equals(ownUrl) || peer.toString().startsWith(ownUrl + "/"));
         return peers.stream().distinct().toList();
     }
 }

@@ -30,9 +30,9 @@ import org.apache.hc.core5.util.Timeout;
 public final class PeerReader implements AutoCloseable {
     private static final String LOCAL = "/nopeerload";
     private static final String AGENT = "dtfc/0.0.5";  // the name that dtfc sends
-    private static final int LONGEST_LINE = 16_384;
-    private static final int MOST_FIELDS = 100;
-    private static final int MOST_CONNECTIONS = 64;
+    private static final int MAX_LINE_BYTES = 16_384;
+    private static final int MAX_FIELDS = 100;
+    private static final int MAX_CONNECTIONS = 64;
 
     /**
      * The time limits.
@@ -54,24 +54,30 @@ public final class PeerReader implements AutoCloseable {
     }
 
     private final PeerAddress addresses;
-    private final Patience patience;
-    private final long most;
+    private final Patience timeouts;
+    private final long maxBytes;
     private final CloseableHttpClient http;
 
-    /** {@code most} is the largest size of a file in bytes. */
-    public PeerReader(PeerAddress addresses, Patience patience, long most) {
+    /** {@code maxBytes} is the largest size of a file in bytes. */
+    public PeerReader(PeerAddress addresses, Patience timeouts, long maxBytes) {
         this.addresses = addresses;
-        this.patience = patience;
-        this.most = most;
-        Timeout silence = Timeout.of(patience.silence());
-        this.http = HttpClients.custom().setUserAgent(AGENT).disableRedirectHandling().disableAutomaticRetries().disableCookieManagement()
-                .disableContentCompression().disableAuthCaching().setConnectionReuseStrategy((request, response, context) -> false)
-                .setDefaultRequestConfig(RequestConfig.custom().setResponseTimeout(silence).setConnectionRequestTimeout(silence).build())
-                .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create().setDnsResolver(new Checked())
-                        .setConnectionFactory(ManagedHttpClientConnectionFactory.builder().http1Config(Http1Config.custom()
-                                .setMaxLineLength(LONGEST_LINE).setMaxHeaderCount(MOST_FIELDS).build()).build())
-                        .setDefaultConnectionConfig(ConnectionConfig.custom().setConnectTimeout(silence).setSocketTimeout(silence).build())
-                        .setMaxConnTotal(MOST_CONNECTIONS).setMaxConnPerRoute(MOST_CONNECTIONS).build()).build();
+        this.timeouts = timeouts;
+        this.maxBytes = maxBytes;
+        Timeout silence = Timeout.of(timeouts.silence());
+        this.http = HttpClients.custom().setUserAgent(AGENT).disableRedirectHandling().disableAutomaticRetries()
+                .disableCookieManagement()
+                .disableContentCompression().disableAuthCaching()
+                .setConnectionReuseStrategy((request, response, context) -> false)
+                .setDefaultRequestConfig(RequestConfig.custom().setResponseTimeout(silence)
+                        .setConnectionRequestTimeout(silence).build())
+                .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create()
+                        .setDnsResolver(new CheckingResolver())
+                        .setConnectionFactory(ManagedHttpClientConnectionFactory.builder()
+                                .http1Config(Http1Config.custom()
+                                .setMaxLineLength(MAX_LINE_BYTES).setMaxHeaderCount(MAX_FIELDS).build()).build())
+                        .setDefaultConnectionConfig(ConnectionConfig.custom().setConnectTimeout(silence)
+                                .setSocketTimeout(silence).build())
+                        .setMaxConnTotal(MAX_CONNECTIONS).setMaxConnPerRoute(MAX_CONNECTIONS).build()).build();
     }
 
     /**
@@ -79,9 +85,10 @@ public final class PeerReader implements AutoCloseable {
      * IOException if the server does not answer.
      */
     Optional<PeerDownload> open(URI peer, String sha512) throws IOException {
-        Optional<Reply> reply = ask(peer, sha512, 0);
+        Optional<Reply> reply = fetch(peer, sha512, 0);
         return reply.isEmpty() ? Optional.empty()
-                : Optional.of(new PeerDownload(reply.get(), from -> ask(peer, sha512, from), patience, peer.toString()));
+                : Optional.of(new PeerDownload(reply.get(), from -> fetch(peer, sha512, from), timeouts,
+                        peer.toString()));
     }
 
     @Override
@@ -89,28 +96,28 @@ public final class PeerReader implements AutoCloseable {
         http.close(CloseMode.IMMEDIATE);
     }
 
-    private Optional<Reply> ask(URI peer, String sha512, long from) throws IOException {
+    private Optional<Reply> fetch(URI peer, String sha512, long from) throws IOException {
         HttpGet get = new HttpGet(URI.create(peer + "/" + sha512 + LOCAL));
         if (from > 0) {
             get.setHeader("Range", "bytes=" + from + "-");
         }
         ClassicHttpResponse answer;
-        try (DelayedAction alarm = new DelayedAction(patience.silence(), get::cancel)) {
+        try (DelayedAction timeout = new DelayedAction(timeouts.silence(), get::cancel)) {
             answer = http.executeOpen(HttpHost.create(get.getUri()), get, null);
         } catch (java.net.URISyntaxException e) {
             throw new IOException(e);
         } catch (PeerFailure refused) {
             throw new IOException(refused.getMessage(), refused);
         }
-        return understood(peer, new Reply(get, answer), from);
+        return validate(peer, new Reply(get, answer), from);
     }
 
     /** Checks an answer, and closes it unless it is returned. */
-    private Optional<Reply> understood(URI peer, Reply reply, long from) throws IOException {
+    private Optional<Reply> validate(URI peer, Reply reply, long from) throws IOException {
         int status = reply.answer().getCode();
         if (status == (from > 0 ? 206 : 200) && reply.answer().getEntity() != null) {
             long length = reply.answer().getEntity().getContentLength();
-            if (length >= 0 && length <= most) {
+            if (length >= 0 && length <= maxBytes) {
                 return Optional.of(reply);
             }
             reply.close();
@@ -125,7 +132,7 @@ public final class PeerReader implements AutoCloseable {
     }
 
     /** Connects only to the addresses that were checked. */
-    private final class Checked implements DnsResolver {
+    private final class CheckingResolver implements DnsResolver {
         @Override
         public InetAddress[] resolve(String host) throws UnknownHostException {
             return addresses.resolve(host);

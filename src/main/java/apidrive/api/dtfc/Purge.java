@@ -21,7 +21,7 @@ import apidrive.directory.right.Caller;
  * in ascending order, so neither has to fit in memory. Files that an administrator marked stay.
  */
 public final class Purge {
-    /** The most files that one call deletes. */
+    /** The maximum number of files that one call deletes. */
     public static final int MOST = 100_000;
     private static final int PAGE = 1_000;
     private static final int SHOWN = 100;
@@ -37,21 +37,21 @@ public final class Purge {
     public record Outcome(long tracked, long untracked, long removed, List<String> first) {
     }
 
-    private final DtfcFiles contents;
+    private final DtfcFiles files;
     private final InstantSource clock;
 
-    public Purge(DtfcFiles contents, InstantSource clock) {
-        this.contents = contents;
+    public Purge(DtfcFiles files, InstantSource clock) {
+        this.files = files;
         this.clock = clock;
     }
 
     /**
-     * Deletes at most {@code most} files that are not in the list and were stored longer than {@code age} ago, in the
+     * Deletes at most {@code limit} files that are not in the list and were stored longer than {@code age} ago, in the
      * order of their hashes. Deletes nothing before the whole list was read. Throws MALFORMED if the list is not
      * sorted, and IOException if the connection breaks.
      */
-    public Outcome run(InputStream list, Duration age, int most, Caller administrator) throws IOException {
-        if (most < 0 || most > MOST) {
+    public Outcome run(InputStream list, Duration age, int limit, Caller administrator) throws IOException {
+        if (limit < 0 || limit > MOST) {
             throw MALFORMED.because("at most " + MOST + " files are deleted at once");
         }
         Instant before = clock.instant().minus(age);
@@ -61,7 +61,7 @@ public final class Purge {
         Optional<String> line = tracked.next();
         Optional<String> after = Optional.of("");
         while (after.isPresent()) {
-            Listing.Page page = contents.page(after.get(), PAGE, administrator);
+            Listing.Page page = files.page(after.get(), PAGE, administrator);
             List<String> old = new ArrayList<>();
             for (Entry entry : page.entries()) {
                 String name = entry.name();
@@ -72,15 +72,15 @@ public final class Purge {
                     old.add(name);
                 }
             }
-            old.removeAll(contents.marked(old));
+            old.removeAll(files.marked(old));
             untracked += old.size();
-            old.stream().limit(Math.max(most, SHOWN) - found.size()).forEach(found::add);
+            old.stream().limit(Math.max(limit, SHOWN) - found.size()).forEach(found::add);
             after = page.next();
         }
         while (line.isPresent()) {
             line = tracked.next();
         }
-        long removed = found.stream().limit(most).filter(hash -> contents.purge(hash, before, administrator)).count();
+        long removed = found.stream().limit(limit).filter(hash -> files.purge(hash, before, administrator)).count();
         return new Outcome(tracked.count(), untracked, removed,
                 List.copyOf(found.subList(0, Math.min(SHOWN, found.size()))));
     }

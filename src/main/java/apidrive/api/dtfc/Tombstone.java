@@ -23,6 +23,6 @@ public enum Tombstone {
     }
 
     public static Optional<Tombstone> of(long status) {
-        return Arrays.stream(values()).filter(mark -> mark.status == status).findFirst();
+        return Arrays.stream(values()).filter(tombstone -> tombstone.status == status).findFirst();
     }
 }

@@ -8,22 +8,26 @@ import java.util.Set;
 import apidrive.sql.Database;
 import apidrive.sql.Sql;
 
-/** Which SHA-512s clients of dtfc cannot read, and which bytes they last stored under a file name. Thread-safe. */
+/**
+ * Records the SHA-512s that dtfc clients cannot read, and the last SHA-512 stored under each file name. Thread-safe.
+ */
 public final class Tombstones {
     private static final String FIND = "SELECT status FROM apidrive.dtfc_tombstone WHERE sha512 = ?";
     private static final String SET = """
             INSERT INTO apidrive.dtfc_tombstone (sha512, status) VALUES (?, ?)
                 ON CONFLICT (sha512) DO UPDATE SET status = excluded.status, marked_at = now()""";
-    private static final String AMONG = "SELECT encode(sha512, 'hex') FROM apidrive.dtfc_tombstone WHERE sha512 = ANY (?)";
+    private static final String AMONG =
+            "SELECT encode(sha512, 'hex') FROM apidrive.dtfc_tombstone WHERE sha512 = ANY (?)";
     private static final String REMOVE = "DELETE FROM apidrive.dtfc_tombstone WHERE sha512 = ? AND (status = 410) = ?";
     private static final String SET_NAME = """
-            INSERT INTO apidrive.dtfc_name (name, sha512) VALUES (?, ?) ON CONFLICT (name) DO UPDATE SET sha512 = excluded.sha512""";
+            INSERT INTO apidrive.dtfc_name (name, sha512) VALUES (?, ?)
+            ON CONFLICT (name) DO UPDATE SET sha512 = excluded.sha512""";
     private static final String DELETE_NAMES = "DELETE FROM apidrive.dtfc_name WHERE sha512 = ?";
     private static final String FIND_NAME = "SELECT sha512 FROM apidrive.dtfc_name WHERE name = ?";
 
     private final Database database;
 
-    /** {@code database} has the directory. */
+    /** {@code database} is the directory's database. */
     public Tombstones(Database database) {
         this.database = database;
     }
@@ -33,11 +37,11 @@ public final class Tombstones {
                 .flatMap(Tombstone::of);
     }
 
-    public void set(String sha512, Tombstone mark) {
-        database.autocommit(connection -> Sql.run(connection, SET, bytes(sha512), mark.status()));
+    public void set(String sha512, Tombstone tombstone) {
+        database.autocommit(connection -> Sql.run(connection, SET, bytes(sha512), tombstone.status()));
     }
 
-    /** Returns those of these hashes that have a mark. */
+    /** Returns the hashes that have a tombstone. */
     Set<String> among(Collection<String> sha512s) {
         byte[][] hashes = sha512s.stream().map(Tombstones::bytes).toArray(byte[][]::new);
         return database.autocommit(connection -> Set.copyOf(Sql.rows(connection, AMONG, row -> row.getString(1),
@@ -52,7 +56,7 @@ public final class Tombstones {
         });
     }
 
-    /** Removes the mark that an administrator set. */
+    /** Removes the tombstone that an administrator set. */
     public void remove(String sha512) {
         database.autocommit(connection -> Sql.run(connection, REMOVE, bytes(sha512), false));
     }

@@ -23,17 +23,18 @@ import jakarta.servlet.http.HttpServletRequest;
 public final class UploadHandler {
     private final ObjectWriter writer;
     private final ReplicatedChunks chunks;
-    private final DtfcFiles contents;
-    private final StoreRateLimit admission;
+    private final DtfcFiles files;
+    private final StoreRateLimit rateLimit;
     private final CopyRules rules;
     private final ClientAddresses addresses;
 
-    public UploadHandler(ObjectWriter writer, ReplicatedChunks chunks, DtfcFiles contents, StoreRateLimit admission, CopyRules rules,
+    public UploadHandler(ObjectWriter writer, ReplicatedChunks chunks, DtfcFiles files, StoreRateLimit rateLimit,
+            CopyRules rules,
             ClientAddresses addresses) {
         this.writer = writer;
         this.chunks = chunks;
-        this.contents = contents;
-        this.admission = admission;
+        this.files = files;
+        this.rateLimit = rateLimit;
         this.rules = rules;
         this.addresses = addresses;
     }
@@ -45,33 +46,35 @@ public final class UploadHandler {
         }
         Label label = Label.of(FileNames.type(fileName).orElse(request.getContentType()), fileName);
         writer.requireAllowed(request.getContentLengthLong(), StorePreconditions.NONE);
-        admission.foresee(request, ObjectWriter.chunks(Math.max(0, request.getContentLengthLong())));
-        return write(request.getInputStream(), StorePreconditions.NONE, label, label.fileName().orElseThrow(), request);
+        rateLimit.foresee(request, ObjectWriter.chunks(Math.max(0, request.getContentLengthLong())));
+        return write(request.getInputStream(), StorePreconditions.NONE, label, label.fileName().orElseThrow(),
+                request);
     }
 
     /**
-     * Stores a download from a dtfc server if it has this SHA-512. It counts against the quota of {@code sender}.
+     * Stores a download from a dtfc server if it has this SHA-512. It counts against the quota of {@code request}.
      * Throws DIGEST_MISMATCH, and what {@link #store} throws.
      */
-    DtfcFile keep(String sha512, PeerDownload download, HttpServletRequest sender) throws IOException {
+    DtfcFile keep(String sha512, PeerDownload download, HttpServletRequest request) throws IOException {
         String fileName = download.fileName().orElse(sha512);
         Label label = Label.of(FileNames.type(fileName).orElse(null), fileName);
-        return write(download, StorePreconditions.ofSha512(sha512), label, fileName, sender);
+        return write(download, StorePreconditions.ofSha512(sha512), label, fileName, request);
     }
 
-    private DtfcFile write(InputStream in, StorePreconditions condition, Label label, String fileName, HttpServletRequest sender) throws IOException {
+    private DtfcFile write(InputStream in, StorePreconditions condition, Label label, String fileName,
+            HttpServletRequest request) throws IOException {
         String plain = FileNames.plain(fileName);
         WriteConcern writeConcern = chunks.writeConcern(rules.of(plain, label.plainType()), null);
-        return contents.put(caller(sender), new Files.Upload(in, -1, label, Map.of(DtfcFiles.FILE_NAME, plain),
-                condition, writeConcern, () -> admission.admit(sender)));
+        return files.put(caller(request), new Files.Upload(in, -1, label, Map.of(DtfcFiles.FILE_NAME, plain),
+                condition, writeConcern, () -> rateLimit.admit(request)));
     }
 
-    Optional<DtfcFile> delete(String sha512, HttpServletRequest sender) {
-        return contents.delete(sha512, caller(sender));
+    Optional<DtfcFile> delete(String sha512, HttpServletRequest request) {
+        return files.delete(sha512, caller(request));
     }
 
     /** The protocol has no accounts: all clients may write and delete everything. */
-    Caller caller(HttpServletRequest sender) {
-        return Caller.ofProtocol(DtfcFiles.SPACE, ClientAddressResolver.client(addresses, sender));
+    Caller caller(HttpServletRequest request) {
+        return Caller.ofProtocol(DtfcFiles.SPACE, ClientAddressResolver.client(addresses, request));
     }
 }

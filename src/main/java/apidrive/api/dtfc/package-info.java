@@ -1,14 +1,14 @@
 /**
- * The protocol of dtfc (groupstore). For its clients and servers, a node is a dtfc server: it stores files, and returns
- * them by the SHA-512 of their bytes.
+ * The protocol of dtfc (groupstore). For its clients and servers, a node is a dtfc server: it stores files, and
+ * returns them by the SHA-512 of their bytes.
  *
- * <p>{@link apidrive.api.dtfc.DtfcProtocol} has the routes, {@link apidrive.api.dtfc.UploadHandler} stores files, and {@link
- * apidrive.api.dtfc.DownloadHandler} returns them. {@link apidrive.api.dtfc.AttachmentStub} and {@link apidrive.api.dtfc.DtfcErrors}
- * create the answers. {@link apidrive.api.dtfc.DtfcFiles} keeps the files in the space {@code dtfc}, where their names
- * are the hashes. All other public objects are found by their hash as well.
+ * <p>{@link apidrive.api.dtfc.DtfcProtocol} has the routes, {@link apidrive.api.dtfc.UploadHandler} stores files, and
+ * {@link apidrive.api.dtfc.DownloadHandler} returns them. {@link apidrive.api.dtfc.AttachmentStub} and
+ * {@link apidrive.api.dtfc.DtfcErrors} create the answers. {@link apidrive.api.dtfc.DtfcFiles} keeps the files in the
+ * space {@code dtfc}, where their names are the hashes. All other public objects are found by their hash as well.
  *
  * <p>If a client deletes bytes, no client of dtfc can read them any more, on any node; other files with the same bytes
- * stay. So the hash gets a mark ({@link apidrive.api.dtfc.Tombstones}), as if an administrator had hidden it.
+ * stay. So the hash gets a tombstone ({@link apidrive.api.dtfc.Tombstones}), as if an administrator had hidden it.
  *
  * <p>If no node has a file, {@link apidrive.api.dtfc.PeerFetch} requests it from the dtfc servers in a list ({@link
  * apidrive.api.dtfc.PeerList}). A {@link apidrive.api.dtfc.PeerDownload} is stored like an upload, and refused if its
@@ -20,9 +20,9 @@
  * sessions itself with the secret of CouchDB, but it would also need the salt of each user, and would accept sessions
  * that have ended.
  *
- * <p>Each chunk is verified when it is read. Another node may return a wrong object for a SHA-512, so the first read of
- * a whole file verifies its hash before the last chunk is sent. A part of a file is not verified in this way, because
- * that would need all of its bytes.
+ * <p>Each chunk is verified when it is read. Another node may return a wrong object for a SHA-512, so the first read
+ * of a whole file verifies its hash before the last chunk is sent. A part of a file is not verified in this way,
+ * because that would need all of its bytes.
  *
  * <p>Metadata is read from files in a separate process ({@link apidrive.api.dtfc.MediaMetadata}, {@link
  * apidrive.api.dtfc.MediaProbe}). In the process of the node, parsers could use any amount of memory, because they

@@ -55,7 +55,8 @@ public abstract class FileRoutes extends ApiServlet {
     final Answer list(FileRequest request, Caller caller) {
         Listing.Page page = parts.listing().page(request.path(), caller, new Listing.Question(request.text("prefix"),
                 request.text("after"), request.limit(), request.isSet("recursive")));
-        return request.answer(new Document().with("Entries", page.entries().stream().map(FileDocuments::entry).toList())
+        return request.answer(new Document()
+                .with("Entries", page.entries().stream().map(FileDocuments::entry).toList())
                 .with("Next", page.next().orElse(null)));
     }
 

@@ -27,8 +27,8 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
 /**
- * Serves shared links: {@code /s/{secret}} is the shared file or folder, and {@code /s/{secret}/{path}} is something in
- * the folder. No answer contains older versions, or the names of the folders above the shared one.
+ * Serves shared links: {@code /s/{secret}} is the shared file or folder, and {@code /s/{secret}/{path}} is something
+ * in the folder. No answer contains older versions, or the names of the folders above the shared one.
  */
 public final class LinkServlet extends FileRoutes {
     private static final long serialVersionUID = 1L;

@@ -27,8 +27,8 @@ import org.apache.james.mime4j.stream.RawFieldParser;
 import org.apache.james.mime4j.stream.RecursionMode;
 
 /**
- * Reads {@code multipart/form-data} (RFC 7578), and the invalid variant in Cloudstrype's documentation. A file must not
- * contain the boundary of its form (RFC 7578 §4.1).
+ * Reads {@code multipart/form-data} (RFC 7578), and the invalid variant in Cloudstrype's documentation. A file must
+ * not contain the boundary of its form (RFC 7578 §4.1).
  */
 final class MultipartReader {
     private static final int MAX_PARTS = 100;
@@ -63,7 +63,8 @@ final class MultipartReader {
 
     /** In this variant, delimiters lack their two hyphens, and the file has no header and no closing delimiter. */
     private static Form readVariant(String delimiter, String start, InputStream in) throws IOException {
-        Matcher field = Pattern.compile("\\G" + delimiter + "(?i:Content-Disposition):.*name=\"?(\\w+)\"?\\R\\R(.*)\\R+"
+        Matcher field = Pattern.compile("\\G" + delimiter
+                + "(?i:Content-Disposition):.*name=\"?(\\w+)\"?\\R\\R(.*)\\R+"
                 + "(?=" + delimiter + ")").matcher(start);
         Document fields = new Document();
         int end = 0;

@@ -100,7 +100,8 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
             if (answer.getCode() != HttpServletResponse.SC_OK) {
                 throw new IOException("status " + answer.getCode());
             }
-            Document session = Format.JSON.readDocument(EntityUtils.toByteArray(answer.getEntity(), MAX_SESSION_BYTES));
+            Document session =
+                    Format.JSON.readDocument(EntityUtils.toByteArray(answer.getEntity(), MAX_SESSION_BYTES));
             return session.text("Name").map(name -> new Identity(name, session.text("AccountId").map(UUID::fromString),
                     session.get("IsAdministrator", Boolean.class).orElse(false)));
         } catch (IOException e) {
@@ -188,7 +189,8 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
             }
         }
         HttpEntity body = received.getEntity();
-        return body == null ? answer : answer.body(out -> AbortedResponseFilter.guard(request, "answer of another server", () -> {
+        return body == null ? answer
+                : answer.body(out -> AbortedResponseFilter.guard(request, "answer of another server", () -> {
             InputStream in = body.getContent();
             byte[] buffer = new byte[Chunk.MAX_BYTES];
             for (int read = read(in, buffer); read >= 0; read = read(in, buffer)) {

@@ -93,7 +93,8 @@ record AccessRoutes(LocalFiles files, HifadhiSpace space, Shard shard) {
         if (files.owns(file, request) || request.isRelayed()) {
             return Optional.empty();
         }
-        return shard.find(file.instance()).map(owner -> shard.send(owner, Message.of(method, target, ShardClient.SHORT))
+        return shard.find(file.instance())
+                .map(owner -> shard.send(owner, Message.of(method, target, ShardClient.SHORT))
                 .orElseThrow(() -> HifadhiError.unreachable(file)).require()).map(Answers::ok);
     }
 

@@ -39,7 +39,8 @@ record CacheRoutes(LocalFiles local, RemoteFiles remote, FileCache cache, Shard 
             return Answers.ok("Owns the file");
         }
         Instance owner = shard.find(file.instance()).orElseThrow(() ->
-                shard.isMember() ? HifadhiError.unknownInstance(file) : new HifadhiError(500, "Shard Retrival Failure"));
+                shard.isMember() ? HifadhiError.unknownInstance(file)
+                : new HifadhiError(500, "Shard Retrival Failure"));
         Files.Open copy = remote.copy(owner, file, request);
         if (priority != SAME_PRIORITY) {
             cache.setPriority(file, priority);

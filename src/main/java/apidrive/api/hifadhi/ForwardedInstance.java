@@ -73,7 +73,8 @@ record ForwardedInstance(ForwardedProtocol protocol, Optional<String> instance) 
 
             @Override
             public Enumeration<String> getHeaders(String name) {
-                return HEADER.equalsIgnoreCase(name) ? Collections.enumeration(List.of(value)) : super.getHeaders(name);
+                return HEADER.equalsIgnoreCase(name) ? Collections.enumeration(List.of(value))
+                        : super.getHeaders(name);
             }
         }, path);
     }

@@ -25,7 +25,8 @@ import apidrive.replication.write.WriteConcern;
 public final class HifadhiModule implements AutoCloseable {
     /** What the protocol needs of the drive. */
     public record Parts(Files files, Directory directory, HifadhiSpace space, HifadhiInstances instances,
-            ObjectResponder handout, TransferLimit downloads, WriteConcern writeConcern, StoreRateLimit admission, Authenticator authenticator,
+            ObjectResponder handout, TransferLimit downloads, WriteConcern writeConcern, StoreRateLimit admission,
+            Authenticator authenticator,
             Supplier<Capacity> capacity) {
     }
 
@@ -52,7 +53,8 @@ public final class HifadhiModule implements AutoCloseable {
                 new StatusRoutes(parts.space(), registration, figures, parts.capacity(), log).routes())
                 .flatMap(List::stream).toList();
         Protocol own = new HifadhiProtocol(routes, config, parts.authenticator(), log);
-        this.protocol = proxy.<Protocol>map(to -> new ForwardedInstance(new ForwardedProtocol(own, to), config.instance()))
+        this.protocol = proxy.<Protocol>map(to ->
+                new ForwardedInstance(new ForwardedProtocol(own, to), config.instance()))
                 .orElse(own);
         this.jobs = proxy.isPresent() || config.key().isEmpty() ? List.of()
                 : List.of(new ShardJob(registration, shard), new CleanupJob(parts.space(), cache));

@@ -76,9 +76,11 @@ final class HifadhiProtocol implements Protocol {
 
     @Override
     public Answer refusal(RuntimeException why, HttpServletRequest http) {
-        Answer answer = why instanceof HifadhiError refusal ? Answer.of(refusal.status()) : ProblemAnswers.of(why, http);
+        Answer answer = why instanceof HifadhiError refusal ? Answer.of(refusal.status())
+                : ProblemAnswers.of(why, http);
         boolean isForClient = why instanceof HifadhiError || why instanceof ProblemException;
-        return withCors(Answers.withText(answer, isForClient ? Answers.escape(why.getMessage()) : "Not available now"));
+        return withCors(Answers.withText(answer, isForClient ? Answers.escape(why.getMessage())
+                : "Not available now"));
     }
 
     private Answer dispatch(HttpServletRequest http, String path) throws IOException {

@@ -64,7 +64,8 @@ record OwnerDownload(ShardClient.OpenReply reply, boolean isPublic) implements A
         ContentHeaders.fields(label, false, Optional.empty()).forEach(answer::with);
         answer.with("Accept-Ranges", "bytes").with("Content-Length", span.length());
         return isHead ? answer
-                : answer.body(out -> AbortedResponseFilter.guard(request, "file of another instance", () -> copy(span, out)));
+                : answer.body(out ->
+                        AbortedResponseFilter.guard(request, "file of another instance", () -> copy(span, out)));
     }
 
     @Override

@@ -49,7 +49,8 @@ final class ReadRoutes {
                     local.owns(file, request) ? readLocal(file, request, isDownload) : readRemote(file, request);
             return answer.with("Cache-Control", CACHE_CONTROL);
         } catch (HifadhiError e) {
-            throw request.mayReadPublic() ? e : HifadhiError.denied(file);  // a closed node does not reveal what exists
+            // a closed node does not reveal what exists
+            throw request.mayReadPublic() ? e : HifadhiError.denied(file);
         }
     }
 

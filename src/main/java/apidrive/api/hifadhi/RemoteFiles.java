@@ -72,7 +72,8 @@ final class RemoteFiles {
     Files.Open copy(Instance owner, QueryString file, HifadhiRequest request) {
         try (OwnerDownload download = download(owner, file, Entitlement.INTERNAL)) {
             return freshCopy(file, download, request)
-                    .orElseThrow(() -> new HifadhiError(409, "The cache has no room for the file, or is copying it now"));
+                    .orElseThrow(() ->
+                            new HifadhiError(409, "The cache has no room for the file, or is copying it now"));
         } catch (IOException e) {
             throw HifadhiError.unreachable(file);
         }

@@ -94,7 +94,8 @@ record ShardRoutes(Shard shard, Registration registration, HifadhiInstances inst
             return Answers.ok(name);
         }
         Message alert =
-                Message.form("fail-over", InstanceStatistics.NAME + "=" + URLEncoder.encode(name, UTF_8), ShardClient.MEDIUM);
+                Message.form("fail-over", InstanceStatistics.NAME + "=" + URLEncoder.encode(name, UTF_8),
+                        ShardClient.MEDIUM);
         // An instance with an old list may not know this one yet, so this one registers there first.
         return Answers.json(shard.callAll(other ->
                 registration.announce(name, other.address()).flatMap(reply -> shard.send(other, alert))));

@@ -63,7 +63,8 @@ record WriteRoutes(LocalFiles files, FileCache cache, Shard shard, Supplier<Capa
             return Optional.empty();
         }
         RequestDrainer.drain(request.http());
-        return shard.others().stream().filter(other -> other.isHealthy() && InstanceStatistics.freeBytes(other.figures()) > size)
+        return shard.others().stream()
+                .filter(other -> other.isHealthy() && InstanceStatistics.freeBytes(other.figures()) > size)
                 .max(Comparator.comparingDouble(other -> InstanceStatistics.freeBytes(other.figures())))
                 .map(other -> Answers.withText(Answer.of(307), FULL)
                         .with("Location", ShardClient.url(other.address()) + "/api/v1/store?" + REDIRECTED));
@@ -81,7 +82,8 @@ record WriteRoutes(LocalFiles files, FileCache cache, Shard shard, Supplier<Capa
                 .orElseThrow(() -> HifadhiError.unknownInstance(file));
         cache.delete(file);
         Message delete = Message.form("delete", "query_string=" + file.encoded(), ShardClient.MEDIUM);
-        return Answers.ok(shard.send(owner, delete).orElseThrow(() -> new HifadhiError(500, "Connection Failed")).require());
+        return Answers.ok(shard.send(owner, delete)
+                .orElseThrow(() -> new HifadhiError(500, "Connection Failed")).require());
     }
 
     private List<Document> deleteCopies(QueryString file) {

@@ -13,36 +13,36 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Cuts the connection off under an answer that ends short of its length. Jetty does so by itself; Tomcat leaves the
- * connection open unless a filter fails, so that a client waits in vain, and takes the next answer for the rest of this
- * one. A resource that failed instead would have its problem written into the answer.
+ * Closes the connection if an answer ends before its Content-Length. Jetty does this itself. Tomcat keeps the
+ * connection open unless a filter throws, so the client would hang, or read the next answer as the rest of this one.
+ * The resource cannot throw instead, because its problem document would be written into the body.
  */
 public final class AbortedResponseFilter extends HttpFilter {
     private static final long serialVersionUID = 1L;
     private static final Logger LOG = LoggerFactory.getLogger(AbortedResponseFilter.class);
-    private static final String SHORT = AbortedResponseFilter.class.getName();
+    private static final String ABORTED = AbortedResponseFilter.class.getName();
 
-    /** What writes an answer. */
-    public interface Writing {
+    /** Writes the body of an answer. */
+    public interface BodyWriter {
         void run() throws IOException;
     }
 
     /**
-     * Writes the body of an answer whose status has been sent. What fails is logged, and the answer to this request
-     * ends short: thrown on, a problem would be answered in the middle of it. {@code what} is told in the log.
+     * Writes the body of an answer whose status has been sent. A failure is logged with {@code description} and aborts
+     * the answer. It is not rethrown, because that would write a problem document into the middle of the body.
      */
-    public static void guard(HttpServletRequest request, String what, Writing writing) {
+    public static void guard(HttpServletRequest request, String description, BodyWriter writer) {
         try {
-            writing.run();
+            writer.run();
         } catch (IOException e) {
-            LOG.debug("a reader broke off", e);
+            LOG.debug("client disconnected during a download", e);
         } catch (ProblemException | SqlFailure e) {
-            LOG.warn("answer broken off {}: {}", what,
+            LOG.warn("answer aborted {}: {}", description,
                     e instanceof ProblemException refused ? refused.problem().title() : e.getMessage());
-            request.setAttribute(SHORT, Boolean.TRUE);
+            request.setAttribute(ABORTED, Boolean.TRUE);
         } catch (RuntimeException e) {
-            LOG.error("answer broken off {}", what, e);
-            request.setAttribute(SHORT, Boolean.TRUE);
+            LOG.error("answer aborted {}", description, e);
+            request.setAttribute(ABORTED, Boolean.TRUE);
         }
     }
 
@@ -50,8 +50,8 @@ public final class AbortedResponseFilter extends HttpFilter {
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         chain.doFilter(request, response);
-        if (request.getAttribute(SHORT) != null) {
-            throw new IOException("an answer ended short of its length");
+        if (request.getAttribute(ABORTED) != null) {
+            throw new IOException("the answer ended before its Content-Length");
         }
     }
 }

@@ -12,9 +12,9 @@ import apidrive.wire.Document;
 import apidrive.wire.Format;
 import jakarta.servlet.http.HttpServletResponse;
 
-/** What a route answers: a status, header fields in the order added, and a body that may be missing. */
+/** An HTTP response: a status, header fields in the order added, and an optional body. */
 public final class Answer {
-    /** What the original puts behind every media type. */
+    /** The suffix that the original API Drive appends to every media type. */
     public static final String CHARSET = "; charset=utf-8";
     private static final String SET_COOKIE = "Set-Cookie";
 
@@ -23,9 +23,9 @@ public final class Answer {
     private final List<String> cookies = new ArrayList<>();
     private List<ByteBuffer> body;  // one after another, each from its first byte up to its limit
     private Stream stream;
-    private Runnable end = () -> { };
+    private Runnable onComplete = () -> { };
 
-    /** A body that is written as it is made. */
+    /** A streamed body. */
     public interface Stream {
         void writeTo(OutputStream out) throws IOException;
     }
@@ -45,7 +45,8 @@ public final class Answer {
 
     /** A document in one of {@link Format}'s media types. */
     public static Answer of(int status, Document document, String mediaType) {
-        return of(status).body(mediaType + CHARSET, Format.ofMediaType(mediaType).orElse(Format.JSON).encode(document));
+        return of(status)
+                .body(mediaType + CHARSET, Format.ofMediaType(mediaType).orElse(Format.JSON).encode(document));
     }
 
     /** Sets a header field. Only Set-Cookie can have several values (RFC 6265 §3). */
@@ -67,26 +68,29 @@ public final class Answer {
         return body(contentType, ByteBuffer.wrap(bytes));
     }
 
-    /** From the buffer's first byte up to its limit, as {@link Format#encode} makes it. */
+    /** Sets the body to the buffer's bytes from index 0 to its limit, as {@link Format#encode} returns them. */
     public Answer body(String contentType, ByteBuffer bytes) {
         return body(contentType, List.of(bytes));
     }
 
-    /** Of parts, each from its first byte up to its limit. */
+    /** Sets the body to a sequence of buffers, each from index 0 to its limit. */
     public Answer body(String contentType, List<ByteBuffer> parts) {
         body = parts;
         return with("Content-Type", contentType).with("Content-Length", length());
     }
 
-    /** A body of unknown length, or of one that {@link #with} tells; it is written once, whatever becomes of the client. */
+    /**
+     * Sets a streamed body; set its length, if known, using {@link #with}. The stream is called once, even if the
+     * client has disconnected.
+     */
     public Answer body(Stream stream) {
         this.stream = stream;
         return this;
     }
 
-    /** Once it is written, or could not be, {@code end} runs; it is to be written then. */
-    public Answer afterwards(Runnable end) {
-        this.end = end;
+    /** Sets an action that runs after {@link #write} succeeds or fails. The caller must then write the answer. */
+    public Answer afterwards(Runnable onComplete) {
+        this.onComplete = onComplete;
         return this;
     }
 
@@ -98,7 +102,7 @@ public final class Answer {
         return headers;
     }
 
-    /** Null where there is none. */
+    /** Returns a copy of the body; null if there is none. */
     public byte[] body() {
         if (body == null) {
             return null;
@@ -125,7 +129,7 @@ public final class Answer {
                 stream.writeTo(response.getOutputStream());
             }
         } finally {
-            end.run();
+            onComplete.run();
         }
     }
 

@@ -9,54 +9,56 @@ import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
-/** A route that most requests of a busy node take, served without JAX-RS and otherwise as every other. */
+/** Base class for the busiest routes. They bypass JAX-RS for speed, but behave like all other routes. */
 public abstract class ApiServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
-    private final transient RequestMetrics traffic;
-    private final transient StoreRateLimit admission;
+    private final transient RequestMetrics requestMetrics;
+    private final transient StoreRateLimit rateLimit;
 
-    protected ApiServlet(RequestMetrics traffic, StoreRateLimit admission) {
-        this.traffic = traffic;
-        this.admission = admission;
+    protected ApiServlet(RequestMetrics requestMetrics, StoreRateLimit rateLimit) {
+        this.requestMetrics = requestMetrics;
+        this.rateLimit = rateLimit;
     }
 
     /** The paths that are served, below the context, without a trailing slash. */
     public abstract Set<String> paths();
 
-    /** What the paths below the others look like, for example {@code /{id}}; empty if there are none. */
+    /** Returns the template of the sub-paths, for example {@code /{id}}; empty if there are none. */
     public abstract Optional<String> below();
 
-    /** The verbs understood at {@code path} with {@code rest} below it, null for none; empty where there is nothing. */
+    /**
+     * Returns the HTTP methods for {@code path} and its sub-path {@code rest} (or null); empty for an unknown route.
+     */
     public abstract Set<String> verbs(String path, String rest);
 
-    /** Does what is asked, by one of the verbs. What it throws is answered as its problem. */
+    /** Handles a request with an allowed method. An exception becomes a problem document. */
     protected abstract Answer answer(HttpServletRequest request) throws IOException;
 
-    /** Lets the sender store a chunk, or throws RATE_LIMITED. */
-    protected final void admit(HttpServletRequest sender) {
-        admission.admit(sender);
+    /** Counts one chunk against the client's quota, or throws RATE_LIMITED. */
+    protected final void admit(HttpServletRequest request) {
+        rateLimit.admit(request);
     }
 
     @Override
     protected final void service(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        traffic.answer(request, response, () -> answered(request));
+        requestMetrics.answer(request, response, () -> dispatch(request));
     }
 
-    private Answer answered(HttpServletRequest request) {
+    private Answer dispatch(HttpServletRequest request) {
         Answer answer;
         try {
             ContentNegotiation.settle(request);
-            Set<String> verbs = verbs(request.getServletPath(), request.getPathInfo());
-            if (verbs.isEmpty()) {
+            Set<String> allowed = verbs(request.getServletPath(), request.getPathInfo());
+            if (allowed.isEmpty()) {
                 throw ProblemAnswers.noRoute(request);
             }
-            if (verbs.contains(request.getMethod())) {
+            if (allowed.contains(request.getMethod())) {
                 answer = answer(request);
             } else if (request.getMethod().equals("OPTIONS")) {
-                answer = Answer.of(HttpServletResponse.SC_NO_CONTENT).with("Allow", list(verbs) + ", OPTIONS");
+                answer = Answer.of(HttpServletResponse.SC_NO_CONTENT).with("Allow", list(allowed) + ", OPTIONS");
             } else {
-                throw ProblemAnswers.wrongVerb(request, list(verbs));
+                throw ProblemAnswers.wrongVerb(request, list(allowed));
             }
         } catch (Exception | Error e) {
             RequestDrainer.drain(request);
@@ -66,7 +68,7 @@ public abstract class ApiServlet extends HttpServlet {
         return answer;
     }
 
-    private static String list(Set<String> verbs) {
-        return String.join(", ", new TreeSet<>(verbs));
+    private static String list(Set<String> methods) {
+        return String.join(", ", new TreeSet<>(methods));
     }
 }

@@ -10,11 +10,11 @@ import java.util.Arrays;
 
 import jakarta.servlet.http.HttpServletRequest;
 
-/** Reads whole bodies, never more than a bound. */
+/** Reads whole request bodies, up to a size limit. */
 public final class Bodies {
-    /** Bytes for which room is made before any come: a full chunk with what a contract puts around it. */
-    private static final int MOST_AT_ONCE = 72 * 1024;
-    private static final int GROWTH = 4;  // room for so many times what has come
+    /** Bytes allocated before any data arrives: a full chunk plus the rest of a request body. */
+    private static final int INITIAL_BYTES = 72 * 1024;
+    private static final int GROWTH = 4;  // a full buffer grows by this factor
 
     private Bodies() {
     }
@@ -25,45 +25,45 @@ public final class Bodies {
     }
 
     /**
-     * All bytes of the body. Throws TOO_LARGE, before reading where the declared length tells, and MALFORMED when the
-     * sender broke off.
+     * Reads the whole body. Throws TOO_LARGE (before reading, if the declared length is too large), and MALFORMED if
+     * the body is truncated.
      *
      * @param declared the Content-Length, -1 when unknown
-     * @param most     bytes that are allowed
+     * @param maxBytes the size limit
      */
-    public static byte[] read(InputStream body, int declared, int most) {
-        if (declared > most) {
-            throw tooLarge(most);
+    public static byte[] read(InputStream body, int declared, int maxBytes) {
+        if (declared > maxBytes) {
+            throw tooLarge(maxBytes);
         }
         try {
-            return declared < 0 ? upTo(most, body) : exactly(declared, body);
+            return declared < 0 ? readUpTo(maxBytes, body) : readExactly(declared, body);
         } catch (IOException e) {
-            throw MALFORMED.because("the body broke off", e);
+            throw MALFORMED.because("the body is truncated", e);
         }
     }
 
-    private static byte[] upTo(int most, InputStream body) throws IOException {
-        byte[] bytes = body.readNBytes(most + 1);
-        if (bytes.length > most) {
-            throw tooLarge(most);
+    private static byte[] readUpTo(int maxBytes, InputStream body) throws IOException {
+        byte[] bytes = body.readNBytes(maxBytes + 1);
+        if (bytes.length > maxBytes) {
+            throw tooLarge(maxBytes);
         }
         return bytes;
     }
 
-    private static byte[] exactly(int declared, InputStream body) throws IOException {
-        byte[] bytes = new byte[Math.min(declared, MOST_AT_ONCE)];
-        int came = body.readNBytes(bytes, 0, bytes.length);
-        while (came == bytes.length && came < declared) {
-            bytes = Arrays.copyOf(bytes, (int) Math.min(declared, (long) GROWTH * came));
-            came += body.readNBytes(bytes, came, bytes.length - came);
+    private static byte[] readExactly(int declared, InputStream body) throws IOException {
+        byte[] bytes = new byte[Math.min(declared, INITIAL_BYTES)];
+        int received = body.readNBytes(bytes, 0, bytes.length);
+        while (received == bytes.length && received < declared) {
+            bytes = Arrays.copyOf(bytes, (int) Math.min(declared, (long) GROWTH * received));
+            received += body.readNBytes(bytes, received, bytes.length - received);
         }
-        if (came < declared) {
-            throw new EOFException(came + " of " + declared + " bytes came");
+        if (received < declared) {
+            throw new EOFException("received " + received + " of " + declared + " bytes");
         }
         return bytes;
     }
 
-    private static RuntimeException tooLarge(int most) {
-        return TOO_LARGE.because("the body has more than " + most + " bytes");
+    private static RuntimeException tooLarge(int maxBytes) {
+        return TOO_LARGE.because("the body has more than " + maxBytes + " bytes");
     }
 }

@@ -9,19 +9,19 @@ import java.nio.ByteBuffer;
 import jakarta.servlet.ServletOutputStream;
 
 /**
- * Hands a buffer to the container's stream. Servlet 6.0 has arrays alone, but the streams of Jetty and Tomcat take a
- * buffer as it is, as all do from Servlet 6.1: the method is looked up in the stream's own class, for a container may
- * hide its classes from a WAR. A stream without it gets an array.
+ * Writes a buffer to the container's stream, without copying if possible. Servlet 6.0 only writes arrays, but the
+ * streams of Jetty and Tomcat accept a buffer, as all do from Servlet 6.1. The method is looked up in the stream's
+ * runtime class, because a container may hide its classes from a WAR. Other streams get an array.
  */
 final class BufferOutput {
     private static final String WRITE = "write";
-    private static final MethodType OFFERED = MethodType.methodType(void.class, ByteBuffer.class);
-    private static final MethodType CALLED =
+    private static final MethodType DECLARED_TYPE = MethodType.methodType(void.class, ByteBuffer.class);
+    private static final MethodType CALL_TYPE =
             MethodType.methodType(void.class, ServletOutputStream.class, ByteBuffer.class);
-    private static volatile Way last = new Way(null, null);
+    private static volatile WriteMethod last = new WriteMethod(null, null);
 
-    /** How a class of streams takes a buffer; null where it does not. */
-    private record Way(Class<?> stream, MethodHandle write) {
+    /** A stream class and its method for writing a buffer; {@code write} is null if it has none. */
+    private record WriteMethod(Class<?> stream, MethodHandle write) {
     }
 
     private BufferOutput() {
@@ -45,22 +45,22 @@ final class BufferOutput {
         } catch (IOException | RuntimeException | Error e) {
             throw e;
         } catch (Throwable e) {
-            throw new IllegalStateException("a stream throws what it does not declare", e);
+            throw new IllegalStateException("the stream threw an undeclared exception", e);
         }
     }
 
     private static MethodHandle write(Class<?> stream) {
-        Way way = last;
-        if (way.stream() != stream) {
-            way = new Way(stream, find(stream));
-            last = way;
+        WriteMethod method = last;
+        if (method.stream() != stream) {
+            method = new WriteMethod(stream, find(stream));
+            last = method;
         }
-        return way.write();
+        return method.write();
     }
 
     private static MethodHandle find(Class<?> stream) {
         try {
-            return MethodHandles.publicLookup().findVirtual(stream, WRITE, OFFERED).asType(CALLED);
+            return MethodHandles.publicLookup().findVirtual(stream, WRITE, DECLARED_TYPE).asType(CALL_TYPE);
         } catch (NoSuchMethodException | IllegalAccessException e) {
             return null;
         }

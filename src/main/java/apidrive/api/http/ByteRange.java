@@ -12,8 +12,9 @@ public record ByteRange(int first, int last) {
             Pattern.CASE_INSENSITIVE);
 
     /**
-     * The part of {@code size} bytes that a Range header asks for. Empty, so that the whole is sent, for a header that is
-     * missing, malformed, in another unit, or with several ranges. Throws RANGE_NOT_SATISFIABLE when nothing is in it.
+     * Parses a Range header for a body of {@code size} bytes. Returns empty, meaning the whole body, if the header is
+     * missing or malformed, or has another unit or several ranges. Throws RANGE_NOT_SATISFIABLE if the range contains
+     * no bytes.
      */
     public static Optional<ByteRange> parse(String header, int size) {
         if (header == null) {
@@ -38,7 +39,8 @@ public record ByteRange(int first, int last) {
             }
         }
         if (first >= size) {
-            throw RANGE_NOT_SATISFIABLE.because("the chunk has " + size + " bytes").with("Content-Range", "bytes */" + size);
+            throw RANGE_NOT_SATISFIABLE.because("the chunk has " + size + " bytes")
+                    .with("Content-Range", "bytes */" + size);
         }
         return Optional.of(new ByteRange((int) first, (int) last));
     }

@@ -6,7 +6,7 @@ import apidrive.access.ClientAddresses;
 import apidrive.api.auth.Forwarded;
 import jakarta.servlet.http.HttpServletRequest;
 
-/** What a request, and the trusted proxies it came through, say of who sent it. */
+/** Finds a client's address and use of TLS from its request and the headers of trusted proxies. */
 public final class ClientAddressResolver {
     private static final String FORWARDED_FOR = "X-Forwarded-For";
     private static final String FORWARDED_PROTO = "X-Forwarded-Proto";
@@ -14,16 +14,20 @@ public final class ClientAddressResolver {
     private ClientAddressResolver() {
     }
 
-    /** The sender as {@link ClientAddresses#client} tells it. */
+    /** Returns the client's address in the form of {@link ClientAddresses#client}. */
     public static String client(ClientAddresses addresses, HttpServletRequest request) {
         return Forwarded.of(request).map(Forwarded::client).orElseGet(() ->
                 addresses.client(request.getRemoteAddr(), Collections.list(request.getHeaders(FORWARDED_FOR))));
     }
 
-    /** Whether the sender speaks TLS, to this server or to the trusted proxy before it. */
+    /** Whether the client uses TLS, to this server or to a trusted proxy in front of it. */
     public static boolean isSecure(ClientAddresses addresses, HttpServletRequest request) {
-        return Forwarded.of(request).map(Forwarded::isSecure).orElseGet(() -> request.isSecure()
-                || addresses.isProxy(request.getRemoteAddr())
-                        && "https".equalsIgnoreCase(request.getHeader(FORWARDED_PROTO)));
+        return Forwarded.of(request).map(Forwarded::isSecure)
+                .orElseGet(() -> request.isSecure() || proxyReportsTls(addresses, request));
+    }
+
+    private static boolean proxyReportsTls(ClientAddresses addresses, HttpServletRequest request) {
+        return addresses.isProxy(request.getRemoteAddr())
+                && "https".equalsIgnoreCase(request.getHeader(FORWARDED_PROTO));
     }
 }

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 import jakarta.servlet.http.HttpServletRequest;
 
-/** The conditions of a GET or HEAD on a representation with a strong tag, which may have a date too, in the order of RFC 9110 §13.2.2. */
+/** Evaluates conditional requests against a strong ETag and an optional date, in the order of RFC 9110 §13.2.2. */
 public final class Conditions {
     private static final Pattern TAG = Pattern.compile("(W/)?(\"[^\"]*\")");
 
@@ -20,8 +20,8 @@ public final class Conditions {
     }
 
     /**
-     * Whether the caller has these bytes, so that 304 is the answer. Throws PRECONDITION_FAILED when {@code If-Match}
-     * names neither the tag nor {@code *}. A tag that is malformed matches nothing.
+     * Whether the client already has these bytes, so that the answer is 304. Throws PRECONDITION_FAILED if
+     * {@code If-Match} has neither the tag nor {@code *}. A malformed tag matches nothing.
      *
      * @param tag the strong entity tag, in its quotes
      */
@@ -33,56 +33,61 @@ public final class Conditions {
     }
 
     /**
-     * As {@link #areUnmet(HttpServletRequest, String)} for what has a date besides, which counts where no tag is named.
+     * Whether the answer is 304, judging by tag and date. A date condition applies only if the request has no
+     * corresponding tag condition. Throws PRECONDITION_FAILED.
      *
-     * @param changed when it came to be as it is
+     * @param changed the time of the last modification
      */
     public static boolean areUnmet(HttpServletRequest request, String tag, Instant changed) {
         Optional<Instant> unmodified = HttpDate.field(request, "If-Unmodified-Since");
-        if (request.getHeader("If-Match") == null && unmodified.filter(second -> HttpDate.isAfter(changed, second)).isPresent()) {
-            throw PRECONDITION_FAILED.because("it is of " + HttpDate.of(changed));
+        if (request.getHeader("If-Match") == null
+                && unmodified.filter(second -> HttpDate.isAfter(changed, second)).isPresent()) {
+            throw PRECONDITION_FAILED.because("last modified on " + HttpDate.of(changed));
         }
-        Optional<Instant> known = HttpDate.field(request, "If-Modified-Since");
-        return areUnmet(request, tag) || request.getHeader("If-None-Match") == null
-                && known.filter(second -> !HttpDate.isAfter(changed, second)).isPresent();
+        Optional<Instant> modifiedSince = HttpDate.field(request, "If-Modified-Since");
+        boolean isUnchanged = request.getHeader("If-None-Match") == null
+                && modifiedSince.filter(second -> !HttpDate.isAfter(changed, second)).isPresent();
+        return areUnmet(request, tag) || isUnchanged;
     }
 
     /**
      * Checks the conditions of a request that changes something. Throws PRECONDITION_FAILED.
      *
-     * @param tag     the strong entity tag of what is there now, in its quotes; empty if nothing is
-     * @param changed when that was last changed
+     * @param tag     the current strong entity tag, in its quotes; empty if the resource does not exist
+     * @param changed the time of the last modification
      */
     public static void require(HttpServletRequest request, Optional<String> tag, Optional<Instant> changed) {
         boolean isMet = true;
         if (request.getHeader("If-Match") != null) {
             isMet = tag.isPresent() && matches(request.getHeaders("If-Match"), tag.get(), false);
         } else if (changed.isPresent()) {
-            isMet = HttpDate.field(request, "If-Unmodified-Since").filter(second -> HttpDate.isAfter(changed.get(), second)).isEmpty();
+            isMet = HttpDate.field(request, "If-Unmodified-Since")
+                    .filter(second -> HttpDate.isAfter(changed.get(), second)).isEmpty();
         }
         if (request.getHeader("If-None-Match") != null && tag.isPresent()) {
             isMet &= !matches(request.getHeaders("If-None-Match"), tag.get(), true);
         }
         if (!isMet) {
-            throw PRECONDITION_FAILED.because(tag.map(now -> "the tag is " + now).orElse("there is nothing yet"));
+            throw PRECONDITION_FAILED.because(tag.map(now -> "the tag is " + now)
+                    .orElse("the resource does not exist"));
         }
     }
 
-    /** Whether an {@code If-Range}, where there is one, means these bytes, so that ranges count. */
+    /** Whether the Range header applies: {@code If-Range} is missing, or matches the tag or date. */
     public static boolean isRangeMeant(HttpServletRequest request, String tag, Instant changed) {
         String field = request.getHeader("If-Range");
         return field == null || field.strip().equals(tag) || field.strip().equals(HttpDate.of(changed));
     }
 
-    private static boolean matches(Enumeration<String> fields, String tag, boolean isWeakEnough) {
+    private static boolean matches(Enumeration<String> fields, String tag, boolean allowWeak) {
         List<String> values = Collections.list(fields);
-        return values.stream().anyMatch(value -> value.strip().equals("*") || names(value, tag, isWeakEnough));
+        return values.stream().anyMatch(value -> value.strip().equals("*") || containsTag(value, tag, allowWeak));
     }
 
-    private static boolean names(String list, String tag, boolean isWeakEnough) {
+    private static boolean containsTag(String list, String tag, boolean allowWeak) {
         Matcher each = TAG.matcher(list);
         while (each.find()) {
-            if (each.group(2).equals(tag) && (isWeakEnough || each.group(1) == null)) {
+            if (each.group(2).equals(tag) && (allowWeak || each.group(1) == null)) {
                 return true;
             }
         }

@@ -15,8 +15,9 @@ import jakarta.ws.rs.container.PreMatching;
 import jakarta.ws.rs.core.HttpHeaders;
 
 /**
- * Chooses the format of the answer as the original does: by Accept, else the request's own, else JSON; a client that
- * accepts neither gets JSON rather than a 406. The choice replaces the Accept header, so that matching agrees with it.
+ * Chooses the format of the answer as the original API Drive does: from Accept, else the format of the request, else
+ * JSON. A client that accepts neither format gets JSON rather than 406. The choice replaces the Accept header, so that
+ * JAX-RS matches routes accordingly.
  */
 @PreMatching
 @Priority(ContentNegotiation.FIRST)
@@ -24,20 +25,21 @@ public final class ContentNegotiation implements ContainerRequestFilter {
     static final int FIRST = 0;
     private static final String CHOICE = "apidrive.format";
     private static final String OR_ANYTHING = ", */*;q=0.1";
-    private static final int MOST_RANGES = 50;  // of an Accept header are looked at
+    private static final int MAX_RANGES = 50;  // further media ranges in an Accept header are ignored
 
     private record Range(String type, double quality) {
     }
 
     @Override
     public void filter(ContainerRequestContext request) {
-        String type = choose(request.getHeaderString(HttpHeaders.ACCEPT), request.getHeaderString(HttpHeaders.CONTENT_TYPE));
+        String type = choose(request.getHeaderString(HttpHeaders.ACCEPT),
+                request.getHeaderString(HttpHeaders.CONTENT_TYPE));
         request.setProperty(CHOICE, type);
         request.getHeaders().putSingle(HttpHeaders.ACCEPT, type + OR_ANYTHING);
     }
 
     /**
-     * As the filter does, for a request that does not come by JAX-RS. It reads the header, because Jetty's
+     * Chooses the format for a request that bypasses JAX-RS. Reads the Content-Type header directly, because Jetty's
      * getContentType() fails if the charset is unknown.
      */
     public static void settle(HttpServletRequest request) {
@@ -57,28 +59,30 @@ public final class ContentNegotiation implements ContainerRequestFilter {
 
     /** The media type to answer in, one of {@link Format}'s three. */
     static String choose(String accept, String contentType) {
-        String own = contentType == null ? Format.JSON_TYPE : spoken(contentType).orElse(Format.JSON_TYPE);
+        String requestType = contentType == null ? Format.JSON_TYPE
+                : supportedType(contentType).orElse(Format.JSON_TYPE);
         for (Range range : ranges(accept == null ? "*/*" : accept)) {
             Optional<String> match = switch (range.type()) {
-                case "*/*", "application/*" -> Optional.of(own);
+                case "*/*", "application/*" -> Optional.of(requestType);
                 case "text/*" -> Optional.of(Format.TEXT_JSON_TYPE);
-                default -> spoken(range.type());
+                default -> supportedType(range.type());
             };
             if (match.isPresent()) {
                 return match.get();
             }
         }
-        return own;
+        return requestType;
     }
 
-    private static Optional<String> spoken(String mediaType) {
-        return Format.ofMediaType(mediaType).map(format -> mediaType.split(";", 2)[0].strip().toLowerCase(Locale.ROOT));
+    private static Optional<String> supportedType(String mediaType) {
+        return Format.ofMediaType(mediaType)
+                .map(format -> mediaType.split(";", 2)[0].strip().toLowerCase(Locale.ROOT));
     }
 
-    /** The media ranges (RFC 9110 §12.5.1), the most wanted first, those with quality 0 left out. */
+    /** Returns the media ranges (RFC 9110 §12.5.1) by descending quality, without those of quality 0. */
     private static List<Range> ranges(String accept) {
         List<Range> ranges = new ArrayList<>();
-        for (String part : accept.split(",", MOST_RANGES + 1)) {
+        for (String part : accept.split(",", MAX_RANGES + 1)) {
             String[] pieces = part.split(";");
             double quality = 1;
             for (int i = 1; i < pieces.length; i++) {
@@ -87,7 +91,7 @@ public final class ContentNegotiation implements ContainerRequestFilter {
                     quality = quality(parameter.substring(2));
                 }
             }
-            if (quality > 0 && ranges.size() < MOST_RANGES && pieces.length > 0) {
+            if (quality > 0 && ranges.size() < MAX_RANGES && pieces.length > 0) {
                 ranges.add(new Range(pieces[0].strip().toLowerCase(Locale.ROOT), quality));
             }
         }

@@ -15,7 +15,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.ext.MessageBodyWriter;
 
-/** Writes documents, and lists of them, with their length, and with the charset that the original puts behind every media type. */
+/** Writes documents and lists of documents, with Content-Length and the charset suffix of the original API Drive. */
 @Produces({Format.JSON_TYPE, Format.TEXT_JSON_TYPE, Format.BSON_TYPE})
 public final class DocumentWriter implements MessageBodyWriter<Object> {
     @Override

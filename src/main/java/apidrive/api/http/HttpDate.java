@@ -9,7 +9,7 @@ import java.util.Optional;
 
 import jakarta.servlet.http.HttpServletRequest;
 
-/** Dates of header fields (RFC 9110 §5.6.7), which know whole seconds. */
+/** Formats and parses HTTP dates (RFC 9110 §5.6.7), which have a precision of one second. */
 public final class HttpDate {
     private static final DateTimeFormatter FORMAT =
             DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US).withZone(ZoneOffset.UTC);
@@ -21,7 +21,7 @@ public final class HttpDate {
         return FORMAT.format(instant);
     }
 
-    /** What a field of a request says; empty where it is missing or no date, which is to be taken for missing. */
+    /** Returns the date in a request header; empty if it is missing or invalid. */
     static Optional<Instant> field(HttpServletRequest request, String name) {
         try {
             long millis = request.getDateHeader(name);
@@ -31,7 +31,7 @@ public final class HttpDate {
         }
     }
 
-    /** Whether what is of {@code instant} changed after the second that a field named. */
+    /** Whether {@code instant}, truncated to seconds, is after {@code second}. */
     static boolean isAfter(Instant instant, Instant second) {
         return instant.truncatedTo(ChronoUnit.SECONDS).isAfter(second);
     }

@@ -26,8 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers every failure with an RFC 9457 document in the caller's format. The texts for an unknown route, a wrong verb
- * and a wrong media type are the original's. What nobody foresaw is a 500 whose {@code instance} stands in the log.
+ * Turns every failure into an RFC 9457 document in the client's format. The texts for an unknown route, method or
+ * media type are those of the original API Drive. An unexpected failure gives 500, with an {@code instance} id that is
+ * also logged.
  */
 public final class ProblemAnswers {
     private static final Logger LOG = LoggerFactory.getLogger(ProblemAnswers.class);
@@ -56,8 +57,8 @@ public final class ProblemAnswers {
             return answer(NOT_READY, "the database cannot be used now", Optional.of(OUTAGE_RETRY), request);
         }
         if (thrown instanceof IOException) {
-            LOG.debug("exchange broke off", thrown);
-            return answer(MALFORMED, "the exchange broke off", Optional.empty(), request);
+            LOG.debug("request interrupted", thrown);
+            return answer(MALFORMED, "the request was interrupted", Optional.empty(), request);
         }
         UUID instance = UUID.randomUUID();
         Matcher route = ROUTE.matcher(request.getRequestURI());
@@ -79,7 +80,7 @@ public final class ProblemAnswers {
                 + request.getRequestURL() + "'.");
     }
 
-    /** {@code allowed} are the verbs of the route, with commas. */
+    /** {@code allowed} lists the HTTP methods of the route, separated by commas. */
     static ProblemException wrongVerb(HttpServletRequest request, String allowed) {
         return METHOD_NOT_ALLOWED.because("The requested resource does not support http method '"
                 + request.getMethod() + "'.").with("Allow", allowed);
@@ -103,7 +104,8 @@ public final class ProblemAnswers {
 
     private static Answer answer(Problem problem, Document document, HttpServletRequest request) {
         Format format = ContentNegotiation.of(request);
-        return Answer.of(problem.status()).body(format == Format.BSON ? Format.BSON_TYPE + Answer.CHARSET : PROBLEM_JSON,
+        return Answer.of(problem.status())
+                .body(format == Format.BSON ? Format.BSON_TYPE + Answer.CHARSET : PROBLEM_JSON,
                 format.encode(document));
     }
 }

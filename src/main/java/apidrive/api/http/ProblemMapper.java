@@ -18,7 +18,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.ExceptionMapper;
 
-/** Answers what JAX-RS resources throw, and what JAX-RS itself refuses, as {@link ProblemAnswers} says. */
+/** Maps the exceptions of JAX-RS and its resources to answers, using {@link ProblemAnswers}. */
 public final class ProblemMapper implements ExceptionMapper<Throwable> {
     @Context
     private HttpServletRequest request;
@@ -48,10 +48,10 @@ public final class ProblemMapper implements ExceptionMapper<Throwable> {
         return MALFORMED.because("the request is malformed");
     }
 
-    /** The verbs of the route; OPTIONS, which every route has, is not among those the original names. */
+    /** Returns the HTTP methods of the route without OPTIONS, which the original API Drive does not list. */
     private static String allowed(ClientErrorException refusal) {
         String allow = refusal.getResponse().getHeaderString(HttpHeaders.ALLOW);
         return Arrays.stream(allow == null ? new String[0] : allow.split(",")).map(String::strip)
-                .filter(verb -> !verb.equals("OPTIONS")).sorted().collect(Collectors.joining(", "));
+                .filter(method -> !method.equals("OPTIONS")).sorted().collect(Collectors.joining(", "));
     }
 }

@@ -11,21 +11,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads what is left of a refused request's body, within a bound, so that its sender, who may still be sending, sees the
- * answer and keeps its connection. A sender that asked first (Expect: 100-continue) has not begun, and one that sends
- * more than the bound is cut off.
+ * Discards the rest of a refused request's body, so that a client that is still sending sees the answer and keeps its
+ * connection. A client that sent Expect: 100-continue has no body to discard yet. A client that exceeds the limit is
+ * disconnected.
  */
 public final class RequestDrainer implements ContainerResponseFilter {
     private static final Logger LOG = LoggerFactory.getLogger(RequestDrainer.class);
-    private static final int MOST_BYTES = 1 << 20;
+    private static final int MAX_BYTES = 1 << 20;
 
     @Context
-    private HttpServletRequest received;
+    private HttpServletRequest servletRequest;
 
     @Override
     public void filter(ContainerRequestContext request, ContainerResponseContext response) {
         if (response.getStatus() >= 400) {
-            drain(received);
+            drain(servletRequest);
         }
     }
 
@@ -34,9 +34,9 @@ public final class RequestDrainer implements ContainerResponseFilter {
             return;
         }
         try {
-            refused.getInputStream().skip(MOST_BYTES);
+            refused.getInputStream().skip(MAX_BYTES);
         } catch (IOException e) {
-            LOG.debug("a refused sender broke off", e);
+            LOG.debug("client disconnected after its request was refused", e);
         }
     }
 }

@@ -18,7 +18,7 @@ import org.glassfish.jersey.server.monitoring.ApplicationEventListener;
 import org.glassfish.jersey.server.monitoring.RequestEvent;
 import org.glassfish.jersey.server.monitoring.RequestEventListener;
 
-/** Counts the requests under way, and times each by method and status. */
+/** Counts active requests, and times them by method and status. */
 public final class RequestMetrics implements ApplicationEventListener {
     private final AtomicInteger underWay = new AtomicInteger();
     private final Map<String, Timer> timers = new ConcurrentHashMap<>();
@@ -27,7 +27,7 @@ public final class RequestMetrics implements ApplicationEventListener {
     public RequestMetrics(MeterRegistry metrics) {
         this.metrics = metrics;
         Gauge.builder("apidrive.http.requests.active", underWay, AtomicInteger::get)
-                .description("Requests under way").register(metrics);
+                .description("Requests in progress").register(metrics);
     }
 
     /** Requests whose answer has not been written yet. */
@@ -35,10 +35,10 @@ public final class RequestMetrics implements ApplicationEventListener {
         return underWay.get();
     }
 
-    /** A request came; {@link Exchange#end} must follow when it was answered. */
+    /** Starts timing a request; call {@link Exchange#end} after it is answered. */
     public Exchange begin(String method) {
         underWay.incrementAndGet();
-        return new Exchange(known(method), System.nanoTime());
+        return new Exchange(methodTag(method), System.nanoTime());
     }
 
     @Override
@@ -46,7 +46,7 @@ public final class RequestMetrics implements ApplicationEventListener {
         // only requests are of interest
     }
 
-    /** Streams of events last as long as somebody looks: they are no load, and no latency. */
+    /** Times a JAX-RS request. Event streams are skipped: they stay open, and would distort load and latency. */
     @Override
     public RequestEventListener onRequest(RequestEvent start) {
         if (start.getContainerRequest().getAcceptableMediaTypes().contains(MediaType.SERVER_SENT_EVENTS_TYPE)) {
@@ -60,8 +60,8 @@ public final class RequestMetrics implements ApplicationEventListener {
         };
     }
 
-    /** The verb, or OTHER for one that a client made up, so that the number of series is bounded. */
-    private static String known(String method) {
+    /** Returns the HTTP method, or OTHER for an unusual one, which limits the number of time series. */
+    private static String methodTag(String method) {
         return switch (method) {
             case "GET", "HEAD", "PUT", "POST", "DELETE", "OPTIONS" -> method;
             default -> "OTHER";
@@ -71,11 +71,11 @@ public final class RequestMetrics implements ApplicationEventListener {
     /** One request that is being answered. */
     public final class Exchange {
         private final String method;
-        private final long beganNanos;
+        private final long startNanos;
 
-        private Exchange(String method, long beganNanos) {
+        private Exchange(String method, long startNanos) {
             this.method = method;
-            this.beganNanos = beganNanos;
+            this.startNanos = startNanos;
         }
 
         public void end(int status) {
@@ -83,7 +83,7 @@ public final class RequestMetrics implements ApplicationEventListener {
             timers.computeIfAbsent(method + status, key -> Timer.builder("apidrive.http.requests")
                     .description("Requests answered, and how long they took").tag("method", method)
                     .tag("status", Integer.toString(status)).register(metrics))
-                    .record(System.nanoTime() - beganNanos, TimeUnit.NANOSECONDS);
+                    .record(System.nanoTime() - startNanos, TimeUnit.NANOSECONDS);
         }
     }
 

@@ -16,7 +16,7 @@ public final class RequestPath {
                 || path.startsWith(route) && path.charAt(route.length()) == '/');
     }
 
-    /** Begins with a slash, whichever filter or servlet asks. */
+    /** Returns the path with a leading slash; it is the same in every filter and servlet. */
     public static String of(HttpServletRequest request) {
         return request.getServletPath() + Objects.requireNonNullElse(request.getPathInfo(), "");
     }

@@ -13,14 +13,14 @@ import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.core.Context;
 
 /**
- * Counts stores against their sender's quota, and says in every answer to one what is left: the RateLimit fields of
- * draft-ietf-httpapi-ratelimit-headers-10.
+ * Counts stored chunks against the client's quota, and reports the remainder in the RateLimit headers
+ * (draft-ietf-httpapi-ratelimit-headers-10).
  */
 public final class StoreRateLimit implements ContainerResponseFilter {
     private static final String ALLOWANCE = "apidrive.allowance";
 
     @Context
-    private HttpServletRequest received;
+    private HttpServletRequest servletRequest;
 
     private final ClientAddresses addresses;
     private final StoreQuota quota;
@@ -30,12 +30,12 @@ public final class StoreRateLimit implements ContainerResponseFilter {
         this.quota = quota;
     }
 
-    /** Lets the request's sender store a chunk, or throws RATE_LIMITED. */
+    /** Counts one chunk against the client's quota, or throws RATE_LIMITED. */
     public void admit(HttpServletRequest request) {
         take(request, 1).ifPresent(Allowance::require);
     }
 
-    /** Throws RATE_LIMITED where the request's sender could not store {@code chunks} as things are; counts none of them. */
+    /** Throws RATE_LIMITED if the client's remaining quota is less than {@code chunks}; consumes none of it. */
     public void foresee(HttpServletRequest request, long chunks) {
         take(request, 0).filter(left -> left.remaining() < chunks).ifPresent(left ->
                 new Allowance(false, left.limit(), left.remaining(), left.period(), left.reset()).require());
@@ -47,17 +47,18 @@ public final class StoreRateLimit implements ContainerResponseFilter {
         return allowance;
     }
 
-    /** What the answer says of the quota; empty when the request had no part in it. */
+    /** Returns the RateLimit headers; empty if no quota applied to the request. */
     public static Map<String, String> fields(HttpServletRequest request) {
         if (!(request.getAttribute(ALLOWANCE) instanceof Allowance left)) {
             return Map.of();
         }
-        return Map.of("RateLimit-Policy", "\"chunks\";q=" + left.limit() + ";w=" + Math.max(1, left.period().toSeconds()),
+        return Map.of("RateLimit-Policy",
+                "\"chunks\";q=" + left.limit() + ";w=" + Math.max(1, left.period().toSeconds()),
                 "RateLimit", "\"chunks\";r=" + left.remaining() + ";t=" + left.resetSeconds());
     }
 
     @Override
     public void filter(ContainerRequestContext request, ContainerResponseContext response) {
-        fields(received).forEach(response.getHeaders()::putSingle);
+        fields(servletRequest).forEach(response.getHeaders()::putSingle);
     }
 }

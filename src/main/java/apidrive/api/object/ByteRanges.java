@@ -10,14 +10,14 @@ import java.util.regex.Pattern;
 
 /** The Range field of a request (RFC 9110 §14). */
 public final class ByteRanges {
-    /** Parts of one answer: beyond that the whole is sent, which costs less than the seeking. */
+    /** Ranges in one answer. With more, the whole object is sent, which is cheaper than seeking. */
     static final int MOST = 16;
-    /** Ranges with no more than this between them are sent as one: about what stands between two parts. */
+    /** Ranges at most this many bytes apart are merged: about the size of a part's header. */
     static final long NEAR = 128;
     private static final Pattern UNIT = Pattern.compile("bytes[ \\t]*=(.*)", Pattern.CASE_INSENSITIVE);
     private static final Pattern SPEC = Pattern.compile("(\\d{0,18})[ \\t]*-[ \\t]*(\\d{0,18})");
 
-    /** From the byte {@code first} on up to and with {@code last}. */
+    /** A range of bytes, both ends included. */
     public record Span(long first, long last) {
         public long length() {
             return last - first + 1;
@@ -33,8 +33,9 @@ public final class ByteRanges {
     }
 
     /**
-     * The parts of {@code size} bytes that are asked for, ascending, none near another. Empty, so that the whole is sent, for a field
-     * that is missing (null) or malformed, in another unit, or that asks for too many. Throws RANGE_NOT_SATISFIABLE when nothing is in them.
+     * Returns the requested ranges of {@code size} bytes, ascending, with close ranges merged. Returns none, meaning
+     * the whole object, if the field is null or malformed, or has another unit or too many ranges. Throws
+     * RANGE_NOT_SATISFIABLE if the ranges contain no bytes.
      */
     public static List<Span> parse(String field, long size) {
         Matcher unit = UNIT.matcher(field == null ? "" : field.strip());
@@ -42,7 +43,7 @@ public final class ByteRanges {
             return List.of();
         }
         List<Span> spans = new ArrayList<>();
-        boolean isAny = false;
+        boolean hasRange = false;
         for (String text : unit.group(1).split(",")) {
             if (text.isBlank()) {
                 continue;  // a list may have empty elements (RFC 9110 §5.6.1)
@@ -55,19 +56,20 @@ public final class ByteRanges {
             if (span == null) {
                 return List.of();
             }
-            isAny = true;
+            hasRange = true;
             if (span.first() < size) {
                 spans.add(span);
             }
         }
-        if (isAny && spans.isEmpty()) {
-            throw RANGE_NOT_SATISFIABLE.because("the object has " + size + " bytes").with("Content-Range", "bytes */" + size);
+        if (hasRange && spans.isEmpty()) {
+            throw RANGE_NOT_SATISFIABLE.because("the object has " + size + " bytes")
+                    .with("Content-Range", "bytes */" + size);
         }
         List<Span> merged = merged(spans);
         return merged.size() > MOST ? List.of() : merged;
     }
 
-    /** Null for what is no range, and for the end of what has no bytes: then the whole, which is nothing, is right. */
+    /** Returns null for an invalid range, and for a suffix of an empty object; the whole object is sent then. */
     private static Span span(String first, String last, long size) {
         if (first.isEmpty()) {
             long suffix = Long.parseLong(last);

@@ -10,20 +10,21 @@ import apidrive.wire.Disposition;
 import jakarta.ws.rs.core.HttpHeaders;
 
 /**
- * How a browser is to treat what strangers stored: by the type that was told and no other; what could run in this node's name is
- * saved and not shown.
+ * Sets the headers that make untrusted content safe in a browser. The browser must use the declared media type, and
+ * must download any content that could run scripts in this node's origin.
  */
 public final class ContentHeaders {
-    /** Types, and beginnings of types, that can do no harm where they are shown. */
-    private static final Set<String> SHOWN = Set.of("text/plain", "application/pdf", "application/json", "application/ogg");
-    private static final Set<String> SHOWN_KINDS = Set.of("image/", "audio/", "video/");
-    private static final String SCRIPTABLE = "+xml";  // image/svg+xml above all
+    /** Media types, and prefixes of media types, that are safe to show inline. */
+    private static final Set<String> INLINE_TYPES = Set.of("text/plain", "application/pdf", "application/json",
+            "application/ogg");
+    private static final Set<String> INLINE_PREFIXES = Set.of("image/", "audio/", "video/");
+    private static final String SCRIPTABLE = "+xml";  // mainly image/svg+xml
     private static final String PDF = "application/pdf";  // browsers' own viewers refuse to work in a sandbox
 
     private ContentHeaders() {
     }
 
-    /** The fields that say so. {@code isDownload} saves in any case; {@code name} is what the reader calls it. */
+    /** Returns the headers. {@code isDownload} forces a download; {@code name} overrides the file name. */
     public static Map<String, String> fields(Label label, boolean isDownload, Optional<String> name) {
         boolean isAttachment = isDownload || !isShown(label.plainType());
         Map<String, String> fields = new LinkedHashMap<>();
@@ -38,6 +39,7 @@ public final class ContentHeaders {
 
     /** Whether a browser can safely show this media type, which has no parameters. */
     public static boolean isShown(String type) {
-        return SHOWN.contains(type) || SHOWN_KINDS.stream().anyMatch(type::startsWith) && !type.endsWith(SCRIPTABLE);
+        return INLINE_TYPES.contains(type) || INLINE_PREFIXES.stream().anyMatch(type::startsWith)
+                && !type.endsWith(SCRIPTABLE);
     }
 }

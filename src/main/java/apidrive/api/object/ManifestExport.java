@@ -11,30 +11,31 @@ import apidrive.object.read.OpenObject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.core.StreamingOutput;
 
-/** An object's chunks as a {@code .apidrive} file, which is written as the tree is read. */
+/** Streams an object's manifest (the {@code .apidrive} file) while reading its tree. */
 final class ManifestExport implements StreamingOutput {
     private final String name;
     private final OpenObject object;
     private final URI retrieve;
-    private final TransferLimit.Place place;
-    private final HttpServletRequest asked;
+    private final TransferLimit.Place permit;
+    private final HttpServletRequest request;
 
     /**
-     * {@code base} is the address of a server that gives the chunks; the answer to {@code asked} is cut off where the
-     * tree cannot be read to its end.
+     * {@code base} is the URL of a server that serves the chunks. The answer to {@code request} is aborted if the tree
+     * cannot be read completely.
      */
-    ManifestExport(String name, OpenObject object, String base, TransferLimit.Place place, HttpServletRequest asked) {
+    ManifestExport(String name, OpenObject object, String base, TransferLimit.Place permit,
+            HttpServletRequest request) {
         this.name = name;
         this.object = object;
         this.retrieve = URI.create(base + "/api/drive/retrieve");
-        this.place = place;
-        this.asked = asked;
+        this.permit = permit;
+        this.request = request;
     }
 
     @Override
     public void write(OutputStream out) {
-        AbortedResponseFilter.guard(asked, "manifest of an object", () -> {
-            try (place) {
+        AbortedResponseFilter.guard(request, "manifest of an object", () -> {
+            try (permit) {
                 ManifestWriter.write(name, object.leaves(), List.of(retrieve), out);
             }
         });

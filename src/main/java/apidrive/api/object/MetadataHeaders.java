@@ -13,7 +13,7 @@ import java.util.Map;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
- * The metadata of a file, as fields of a header: {@code Apidrive-Meta-Colour: red} is the member {@code colour}. Field
+ * Converts between file metadata and headers: {@code Apidrive-Meta-Colour: red} is the member {@code colour}. Header
  * values are ASCII; other characters, and the percent sign, are percent-encoded UTF-8 (RFC 3986 §2.1).
  */
 public final class MetadataHeaders {
@@ -38,7 +38,7 @@ public final class MetadataHeaders {
     public static Map<String, String> fields(Map<String, String> metadata) {
         Map<String, String> fields = new HashMap<>();
         metadata.forEach((name, value) -> {
-            if (name.matches("[!#$%&'*+.^_`|~0-9a-z-]+")) {  // others put it by another protocol; a field cannot be named so
+            if (name.matches("[!#$%&'*+.^_`|~0-9a-z-]+")) {  // other protocols allow names that no header can have
                 fields.put(META + name, encoded(value));
             }
         });
@@ -53,15 +53,18 @@ public final class MetadataHeaders {
             }
             return decoded;
         } catch (IllegalArgumentException e) {
-            throw MALFORMED.because("the value of a field " + META + "* is not percent-encoded as it should be", e);
+            throw MALFORMED.because("the value of a field " + META + "* is not percent-encoded correctly", e);
         }
     }
 
-    /** All but printable ASCII without the percent sign. */
+    /** Percent-encodes the percent sign and everything outside printable ASCII. */
     private static String encoded(String value) {
         StringBuilder encoded = new StringBuilder();
-        value.codePoints().forEach(point -> encoded.append(point > ' ' - 1 && point < 0x7f && point != '%' ? Character.toString(point)
-                : URLEncoder.encode(Character.toString(point), StandardCharsets.UTF_8)));
+        for (int point : value.codePoints().toArray()) {
+            String character = Character.toString(point);
+            boolean isSafe = point >= ' ' && point < 0x7f && point != '%';
+            encoded.append(isSafe ? character : URLEncoder.encode(character, StandardCharsets.UTF_8));
+        }
         return encoded.toString();
     }
 }

@@ -22,11 +22,11 @@ public final class ObjectDownload {
     /** The bytes of a root never change, but the media type and the file name can. */
     private static final String CACHE_CONTROL = "max-age=86400, no-transform";
 
-    private final TransferLimit places;
+    private final TransferLimit downloadLimit;
 
-    /** {@code places} bound downloads at once. */
-    public ObjectDownload(TransferLimit places) {
-        this.places = places;
+    /** {@code downloadLimit} limits concurrent downloads. */
+    public ObjectDownload(TransferLimit downloadLimit) {
+        this.downloadLimit = downloadLimit;
     }
 
     /**
@@ -35,36 +35,43 @@ public final class ObjectDownload {
      * @param download whether a browser saves the object; null if the client did not say
      * @param name     file name of the answer; null for the object's own
      */
-    record Manner(String download, String name) {
+    record Options(String download, String name) {
         private Response.ResponseBuilder describe(StoredObject object, Response.ResponseBuilder answer) {
             boolean isDownload = download != null && !download.equals("false");
-            Optional<String> called = Label.of(null, name).fileName();
-            ContentHeaders.fields(object.label(), isDownload, called).forEach(answer::header);
+            Optional<String> fileName = Label.of(null, name).fileName();
+            ContentHeaders.fields(object.label(), isDownload, fileName).forEach(answer::header);
             return answer.tag(tag(object)).header("Accept-Ranges", "bytes")
                     .header(HttpHeaders.CACHE_CONTROL, CACHE_CONTROL).header(StoreRequest.REPR_DIGEST, "sha-256=:"
-                            + base64(object.digests().sha256()) + ":, sha-512=:" + base64(object.digests().sha512()) + ":");
+                            + base64(object.digests().sha256()) + ":, sha-512=:" + base64(object.digests().sha512())
+                            + ":");
         }
     }
 
     /** Returns the answer to a GET. */
-    Response.ResponseBuilder get(OpenObject object, Manner manner, HttpServletRequest asked, Request conditions) {
+    Response.ResponseBuilder get(OpenObject object, Options options, HttpServletRequest request, Request conditions) {
         EntityTag tag = tag(object.object());
-        Response.ResponseBuilder unmet = unmet(conditions, tag);
-        if (unmet != null) {
-            return unmet;
+        Response.ResponseBuilder notModified = notModified(conditions, tag);
+        if (notModified != null) {
+            return notModified;
         }
-        String ifRange = asked.getHeader("If-Range");
-        Response.ResponseBuilder answer = manner.describe(object.object(), Response.ok());
-        RangeResponse portion = RangeResponse.of(object, asked, ifRange == null || ifRange.strip().equals(quoted(tag)), places);
-        portion.fields().forEach((field, value) -> answer.header(field, null).header(field, value));
-        return answer.status(portion.status()).entity((StreamingOutput) portion::writeTo);
+        String ifRange = request.getHeader("If-Range");
+        Response.ResponseBuilder answer = options.describe(object.object(), Response.ok());
+        RangeResponse ranges = RangeResponse.of(object, request, ifRange == null
+                || ifRange.strip().equals(quoted(tag)), downloadLimit);
+        ranges.fields().forEach((field, value) -> answer.header(field, null).header(field, value));
+        return answer.status(ranges.status()).entity((StreamingOutput) ranges::writeTo);
     }
 
     /** Returns the answer to a HEAD. */
-    Response.ResponseBuilder head(StoredObject object, Manner manner, Request conditions) {
-        Response.ResponseBuilder unmet = unmet(conditions, tag(object));
-        return unmet != null ? unmet
-                : manner.describe(object, Response.ok()).header(HttpHeaders.CONTENT_LENGTH, object.size());
+    Response.ResponseBuilder head(StoredObject object, Options options, Request conditions) {
+        Response.ResponseBuilder notModified = notModified(conditions, tag(object));
+        return notModified != null ? notModified
+                : options.describe(object, Response.ok()).header(HttpHeaders.CONTENT_LENGTH, object.size());
+    }
+
+    /** Returns the body of an object's manifest. It counts as a download until it is written. Throws BUSY. */
+    ManifestExport manifest(String name, OpenObject object, String base, HttpServletRequest request) {
+        return new ManifestExport(name, object, base, downloadLimit.take(), request);
     }
 
     static EntityTag tag(StoredObject object) {
@@ -72,12 +79,13 @@ public final class ObjectDownload {
     }
 
     /** Returns 304 if the client has these bytes, else null. Throws PRECONDITION_FAILED. */
-    private static Response.ResponseBuilder unmet(Request conditions, EntityTag tag) {
-        Response.ResponseBuilder unmet = conditions.evaluatePreconditions(tag);
-        if (unmet != null && unmet.build().getStatus() == Response.Status.PRECONDITION_FAILED.getStatusCode()) {
+    private static Response.ResponseBuilder notModified(Request conditions, EntityTag tag) {
+        Response.ResponseBuilder notModified = conditions.evaluatePreconditions(tag);
+        if (notModified != null
+                && notModified.build().getStatus() == Response.Status.PRECONDITION_FAILED.getStatusCode()) {
             throw PRECONDITION_FAILED.because("the object's tag is " + quoted(tag));
         }
-        return unmet == null ? null : unmet.tag(tag).header(HttpHeaders.CACHE_CONTROL, CACHE_CONTROL);
+        return notModified == null ? null : notModified.tag(tag).header(HttpHeaders.CACHE_CONTROL, CACHE_CONTROL);
     }
 
     private static String quoted(EntityTag tag) {

@@ -17,7 +17,6 @@ import apidrive.manifest.StoredObject;
 import apidrive.object.ObjectDocument;
 import apidrive.object.ObjectPeers;
 import apidrive.object.ObjectPins;
-import apidrive.object.TransferLimit;
 import apidrive.object.Uploader;
 import apidrive.object.read.ObjectReader;
 import apidrive.object.read.OpenObject;
@@ -55,24 +54,21 @@ public final class ObjectResource {
     private final ObjectPins pins;
     private final ObjectPeers peers;
     private final ReplicatedChunks chunks;
-    private final ObjectDownload serving;
-    private final TransferLimit places;
-    private final StoreRateLimit admission;
+    private final ObjectDownload downloads;
+    private final StoreRateLimit rateLimit;
     private final ClientAddresses addresses;
     private final Authenticator authenticator;
 
-    /** {@code places} bound downloads at once. */
     public ObjectResource(ObjectWriter writer, ObjectReader reader, ObjectPins pins, ObjectPeers peers,
-            ReplicatedChunks chunks, ObjectDownload serving, TransferLimit places, StoreRateLimit admission, ClientAddresses addresses,
+            ReplicatedChunks chunks, ObjectDownload downloads, StoreRateLimit rateLimit, ClientAddresses addresses,
             Authenticator authenticator) {
         this.writer = writer;
         this.reader = reader;
         this.pins = pins;
         this.peers = peers;
         this.chunks = chunks;
-        this.serving = serving;
-        this.places = places;
-        this.admission = admission;
+        this.downloads = downloads;
+        this.rateLimit = rateLimit;
         this.addresses = addresses;
         this.authenticator = authenticator;
     }
@@ -80,17 +76,19 @@ public final class ObjectResource {
     @PUT
     @Produces({Format.JSON_TYPE, Format.TEXT_JSON_TYPE, Format.BSON_TYPE})
     public Response put(InputStream body, @QueryParam("name") String name, @QueryParam("copies") String copies,
-            @QueryParam("ack") String ack, @QueryParam("lifetime") String lifetime, @Context HttpServletRequest sender)
+            @QueryParam("ack") String ack, @QueryParam("lifetime") String lifetime,
+            @Context HttpServletRequest httpRequest)
             throws IOException {
-        return store(body, name, writeConcern(chunks, copies, ack), lifetime(lifetime), sender);
+        return store(body, name, writeConcern(chunks, copies, ack), lifetime(lifetime), httpRequest);
     }
 
     @POST
     @Produces({Format.JSON_TYPE, Format.TEXT_JSON_TYPE, Format.BSON_TYPE})
     public Response post(InputStream body, @QueryParam("name") String name, @QueryParam("copies") String copies,
-            @QueryParam("ack") String ack, @QueryParam("lifetime") String lifetime, @Context HttpServletRequest sender)
+            @QueryParam("ack") String ack, @QueryParam("lifetime") String lifetime,
+            @Context HttpServletRequest httpRequest)
             throws IOException {
-        return store(body, name, writeConcern(chunks, copies, ack), lifetime(lifetime), sender);
+        return store(body, name, writeConcern(chunks, copies, ack), lifetime(lifetime), httpRequest);
     }
 
     /**
@@ -99,21 +97,27 @@ public final class ObjectResource {
     @GET
     @Path("{root}")
     @Produces(MediaType.WILDCARD)
-    public Response get(@PathParam("root") String root, @QueryParam("download") String download, @QueryParam("name") String name,
-            @Context HttpServletRequest asked, @Context Request conditions) {
-        return serving.get(reader.open(root), new ObjectDownload.Manner(download, name), asked, conditions).build();
+    public Response get(@PathParam("root") String root, @QueryParam("download") String download,
+            @QueryParam("name") String name,
+            @Context HttpServletRequest request, @Context Request conditions) {
+        return downloads.get(reader.open(root), new ObjectDownload.Options(download, name), request,
+                conditions).build();
     }
 
     /** Returns the header of the answer to a GET without ranges. */
     @HEAD
     @Path("{root}")
     @Produces(MediaType.WILDCARD)
-    public Response head(@PathParam("root") String root, @QueryParam("download") String download, @QueryParam("name") String name,
+    public Response head(@PathParam("root") String root, @QueryParam("download") String download,
+            @QueryParam("name") String name,
             @Context Request conditions) {
-        return serving.head(reader.open(root).object(), new ObjectDownload.Manner(download, name), conditions).build();
+        return downloads.head(reader.open(root).object(), new ObjectDownload.Options(download, name),
+                conditions).build();
     }
 
-    /** Deletes the caller's object on all servers that answer. Files, and uploads of the same bytes by others, stay. */
+    /**
+     * Deletes the caller's object on all servers that answer. Files, and uploads of the same bytes by others, stay.
+     */
     @DELETE
     @Path("{root}")
     public Response delete(@PathParam("root") String root, @Context HttpServletRequest request) {
@@ -128,15 +132,15 @@ public final class ObjectResource {
         return Response.noContent().build();
     }
 
-    /** The object's chunks as clients of the original read them. */
+    /** Returns the object's manifest, in the format that clients of the original API Drive read. */
     @GET
     @Path("{root}.apidrive")
     @Produces(MediaType.WILDCARD)
-    public Response manifest(@PathParam("root") String root, @Context HttpServletRequest asked) {
+    public Response manifest(@PathParam("root") String root, @Context HttpServletRequest request) {
         OpenObject object = reader.open(root);
         String name = object.object().label().fileName().orElse(object.object().id().toString());
-        boolean isHead = asked.getMethod().equals("HEAD");  // nothing is written then, and no place would be given back
-        return Response.ok(isHead ? null : new ManifestExport(name, object, base(asked), places.take(), asked))
+        boolean isHead = request.getMethod().equals("HEAD");  // writes no body, so it would never release a permit
+        return Response.ok(isHead ? null : downloads.manifest(name, object, base(request), request))
                 .header(HttpHeaders.CONTENT_TYPE, Format.JSON_TYPE).header("X-Content-Type-Options", "nosniff")
                 .header(HttpHeaders.CONTENT_DISPOSITION, Disposition.of(true, Optional.of(name + ".apidrive")))
                 .header(HttpHeaders.CACHE_CONTROL, "no-store").build();
@@ -144,7 +148,8 @@ public final class ObjectResource {
 
     /** Returns the write concern that a client asks for; null stands for the default. */
     static WriteConcern writeConcern(ReplicatedChunks chunks, String copies, String ack) {
-        return chunks.writeConcern(copies == null ? null : DriveRequest.copies(copies), ack == null ? null : DriveRequest.ack(ack));
+        return chunks.writeConcern(copies == null ? null : DriveRequest.copies(copies), ack == null ? null
+                : DriveRequest.ack(ack));
     }
 
     /** Returns how long to keep an object; empty: until a client deletes it. */
@@ -153,29 +158,32 @@ public final class ObjectResource {
     }
 
     /** Returns the URL of an object, without scheme and host. */
-    static String location(HttpServletRequest asked, ChunkId root) {
-        return asked.getContextPath() + PATH + root;
+    static String location(HttpServletRequest request, ChunkId root) {
+        return request.getContextPath() + PATH + root;
     }
 
-    private Response store(InputStream body, String name, WriteConcern writeConcern, Optional<Duration> lifetime, HttpServletRequest sender)
+    private Response store(InputStream body, String name, WriteConcern writeConcern, Optional<Duration> lifetime,
+            HttpServletRequest httpRequest)
             throws IOException {
-        StoreRequest request = StoreRequest.of(sender, name);
+        StoreRequest request = StoreRequest.of(httpRequest, name);
         writer.requireAllowed(request.length(), request.condition());
-        admission.foresee(sender, ObjectWriter.chunks(Math.max(0, request.length())));
-        NewUploader client = NewUploader.of(sender, authenticator);
+        rateLimit.foresee(httpRequest, ObjectWriter.chunks(Math.max(0, request.length())));
+        NewUploader client = NewUploader.of(httpRequest, authenticator);
         ObjectPins.Stored stored = writer.write(body, request.condition(), request.label(), writeConcern,
-                () -> admission.admit(sender), pins.keeper(lifetime, client.uploader()));
+                () -> rateLimit.admit(httpRequest), pins.keeper(lifetime, client.uploader()));
         StoredObject object = stored.object();
         return Response.status(Response.Status.CREATED)
-                .entity(ObjectDocument.of(object).with("EndsAt", stored.endsAt().orElse(null))).tag(ObjectDownload.tag(object))
+                .entity(ObjectDocument.of(object).with("EndsAt", stored.endsAt().orElse(null)))
+                .tag(ObjectDownload.tag(object))
                 .header(AuthHeaders.SECRET, client.newSecret())
-                .header(HttpHeaders.LOCATION, location(sender, object.id())).build();
+                .header(HttpHeaders.LOCATION, location(httpRequest, object.id())).build();
     }
 
     /** Returns the URL at which the client reached this node. */
-    private String base(HttpServletRequest asked) {
-        String url = asked.getRequestURL().toString();
-        String scheme = ClientAddressResolver.isSecure(addresses, asked) ? "https" : asked.getScheme();
-        return scheme + url.substring(url.indexOf(':'), url.length() - asked.getRequestURI().length()) + asked.getContextPath();
+    private String base(HttpServletRequest request) {
+        String url = request.getRequestURL().toString();
+        String scheme = ClientAddressResolver.isSecure(addresses, request) ? "https" : request.getScheme();
+        return scheme + url.substring(url.indexOf(':'), url.length() - request.getRequestURI().length())
+                + request.getContextPath();
     }
 }

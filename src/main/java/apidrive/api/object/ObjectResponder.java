@@ -15,11 +15,11 @@ import jakarta.servlet.http.HttpServletRequest;
 
 /** Answers reads of objects through other protocols, with entity tags, conditions and ranges. */
 public final class ObjectResponder {
-    private final TransferLimit places;
+    private final TransferLimit downloadLimit;
 
-    /** {@code places} bound downloads at once. */
-    public ObjectResponder(TransferLimit places) {
-        this.places = places;
+    /** {@code downloadLimit} limits concurrent downloads. */
+    public ObjectResponder(TransferLimit downloadLimit) {
+        this.downloadLimit = downloadLimit;
     }
 
     /**
@@ -29,21 +29,24 @@ public final class ObjectResponder {
      * @param label   the media type and file name that the answer gives
      * @param changed when the file was written
      */
-    public Answer of(OpenObject object, Label label, Instant changed, Map<String, String> fields, HttpServletRequest asked) {
+    public Answer of(OpenObject object, Label label, Instant changed, Map<String, String> fields,
+            HttpServletRequest request) {
         String tag = tag(object.object());
-        if (Conditions.areUnmet(asked, tag, changed)) {
-            return dated(Answer.of(304), tag, changed);
+        if (Conditions.areUnmet(request, tag, changed)) {
+            return withValidators(Answer.of(304), tag, changed);
         }
-        boolean isHead = asked.getMethod().equals("HEAD");
-        RangeResponse portion = isHead ? null : RangeResponse.of(object, asked, Conditions.isRangeMeant(asked, tag, changed), places);
-        Answer answer = dated(Answer.of(isHead ? 200 : portion.status()), tag, changed).with("Accept-Ranges", "bytes");
+        boolean isHead = request.getMethod().equals("HEAD");
+        RangeResponse ranges = isHead ? null
+                : RangeResponse.of(object, request, Conditions.isRangeMeant(request, tag, changed), downloadLimit);
+        Answer answer = withValidators(Answer.of(isHead ? 200 : ranges.status()), tag, changed)
+                .with("Accept-Ranges", "bytes");
         ContentHeaders.fields(label, false, Optional.empty()).forEach(answer::with);
         fields.forEach(answer::with);
         if (isHead) {
             return answer.with("Content-Length", object.object().size());
         }
-        portion.fields().forEach(answer::with);
-        return answer.body(portion::writeTo);
+        ranges.fields().forEach(answer::with);
+        return answer.body(ranges::writeTo);
     }
 
     /** The strong tag of an object's bytes, in its quotes. */
@@ -51,7 +54,7 @@ public final class ObjectResponder {
         return '"' + object.digests().sha256() + '"';
     }
 
-    private static Answer dated(Answer answer, String tag, Instant changed) {
+    private static Answer withValidators(Answer answer, String tag, Instant changed) {
         return answer.with("ETag", tag).with("Last-Modified", HttpDate.of(changed));
     }
 }

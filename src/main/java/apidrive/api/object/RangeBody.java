@@ -11,26 +11,26 @@ import apidrive.object.read.OpenObject;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
- * One part of an object as it is, or several as {@code multipart/byteranges} (RFC 9110 §14.6). Its length is known before, so that a
- * part that cannot be had to its end is told by the connection's: a status has been sent by then.
+ * Writes one range of an object as plain bytes, or several as {@code multipart/byteranges} (RFC 9110 §14.6). The
+ * length is known in advance, so the client detects a failure after the status was sent: the connection closes early.
  */
 final class RangeBody {
     private final OpenObject object;
     private final List<ByteRanges.Span> spans;
-    private final TransferLimit.Place place;
-    private final HttpServletRequest asked;
+    private final TransferLimit.Place permit;
+    private final HttpServletRequest request;
     private final String boundary = UUID.randomUUID().toString();
     private final OpenObject.Passage first;
 
     /**
-     * Returns when the first bytes are here, or throws why they cannot be had; {@code place} is given back after the last; the answer
-     * to {@code asked} is cut off where there are fewer than were to come.
+     * Waits for the first bytes, and throws if they cannot be read. {@code permit} is released after the last byte.
+     * The answer to {@code request} is aborted if later bytes are missing.
      */
-    RangeBody(OpenObject object, List<ByteRanges.Span> spans, TransferLimit.Place place, HttpServletRequest asked) {
+    RangeBody(OpenObject object, List<ByteRanges.Span> spans, TransferLimit.Place permit, HttpServletRequest request) {
         this.object = object;
         this.spans = spans;
-        this.place = place;
-        this.asked = asked;
+        this.permit = permit;
+        this.request = request;
         this.first = passage(spans.get(0)).await();
     }
 
@@ -39,26 +39,26 @@ final class RangeBody {
         return "multipart/byteranges; boundary=" + boundary;
     }
 
-    /** Bytes of all that will be written. */
+    /** Returns the length of the whole body in bytes. */
     long length() {
-        long length = spans.size() == 1 ? 0 : end().length;
+        long length = spans.size() == 1 ? 0 : closingBoundary().length;
         for (ByteRanges.Span span : spans) {
-            length += span.length() + head(span).length;
+            length += span.length() + partHeader(span).length;
         }
         return length;
     }
 
     void write(OutputStream out) {
-        AbortedResponseFilter.guard(asked, "object", () -> {
-            try (place) {
+        AbortedResponseFilter.guard(request, "object", () -> {
+            try (permit) {
                 for (ByteRanges.Span span : spans) {
-                    out.write(head(span));
+                    out.write(partHeader(span));
                     try (OpenObject.Passage passage = span == spans.get(0) ? first : passage(span)) {
                         passage.writeTo(out);
                     }
                 }
                 if (spans.size() > 1) {
-                    out.write(end());
+                    out.write(closingBoundary());
                 }
             }
         });
@@ -68,16 +68,17 @@ final class RangeBody {
         return object.passage(span.first(), span.last() + 1);
     }
 
-    private byte[] head(ByteRanges.Span span) {
+    private byte[] partHeader(ByteRanges.Span span) {
         if (spans.size() == 1) {
             return new byte[0];
         }
         String line = span == spans.get(0) ? "" : "\r\n";
-        return bytes(line + "--" + boundary + "\r\nContent-Type: " + object.object().label().mediaType() + "\r\nContent-Range: "
+        return bytes(line + "--" + boundary + "\r\nContent-Type: " + object.object().label().mediaType()
+                + "\r\nContent-Range: "
                 + span.of(object.object().size()) + "\r\n\r\n");
     }
 
-    private byte[] end() {
+    private byte[] closingBoundary() {
         return bytes("\r\n--" + boundary + "--\r\n");
     }
 

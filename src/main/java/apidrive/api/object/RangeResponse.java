@@ -8,33 +8,34 @@ import apidrive.object.TransferLimit;
 import apidrive.object.read.OpenObject;
 import jakarta.servlet.http.HttpServletRequest;
 
-/** As much of an object as a GET wants by its field Range: all of it, one part or several (RFC 9110 §14). */
+/** The answer to a GET according to its Range header: the whole object, one range or several (RFC 9110 §14). */
 final class RangeResponse {
     private final long size;
-    private final List<ByteRanges.Span> spans;  // empty for all of it
-    private final RangeBody parts;
+    private final List<ByteRanges.Span> spans;  // empty for the whole object
+    private final RangeBody body;
 
-    private RangeResponse(long size, List<ByteRanges.Span> spans, RangeBody parts) {
+    private RangeResponse(long size, List<ByteRanges.Span> spans, RangeBody body) {
         this.size = size;
         this.spans = spans;
-        this.parts = parts;
+        this.body = body;
     }
 
     /**
-     * Returns when the first bytes are here; it must be written then, which gives the place back. Throws
-     * RANGE_NOT_SATISFIABLE, BUSY, and why the bytes cannot be had.
+     * Waits for the first bytes. The caller must write the response, which releases its download permit. Throws
+     * RANGE_NOT_SATISFIABLE, BUSY, and what reading a chunk throws.
      *
-     * @param isRangeMeant false where a condition says that the whole is wanted in any case
+     * @param rangeApplies false if If-Range does not match, so that the whole object is sent
      */
-    static RangeResponse of(OpenObject object, HttpServletRequest asked, boolean isRangeMeant, TransferLimit places) {
+    static RangeResponse of(OpenObject object, HttpServletRequest request, boolean rangeApplies,
+            TransferLimit downloadLimit) {
         long size = object.object().size();
-        List<ByteRanges.Span> spans = isRangeMeant ? ByteRanges.parse(asked.getHeader("Range"), size) : List.of();
+        List<ByteRanges.Span> spans = rangeApplies ? ByteRanges.parse(request.getHeader("Range"), size) : List.of();
         List<ByteRanges.Span> sent = spans.isEmpty() ? List.of(new ByteRanges.Span(0, size - 1)) : spans;
-        TransferLimit.Place place = places.take();
+        TransferLimit.Place permit = downloadLimit.take();
         try {
-            return new RangeResponse(size, spans, new RangeBody(object, sent, place, asked));
+            return new RangeResponse(size, spans, new RangeBody(object, sent, permit, request));
         } catch (RuntimeException | Error e) {
-            place.close();
+            permit.close();
             throw e;
         }
     }
@@ -43,17 +44,17 @@ final class RangeResponse {
         return spans.isEmpty() ? 200 : 206;
     }
 
-    /** What the answer's header says of it, in place of what it says of the object. */
+    /** Returns the headers that replace those of the whole object. */
     Map<String, String> fields() {
-        String length = Long.toString(parts.length());
+        String length = Long.toString(body.length());
         return switch (spans.size()) {
             case 0 -> Map.of("Content-Length", length);
             case 1 -> Map.of("Content-Length", length, "Content-Range", spans.get(0).of(size));
-            default -> Map.of("Content-Length", length, "Content-Type", parts.type());
+            default -> Map.of("Content-Length", length, "Content-Type", body.type());
         };
     }
 
     void writeTo(OutputStream out) {
-        parts.write(out);
+        body.write(out);
     }
 }

@@ -20,9 +20,9 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 
 /**
- * What the header of a request to store an object says of it.
+ * The parsed headers of a request that stores an object.
  *
- * @param length bytes that are to come, -1 where that is not told
+ * @param length the Content-Length; -1 if unknown
  */
 public record StoreRequest(Label label, StorePreconditions condition, long length) {
     static final String REPR_DIGEST = "Repr-Digest";
@@ -30,19 +30,20 @@ public record StoreRequest(Label label, StorePreconditions condition, long lengt
     private static final Pattern SHA256 = Pattern.compile("sha-256=:([A-Za-z0-9+/=]+):");
     private static final Pattern TAG = Pattern.compile("(?:W/)?\"([0-9A-Fa-f]{64})\"");
 
-    /** {@code name} stands in the query; null for none. Throws MALFORMED, UNSUPPORTED_MEDIA_TYPE. */
+    /** Parses a request; {@code name} is from the query, or null. Throws MALFORMED, UNSUPPORTED_MEDIA_TYPE. */
     public static StoreRequest of(HttpServletRequest request, String name) {
-        Optional<String> called = Optional.ofNullable(name)
-                .or(() -> Optional.ofNullable(request.getHeader(HttpHeaders.CONTENT_DISPOSITION)).flatMap(Disposition::fileName));
-        Label label = Label.of(request.getHeader(HttpHeaders.CONTENT_TYPE), called.orElse(null));
+        Optional<String> fileName = Optional.ofNullable(name)
+                .or(() -> Optional.ofNullable(request.getHeader(HttpHeaders.CONTENT_DISPOSITION))
+                        .flatMap(Disposition::fileName));
+        Label label = Label.of(request.getHeader(HttpHeaders.CONTENT_TYPE), fileName.orElse(null));
         requireWhole(request, label);
         return new StoreRequest(label, condition(request), request.getContentLengthLong());
     }
 
-    /** Bytes that were encoded or wrapped would come back as if they were not; a part of an object is no object. */
+    /** Refuses partial bodies, and encoded or multipart ones, which would later be served as if they were plain. */
     private static void requireWhole(HttpServletRequest request, Label label) {
         if (label.plainType().equals(MediaType.MULTIPART_FORM_DATA)) {
-            throw UNSUPPORTED_MEDIA_TYPE.because("an object is stored as it is; send its bytes alone and not as a form");
+            throw UNSUPPORTED_MEDIA_TYPE.because("an object is stored as it is; send its raw bytes, not a form");
         }
         String encoding = request.getHeader(HttpHeaders.CONTENT_ENCODING);
         if (encoding != null && !encoding.strip().equalsIgnoreCase("identity")) {
@@ -50,7 +51,7 @@ public record StoreRequest(Label label, StorePreconditions condition, long lengt
                     .with("Accept-Encoding", "identity");
         }
         if (request.getHeader("Content-Range") != null) {
-            throw MALFORMED.because("an object is stored whole; /api/drive/upload takes it in parts");
+            throw MALFORMED.because("an object is stored whole; use /api/drive/upload to send it in parts");
         }
     }
 
@@ -75,6 +76,6 @@ public record StoreRequest(Label label, StorePreconditions condition, long lengt
         } catch (IllegalArgumentException e) {
             throw MALFORMED.because("the digest that was sent is not in base64", e);
         }
-        throw MALFORMED.because("the digest that was sent is no SHA-256");
+        throw MALFORMED.because("the digest that was sent is not a SHA-256");
     }
 }

@@ -8,7 +8,7 @@ import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.container.PreMatching;
 
-/** What every exchange of the tus protocol has in common, answers that refuse among them. */
+/** Handles the headers common to all tus requests and answers, including errors. */
 @PreMatching
 public final class TusFilter implements ContainerRequestFilter, ContainerResponseFilter {
     static final String PATH = "/api/drive/upload";
@@ -18,18 +18,18 @@ public final class TusFilter implements ContainerRequestFilter, ContainerRespons
     private static final String OVERRIDE = "X-HTTP-Method-Override";
     private static final String OPTIONS = "OPTIONS";
 
-    /** Takes the verb that a client could not send, and refuses another version than ours. */
+    /** Applies X-HTTP-Method-Override, and refuses unsupported tus versions. */
     @Override
     public void filter(ContainerRequestContext request) {
         if (!isUpload(request)) {
             return;
         }
-        String verb = request.getHeaderString(OVERRIDE);
-        if (verb != null && request.getMethod().equals("POST")) {
-            request.setMethod(verb.strip());  // only a POST may do this: a GET has not passed the check for writes
+        String method = request.getHeaderString(OVERRIDE);
+        if (method != null && request.getMethod().equals("POST")) {
+            request.setMethod(method.strip());  // only a POST may do this: a GET has not passed the check for writes
         }
         if (!request.getMethod().equals(OPTIONS) && !VERSION.equals(request.getHeaderString(RESUMABLE))) {
-            throw PRECONDITION_FAILED.because("an upload speaks tus " + VERSION + "; say so in the field Tus-Resumable")
+            throw PRECONDITION_FAILED.because("uploads need the header Tus-Resumable: " + VERSION)
                     .with(VERSIONS, VERSION);
         }
     }

@@ -33,14 +33,16 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 
 /**
- * Uploads that go on where they were interrupted, by the tus protocol 1.0 with its extensions creation, creation-with-upload,
- * creation-defer-length, expiration, checksum and termination. Whoever has a finished upload's URL learns the object's from it.
+ * Resumable uploads with the tus protocol 1.0 and its extensions creation, creation-with-upload,
+ * creation-defer-length, expiration, checksum and termination. The URL of a finished upload reveals the URL of its
+ * object.
  */
 @Path(TusFilter.PATH)
 public final class UploadResource {
     /** The header with the key of a private upload, which the client needs to make a file of it. */
     public static final String KEY = "Apidrive-Key";
-    private static final String EXTENSIONS = "creation,creation-with-upload,creation-defer-length,expiration,checksum,termination";
+    private static final String EXTENSIONS =
+            "creation,creation-with-upload,creation-defer-length,expiration,checksum,termination";
     private static final String PART = "application/offset+octet-stream";
     private static final String OFFSET = "Upload-Offset";
     private static final String LENGTH = "Upload-Length";
@@ -52,59 +54,63 @@ public final class UploadResource {
 
     private final Uploads uploads;
     private final ReplicatedChunks chunks;
-    private final StoreRateLimit admission;
+    private final StoreRateLimit rateLimit;
     private final Authenticator authenticator;
 
-    public UploadResource(Uploads uploads, ReplicatedChunks chunks, StoreRateLimit admission, Authenticator authenticator) {
+    public UploadResource(Uploads uploads, ReplicatedChunks chunks, StoreRateLimit rateLimit,
+            Authenticator authenticator) {
         this.uploads = uploads;
         this.chunks = chunks;
-        this.admission = admission;
+        this.rateLimit = rateLimit;
         this.authenticator = authenticator;
     }
 
-    /** What this server understands. */
+    /** Returns the supported tus version, extensions and limits. */
     @OPTIONS
     public Response options() {
-        return abilities();
+        return capabilities();
     }
 
     @OPTIONS
     @Path("{id}")
-    public Response optionsOfOne() {
-        return abilities();
+    public Response uploadOptions() {
+        return capabilities();
     }
 
-    /** Begins an upload, with the first bytes of it where they are sent along. */
+    /** Creates an upload, and appends the request body if there is one. */
     @POST
     public Response create(InputStream body, @QueryParam("copies") String copies, @QueryParam("ack") String ack,
-            @Context HttpServletRequest sender) throws IOException {
-        OptionalLong length = number(sender, LENGTH);
-        String defer = sender.getHeader(DEFER);
-        if (length.isPresent() == (defer != null) || defer != null && !defer.strip().equals("1")) {
-            throw MALFORMED.because("an upload says either " + LENGTH + " or " + DEFER + ": 1");
+            @Context HttpServletRequest request) throws IOException {
+        OptionalLong length = number(request, LENGTH);
+        String defer = request.getHeader(DEFER);
+        boolean isValid = defer == null ? length.isPresent() : length.isEmpty() && defer.strip().equals("1");
+        if (!isValid) {
+            throw MALFORMED.because("an upload needs either " + LENGTH + " or " + DEFER + ": 1");
         }
-        admission.foresee(sender, ObjectWriter.chunks(Math.min(uploads.most(), length.orElse(0))));
-        String metadata = Optional.ofNullable(sender.getHeader(METADATA)).orElse("");
-        NewUploader client = NewUploader.of(sender, authenticator);
+        rateLimit.foresee(request, ObjectWriter.chunks(Math.min(uploads.most(), length.orElse(0))));
+        String metadata = Optional.ofNullable(request.getHeader(METADATA)).orElse("");
+        NewUploader client = NewUploader.of(request, authenticator);
         String id = uploads.create(length, UploadMetadata.label(metadata), metadata,
                 ObjectResource.writeConcern(chunks, copies, ack), client.uploader());
-        boolean isPart = isPart(sender);
+        boolean isPart = isPart(request);
         boolean isEmpty = length.isPresent() && length.getAsLong() == 0;
+        InputStream part = isPart ? body : InputStream.nullInputStream();
+        long partLength = isPart ? request.getContentLengthLong() : 0;
         Upload upload = isPart || isEmpty
-                ? uploads.append(id, 0, OptionalLong.empty(), isPart ? body : InputStream.nullInputStream(),
-                        isPart ? sender.getContentLengthLong() : 0, checksum(sender), () -> admission.admit(sender))
+                ? uploads.append(id, 0, OptionalLong.empty(), part, partLength, checksum(request),
+                        () -> rateLimit.admit(request))
                 : uploads.find(id);
-        return described(id, upload, Response.status(Response.Status.CREATED), sender)
+        return describe(id, upload, Response.status(Response.Status.CREATED), request)
                 .header(AuthHeaders.SECRET, client.newSecret())
-                .header(HttpHeaders.LOCATION, sender.getContextPath() + TusFilter.PATH + "/" + id).build();
+                .header(HttpHeaders.LOCATION, request.getContextPath() + TusFilter.PATH + "/" + id).build();
     }
 
-    /** Where the upload stands. */
+    /** Returns the upload's current offset. */
     @HEAD
     @Path("{id}")
-    public Response head(@PathParam("id") String id, @Context HttpServletRequest asked) {
+    public Response head(@PathParam("id") String id, @Context HttpServletRequest request) {
         Upload upload = uploads.find(id);
-        Response.ResponseBuilder answer = described(id, upload, Response.ok(), asked);
+        Response.ResponseBuilder answer = describe(id, upload, Response.ok(), request);
         upload.length().ifPresentOrElse(length -> answer.header(LENGTH, length), () -> answer.header(DEFER, 1));
         if (!upload.metadata().isEmpty()) {
             answer.header(METADATA, upload.metadata());
@@ -112,21 +118,25 @@ public final class UploadResource {
         return answer.build();
     }
 
-    /** Goes on with the upload from where it stands. */
+    /** Appends bytes at the upload's current offset. */
     @PATCH
     @Path("{id}")
     @Consumes(PART)
-    public Response append(@PathParam("id") String id, InputStream body, @Context HttpServletRequest sender) throws IOException {
-        if (!isPart(sender)) {
-            throw UNSUPPORTED_MEDIA_TYPE.because("a part of an upload is " + PART);  // JAX-RS takes a missing type for any
+    public Response append(@PathParam("id") String id, InputStream body, @Context HttpServletRequest request)
+            throws IOException {
+        if (!isPart(request)) {
+            // JAX-RS treats a missing media type as a wildcard
+            throw UNSUPPORTED_MEDIA_TYPE.because("a part of an upload must have the media type " + PART);
         }
-        long offset = number(sender, OFFSET).orElseThrow(() -> MALFORMED.because("the field " + OFFSET + " is missing"));
-        Upload upload = uploads.append(id, offset, number(sender, LENGTH), body, sender.getContentLengthLong(), checksum(sender),
-                () -> admission.admit(sender));
-        return described(id, upload, Response.noContent(), sender).build();
+        long offset = number(request, OFFSET)
+                .orElseThrow(() -> MALFORMED.because("the field " + OFFSET + " is missing"));
+        Upload upload = uploads.append(id, offset, number(request, LENGTH), body, request.getContentLengthLong(),
+                checksum(request),
+                () -> rateLimit.admit(request));
+        return describe(id, upload, Response.noContent(), request).build();
     }
 
-    /** Gives the upload up, or forgets a finished one; its object stays. */
+    /** Cancels an upload, or removes the record of a finished one; its object stays. */
     @DELETE
     @Path("{id}")
     public Response delete(@PathParam("id") String id) {
@@ -134,34 +144,36 @@ public final class UploadResource {
         return Response.noContent().build();
     }
 
-    private Response abilities() {
+    private Response capabilities() {
         return Response.noContent().header(TusFilter.VERSIONS, TusFilter.VERSION).header("Tus-Extension", EXTENSIONS)
-                .header("Tus-Max-Size", uploads.most()).header("Tus-Checksum-Algorithm", String.join(",", Checksum.NAMES)).build();
+                .header("Tus-Max-Size", uploads.most())
+                .header("Tus-Checksum-Algorithm", String.join(",", Checksum.NAMES)).build();
     }
 
-    private static Response.ResponseBuilder described(String id, Upload upload, Response.ResponseBuilder answer,
-            HttpServletRequest asked) {
+    private static Response.ResponseBuilder describe(String id, Upload upload, Response.ResponseBuilder answer,
+            HttpServletRequest request) {
         Uploads.contentKey(id, upload).ifPresent(key -> answer.header(KEY, key.text()));
-        upload.root().ifPresent(root -> answer.header(OBJECT, ObjectResource.location(asked, root)));
+        upload.root().ifPresent(root -> answer.header(OBJECT, ObjectResource.location(request, root)));
         return answer.header(OFFSET, upload.received()).header(EXPIRES, HttpDate.of(upload.expiresAt()))
                 .header(HttpHeaders.CACHE_CONTROL, "no-store");
     }
 
-    private static boolean isPart(HttpServletRequest sender) {
-        return sender.getContentType() != null && sender.getContentType().split(";")[0].strip().equalsIgnoreCase(PART);
+    private static boolean isPart(HttpServletRequest request) {
+        return request.getContentType() != null
+                && request.getContentType().split(";")[0].strip().equalsIgnoreCase(PART);
     }
 
-    private static Optional<Checksum> checksum(HttpServletRequest sender) {
-        return Optional.ofNullable(sender.getHeader(CHECKSUM)).map(Checksum::parse);
+    private static Optional<Checksum> checksum(HttpServletRequest request) {
+        return Optional.ofNullable(request.getHeader(CHECKSUM)).map(Checksum::parse);
     }
 
-    private static OptionalLong number(HttpServletRequest sender, String field) {
-        String text = sender.getHeader(field);
+    private static OptionalLong number(HttpServletRequest request, String field) {
+        String text = request.getHeader(field);
         if (text == null) {
             return OptionalLong.empty();
         }
         if (!text.strip().matches("\\d{1,18}")) {
-            throw MALFORMED.because("the field " + field + " is no whole number");
+            throw MALFORMED.because("the field " + field + " is not a whole number");
         }
         return OptionalLong.of(Long.parseLong(text.strip()));
     }

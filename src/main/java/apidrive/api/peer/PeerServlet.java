@@ -29,24 +29,25 @@ import apidrive.problem.ProblemException;
 import apidrive.wire.NodeId;
 import jakarta.servlet.http.HttpServletRequest;
 
-/** Takes the calls of peers. Whether a call may be answered is decided here alone, for every {@link PeerRoute}. */
+/** Receives calls from peers. This is the only place that authorizes a call to a {@link PeerRoute}. */
 public final class PeerServlet extends ApiServlet {
     private static final long serialVersionUID = 1L;
     private static final String TYPE = "application/octet-stream";
 
-    private final transient RequestSigner envelope;
+    private final transient RequestSigner signer;
     private final transient Map<String, PeerRoute> routes;
     private final transient Predicate<NodeId> members;
-    private final transient RejectionCounts refusals;
+    private final transient RejectionCounts rejections;
 
-    /** {@code members} tells who is on the list. */
-    public PeerServlet(RequestSigner envelope, Collection<PeerRoute> routes, Predicate<NodeId> members, RejectionCounts refusals,
-            RequestMetrics traffic, StoreRateLimit admission) {
-        super(traffic, admission);
-        this.envelope = envelope;
+    /** {@code members} tests whether a node is in the member list. */
+    public PeerServlet(RequestSigner signer, Collection<PeerRoute> routes, Predicate<NodeId> members,
+            RejectionCounts rejections,
+            RequestMetrics requestMetrics, StoreRateLimit rateLimit) {
+        super(requestMetrics, rateLimit);
+        this.signer = signer;
         this.routes = routes.stream().collect(Collectors.toUnmodifiableMap(PeerRoute::path, Function.identity()));
         this.members = members;
-        this.refusals = refusals;
+        this.rejections = rejections;
     }
 
     @Override
@@ -66,34 +67,35 @@ public final class PeerServlet extends ApiServlet {
 
     @Override
     protected Answer answer(HttpServletRequest request) throws IOException {
-        envelope.fence().ifPresent(reason -> {
+        signer.fence().ifPresent(reason -> {
             throw NOT_READY.because(reason);
         });
         PeerRoute route = routes.get(request.getServletPath());
         byte[] body;
         RequestSigner.Opened call;
         try {
-            check(route, envelope.sender(request::getHeader), request.getHeader(RequestSigner.RECEIVER) != null);
-            call = envelope.open(route.path(), request::getHeader);
+            check(route, signer.sender(request::getHeader), request.getHeader(RequestSigner.RECEIVER) != null);
+            call = signer.open(route.path(), request::getHeader);
             body = Bodies.read(request.getInputStream(), Bodies.declared(request), route.mostBytes());
             call.check(body);
         } catch (ProblemException refused) {
             if (refused.problem() == Problem.OTHER_PARTITIONS) {
-                refusals.count(RejectionReason.OTHER_PARTITIONS, refused.detail());
+                rejections.count(RejectionReason.OTHER_PARTITIONS, refused.detail());
             } else {
-                refusals.count(reason(refused.problem()));
+                rejections.count(reason(refused.problem()));
             }
             throw refused;
         }
         List<ByteBuffer> answer = route.handle(call.sender(), body);
-        Answer proven = Answer.of(200).body(TYPE, answer);
-        envelope.answerProof(call.proof(), answer).ifPresent(proof -> proven.with(RequestSigner.PROOF, proof));
-        return proven;
+        Answer signed = Answer.of(200).body(TYPE, answer);
+        signer.answerProof(call.proof(), answer).ifPresent(proof -> signed.with(RequestSigner.PROOF, proof));
+        return signed;
     }
 
     private void check(PeerRoute route, NodeId sender, boolean namesReceiver) {
-        if (sender.equals(envelope.id()) != route.isForSelf()) {
-            throw PEER_UNKNOWN.because("the call is " + (route.isForSelf() ? "not " : "") + "made in this node's own name");
+        if (sender.equals(signer.id()) != route.isForSelf()) {
+            throw PEER_UNKNOWN.because("the call is " + (route.isForSelf() ? "not " : "")
+                    + "made in this node's own name");
         }
         if (route.isForMembers() && !members.test(sender)) {
             throw PEER_UNKNOWN.because("node " + sender + " is not on this node's list");

@@ -1,9 +1,9 @@
 /**
- * What peers call: {@code POST /api/peer/*}, bytes in and bytes out.
+ * The routes that peers call: {@code POST /api/peer/*}, with binary requests and answers.
  *
- * <p>{@link apidrive.api.peer.PeerServlet} checks the {@link apidrive.peer.transport.RequestSigner} of every call in one place and hands
- * its bytes to the {@link apidrive.peer.transport.PeerRoute} of its path. A package that answers peers implements routes and knows
- * nothing of HTTP; {@link apidrive.Node} gathers them. JAX-RS was ruled out here as it was for single chunks: replicas
- * come through this protocol as often as chunks through the other.
+ * <p>{@link apidrive.api.peer.PeerServlet} verifies each call with {@link apidrive.peer.transport.RequestSigner} and
+ * passes its body to the {@link apidrive.peer.transport.PeerRoute} for its path. Other packages implement these routes
+ * without depending on HTTP; {@link apidrive.Node} collects them. JAX-RS is too slow here: peers send replicas as
+ * often as clients send chunks.
  */
 package apidrive.api.peer;

@@ -4,7 +4,7 @@ import apidrive.api.http.Answer;
 import apidrive.config.ProtocolName;
 import jakarta.servlet.http.HttpServletRequest;
 
-/** A way in for clients of another system, which are answered in that system's forms, failures among them. Threads share it. */
+/** Serves the clients of another system in that system's formats, including its errors. Thread-safe. */
 public interface Protocol {
     ProtocolName name();
 
@@ -13,16 +13,17 @@ public interface Protocol {
         return false;
     }
 
-    /** Whether a request is this protocol's where it stands beside others, by its verb and its path, which begins with a slash. */
-    boolean claims(String verb, String path);
+    /** Whether a request on a shared port belongs to this protocol. {@code path} begins with a slash. */
+    boolean claims(String method, String path);
 
     /**
-     * The answer to whatever comes, claimed or not, to be written at once. Throws nothing that is foreseen.
+     * Answers any request, claimed or not; the caller must write the answer at once. Expected failures become answers,
+     * not exceptions.
      *
-     * @param path as in {@link #claims}: what is left of the request's own where the protocol stands in a folder
+     * @param path the request path without the protocol's prefix, such as {@code /sos}; begins with a slash
      */
     Answer answer(HttpServletRequest request, String path);
 
     /** The answer to a request that is refused before the protocol has seen it. */
-    Answer refusal(RuntimeException why, HttpServletRequest request);
+    Answer refusal(RuntimeException cause, HttpServletRequest request);
 }

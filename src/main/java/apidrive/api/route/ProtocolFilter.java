@@ -26,41 +26,43 @@ import jakarta.servlet.http.HttpFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
-/** Leads each request to the protocol that it is meant for: by the port it came in on, by its folder, else by who claims it. */
+/** Routes each request to its protocol: by port, then by path prefix, then to the first protocol that claims it. */
 public final class ProtocolFilter extends HttpFilter {
     private static final long serialVersionUID = 1L;
 
-    /** A protocol, and what it is asked for. */
-    private record Way(Protocol protocol, String path) {
+    /** A protocol, and the request path without its prefix. */
+    private record Route(Protocol protocol, String path) {
     }
 
-    /** Protocols that stand beside others, and the same by the folders of their systems. */
-    private record Entrance(List<Protocol> protocols, Map<String, List<Protocol>> folders) {
-        private Entrance(List<Protocol> protocols) {
+    /** The protocols on one port, as a list and grouped by path prefix. */
+    private record ProtocolGroup(List<Protocol> protocols, Map<String, List<Protocol>> byPrefix) {
+        private ProtocolGroup(List<Protocol> protocols) {
             this(protocols, protocols.stream().collect(Collectors.groupingBy(protocol -> protocol.name().system())));
         }
     }
 
-    private final transient Entrance open;
-    private final transient Optional<Protocol> rest;
-    private final transient Predicate<HttpServletRequest> isOurs;
-    private final transient Map<Integer, Entrance> ports = new HashMap<>();
+    private final transient ProtocolGroup shared;
+    private final transient Optional<Protocol> fallback;
+    private final transient Predicate<HttpServletRequest> isNative;
+    private final transient Map<Integer, ProtocolGroup> ports = new HashMap<>();
     private final transient Authenticator authenticator;
-    private final transient RequestMetrics traffic;
+    private final transient RequestMetrics requestMetrics;
 
     /**
-     * Of {@code protocols} those are reached that the settings name, where they name them. A request that none of them
-     * claims, and that is not this node's own by {@code isOurs}, the dtfc protocol refuses if it is open, as the original
-     * refused unknown paths.
+     * Serves the {@code protocols} that the settings enable, on their configured ports. If no protocol claims a
+     * request and {@code isNative} rejects it, the dtfc protocol (if enabled) answers it as dtfc answers unknown
+     * paths.
      */
-    public ProtocolFilter(Collection<Protocol> protocols, NodeConfig.Protocols settings, Predicate<HttpServletRequest> isOurs,
-            Authenticator authenticator, RequestMetrics traffic) {
-        this.open = new Entrance(named(protocols, settings.open()));
-        this.rest = open.protocols().stream().filter(protocol -> protocol.name() == ProtocolName.DTFC).findFirst();
-        this.isOurs = isOurs;
+    public ProtocolFilter(Collection<Protocol> protocols, NodeConfig.Protocols settings,
+            Predicate<HttpServletRequest> isNative,
+            Authenticator authenticator, RequestMetrics requestMetrics) {
+        this.shared = new ProtocolGroup(select(protocols, settings.open()));
+        this.fallback = shared.protocols().stream()
+                .filter(protocol -> protocol.name() == ProtocolName.DTFC).findFirst();
+        this.isNative = isNative;
         this.authenticator = authenticator;
-        settings.ports().forEach((port, names) -> ports.put(port, new Entrance(named(protocols, names))));
-        this.traffic = traffic;
+        settings.ports().forEach((port, names) -> ports.put(port, new ProtocolGroup(select(protocols, names))));
+        this.requestMetrics = requestMetrics;
     }
 
     @Override
@@ -70,19 +72,21 @@ public final class ProtocolFilter extends HttpFilter {
             response.setHeader("Vary", "Authorization, Cookie");  // a shared cache must not answer other clients
         }
         String path = RequestPath.of(request);
-        Entrance only = ports.get(request.getLocalPort());
-        Optional<Way> way = only == null ? way(open, request.getMethod(), path).or(() -> refused(request, path))
-                : way(only, request.getMethod(), path).or(() -> Optional.of(new Way(last(only.protocols()), path)));
-        if (way.isEmpty()) {
+        ProtocolGroup dedicated = ports.get(request.getLocalPort());
+        Optional<Route> route = dedicated == null
+                ? route(shared, request.getMethod(), path).or(() -> fallbackRoute(request, path))
+                : route(dedicated, request.getMethod(), path)
+                        .or(() -> Optional.of(new Route(last(dedicated.protocols()), path)));
+        if (route.isEmpty()) {
             chain.doFilter(request, response);
         } else {
-            answer(way.get(), request, response);
+            answer(route.get(), request, response);
         }
     }
 
-    private void answer(Way way, HttpServletRequest request, HttpServletResponse response) throws IOException {
-        traffic.answer(request, response, () -> {
-            Answer answer = answered(way, request);
+    private void answer(Route route, HttpServletRequest request, HttpServletResponse response) throws IOException {
+        requestMetrics.answer(request, response, () -> {
+            Answer answer = dispatch(route, request);
             if (answer.status() >= HttpServletResponse.SC_BAD_REQUEST) {
                 RequestDrainer.drain(request);
             }
@@ -91,44 +95,46 @@ public final class ProtocolFilter extends HttpFilter {
         });
     }
 
-    private Answer answered(Way way, HttpServletRequest request) {
+    private Answer dispatch(Route route, HttpServletRequest request) {
         try {
-            if (!way.protocol().authenticatesItself()) {
+            if (!route.protocol().authenticatesItself()) {
                 authenticator.requireSignInUnlessPublic(request);
             }
         } catch (RuntimeException e) {
-            return way.protocol().refusal(e, request);
+            return route.protocol().refusal(e, request);
         }
-        return way.protocol().answer(request, way.path());
+        return route.protocol().answer(request, route.path());
     }
 
-    private Optional<Way> refused(HttpServletRequest request, String path) {
-        return isOurs.test(request) ? Optional.empty() : rest.map(protocol -> new Way(protocol, path));
+    private Optional<Route> fallbackRoute(HttpServletRequest request, String path) {
+        return isNative.test(request) ? Optional.empty() : fallback.map(protocol -> new Route(protocol, path));
     }
 
-    /** Empty where the path is in no protocol's folder, and none claims it. */
-    private static Optional<Way> way(Entrance entrance, String verb, String path) {
+    /** Finds the route; empty if the path has no protocol's prefix, and no protocol claims it. */
+    private static Optional<Route> route(ProtocolGroup group, String method, String path) {
         int end = path.indexOf('/', 1);
-        List<Protocol> within = end < 0 ? null : entrance.folders().get(path.substring(1, end));
-        return within == null ? claimed(entrance.protocols(), verb, path)
-                : claimed(within, verb, path.substring(end)).or(() -> Optional.of(new Way(last(within), path.substring(end))));
+        List<Protocol> within = end < 0 ? null : group.byPrefix().get(path.substring(1, end));
+        return within == null ? firstClaim(group.protocols(), method, path)
+                : firstClaim(within, method, path.substring(end))
+                .or(() -> Optional.of(new Route(last(within), path.substring(end))));
     }
 
-    private static Optional<Way> claimed(List<Protocol> protocols, String verb, String path) {
-        for (Protocol protocol : protocols) {  // every request to the node comes by here
-            if (protocol.claims(verb, path)) {
-                return Optional.of(new Way(protocol, path));
+    private static Optional<Route> firstClaim(List<Protocol> protocols, String method, String path) {
+        for (Protocol protocol : protocols) {  // a plain loop, because this runs for every request
+            if (protocol.claims(method, path)) {
+                return Optional.of(new Route(protocol, path));
             }
         }
         return Optional.empty();
     }
 
-    /** The protocol that refuses what no other of them claims. */
+    /** Returns the protocol that answers unclaimed requests. */
     private static Protocol last(List<Protocol> protocols) {
         return protocols.get(protocols.size() - 1);
     }
 
-    private static List<Protocol> named(Collection<Protocol> protocols, Set<ProtocolName> names) {
-        return protocols.stream().filter(protocol -> names.contains(protocol.name())).sorted(Comparator.comparing(Protocol::name)).toList();
+    private static List<Protocol> select(Collection<Protocol> protocols, Set<ProtocolName> names) {
+        return protocols.stream().filter(protocol -> names.contains(protocol.name()))
+                .sorted(Comparator.comparing(Protocol::name)).toList();
     }
 }

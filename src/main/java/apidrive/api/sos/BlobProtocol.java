@@ -20,7 +20,7 @@ public final class BlobProtocol extends SosProtocol {
     private static final String BLOB = "/blob";
     private static final String BLOBS = "/blobs";
     private static final String BAD_ID = "alphanumeric IDs only\n";
-    private static final String UNWRITTEN = "failed to write to storage\n";
+    private static final String WRITE_FAILED = "failed to write to storage\n";
     private static final String MISSING = "404 page not found\n";
 
     private final Blobs blobs;
@@ -65,23 +65,25 @@ public final class BlobProtocol extends SosProtocol {
     }
 
     @Override
-    public Answer refusal(RuntimeException why, HttpServletRequest request) {
-        return request.getMethod().equals("POST") ? unstored(why, request) : super.refusal(why, request);
+    public Answer refusal(RuntimeException cause, HttpServletRequest request) {
+        return request.getMethod().equals("POST") ? unstored(cause, request) : super.refusal(cause, request);
     }
 
     private static Answer unstored(Exception thrown, HttpServletRequest request) {
-        return SosAnswers.unstored(thrown, request, isAskedWrongly(thrown) ? thrown.getMessage() + "\n" : UNWRITTEN);
+        return SosAnswers.unstored(thrown, request, isClientError(thrown) ? thrown.getMessage() + "\n" : WRITE_FAILED);
     }
 
     /** Whether the request is wrong, so that the answer gives the reason. */
-    private static boolean isAskedWrongly(Exception thrown) {
-        return thrown instanceof ProblemException failure && failure.problem().status() < Problem.RATE_LIMITED.status();
+    private static boolean isClientError(Exception thrown) {
+        return thrown instanceof ProblemException failure
+                && failure.problem().status() < Problem.RATE_LIMITED.status();
     }
 
     private Answer get(String id, HttpServletRequest request) {
         boolean isHead = request.getMethod().equals("HEAD");
         try {
-            Answer answer = blobs.get(id, request).orElseGet(() -> isHead ? Answer.of(404) : SosAnswers.of(404, MISSING));
+            Answer answer = blobs.get(id, request)
+                    .orElseGet(() -> isHead ? Answer.of(404) : SosAnswers.of(404, MISSING));
             return isHead ? last(answer) : answer;
         } catch (RuntimeException e) {
             return SosAnswers.unread(e, request);

@@ -29,9 +29,9 @@ public final class DownloadProtocol extends SosProtocol {
     private Answer fetch(String id, HttpServletRequest request) {
         try {
             Optional<Answer> found = Blobs.isId(id) ? blobs.get(id, request) : Optional.empty();
-            boolean isLast = found.isEmpty() || request.getMethod().equals("HEAD");
+            boolean shouldClose = found.isEmpty() || request.getMethod().equals("HEAD");
             Answer answer = found.orElseGet(() -> Answer.of(404));
-            return isLast ? last(answer) : answer;
+            return shouldClose ? last(answer) : answer;
         } catch (RuntimeException e) {
             return SosAnswers.unread(e, request);
         }

@@ -15,37 +15,37 @@ final class IdList {
     static final int PAGE = 1_000;
 
     private final Function<String, Listing.Page> pages;
-    private final TransferLimit.Place place;
+    private final TransferLimit.Place permit;
     private final Listing.Page first;
 
     /**
      * Reads the first page, so that a failure still gets an error status. {@code pages} returns the page after an id;
-     * {@code place} is closed after the last page.
+     * {@code permit} is closed after the last page.
      */
-    IdList(Function<String, Listing.Page> pages, TransferLimit.Place place) {
+    IdList(Function<String, Listing.Page> pages, TransferLimit.Place permit) {
         this.pages = pages;
-        this.place = place;
+        this.permit = permit;
         try {
             this.first = pages.apply("");
         } catch (RuntimeException | Error e) {
-            place.close();
+            permit.close();
             throw e;
         }
     }
 
     void writeTo(OutputStream out) throws IOException {
-        try (place) {
-            String before = "[";
+        try (permit) {
+            String separator = "[";
             for (Listing.Page page = first; page != null; page = page.next().map(pages).orElse(null)) {
                 StringBuilder text = new StringBuilder();
                 for (Entry entry : page.entries()) {
                     // letters and digits: nothing to escape
-                    text.append(before).append('"').append(entry.name()).append('"');
-                    before = ",";
+                    text.append(separator).append('"').append(entry.name()).append('"');
+                    separator = ",";
                 }
                 out.write(text.toString().getBytes(StandardCharsets.US_ASCII));
             }
-            out.write((before.equals("[") ? "[]" : "]").getBytes(StandardCharsets.US_ASCII));
+            out.write((separator.equals("[") ? "[]" : "]").getBytes(StandardCharsets.US_ASCII));
         }
     }
 }

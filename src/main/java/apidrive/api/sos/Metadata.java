@@ -33,19 +33,25 @@ final class Metadata {
     private static final Pattern NAME = Pattern.compile("x-[!#$%&'*+.^_`|~0-9a-z-]+");
 
     /** Fields that proxies and load balancers add, such as the address of the client, and credentials. */
-    private static final List<String> OF_PROXIES = List.of("x-forwarded", "x-forwarded-", "x-original-", "x-real-ip", "x-client-ip",
-            "x-cluster-client-ip", "x-true-client-ip", "x-remote-", "x-proxyuser-", "x-proxy-", "x-nginx-proxy", "x-varnish", "x-via", "x-scheme",
-            "x-url-scheme", "x-ssl-", "x-request-id", "x-request-start", "x-correlation-id", "x-trace-id", "x-b3-", "x-cloud-trace-context",
-            "x-amzn-", "x-amz-cf-", "x-azure-", "x-arr-", "x-appengine-", "x-goog-", "x-envoy-", "x-auth-", "x-api-key", "x-csrf-token",
+    private static final List<String> PROXY_HEADERS = List.of("x-forwarded", "x-forwarded-", "x-original-",
+            "x-real-ip", "x-client-ip",
+            "x-cluster-client-ip", "x-true-client-ip", "x-remote-", "x-proxyuser-", "x-proxy-", "x-nginx-proxy",
+            "x-varnish", "x-via", "x-scheme",
+            "x-url-scheme", "x-ssl-", "x-request-id", "x-request-start", "x-correlation-id", "x-trace-id", "x-b3-",
+            "x-cloud-trace-context",
+            "x-amzn-", "x-amz-cf-", "x-azure-", "x-arr-", "x-appengine-", "x-goog-", "x-envoy-", "x-auth-",
+            "x-api-key", "x-csrf-token",
             "x-xsrf-token");
     /** Fields that browsers obey. This node sets them itself. */
-    private static final List<String> OF_BROWSERS = List.of("x-content-type-options", "x-content-security-policy",
-            "x-content-security-policy-", "x-frame-options", "x-xss-protection", "x-webkit-", "x-ua-compatible", "x-dns-prefetch-control",
+    private static final List<String> BROWSER_HEADERS = List.of("x-content-type-options", "x-content-security-policy",
+            "x-content-security-policy-", "x-frame-options", "x-xss-protection", "x-webkit-", "x-ua-compatible",
+            "x-dns-prefetch-control",
             "x-download-options", "x-permitted-cross-domain-policies");
     /** Fields that a web server in front of this node obeys: it would send one of its own files, or wait. */
-    private static final List<String> OF_SERVERS = List.of("x-accel-", "x-sendfile", "x-sendfile-", "x-lighttpd-", "x-litespeed-",
+    private static final List<String> SERVER_HEADERS = List.of("x-accel-", "x-sendfile", "x-sendfile-", "x-lighttpd-",
+            "x-litespeed-",
             "x-reproxy-");
-    private static final List<List<String>> LEFT_OUT = List.of(OF_PROXIES, OF_BROWSERS, OF_SERVERS);
+    private static final List<List<String>> IGNORED = List.of(PROXY_HEADERS, BROWSER_HEADERS, SERVER_HEADERS);
 
     private Metadata() {
     }
@@ -90,12 +96,13 @@ final class Metadata {
     }
 
     /**
-     * Containers decode header fields as ISO 8859-1. Most clients send UTF-8, so a value that is valid UTF-8 is decoded
-     * again.
+     * Containers decode header fields as ISO 8859-1. Most clients send UTF-8, so a value that is valid UTF-8 is
+     * decoded again.
      */
     private static String text(String value) {
         try {
-            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(value.getBytes(StandardCharsets.ISO_8859_1))).toString();
+            return StandardCharsets.UTF_8.newDecoder()
+                    .decode(ByteBuffer.wrap(value.getBytes(StandardCharsets.ISO_8859_1))).toString();
         } catch (CharacterCodingException e) {
             return value;
         }
@@ -107,8 +114,8 @@ final class Metadata {
      */
     static boolean isKept(String name) {
         String lower = name.toLowerCase(Locale.ROOT);
-        return NAME.matcher(lower).matches() && LEFT_OUT.stream().flatMap(List::stream)
-                .noneMatch(out -> out.endsWith("-") ? lower.startsWith(out) : lower.equals(out));
+        return NAME.matcher(lower).matches() && IGNORED.stream().flatMap(List::stream)
+                .noneMatch(ignored -> ignored.endsWith("-") ? lower.startsWith(ignored) : lower.equals(ignored));
     }
 
     /** Writes each word of the name with a capital letter, as SOS does. */

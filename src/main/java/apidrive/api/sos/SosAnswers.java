@@ -17,21 +17,22 @@ final class SosAnswers {
     }
 
     static Answer of(int status, String text) {
-        return worded(Answer.of(status), text);
+        return withText(Answer.of(status), text);
     }
 
-    /** Answers a store that failed, with the status of its problem and {@code words}, the text of SOS. */
-    static Answer unstored(Exception thrown, HttpServletRequest request, String words) {
-        return thrown instanceof IOException ? of(500, UNREADABLE) : worded(ProblemAnswers.of(thrown, request), words);
+    /** Answers a store that failed, with the status of its problem and {@code text}, the text of SOS. */
+    static Answer unstored(Exception thrown, HttpServletRequest request, String text) {
+        return thrown instanceof IOException ? of(500, UNREADABLE)
+                : withText(ProblemAnswers.of(thrown, request), text);
     }
 
     /** Answers a read that failed, with the status and detail of its problem, because SOS has no text for it. */
     static Answer unread(RuntimeException thrown, HttpServletRequest request) {
-        return worded(ProblemAnswers.of(thrown, request),
+        return withText(ProblemAnswers.of(thrown, request),
                 (thrown instanceof ProblemException failure ? failure.detail() : "not available now") + "\n");
     }
 
-    private static Answer worded(Answer answer, String text) {
+    private static Answer withText(Answer answer, String text) {
         return answer.with("X-Content-Type-Options", "nosniff").body(TYPE, text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -33,9 +33,9 @@ abstract class SosProtocol implements Protocol {
 
     /** Claims all methods, so that unsupported ones get the error of SOS. A PUT of a single name belongs to dtfc. */
     @Override
-    public final boolean claims(String verb, String path) {
+    public final boolean claims(String method, String path) {
         int end = path.indexOf('/', 1);
-        return roots.contains(end < 0 ? path : path.substring(0, end)) && (end >= 0 || !verb.equals("PUT"));
+        return roots.contains(end < 0 ? path : path.substring(0, end)) && (end >= 0 || !method.equals("PUT"));
     }
 
     @Override
@@ -44,8 +44,8 @@ abstract class SosProtocol implements Protocol {
     }
 
     @Override
-    public Answer refusal(RuntimeException why, HttpServletRequest request) {
-        return SosAnswers.unread(why, request);
+    public Answer refusal(RuntimeException cause, HttpServletRequest request) {
+        return SosAnswers.unread(cause, request);
     }
 
     /** Returns the path segment after {@code root}; empty for other paths. */

@@ -28,8 +28,8 @@ public final class UploadProtocol extends SosProtocol {
     }
 
     @Override
-    public Answer refusal(RuntimeException why, HttpServletRequest request) {
-        return SosAnswers.unstored(why, request, FAILED);
+    public Answer refusal(RuntimeException cause, HttpServletRequest request) {
+        return SosAnswers.unstored(cause, request, FAILED);
     }
 
     private Answer upload(HttpServletRequest request) {

@@ -6,10 +6,11 @@
  * apidrive.api.sos.DownloadProtocol} and {@link apidrive.api.sos.BlobProtocol}. All of them use {@link
  * apidrive.api.sos.Blobs}: an id is the name of a file in the space {@code sos}, and a SHA-1 is also the id of any
  * public object with these bytes. {@link apidrive.api.sos.Metadata} selects the header fields that are stored with a
- * blob, {@link apidrive.api.sos.SosAnswers} creates answers, and {@link apidrive.api.sos.IdList} streams the list of ids.
+ * blob, {@link apidrive.api.sos.SosAnswers} creates answers, and {@link apidrive.api.sos.IdList} streams the list of
+ * ids.
  *
- * <p>The network copies blobs between nodes, so the server lists and replication jobs of SOS are not needed. A node can
- * read {@code sos.conf} to find a network that it joins.
+ * <p>The network copies blobs between nodes, so the server lists and replication jobs of SOS are not needed. A node
+ * can read {@code sos.conf} to find a network that it joins.
  *
  * <p>Only an administrator can delete a blob. If another file has the same bytes, clients still get them by their
  * SHA-1; to stop that, an administrator blocks the object.

@@ -20,8 +20,8 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
 /**
- * Sends the pages and their parts, with an ETag made of their bytes, and gives everything outside the API the header fields
- * that keep a page to itself. A page that another servlet makes may set its own in place of these.
+ * Serves the web pages and their assets with a content-based ETag, and adds security headers to every answer outside
+ * the API. Other servlets may override these headers.
  */
 public final class PageFilter extends HttpFilter {
     private static final long serialVersionUID = 1L;
@@ -41,16 +41,17 @@ public final class PageFilter extends HttpFilter {
     private static final Map<String, String> TYPES = Map.of("html", "text/html; charset=utf-8",
             "css", "text/css; charset=utf-8", "js", "text/javascript; charset=utf-8", "svg", "image/svg+xml");
     private static final Map<String, String> FIELDS = Map.of(
-            "Content-Security-Policy", "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; media-src 'self'; "
-                    + "connect-src 'self'; worker-src 'self'; font-src 'self'; frame-ancestors 'none'; base-uri 'none'; "
-                    + "form-action 'self'",
+            "Content-Security-Policy",
+            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; media-src 'self'; "
+                    + "connect-src 'self'; worker-src 'self'; font-src 'self'; frame-ancestors 'none'; "
+                    + "base-uri 'none'; form-action 'self'",
             "X-Content-Type-Options", "nosniff",
             "Referrer-Policy", "no-referrer",
             "Cross-Origin-Opener-Policy", "same-origin",
             "Cross-Origin-Resource-Policy", "same-origin",
             "Permissions-Policy", "camera=(), display-capture=(), geolocation=(), microphone=(), payment=(), usb=()");
 
-    /** Folders whose files are sent here, below the context; other protocols are to leave them alone. */
+    /** Returns the folders that this filter serves, below the context path. Protocols must not claim them. */
     public static Set<String> folders() {
         return Set.of("/page", "/view", "/admin", "/account", "/link", "/lib", "/docs");
     }
@@ -91,7 +92,7 @@ public final class PageFilter extends HttpFilter {
 
     /** Whether a person opens a shared link. Other clients get its file. */
     private static boolean isLinkPage(HttpServletRequest request) {
-        String query = Objects.requireNonNullElse(request.getQueryString(), "");  // mail and chat programs add theirs
+        String query = Objects.requireNonNullElse(request.getQueryString(), "");  // mail programs may add parameters
         return wantsPage(request) && RequestPath.of(request).matches(LINKS + "[^/]+")
                 && !query.matches("(.*&)?(download|raw|info)([=&].*)?");
     }
@@ -106,7 +107,7 @@ public final class PageFilter extends HttpFilter {
                 && Objects.requireNonNullElse(request.getHeader("Accept"), "").contains("application/xhtml+xml");
     }
 
-    /** The first segment. */
+    /** Returns the first segment of a path. */
     private static String first(String path) {
         return path.split("/", 3).length < 2 ? "" : path.split("/", 3)[1];
     }
@@ -119,7 +120,7 @@ public final class PageFilter extends HttpFilter {
         return TYPES.get(suffix);
     }
 
-    /** The bytes, read anew each time, for the files are small and one may be edited while a developer runs the node; or null. */
+    /** Returns a file's bytes, or null. Not cached: files are small, and developers edit them while a node runs. */
     private byte[] read(String path) throws IOException {
         if (path.startsWith("/docs/")) {
             return Documentation.render(path).map(html -> html.getBytes(StandardCharsets.UTF_8)).orElse(null);
@@ -127,19 +128,21 @@ public final class PageFilter extends HttpFilter {
         if (!TYPES.containsKey(suffix(path)) || path.contains("..")) {
             return null;
         }
-        try (InputStream in = LIBRARIES.containsKey(path) ? library(LIBRARIES.get(path)) : getServletContext().getResourceAsStream(path)) {
+        try (InputStream in = LIBRARIES.containsKey(path) ? library(LIBRARIES.get(path))
+                : getServletContext().getResourceAsStream(path)) {
             return in == null ? null : in.readAllBytes();
         }
     }
 
-    /** Its version stands in its jar alone, so that the pom says it once. */
+    /** Opens a file in a WebJar. The version is read from the jar, so only the pom has to name it. */
     private static InputStream library(List<String> jarAndFile) throws IOException {
         ClassLoader loader = PageFilter.class.getClassLoader();
         Properties jar = new Properties();
         try (InputStream in = loader.getResourceAsStream(JAR.formatted(jarAndFile.get(0)))) {
             jar.load(in);
         }
-        return loader.getResourceAsStream(FILE.formatted(jarAndFile.get(0), jar.getProperty("version"), jarAndFile.get(1)));
+        return loader.getResourceAsStream(FILE.formatted(jarAndFile.get(0), jar.getProperty("version"),
+                jarAndFile.get(1)));
     }
 
     /**
@@ -154,7 +157,7 @@ public final class PageFilter extends HttpFilter {
         response.getOutputStream().write(page.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** A browser asks each time whether it has the newest, and is told so in a few bytes. */
+    /** Sends a file, or 304 if the browser's copy is current. Browsers revalidate on every use. */
     private static void send(byte[] file, String type, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
         String tag = '"' + Digest.of(file).toString() + '"';

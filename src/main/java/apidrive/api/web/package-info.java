@@ -1,10 +1,10 @@
 /**
- * The pages in the browser. They are plain files of the webapp, standards only, without a build step, and use the public API
- * like any other client, so there is nothing here but how they are sent: {@link apidrive.api.web.PageFilter}.
+ * Serves the web pages ({@link apidrive.api.web.PageFilter}). They are static files in {@code webapp/} that use only
+ * web standards, need no build step, and call the public API like any other client.
  *
- * <p>The container's own servlet for files was not enough: it tells versions apart by time and size, and all files of a
- * reproducible WAR have the same time, so that browsers would keep files of the WAR before; and some containers send no
- * ETag. A library comes as a WebJar and is read from the class path, because this application is set to have no container
- * search its jars.
+ * <p>The container's default servlet is not enough. It detects changes by time and size, but all files of a
+ * reproducible WAR have the same time, so browsers would keep stale files after an upgrade. Some containers also send
+ * no ETag. Libraries come as WebJars and are read from the class path, because the container's jar scanning is turned
+ * off.
  */
 package apidrive.api.web;

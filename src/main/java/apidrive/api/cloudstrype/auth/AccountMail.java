@@ -22,7 +22,8 @@ import apidrive.directory.right.Subjects;
  * @param mailer empty if the node has no mail server
  * @param url    the beginning of links; not taken from a request, whose header Host an attacker chooses
  */
-public record AccountMail(Optional<Mailer> mailer, Accounts accounts, Passwords passwords, LoginThrottle lock, URI url) {
+public record AccountMail(Optional<Mailer> mailer, Accounts accounts, Passwords passwords, LoginThrottle lock,
+        URI url) {
 
     /** Confirms a new account, if it has an address and the node has a mail server. */
     void sendWelcome(Account account) {
@@ -52,7 +53,8 @@ public record AccountMail(Optional<Mailer> mailer, Accounts accounts, Passwords 
 
     /** Empty if the address changed before the link was created; a later change ends the link. */
     private Optional<Mailer.Mail> reset(Account account, String client) {
-        String token = passwords.createLink(account.name(), new Audit.Actor(Subjects.EVERYBODY, client)).token().text();
+        String token = passwords.createLink(account.name(), new Audit.Actor(Subjects.EVERYBODY, client))
+                .token().text();
         return accounts.findByName(account.name()).filter(current -> current.email().equals(account.email()))
                 .map(current -> mail(current, "Reset your API Drive password", "reset", Map.of("name", current.name(),
                         "link", url + "/account/#" + token, "uid", Users.uid(current.id()), "token", token)));

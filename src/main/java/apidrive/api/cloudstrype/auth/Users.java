@@ -21,7 +21,9 @@ final class Users {
     private Users() {
     }
 
-    /** Returns the account or group with this id, uid or name. An id never counts as a name, which anybody can take. */
+    /**
+     * Returns the account or group with this id, uid or name. An id never counts as a name, which any user can choose.
+     */
     static Optional<Account> find(Accounts accounts, String key) {
         Matcher id = ID.matcher(key);
         return id.matches() ? accounts.findById(UUID.fromString(id.replaceFirst("$1-$2-$3-$4-$5")))
@@ -34,7 +36,8 @@ final class Users {
 
     /** The user of {@code /api/v1/me/}. */
     static Document profile(Account account) {
-        return contact(new Document().with("uid", uid(account.id())), account).with("full_name", account.displayName());
+        return contact(new Document().with("uid", uid(account.id())), account)
+                .with("full_name", account.displayName());
     }
 
     /** The user of {@code /api/auth}. */

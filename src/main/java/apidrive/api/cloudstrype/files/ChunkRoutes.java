@@ -30,7 +30,8 @@ record ChunkRoutes(FilesProtocol.Parts parts, Transfers transfers) {
         FilePath path = path(call, id);
         UploadBody body = UploadBody.multipartOrRaw(call);
         transfers.upload(call, path, body);
-        return call.answer(201, new Document().with("chunk_id", id).with("replicas", body.durability().replicaIds(id)));
+        return call.answer(201,
+                new Document().with("chunk_id", id).with("replicas", body.durability().replicaIds(id)));
     }
 
     private Answer delete(Call call) {

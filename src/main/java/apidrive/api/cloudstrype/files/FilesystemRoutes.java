@@ -47,7 +47,9 @@ record FilesystemRoutes(FilesProtocol.Parts parts, Locator locator, Transfers tr
         return call.ok(tree(call, top, Integer.parseInt(depth), new AtomicInteger()));
     }
 
-    /** Writes an entry with {@code depth} levels below it. {@code rows} counts the folders and versions read so far. */
+    /**
+     * Writes an entry with {@code depth} levels below it. {@code rows} counts the folders and versions read so far.
+     */
     private Document tree(Call call, EntryDetails entry, int depth, AtomicInteger rows) {
         if (depth == 0 || !entry.path().isFolder()) {
             return document(entry);

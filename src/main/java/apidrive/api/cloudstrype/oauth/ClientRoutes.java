@@ -95,7 +95,8 @@ public record ClientRoutes(Applications applications, Grants grants, Credentials
     private static Grants.Binding binding(Input input, Application application) {
         String challenge = input.text("code_verifier").map(Secret::sha256)
                 .map(Base64.getUrlEncoder().withoutPadding()::encodeToString).orElse("");  // RFC 7636 §4.6
-        return new Grants.Binding(input.text("redirect_uri").or(application::defaultRedirectUri).orElse(""), challenge);
+        return new Grants.Binding(input.text("redirect_uri").or(application::defaultRedirectUri).orElse(""),
+                challenge);
     }
 
     private static Answer issue(Call call, Optional<Grants.Issued> issued) {
