@@ -107,7 +107,9 @@ public final class Person {
         return call("PUT", path, text.getBytes(UTF_8)).statusCode();
     }
 
-    /** Sends a JSON object whose names and values alternate in {@code members}. The answer must be a documented one. */
+    /**
+     * Sends a JSON object whose names and values alternate in {@code members}. The answer must be a documented one.
+     */
     public HttpResponse<byte[]> json(String method, String path, Object... members) {
         Document body = new Document();
         for (int i = 0; i < members.length; i += 2) {

@@ -63,7 +63,8 @@ class RightsTableIT {
             secret  | PUT /s/{secret}/{path}, POST /s/{secret}/{path}, DELETE /s/{secret}/{path}
             read    | POST retrieve, POST batch/retrieve, POST batch/renew, GET chunk/{id}, HEAD chunk/{id}
             read    | GET object/{root}, HEAD object/{root}, GET object/{root}.apidrive
-            read    | GET slots, GET network, GET load, GET servers, GET files/{space}/{path}, HEAD files/{space}/{path}
+            read    | GET slots, GET network, GET load, GET servers
+            read    | GET files/{space}/{path}, HEAD files/{space}/{path}
             read    | OPTIONS upload, OPTIONS upload/{id}, HEAD upload/{id}
             write   | POST store, POST batch/store, PUT chunk, POST chunk, PUT chunk/{id}
             write   | PUT object, POST object, DELETE object/{root}, POST upload, PATCH upload/{id}, DELETE upload/{id}
@@ -93,7 +94,8 @@ class RightsTableIT {
                     admin   | PUT /api/auth/group/{id}/user/guest, DELETE /api/auth/group/{id}/user/guest"""),
             ProtocolName.SOS_UPLOAD, rows("write | POST /upload, POST /sos/upload"),
             ProtocolName.SOS_DOWNLOAD, rows("read | GET /fetch/a, HEAD /fetch/a"),
-            ProtocolName.SOS_BLOB, rows("read | GET /blob/a, HEAD /blob/a, GET /blobs, GET /alive\nwrite | POST /blob/a"),
+            ProtocolName.SOS_BLOB,
+            rows("read | GET /blob/a, HEAD /blob/a, GET /blobs, GET /alive\nwrite | POST /blob/a"),
             ProtocolName.CLOUDSTRYPE_FILES, rows("""
                     nothing | GET /app/
                     read    | GET /api/v1/clouds/
@@ -116,7 +118,8 @@ class RightsTableIT {
                     key  | GET /api/v1/pre-sign/K@a, DELETE /api/v1/pre-sign, GET /api/v1/logs, DELETE /api/v1/logs
                     key  | GET /api/v1/ipv4access/K@a, DELETE /api/v1/ipv4access/K@a, POST /api/v1/fail-over
                     key  | POST /api/v1/cache, POST /api/v1/shard_cache, POST /api/v1/delete_cache
-                    key  | POST /api/v1/register, GET /api/v1/registered_instances, GET /api/v1/get_registered_instances
+                    key  | POST /api/v1/register, GET /api/v1/registered_instances
+                    key  | GET /api/v1/get_registered_instances
                     key  | GET /api/v1/shard_instance?instance_name=K, POST /api/v1/shard_instance?instance_name=K"""),
             ProtocolName.DTFC, rows("""
                     read  | GET /{sha512}, HEAD /{sha512}, GET /dtfc/a.txt/sha512, GET /{sha512}/ffmetadata
@@ -173,7 +176,8 @@ class RightsTableIT {
                 Person there = client.at(other).with("SHARD-KEY", "wrong");
                 for (Row row : rows) {
                     int status = there.status(row.method(), row.route().replace("{space}", "public")
-                            .replace("{sha512}", "0".repeat(128)).replaceAll("\\{\\w+}", UUID.randomUUID().toString()));
+                            .replace("{sha512}", "0".repeat(128))
+                            .replaceAll("\\{\\w+}", UUID.randomUUID().toString()));
 
                     assertThat(status).as("%s", row).isLessThan(500);
                     assertThat(status != 401 && status != 403).as("%s for '%s': %d", row, has, status)

@@ -94,7 +94,8 @@ class TeamworkIT {
         boolean isFolder = random.nextInt(3) == 0;
         String path = folder + "n" + step + (isFolder ? "/" : "");
         String content = isFolder ? "" : content();
-        if (model.entries.size() < MAX_ENTRIES && send(actor, "PUT", path, content, model.allows(actor, path, "add"))) {
+        if (model.entries.size() < MAX_ENTRIES
+                && send(actor, "PUT", path, content, model.allows(actor, path, "add"))) {
             model.entries.put(path, content);
         }
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Many chunks in one exchange. */
+/** Many chunks in one request. */
 class BatchTest {
     private static TestNode node;
     private static Caller caller;
@@ -58,8 +58,9 @@ class BatchTest {
     }
 
     @Test
-    void each_contract_succeeds_or_fails_by_itself() {
-        List<Document> stored = results(caller.bson("/api/drive/batch/store", new Document().with("Data", new byte[] {1}),
+    void each_item_succeeds_or_fails_on_its_own() {
+        List<Document> stored =
+                results(caller.bson("/api/drive/batch/store", new Document().with("Data", new byte[] {1}),
                 new Document().with("Data", new byte[65_537]), new Document().with("Data", null), new Document(),
                 new Document().with("Data", new byte[] {2})));
         List<Document> retrieved = results(caller.bson("/api/drive/batch/retrieve",
@@ -75,25 +76,28 @@ class BatchTest {
     }
 
     @Test
-    void an_exchange_without_contracts_has_no_results() {
-        assertThat(results(caller.call("POST", "/api/drive/batch/store", new byte[0], "Content-Type", "application/bson")))
+    void an_empty_batch_has_no_results() {
+        assertThat(results(caller.call("POST", "/api/drive/batch/store", new byte[0], "Content-Type",
+                "application/bson")))
                 .isEmpty();
     }
 
     @Test
-    void an_exchange_whose_framing_breaks_is_refused_and_what_came_before_stays_stored() {
+    void broken_framing_fails_the_batch_but_keeps_earlier_chunks() {
         byte[] whole = Format.BSON.write(new Document().with("Data", new byte[] {3}));
         byte[] broken = Arrays.copyOf(whole, 2 * whole.length - 1);
         System.arraycopy(whole, 0, broken, whole.length, whole.length - 1);
-        HttpResponse<byte[]> answer = caller.call("POST", "/api/drive/batch/store", broken, "Content-Type", "application/bson");
+        HttpResponse<byte[]> answer = caller.call("POST", "/api/drive/batch/store", broken, "Content-Type",
+                "application/bson");
 
         assertThat(answer.statusCode()).isEqualTo(400);
         assertThat(Format.BSON.readDocument(answer.body()).get("type")).contains("urn:apidrive:problem:malformed");
-        assertThat(caller.call("GET", "/api/drive/chunk/" + Chunk.of(new byte[] {3}).id(), null).statusCode()).isEqualTo(200);
+        assertThat(caller.call("GET", "/api/drive/chunk/" + Chunk.of(new byte[] {3}).id(), null).statusCode())
+                .isEqualTo(200);
     }
 
     @Test
-    void more_than_4096_contracts_are_refused_and_so_is_another_format() {
+    void refuses_more_than_4096_items_and_other_formats() {
         Document[] many = IntStream.range(0, 4_097).mapToObj(i -> new Document().with("Id", chunk(1).id()))
                 .toArray(Document[]::new);
 

@@ -25,12 +25,12 @@ import org.junit.jupiter.api.Test;
 /** Quotas, slots and slow clients. */
 class BoundsTest {
     @Test
-    void in_a_batch_each_chunk_beyond_the_quota_is_refused_with_the_time_to_wait() {
+    void batch_items_over_the_quota_fail_with_a_retry_time() {
         try (TestNode node = TestNode.start(Map.of("rate-chunks", "2"))) {
-            Document[] contracts = IntStream.range(0, 3).mapToObj(i -> new Document().with("Data", new byte[] {(byte) i}))
+            Document[] items = IntStream.range(0, 3).mapToObj(i -> new Document().with("Data", new byte[] {(byte) i}))
                     .toArray(Document[]::new);
             List<Document> results = Format.BSON.readDocuments(
-                    new Caller(node).bson("/api/drive/batch/store", contracts).body());
+                    new Caller(node).bson("/api/drive/batch/store", items).body());
 
             assertThat(results.get(1).number("status")).isEmpty();
             assertThat(results.get(2).number("status")).hasValue(429);
@@ -39,7 +39,7 @@ class BoundsTest {
     }
 
     @Test
-    void an_address_stores_so_many_chunks_a_period_and_is_told_what_is_left() {
+    void limits_chunks_per_address_and_reports_the_remaining_quota() {
         try (TestNode node = TestNode.start(Map.of("rate-chunks", "2", "rate-period", "P1D"))) {
             Caller caller = new Caller(node);
             HttpResponse<byte[]> first = caller.call("PUT", "/api/drive/chunk", new byte[] {1});
@@ -57,15 +57,17 @@ class BoundsTest {
     }
 
     @Test
-    void a_forwarded_address_is_believed_from_a_trusted_proxy_only_and_ipv6_counts_by_64() {
+    void accepts_forwarded_addresses_only_from_trusted_proxies_and_groups_ipv6_by_64() {
         try (TestNode open = TestNode.start(Map.of("rate-chunks", "1"));
-             TestNode proxied = TestNode.start(Map.of("rate-chunks", "1", "trusted-proxies", "127.0.0.0/8, 10.0.0.1"))) {
+             TestNode proxied =
+                     TestNode.start(Map.of("rate-chunks", "1", "trusted-proxies", "127.0.0.0/8, 10.0.0.1"))) {
             assertThat(statusFrom(open, 1, "192.0.2.1")).isEqualTo(200);
-            assertThat(statusFrom(open, 2, "192.0.2.2")).as("not believed").isEqualTo(429);
+            assertThat(statusFrom(open, 2, "192.0.2.2")).as("the header is ignored").isEqualTo(429);
 
             assertThat(statusFrom(proxied, 1, "192.0.2.1")).isEqualTo(200);
             assertThat(statusFrom(proxied, 2, "192.0.2.2")).isEqualTo(200);
-            assertThat(statusFrom(proxied, 3, "203.0.113.9, 192.0.2.2")).as("what a client claims").isEqualTo(429);
+            assertThat(statusFrom(proxied, 3, "203.0.113.9, 192.0.2.2")).as("an address forged by the client")
+                    .isEqualTo(429);
             assertThat(statusFrom(proxied, 4, "192.0.2.3, 10.0.0.1")).isEqualTo(200);
             assertThat(statusFrom(proxied, 5, "2001:db8:1:2::5")).isEqualTo(200);
             assertThat(statusFrom(proxied, 6, "2001:db8:1:2:ffff::6")).as("the same /64").isEqualTo(429);
@@ -74,15 +76,19 @@ class BoundsTest {
     }
 
     @Test
-    void what_was_stored_counts_after_a_restart_and_for_another_war_on_the_database() {
+    void quota_usage_survives_a_restart_with_two_wars() {
         try (TestDatabase database = TestDatabase.migrated()) {
             Map<String, String> settings = Map.of("rate-chunks", "2");
             try (TestNode node = TestNode.start(database, settings)) {
-                assertThat(new Caller(node).call("PUT", "/api/drive/chunk", new byte[] {1}).statusCode()).isEqualTo(200);
+                assertThat(new Caller(node).call("PUT", "/api/drive/chunk", new byte[] {1}).statusCode())
+                        .isEqualTo(200);
             }
-            try (TestNode one = TestNode.start(database, settings); TestNode other = TestNode.start(database, settings)) {
-                assertThat(new Caller(one).call("PUT", "/api/drive/chunk", new byte[] {2}).statusCode()).isEqualTo(200);
-                assertThat(new Caller(one).call("PUT", "/api/drive/chunk", new byte[] {3}).statusCode()).isEqualTo(429);
+            try (TestNode one = TestNode.start(database, settings);
+                    TestNode other = TestNode.start(database, settings)) {
+                assertThat(new Caller(one).call("PUT", "/api/drive/chunk", new byte[] {2}).statusCode())
+                        .isEqualTo(200);
+                assertThat(new Caller(one).call("PUT", "/api/drive/chunk", new byte[] {3}).statusCode())
+                        .isEqualTo(429);
                 assertThat(text(new Caller(other).call("GET", "/api/drive/chunk/"
                         + apidrive.wire.Chunk.of(new byte[] {2}).id(), null))).isEqualTo("\2");
             }
@@ -90,7 +96,7 @@ class BoundsTest {
     }
 
     @Test
-    void a_full_node_refuses_with_507_and_still_takes_what_it_has() {
+    void a_full_node_refuses_only_new_chunks_with_507() {
         try (TestNode node = TestNode.start(Map.of("slots", "2"))) {
             Caller caller = new Caller(node);
             caller.call("PUT", "/api/drive/chunk", new byte[] {1});
@@ -98,12 +104,13 @@ class BoundsTest {
 
             assertThat(problem(caller.call("PUT", "/api/drive/chunk", new byte[] {3}))).isEqualTo("no-free-slot");
             assertThat(caller.call("PUT", "/api/drive/chunk", new byte[] {1}).statusCode()).isEqualTo(200);
-            assertThat(text(caller.call("GET", "/api/drive/slots", null))).startsWith("{\"Total\":2,\"Used\":2,\"Free\":0");
+            assertThat(text(caller.call("GET", "/api/drive/slots", null)))
+                    .startsWith("{\"Total\":2,\"Used\":2,\"Free\":0");
         }
     }
 
     @Test
-    void slow_and_broken_off_senders_hold_no_connection_and_store_nothing() throws IOException {
+    void slow_or_aborted_uploads_hold_no_connection_and_store_nothing() throws IOException {
         try (TestNode node = TestNode.start(Map.of("pool", "4", "store-writers", "2"))) {
             Caller caller = new Caller(node);
             List<Socket> slow = new ArrayList<>();
@@ -128,7 +135,8 @@ class BoundsTest {
     }
 
     private static int statusFrom(TestNode node, int number, String forwardedFor) {
-        return new Caller(node).call("PUT", "/api/drive/chunk", new byte[] {(byte) number}, "X-Forwarded-For", forwardedFor)
+        return new Caller(node)
+                .call("PUT", "/api/drive/chunk", new byte[] {(byte) number}, "X-Forwarded-For", forwardedFor)
                 .statusCode();
     }
 }

@@ -11,7 +11,7 @@ import apidrive.TestNode;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 
-/** Speaks HTTP to a node, for the tests of its protocols. */
+/** An HTTP client for tests of the native API. */
 final class Caller {
     private final HttpClient http = HttpClient.newHttpClient();
     private final TestNode node;
@@ -20,7 +20,7 @@ final class Caller {
         this.node = node;
     }
 
-    /** {@code headers} are names and values in turn; {@code body} may be null. */
+    /** Sends a request; {@code headers} alternate names and values, and {@code body} may be null. */
     HttpResponse<byte[]> call(String method, String path, byte[] body, String... headers) {
         HttpRequest.Builder request = HttpRequest.newBuilder(node.uri(path)).method(method,
                 body == null ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));
@@ -53,7 +53,7 @@ final class Caller {
         return answer.headers().firstValue(name).orElse(null);
     }
 
-    /** The problem that a JSON answer tells, checked to have the form of all. */
+    /** Checks that a JSON answer is a problem document, and returns its type. */
     static String problem(HttpResponse<byte[]> answer) {
         Document problem = Format.JSON.readDocument(answer.body());
         if (!"application/problem+json".equals(header(answer, "Content-Type"))

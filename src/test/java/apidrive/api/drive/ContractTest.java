@@ -26,7 +26,7 @@ class ContractTest {
     private static final String DIGEST = "039058c6f2c0cb492c533b0a4d14ef77cc0f78abccced5287d84a1a2011cfb81";
     private static final String STORE = "{\"Data\":\"AQID\"}";
     private static final String RETRIEVE = "{\"Id\":\"" + ID + "\"}";
-    private static final String NOWHERE = "{\"Id\":\"4d3158b3-6fd2-473e-8648-1d8b3d0e3987\"}";
+    private static final String UNKNOWN = "{\"Id\":\"4d3158b3-6fd2-473e-8648-1d8b3d0e3987\"}";
 
     private static TestNode node;
     private static Caller caller;
@@ -44,7 +44,7 @@ class ContractTest {
     }
 
     @Test
-    void a_store_in_json_answers_the_id_a_null_data_and_what_else_is_known() {
+    void a_json_store_returns_id_size_digest_and_expiry() {
         HttpResponse<byte[]> answer = caller.json("/api/drive/store", STORE);
 
         assertThat(text(answer)).startsWith("{\"Id\":\"" + ID + "\",\"Data\":null,\"Size\":3,\"Digest\":\"" + DIGEST
@@ -58,8 +58,9 @@ class ContractTest {
     }
 
     @Test
-    void bson_goes_in_and_comes_out() {
-        HttpResponse<byte[]> stored = caller.bson("/api/drive/store", new Document().with("Data", new byte[] {1, 2, 3}));
+    void stores_and_retrieves_in_bson() {
+        HttpResponse<byte[]> stored = caller.bson("/api/drive/store",
+                new Document().with("Data", new byte[] {1, 2, 3}));
         Document reply = Format.BSON.readDocument(stored.body());
         ChunkId id = reply.id("Id").orElseThrow();
 
@@ -95,7 +96,7 @@ class ContractTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/API/Drive/Store", "/api/drive/store/", "/Api/drive/STORE/"})
-    void paths_are_matched_without_regard_to_case_and_with_one_trailing_slash(String path) {
+    void paths_ignore_case_and_one_trailing_slash(String path) {
         assertThat(caller.json(path, STORE).statusCode()).isEqualTo(200);
     }
 
@@ -110,7 +111,7 @@ class ContractTest {
         "application/json | application/bson;q=0.5,text/json;q=0.9 | text/json",
         "application/json | application/bson;q=0,*/* | application/json",
         "Application/JSON; charset=utf-8 | image/png | application/json"})
-    void the_answer_is_in_what_the_caller_accepts_else_in_what_it_sent(String sent, String accepted, String answered) {
+    void the_answer_format_follows_accept_then_content_type(String sent, String accepted, String answered) {
         HttpResponse<byte[]> answer = caller.call("POST", "/api/drive/retrieve", RETRIEVE.getBytes(),
                 "Content-Type", sent, "Accept", accepted);
 
@@ -119,8 +120,9 @@ class ContractTest {
     }
 
     @Test
-    void bson_is_answered_in_bson_when_nothing_else_is_asked_errors_too() {
-        HttpResponse<byte[]> answer = caller.bson("/api/drive/retrieve", new Document().with("Id", NOWHERE.substring(7, 43)));
+    void errors_for_bson_requests_default_to_bson() {
+        HttpResponse<byte[]> answer = caller.bson("/api/drive/retrieve",
+                new Document().with("Id", UNKNOWN.substring(7, 43)));
         Document problem = Format.BSON.readDocument(answer.body());
 
         assertThat(answer.statusCode()).isEqualTo(404);
@@ -130,7 +132,8 @@ class ContractTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "{}", "{\"Data\":null}", "{\"Data\":\"AQI\"}", "{\"Data\":\"!!!!\"}", "{\"Id\":null}", "[1]",
+    @ValueSource(strings = {"", "{}", "{\"Data\":null}", "{\"Data\":\"AQI\"}", "{\"Data\":\"!!!!\"}", "{\"Id\":null}",
+            "[1]",
         "{\"Data\":\"AQID\"", "{\"Data\":\"AQID\"}{}", "nonsense"})
     void a_bad_body_is_never_acknowledged(String body) {
         for (String route : new String[] {"/api/drive/store", "/api/drive/retrieve"}) {
@@ -142,28 +145,30 @@ class ContractTest {
 
     @Test
     void an_unknown_chunk_is_404() {
-        assertThat(problem(caller.json("/api/drive/retrieve", NOWHERE))).isEqualTo("chunk-not-found");
+        assertThat(problem(caller.json("/api/drive/retrieve", UNKNOWN))).isEqualTo("chunk-not-found");
     }
 
     @Test
-    void a_chunk_of_65536_bytes_is_taken_and_one_more_is_413() {
+    void accepts_65536_bytes_and_refuses_one_more() {
         assertThat(caller.json("/api/drive/store", base64(65_536)).statusCode()).isEqualTo(200);
         assertThat(problem(caller.json("/api/drive/store", base64(65_537)))).isEqualTo("too-large");
         assertThat(problem(caller.json("/api/drive/store", base64(600_000)))).isEqualTo("too-large");
-        assertThat(caller.bson("/api/drive/store", new Document().with("Data", new byte[65_537])).statusCode()).isEqualTo(413);
+        assertThat(caller.bson("/api/drive/store", new Document().with("Data", new byte[65_537])).statusCode())
+                .isEqualTo(413);
     }
 
     @Test
-    void another_verb_is_405_with_the_allowed_one_and_the_texts_of_the_original() {
+    void a_wrong_method_gets_405_with_the_original_text() {
         HttpResponse<byte[]> answer = caller.call("GET", "/api/drive/store", null);
 
         assertThat(problem(answer)).isEqualTo("method-not-allowed");
         assertThat(header(answer, "Allow")).isEqualTo("POST");
-        assertThat(text(answer)).contains("\"Message\":\"The requested resource does not support http method 'GET'.\"");
+        assertThat(text(answer))
+                .contains("\"Message\":\"The requested resource does not support http method 'GET'.\"");
     }
 
     @Test
-    void another_route_is_404_with_the_text_of_the_original() {
+    void an_unknown_route_gets_404_with_the_original_text() {
         HttpResponse<byte[]> answer = caller.call("GET", "/api/drive/nothing", null);
 
         assertThat(problem(answer)).isEqualTo("not-found");
@@ -172,7 +177,7 @@ class ContractTest {
     }
 
     @Test
-    void another_media_type_is_415_with_the_texts_of_the_original() {
+    void a_wrong_media_type_gets_415_with_the_original_text() {
         HttpResponse<byte[]> form = caller.call("POST", "/api/drive/store", "Data=1&Data=2".getBytes(),
                 "Content-Type", "application/x-www-form-urlencoded");
         HttpResponse<byte[]> none = caller.call("POST", "/api/drive/store", STORE.getBytes());
@@ -188,7 +193,7 @@ class ContractTest {
     }
 
     @Test
-    void what_the_node_says_of_itself() {
+    void reports_slots_load_servers_health_and_metrics() {
         assertThat(text(caller.call("GET", "/api/drive/slots", null))).startsWith("{\"Total\":327680,\"Used\":")
                 .endsWith(",\"ChunkSize\":65536,\"Lifetime\":\"P30D\"}");
         assertThat(text(caller.call("GET", "/api/drive/load", null))).startsWith("{\"InFlight\":1,\"Queue\":0,")
@@ -196,9 +201,12 @@ class ContractTest {
         assertThat(text(caller.call("GET", "/api/drive/servers", null))).startsWith("[{\"Id\":\"").endsWith("}]");
         assertThat(text(caller.call("GET", "/health/live", null))).isEqualTo("{\"Status\":\"up\"}");
         assertThat(text(caller.call("GET", "/health/ready", null)))
-                .isEqualTo("{\"Status\":\"up\",\"Checks\":{\"Database\":\"up\",\"Partitions\":\"up\",\"Identity\":\"up\"}}");
-        assertThat(text(caller.call("GET", "/metrics", null))).contains("apidrive_slots_offered", "apidrive_slots_used",
-                "apidrive_store_seconds", "apidrive_retrieve_seconds", "apidrive_store_queue", "apidrive_retrieve_queue",
+                .isEqualTo("{\"Status\":\"up\",\"Checks\":"
+                        + "{\"Database\":\"up\",\"Partitions\":\"up\",\"Identity\":\"up\"}}");
+        assertThat(text(caller.call("GET", "/metrics", null)))
+                .contains("apidrive_slots_offered", "apidrive_slots_used",
+                "apidrive_store_seconds", "apidrive_retrieve_seconds", "apidrive_store_queue",
+                "apidrive_retrieve_queue",
                 "apidrive_renewal_queue", "apidrive_cache_hits_total", "apidrive_cache_misses_total",
                 "apidrive_chunks_damaged_total", "apidrive_http_requests_seconds", "apidrive_http_requests_active",
                 "apidrive_job_steps_total{job=\"expiry\"", "apidrive_job_failures_total{job=\"quota\"");

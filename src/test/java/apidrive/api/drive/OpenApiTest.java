@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The description that a node serves is valid, and describes the routes that there are and what they answer. */
+/** The OpenAPI description is valid, and matches the real routes and their answers. */
 class OpenApiTest {
     private static TestNode node;
     private static Caller caller;
@@ -42,7 +42,7 @@ class OpenApiTest {
     }
 
     @Test
-    void the_description_is_valid_and_names_every_route_and_no_other_and_which_ask_who_one_is() throws Exception {
+    void the_description_is_valid_and_matches_routes_and_their_security() throws Exception {
         HttpResponse<byte[]> served = caller.call("GET", "/api/drive/openapi.json", null);
         assertThat(Caller.header(served, "Content-Type")).isEqualTo("application/json");
         ParseOptions options = new ParseOptions();
@@ -52,8 +52,8 @@ class OpenApiTest {
         assertThat(parsed.getMessages()).isEmpty();
         assertThat(parsed.getOpenAPI().getOpenapi()).isEqualTo("3.1.0");
         TreeSet<String> described = new TreeSet<>();
-        parsed.getOpenAPI().getPaths().forEach((path, item) -> item.readOperationsMap().forEach((verb, operation) ->
-                described.add(route(verb.name(), path, path.startsWith("/api/admin")
+        parsed.getOpenAPI().getPaths().forEach((path, item) -> item.readOperationsMap().forEach((method, operation) ->
+                described.add(route(method.name(), path, path.startsWith("/api/admin")
                         && operation.getSecurity() != null))));
         assertThat(described).isEqualTo(routes());
     }
@@ -64,34 +64,38 @@ class OpenApiTest {
     }
 
     @Test
-    void real_answers_are_those_described() {
+    void real_answers_match_the_description() {
         byte[] data = "described".getBytes(UTF_8);
         String id = Chunk.of(data).id().toString();
         String chunk = "/api/drive/chunk/" + id;
         String unknown = "/api/drive/chunk/00000000-0000-8000-8000-000000000001";
-        Document contract = new Document().with("Data", data);
-        Document wanted = new Document().with("Id", Chunk.of(data).id());
+        Document storeRequest = new Document().with("Data", data);
+        Document idRequest = new Document().with("Id", Chunk.of(data).id());
         Set<String> answered = new TreeSet<>();
         Stream.of(caller.call("PUT", "/api/drive/chunk", data), caller.call("POST", "/api/drive/chunk", data),
                 caller.call("PUT", chunk, data), caller.call("PUT", chunk, new byte[1]),
                 caller.call("PUT", chunk, data, "If-None-Match", "*"), caller.call("PUT", chunk, new byte[65_537]),
                 caller.call("GET", chunk, null), caller.call("HEAD", chunk, null),
-                caller.call("GET", chunk, null, "Range", "bytes=0-3"), caller.call("GET", chunk, null, "Range", "bytes=99-"),
+                caller.call("GET", chunk, null, "Range", "bytes=0-3"),
+                caller.call("GET", chunk, null, "Range", "bytes=99-"),
                 caller.call("GET", unknown, null), caller.call("HEAD", unknown, null),
                 caller.json("/api/drive/store", "{\"Data\":\"AQID\"}"), caller.json("/api/drive/store", "{}"),
                 caller.call("POST", "/api/drive/store", data, "Content-Type", "text/plain"),
                 caller.json("/api/drive/retrieve", "{\"Id\":\"" + id + "\"}"),
                 caller.json("/api/drive/retrieve", "{\"Id\":\"00000000-0000-8000-8000-000000000001\"}"),
-                caller.bson("/api/drive/batch/store", contract), caller.bson("/api/drive/batch/retrieve", wanted),
-                caller.bson("/api/drive/batch/renew", wanted),
+                caller.bson("/api/drive/batch/store", storeRequest),
+                caller.bson("/api/drive/batch/retrieve", idRequest),
+                caller.bson("/api/drive/batch/renew", idRequest),
                 caller.call("GET", "/api/drive/slots", null), caller.call("GET", "/api/drive/load", null),
                 caller.call("GET", "/api/drive/network", null), caller.call("GET", "/api/drive/servers", null),
                 caller.call("GET", "/api/drive/servers", null, "Accept", "text/json"),
-                caller.call("GET", "/api/drive/servers?near=", null), caller.call("GET", "/api/drive/servers?limit=x", null),
+                caller.call("GET", "/api/drive/servers?near=", null),
+                caller.call("GET", "/api/drive/servers?limit=x", null),
                 caller.call("GET", "/api/drive/servers", null, "If-None-Match",
                         Caller.header(caller.call("GET", "/api/drive/servers", null), "ETag")),
                 caller.call("GET", "/api/drive/openapi.json", null), caller.call("GET", "/metrics", null),
-                caller.call("GET", "/health/live", null), caller.call("GET", "/health/ready", null)).forEach(answer -> {
+                caller.call("GET", "/health/live", null), caller.call("GET", "/health/ready", null))
+                .forEach(answer -> {
                     OpenApi.check(answer);
                     answered.add(OpenApi.operation(answer));
                 });
@@ -102,32 +106,33 @@ class OpenApiTest {
 
     private static TreeSet<String> routes() throws ServletException {
         TreeSet<String> routes = new TreeSet<>();
-        for (Object protocol : node.resources()) {
-            if (protocol instanceof PeerServlet) {
-                continue;  // what nodes say to each other is no API for others
+        for (Object resource : node.resources()) {
+            if (resource instanceof PeerServlet) {
+                continue;  // peer routes are not a public API
             }
-            if (protocol instanceof ApiServlet servlet) {
+            if (resource instanceof ApiServlet servlet) {
                 for (String path : servlet.paths()) {
-                    servlet.verbs(path, null).forEach(verb -> routes.add(route(verb, path, false)));
+                    servlet.verbs(path, null).forEach(method -> routes.add(route(method, path, false)));
                     servlet.below().ifPresent(below ->
-                            servlet.verbs(path, below).forEach(verb -> routes.add(route(verb, path + below, false))));
+                            servlet.verbs(path, below)
+                            .forEach(method -> routes.add(route(method, path + below, false))));
                 }
-            } else if (protocol.getClass().isAnnotationPresent(Path.class)) {
-                addRoutes(Resource.from(protocol.getClass()), "", routes);
+            } else if (resource.getClass().isAnnotationPresent(Path.class)) {
+                addRoutes(Resource.from(resource.getClass()), "", routes);
             }
         }
         return routes;
     }
 
-    private static void addRoutes(Resource resource, String above, Set<String> routes) {
-        String path = (above + "/" + resource.getPath()).replaceAll("/+", "/").replaceAll(": [^}]+", "");
+    private static void addRoutes(Resource resource, String parentPath, Set<String> routes) {
+        String path = (parentPath + "/" + resource.getPath()).replaceAll("/+", "/").replaceAll(": [^}]+", "");
         for (ResourceMethod method : resource.getResourceMethods()) {
             routes.add(route(method.getHttpMethod(), path, !method.getNameBindings().isEmpty()));
         }
         resource.getChildResources().forEach(child -> addRoutes(child, path, routes));
     }
 
-    private static String route(String verb, String path, boolean isGuarded) {
-        return verb + " " + path + (isGuarded ? " by who may administer" : "");
+    private static String route(String method, String path, boolean isGuarded) {
+        return method + " " + path + (isGuarded ? " (administrators only)" : "");
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class RawConditionTest {
     @Test
-    void an_unmet_condition_is_a_problem_document_and_one_that_is_met_is_none() {
+    void only_a_failed_precondition_returns_a_problem_document() {
         try (TestNode node = TestNode.start()) {
             Caller caller = new Caller(node);
             Chunk chunk = Chunk.of(new byte[] {1, 2, 3});

@@ -15,8 +15,8 @@ import apidrive.wire.Format;
 import org.junit.jupiter.api.Test;
 
 /**
- * Whatever is sent in, the node answers with a clear error and goes on. Bodies are valid ones changed at random; a failure
- * names its seed, which the system property {@code apidrive.seed} replays.
+ * The node answers malformed bodies with a clear error and keeps running. The bodies are random mutations of valid
+ * ones; a failure reports its seed, which the system property {@code apidrive.seed} replays.
  */
 class RobustnessTest {
     private static final int CASES = Rounds.of(500, 3_000);
@@ -25,7 +25,7 @@ class RobustnessTest {
     private static final String[] TYPES = {"application/json", "application/bson", "text/json"};
 
     @Test
-    void random_bodies_never_bring_a_server_error() {
+    void random_bodies_never_cause_a_server_error() {
         long seed = Long.getLong("apidrive.seed", System.nanoTime());
         Random random = new Random(seed);
         try (TestNode node = TestNode.start()) {
@@ -42,7 +42,8 @@ class RobustnessTest {
                         HexFormat.of().formatHex(body, 0, Math.min(body.length, 300))).isLessThan(500);
                 if (answer.statusCode() >= 400) {
                     Format format = type.endsWith("bson") ? Format.BSON : Format.JSON;
-                    assertThat(format.readDocument(answer.body()).get("Message")).as("seed %d case %d", seed, i).isPresent();
+                    assertThat(format.readDocument(answer.body()).get("Message"))
+                            .as("seed %d case %d", seed, i).isPresent();
                 }
             }
             assertThat(caller.json("/api/drive/store", "{\"Data\":\"AQID\"}").statusCode()).isEqualTo(200);

@@ -40,10 +40,13 @@ class ServersTest {
         database = TestDatabase.migrated();
         List<Member> saved = new ArrayList<>();
         for (int i = 0; i < OTHERS; i++) {
-            Profile profile = new Profile(URI.create("http://server" + i + ".example"), "zone" + i % 5, "group", 100, i, i == 0,
+            Profile profile = new Profile(URI.create("http://server" + i + ".example"), "zone" + i % 5, "group", 100,
+                    i, i == 0,
                     AnnouncedState.values()[i % 4], "1.0");
-            Announcement announcement = Announcement.sign(NodeKey.generate(new SecureRandom()), "default", profile, i + 1);
-            saved.add(new Member(announcement, i % 10 == 0 ? ObservedState.DEAD : ObservedState.ALIVE, Duration.ofSeconds(5),
+            Announcement announcement = Announcement.sign(NodeKey.generate(new SecureRandom()), "default", profile,
+                    i + 1);
+            saved.add(new Member(announcement, i % 10 == 0 ? ObservedState.DEAD : ObservedState.ALIVE,
+                    Duration.ofSeconds(5),
                     Optional.empty(), Optional.empty(), true));
         }
         new PeerStore(new Database(database.runner())).save("default", saved, List.of());
@@ -58,7 +61,7 @@ class ServersTest {
     }
 
     @Test
-    void pages_follow_one_another_by_their_links_and_hold_every_server_once() {
+    void linked_pages_list_every_server_exactly_once() {
         List<String> ids = new ArrayList<>();
         String query = "?limit=100";
         int pages = 0;
@@ -77,7 +80,7 @@ class ServersTest {
     }
 
     @Test
-    void filters_hold_on_every_page() {
+    void filters_apply_to_every_page() {
         HttpResponse<byte[]> first = caller.call("GET", "/api/drive/servers?zone=zone3&limit=20", null);
         String next = Caller.header(first, "Link").replaceAll("<(.*)>.*", "$1");
         assertThat(next).contains("zone=zone3");
@@ -90,7 +93,7 @@ class ServersTest {
     }
 
     @Test
-    void a_server_that_this_node_never_spoke_to_says_nothing_of_its_load() {
+    void a_server_never_contacted_has_no_load_figures() {
         Document self = servers(caller.call("GET", "/api/drive/servers?zone=mine", null)).get(0);
         Document other = servers(caller.call("GET", "/api/drive/servers?zone=zone0", null)).get(0);
 
@@ -102,26 +105,29 @@ class ServersTest {
     }
 
     @Test
-    void near_shows_the_zone_and_some_links_outside_it_the_same_all_day() {
+    void near_returns_a_stable_selection_inside_and_outside_the_zone() {
         HttpResponse<byte[]> near = caller.call("GET", "/api/drive/servers?near=zone2", null);
         OpenApi.check(near);
         List<String> zones = servers(near).stream().map(server -> server.text("Zone").orElseThrow()).toList();
 
         assertThat(zones.stream().filter("zone2"::equals)).hasSizeGreaterThan(20);
-        assertThat(zones.stream().filter(zone -> !zone.equals("zone2"))).hasSize(20).contains("mine", "zone0", "zone1");
-        assertThat(servers(near)).noneMatch(server -> List.of("dead", "left").contains(server.text("State").orElseThrow()));
+        assertThat(zones.stream().filter(zone -> !zone.equals("zone2"))).hasSize(20)
+                .contains("mine", "zone0", "zone1");
+        assertThat(servers(near))
+                .noneMatch(server -> List.of("dead", "left").contains(server.text("State").orElseThrow()));
         assertThat(ids(caller.call("GET", "/api/drive/servers?near=zone2", null))).isEqualTo(ids(near));
         assertThat(servers(caller.call("GET", "/api/drive/servers?near=", null)).get(0).text("Zone")).contains("mine");
     }
 
     @Test
-    void an_unchanged_list_is_not_sent_again_and_a_wrong_query_is_malformed() {
+    void honours_the_etag_and_validates_the_query() {
         String tag = Caller.header(caller.call("GET", "/api/drive/servers", null), "ETag");
         assertThat(tag).startsWith("W/\"");
         HttpResponse<byte[]> again = caller.call("GET", "/api/drive/servers", null, "If-None-Match", tag);
         OpenApi.check(again);
         assertThat(again.statusCode()).isEqualTo(304);
-        assertThat(caller.call("GET", "/api/drive/servers", null, "If-None-Match", "W/\"other\"").statusCode()).isEqualTo(200);
+        assertThat(caller.call("GET", "/api/drive/servers", null, "If-None-Match", "W/\"other\"").statusCode())
+                .isEqualTo(200);
 
         for (String query : List.of("?limit=many", "?after=nonsense", "?state=tired")) {
             HttpResponse<byte[]> refused = caller.call("GET", "/api/drive/servers" + query, null);

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The contract of dtfc, row by row, at the root and in its folder. */
+/** The contract of dtfc, row by row, at the root and under its path prefix. */
 @Timeout(120)
 class ContractTest {
     private static final String TEXT = "text/plain; charset=utf-8";
@@ -43,22 +43,24 @@ class ContractTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "/dtfc"})
-    void dt_1_put_answers_what_was_stored_to_the_byte(String folder) {
-        byte[] data = bytes("1 in '" + folder + "'");
-        HttpResponse<byte[]> answer = web.call("PUT", folder + "/My%20File_Name%20(1).TXT", data, "Content-Type", "image/png");
+    void dt_1_put_returns_the_exact_attachment_stub(String prefix) {
+        byte[] data = bytes("1 in '" + prefix + "'");
+        HttpResponse<byte[]> answer = web.call("PUT", prefix + "/My%20File_Name%20(1).TXT", data, "Content-Type",
+                "image/png");
 
         assertThat(answer.statusCode()).isEqualTo(200);
         assertThat(header(answer, "Content-Type")).isEqualTo("text/plain");
-        assertThat(text(answer)).isEqualTo("{\"sha512\":\"" + Sha512.of(data) + "\",\"filename\":\"my-file-name-1.txt\",\"length\":" + data.length
+        assertThat(text(answer)).isEqualTo("{\"sha512\":\"" + Sha512.of(data)
+                + "\",\"filename\":\"my-file-name-1.txt\",\"length\":" + data.length
                 + ",\"content_type\":\"text/plain; charset=utf-8\",\"stub\":true}");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "/dtfc"})
-    void dt_2_and_29_get_gives_the_bytes_as_a_file_to_be_saved(String folder) {
-        byte[] data = random(100_000 + folder.length());
-        String hash = put(folder + "/Two.JPG", data);
-        HttpResponse<byte[]> got = web.call("GET", folder + "/" + hash, null);
+    void dt_2_and_29_get_returns_an_attachment(String prefix) {
+        byte[] data = random(100_000 + prefix.length());
+        String hash = put(prefix + "/Two.JPG", data);
+        HttpResponse<byte[]> got = web.call("GET", prefix + "/" + hash, null);
 
         assertThat(got.statusCode()).isEqualTo(200);
         assertThat(got.body()).isEqualTo(data);
@@ -67,11 +69,12 @@ class ContractTest {
         assertThat(header(got, "Content-Length")).isEqualTo(Integer.toString(data.length));
         assertThat(header(got, "Content-Type")).isEqualTo("image/jpeg");
         assertThat(header(got, "Last-Modified")).matches("\\w{3}, \\d\\d \\w{3} \\d{4} \\d\\d:\\d\\d:\\d\\d GMT");
-        assertThat(web.call("GET", folder + "/" + hash + "/whatever", null).body()).as("an option that means nothing").isEqualTo(data);
+        assertThat(web.call("GET", prefix + "/" + hash + "/whatever", null).body()).as("an unknown option")
+                .isEqualTo(data);
     }
 
     @Test
-    void dt_3_and_4_options_are_told_from_data() {
+    void dt_3_and_4_options_select_bytes_or_metadata() {
         byte[] data = bytes("three");
         String hash = put("/three.txt", data);
 
@@ -81,7 +84,7 @@ class ContractTest {
     }
 
     @Test
-    void dt_5_head_tells_the_truth() {
+    void dt_5_head_reports_existence_length_and_type() {
         byte[] data = random(70_000);
         String hash = put("/five.bin", data);
         HttpResponse<byte[]> head = web.call("HEAD", "/" + hash, null);
@@ -98,14 +101,15 @@ class ContractTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "/allpeers"})
-    void dt_6_and_7_delete_tells_what_it_deleted_and_get_and_head_agree(String option) {
+    void dt_6_and_7_delete_describes_the_file_and_hides_it(String option) {
         byte[] data = bytes("six " + option);
         String hash = put("/six.txt", data);
         HttpResponse<byte[]> deleted = web.call("DELETE", "/" + hash + option, null);
 
         assertThat(deleted.statusCode()).isEqualTo(200);
         assertThat(type(deleted)).isEqualTo(TEXT);
-        assertThat(text(deleted)).isEqualTo("{\"deleted\":true,\"sha512\":\"" + hash + "\",\"filename\":\"six.txt\",\"length\":" + data.length
+        assertThat(text(deleted)).isEqualTo("{\"deleted\":true,\"sha512\":\"" + hash
+                + "\",\"filename\":\"six.txt\",\"length\":" + data.length
                 + ",\"content_type\":\"text/plain\",\"stub\":true}");
         assertNotFound(web.call("GET", "/" + hash, null));
         assertNotFound(web.call("GET", "/" + hash + "/nopeerload", null));
@@ -114,17 +118,18 @@ class ContractTest {
         assertThat(web.call("HEAD", "/" + hash, null).statusCode()).as("fault 1").isEqualTo(404);
         assertNotFound(web.call("DELETE", "/" + hash, null));
         put("/six.txt", data);
-        assertThat(web.call("GET", "/" + hash, null).body()).as("fault 2: what is acknowledged is seen").isEqualTo(data);
+        assertThat(web.call("GET", "/" + hash, null).body()).as("fault 2: an acknowledged write is readable")
+                .isEqualTo(data);
     }
 
     @Test
-    void dt_6_the_type_of_what_was_deleted_is_empty_where_nothing_is_known_of_it() {
+    void dt_6_delete_reports_an_unknown_type_as_empty() {
         String hash = put("/nothing", bytes("nothing is known of it"));
         assertThat(text(web.call("DELETE", "/" + hash, null))).contains("\"content_type\":\"\"");
     }
 
     @Test
-    void dt_6_deletion_is_this_protocols_alone() {
+    void dt_6_delete_does_not_affect_other_protocols() {
         byte[] data = bytes("also kept by another protocol");
         String root = web.stored(data);
         String hash = put("/also.txt", data);
@@ -135,17 +140,17 @@ class ContractTest {
     }
 
     @Test
-    void fault_4_deleting_what_is_unknown_plants_nothing() {
+    void fault_4_deleting_an_unknown_hash_leaves_no_tombstone() {
         byte[] data = bytes("not here yet");
         String hash = Sha512.of(data);
         assertNotFound(web.call("DELETE", "/" + hash, null));
 
         web.stored(data);
-        assertThat(web.call("GET", "/" + hash, null).body()).as("which came by another protocol").isEqualTo(data);
+        assertThat(web.call("GET", "/" + hash, null).body()).as("stored through another protocol").isEqualTo(data);
     }
 
     @Test
-    void fault_5_digits_may_be_capitals() {
+    void fault_5_hashes_may_be_in_upper_case() {
         String hash = put("/capitals.txt", bytes("capitals"));
         assertThat(text(web.call("GET", "/" + hash.toUpperCase(), null))).isEqualTo("capitals");
         assertThat(web.call("HEAD", "/dtfc/" + hash.toUpperCase(), null).statusCode()).isEqualTo(200);
@@ -153,15 +158,15 @@ class ContractTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "/dtfc"})
-    void dt_8_health(String folder) {
-        HttpResponse<byte[]> health = web.call("GET", folder + "/health.html", null);
+    void dt_8_health(String prefix) {
+        HttpResponse<byte[]> health = web.call("GET", prefix + "/health.html", null);
         assertThat(health.statusCode()).isEqualTo(200);
         assertThat(text(health)).isEqualTo("All systems go.");
-        assertThat(web.call("HEAD", folder + "/health.html", null).statusCode()).isEqualTo(200);
+        assertThat(web.call("HEAD", prefix + "/health.html", null).statusCode()).isEqualTo(200);
     }
 
     @Test
-    void dt_9_refreshing_the_list_of_peers_answers_nothing_and_is_no_page() {
+    void dt_9_refreshpeers_needs_put_and_returns_no_body() {
         HttpResponse<byte[]> answer = web.call("PUT", "/refreshpeers.html", bytes("whatever"));
         assertThat(answer.statusCode()).isEqualTo(200);
         assertThat(answer.body()).isEmpty();
@@ -189,7 +194,7 @@ class ContractTest {
     }
 
     @Test
-    void dt_23_a_name_leads_to_the_hash_it_was_last_stored_with() {
+    void dt_23_a_name_resolves_to_its_latest_hash() {
         put("/mapped.txt", bytes("first"));
         String hash = put("/Mapped.TXT", bytes("second"));
         HttpResponse<byte[]> answer = web.call("GET", "/dtfc/mapped.txt/sha512", null);
@@ -197,11 +202,11 @@ class ContractTest {
         assertThat(answer.statusCode()).isEqualTo(200);
         assertThat(text(answer)).isEqualTo("{\"sha512\":\"" + hash + "\",\"filename\":\"mapped.txt\",\"length\":6,"
                 + "\"content_type\":\"text/plain; charset=utf-8\",\"stub\":true}");
-        assertNotFound(web.call("GET", "/dtfc/nobody.txt/sha512", null));
+        assertNotFound(web.call("GET", "/dtfc/unknown.txt/sha512", null));
     }
 
     @Test
-    void dt_29_parts_and_conditions() {
+    void dt_29_honours_ranges_and_conditions() {
         byte[] data = bytes("0123456789");
         String path = "/" + put("/ten.txt", data);
         HttpResponse<byte[]> part = web.call("GET", path, null, "Range", "bytes=0-4");
@@ -220,13 +225,15 @@ class ContractTest {
         assertThat(same.statusCode()).isEqualTo(304);
         assertThat(same.body()).isEmpty();
         assertThat(web.call("GET", path, null, "If-None-Match", header(part, "ETag")).statusCode()).isEqualTo(304);
-        assertThat(web.call("GET", path, null, "If-Modified-Since", "Sat, 01 Jan 2000 00:00:00 GMT").statusCode()).isEqualTo(200);
+        assertThat(web.call("GET", path, null, "If-Modified-Since", "Sat, 01 Jan 2000 00:00:00 GMT").statusCode())
+                .isEqualTo(200);
         assertThat(text(web.call("GET", path, null, "Range", "bytes=5-", "If-Range", modified))).isEqualTo("56789");
-        assertThat(text(web.call("GET", path, null, "Range", "bytes=5-", "If-Range", "\"other\""))).isEqualTo("0123456789");
+        assertThat(text(web.call("GET", path, null, "Range", "bytes=5-", "If-Range", "\"other\"")))
+                .isEqualTo("0123456789");
     }
 
     @Test
-    void an_empty_file_is_a_file() {
+    void stores_returns_and_deletes_an_empty_file() {
         String hash = put("/empty.txt", new byte[0]);
         assertThat(hash).startsWith("cf83e1357eefb8bd");
         HttpResponse<byte[]> got = web.call("GET", "/" + hash, null);
@@ -237,11 +244,14 @@ class ContractTest {
     }
 
     @Test
-    void everything_else_is_404_in_its_words() {
+    void other_requests_get_the_dtfc_404() {
         String hash = put("/else.txt", bytes("else"));
-        for (List<String> call : List.of(List.of("GET", "/dtfc/"), List.of("GET", "/dtfc/else.txt"), List.of("GET", "/dtfc/" + hash + "/a/b"),
-                List.of("POST", "/dtfc/" + hash), List.of("OPTIONS", "/dtfc/" + hash), List.of("PUT", "/dtfc/a/b"), List.of("PUT", "/dtfc/"),
-                List.of("DELETE", "/dtfc/" + hash + "/other"), List.of("DELETE", "/dtfc/else.txt"), List.of("GET", "/" + UNKNOWN),
+        for (List<String> call : List.of(List.of("GET", "/dtfc/"), List.of("GET", "/dtfc/else.txt"),
+                List.of("GET", "/dtfc/" + hash + "/a/b"),
+                List.of("POST", "/dtfc/" + hash), List.of("OPTIONS", "/dtfc/" + hash), List.of("PUT", "/dtfc/a/b"),
+                List.of("PUT", "/dtfc/"),
+                List.of("DELETE", "/dtfc/" + hash + "/other"), List.of("DELETE", "/dtfc/else.txt"),
+                List.of("GET", "/" + UNKNOWN),
                 List.of("GET", "/dtfc/" + hash.substring(1)), List.of("GET", "/dtfc/" + UNKNOWN + "/nopeerload"))) {
             assertNotFound(web.call(call.get(0), call.get(1), call.get(0).equals("PUT") ? bytes("x") : null));
         }
@@ -249,7 +259,7 @@ class ContractTest {
     }
 
     @Test
-    void c_1_what_came_by_another_protocol_is_found_by_its_hash_under_its_own_name() {
+    void c_1_finds_objects_of_other_protocols_by_hash() {
         byte[] data = random(200_000);
         web.call("PUT", "/api/drive/object?name=Film%20(2).mp4", data, "Content-Type", "video/mp4");
         HttpResponse<byte[]> got = web.call("GET", "/" + Sha512.of(data), null);
@@ -260,7 +270,7 @@ class ContractTest {
     }
 
     @Test
-    void what_strangers_stored_is_never_shown_in_the_name_of_this_node() {
+    void uploaded_html_is_a_sandboxed_download() {
         HttpResponse<byte[]> got = web.call("GET", "/" + put("/page.html", bytes("<script>alert(1)</script>")), null);
         assertThat(header(got, "Content-Disposition")).startsWith("attachment");
         assertThat(header(got, "X-Content-Type-Options")).isEqualTo("nosniff");
@@ -268,23 +278,25 @@ class ContractTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"GET,/nothing", "GET,/nothing/at/all", "POST,/nothing", "OPTIONS,/nothing", "DELETE,/nothing", "PUT,/a/b",
+    @CsvSource({"GET,/nothing", "GET,/nothing/at/all", "POST,/nothing", "OPTIONS,/nothing", "DELETE,/nothing",
+            "PUT,/a/b",
         "GET,/robots.txt", "DELETE,/x.html", "GET,/refreshpeers.html", "GET,/apidrive", "GET,/healthy"})
-    void c2b_what_no_protocol_claims_at_the_shared_root_is_404_in_its_words(String verb, String path) {
-        assertNotFound(web.call(verb, path, verb.equals("PUT") || verb.equals("POST") ? bytes("x") : null));
+    void c2b_unclaimed_root_paths_get_the_dtfc_404(String method, String path) {
+        assertNotFound(web.call(method, path, method.equals("PUT") || method.equals("POST") ? bytes("x") : null));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"/api/drive/nothing", "/API/nothing", "/health/nothing", "/api"})
-    void c2b_what_is_missing_below_our_own_paths_is_told_in_our_own_words(String path) {
+    void c2b_unknown_native_paths_get_a_problem_document(String path) {
         HttpResponse<byte[]> missing = web.call("GET", path, null);
         assertThat(missing.statusCode()).isEqualTo(404);
         assertThat(Web.problem(missing)).isEqualTo("not-found");
     }
 
     @Test
-    void the_root_keeps_what_is_not_this_protocols() {
-        for (String path : List.of("/health/live", "/", "/index.html", "/style.css", "/favicon.svg", "/page/page.js", "/admin/", "/lib/chart.js",
+    void native_routes_and_pages_stay_reachable() {
+        for (String path : List.of("/health/live", "/", "/index.html", "/style.css", "/favicon.svg", "/page/page.js",
+                "/admin/", "/lib/chart.js",
                 "/metrics")) {
             assertThat(web.call("GET", path, null).statusCode()).as(path).isEqualTo(200);
         }
@@ -292,13 +304,13 @@ class ContractTest {
     }
 
     @Test
-    void c2b_where_this_protocol_is_shut_what_is_missing_at_the_root_is_told_in_our_own_words() {
-        try (TestNode shut = TestNode.start(Map.of("protocols", "sos"))) {
-            assertThat(Web.problem(new Web(shut).call("GET", "/nothing", null))).isEqualTo("not-found");
+    void c2b_without_dtfc_unknown_paths_get_a_problem_document() {
+        try (TestNode withoutDtfc = TestNode.start(Map.of("protocols", "sos"))) {
+            assertThat(Web.problem(new Web(withoutDtfc).call("GET", "/nothing", null))).isEqualTo("not-found");
         }
     }
 
-    /** Stores; its hash. */
+    /** Stores a file and returns its hash. */
     private static String put(String path, byte[] data) {
         HttpResponse<byte[]> answer = web.call("PUT", path, data);
         assertThat(answer.statusCode()).as(text(answer)).isEqualTo(200);
@@ -315,7 +327,7 @@ class ContractTest {
         assertThat(header(answer, "X-Content-Type-Options")).isEqualTo("nosniff");
     }
 
-    /** Without the space that Jetty leaves out. */
+    /** Returns the Content-Type, restoring the space that Jetty leaves out. */
     private static String type(HttpResponse<?> answer) {
         return header(answer, "Content-Type").replace(";charset", "; charset");
     }

@@ -23,14 +23,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** DT-24: a token from a CouchDB session, by which clients of one address are told apart. */
+/** DT-24: CouchDB sessions distinguish clients that share an address. */
 @Timeout(120)
 class CouchSessionsTest {
     private static final String CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n";
     private static final String ANNA = "YW5uYTo2NTNCMkYwMDpfbqV-QnVzZQ";
     private static final String BERT = "YmVydDo2NTNCMkYwMDpfbqV-QnVzZQ==";
 
-    private final Queue<String> asked = new ConcurrentLinkedQueue<>();
+    private final Queue<String> lookups = new ConcurrentLinkedQueue<>();
     private volatile String broken;
     private HttpServer couch;
     private TestNode node;
@@ -42,7 +42,8 @@ class CouchSessionsTest {
         couch = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         couch.createContext("/couch/_session", this::answer);
         couch.start();
-        node = TestNode.start(Map.of("dtfc-transfers", "1", "dtfc-couchdb", "http://127.0.0.1:" + couch.getAddress().getPort()
+        node = TestNode.start(Map.of("dtfc-transfers", "1", "dtfc-couchdb",
+                "http://127.0.0.1:" + couch.getAddress().getPort()
                 + "/couch/"));
         web = new Web(node);
         hash = document(web.call("PUT", "/a.txt", random(10))).text("sha512").orElseThrow();
@@ -55,52 +56,56 @@ class CouchSessionsTest {
     }
 
     @Test
-    void dt_24_whoever_has_a_session_is_counted_by_name_and_leaves_room_for_others_of_his_address() throws IOException {
-        try (Socket anna = uploading("AuthSession=" + ANNA)) {
+    void dt_24_clients_with_a_session_are_limited_per_user() throws IOException {
+        try (Socket anna = startUpload("AuthSession=" + ANNA)) {
             assertThat(anna.isConnected()).isTrue();
             Awaitility.await().untilAsserted(() -> assertThat(get("AuthSession=" + ANNA)).isEqualTo(429));
             assertThat(get("theme=dark; AuthSession=" + BERT)).isEqualTo(200);
-            assertThat(get(null)).as("the address itself has one as well").isEqualTo(200);
+            assertThat(get(null)).as("the address has its own limit").isEqualTo(200);
         }
         Awaitility.await().untilAsserted(() -> assertThat(get("AuthSession=" + ANNA)).isEqualTo(200));
-        assertThat(asked).as("once a minute for each").containsExactlyInAnyOrder("AuthSession=" + ANNA, "AuthSession=" + BERT);
+        assertThat(lookups).as("one lookup a minute for each cookie")
+                .containsExactlyInAnyOrder("AuthSession=" + ANNA, "AuthSession=" + BERT);
     }
 
     @Test
-    void dt_24_a_cookie_that_couchdb_does_not_know_or_that_is_none_counts_for_nothing() throws IOException {
-        try (Socket nobody = uploading(null)) {
-            assertThat(nobody.isConnected()).isTrue();
+    void dt_24_ignores_unknown_and_malformed_cookies() throws IOException {
+        try (Socket anonymous = startUpload(null)) {
+            assertThat(anonymous.isConnected()).isTrue();
             Awaitility.await().untilAsserted(() -> assertThat(get(null)).isEqualTo(429));
-            for (String cookie : new String[] {"AuthSession=expired", "AuthSession=nobody", "AuthSession=",
+            for (String cookie : new String[] {"AuthSession=expired", "AuthSession=unknown", "AuthSession=",
                 "AuthSession=" + "a".repeat(1_025), "AuthSession=a%0d%0ab", "Session=" + ANNA}) {
                 assertThat(get(cookie)).as(cookie).isEqualTo(429);
             }
-            assertThat(asked).containsOnly("AuthSession=expired", "AuthSession=nobody");
+            assertThat(lookups).containsOnly("AuthSession=expired", "AuthSession=unknown");
             assertThat(get("AuthSession=" + ANNA)).isEqualTo(200);
         }
     }
 
     @Test
-    void dt_24_while_couchdb_is_away_or_talks_nonsense_the_address_counts_and_nobody_is_refused_for_it() throws IOException {
-        for (String nonsense : new String[] {"", "[]", "{\"userCtx\":7}", "{\"userCtx\":{\"name\":" + "\"x\"".repeat(40_000)}) {
-            broken = nonsense;
-            assertThat(get("AuthSession=" + ANNA + nonsense.length())).as(nonsense.substring(0, Math.min(20, nonsense.length())))
+    void dt_24_limits_by_address_if_couchdb_fails() throws IOException {
+        for (String badBody : new String[] {"", "[]", "{\"userCtx\":7}",
+                "{\"userCtx\":{\"name\":" + "\"x\"".repeat(40_000)}) {
+            broken = badBody;
+            assertThat(get("AuthSession=" + ANNA + badBody.length()))
+                    .as(badBody.substring(0, Math.min(20, badBody.length())))
                     .isEqualTo(200);
         }
         couch.stop(0);
         assertThat(get("AuthSession=" + BERT)).isEqualTo(200);
-        try (Socket bert = uploading("AuthSession=" + BERT)) {
+        try (Socket bert = startUpload("AuthSession=" + BERT)) {
             assertThat(bert.isConnected()).isTrue();
             Awaitility.await().untilAsserted(() -> assertThat(get(null)).isEqualTo(429));
         }
     }
 
     private int get(String cookie) {
-        return (cookie == null ? web.call("GET", "/" + hash, null) : web.call("GET", "/" + hash, null, "Cookie", cookie)).statusCode();
+        return (cookie == null ? web.call("GET", "/" + hash, null)
+                : web.call("GET", "/" + hash, null, "Cookie", cookie)).statusCode();
     }
 
     /** Returns a PUT of which half has been sent, once the node reads it. */
-    private Socket uploading(String cookie) throws IOException {
+    private Socket startUpload(String cookie) throws IOException {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), node.uri("/").getPort());
         socket.getOutputStream().write(("PUT /slow.txt HTTP/1.1\r\nHost: x\r\n"
                 + (cookie == null ? "" : "Cookie: " + cookie + "\r\n")
@@ -111,12 +116,13 @@ class CouchSessionsTest {
         return socket;
     }
 
-    /** As CouchDB 3 does: the session's user, none where there is no session, 401 where the cookie is no session any more. */
+    /** Answers like CouchDB 3: the session's user, null without a session, and 401 for an expired cookie. */
     private void answer(HttpExchange exchange) throws IOException {
         String cookie = exchange.getRequestHeaders().getFirst("Cookie");
-        asked.add(cookie);
+        lookups.add(cookie);
         String name = cookie.endsWith(ANNA) ? "\"anna\"" : cookie.endsWith(BERT) ? "\"bert\"" : "null";
-        byte[] body = (broken != null ? broken : "{\"ok\":true,\"userCtx\":{\"name\":" + name + ",\"roles\":[\"editors\"]},\"info\":{"
+        byte[] body = (broken != null ? broken
+                : "{\"ok\":true,\"userCtx\":{\"name\":" + name + ",\"roles\":[\"editors\"]},\"info\":{"
                 + "\"authentication_handlers\":[\"cookie\",\"default\"]}}").getBytes(UTF_8);
         exchange.getResponseHeaders().set("Content-Type", "application/json");
         exchange.sendResponseHeaders(cookie.endsWith("expired") ? 401 : 200, body.length == 0 ? -1 : body.length);

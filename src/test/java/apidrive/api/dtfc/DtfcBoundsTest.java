@@ -25,37 +25,42 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What the dtfc protocol bounds and refuses, and that it never gives out what is not what was asked for. */
+/** The limits of the dtfc protocol, and its checks against serving wrong bytes. */
 @Timeout(120)
 class DtfcBoundsTest {
     private static final String BUSY = "Service Unavailable. Try again in 2 minutes.\n";
 
     @Test
-    void dt_28_a_get_without_tls_is_sent_on_where_that_is_write_concerned_but_never_health_nor_a_peer() throws Exception {
+    void dt_28_redirects_to_https_except_for_health_and_peers() throws Exception {
         try (TestNode node = TestNode.start(Map.of("dtfc-https", "true", "trusted-proxies", "127.0.0.1"))) {
             Web web = new Web(node);
             String hash = put(web, "/a.txt", bytes("a"));
             String get = "GET /" + hash;
             assertThat(raw(node, get + " HTTP/1.1\r\nHost: files.example:8080\r\n")).startsWith("HTTP/1.1 301 ")
                     .contains("\r\nLocation: https://files.example/" + hash + "\r\n");
-            assertThat(raw(node, "GET /dtfc/no-such?x=1 HTTP/1.1\r\nHost: files.example\r\n")).startsWith("HTTP/1.1 301 ")
+            assertThat(raw(node, "GET /dtfc/no-such?x=1 HTTP/1.1\r\nHost: files.example\r\n"))
+                    .startsWith("HTTP/1.1 301 ")
                     .contains("\r\nLocation: https://files.example/dtfc/no-such?x=1\r\n");
-            assertThat(raw(node, get + " HTTP/1.1\r\nHost: files.example\r\nX-Forwarded-Proto: https\r\n")).startsWith("HTTP/1.1 200 ");
-            assertThat(raw(node, get + "/nopeerload HTTP/1.1\r\nHost: files.example\r\n")).as("fault 7").startsWith("HTTP/1.1 200 ");
+            assertThat(raw(node, get + " HTTP/1.1\r\nHost: files.example\r\nX-Forwarded-Proto: https\r\n"))
+                    .startsWith("HTTP/1.1 200 ");
+            assertThat(raw(node, get + "/nopeerload HTTP/1.1\r\nHost: files.example\r\n")).as("fault 7")
+                    .startsWith("HTTP/1.1 200 ");
             assertThat(raw(node, "GET /health.html HTTP/1.1\r\nHost: files.example\r\n")).startsWith("HTTP/1.1 200 ");
-            assertThat(raw(node, "HEAD /" + hash + " HTTP/1.1\r\nHost: files.example\r\n")).startsWith("HTTP/1.1 200 ");
+            assertThat(raw(node, "HEAD /" + hash + " HTTP/1.1\r\nHost: files.example\r\n"))
+                    .startsWith("HTTP/1.1 200 ");
             assertThat(raw(node, get + " HTTP/1.1\r\nHost: [::1]:8080\r\n")).startsWith("HTTP/1.1 200 ");
             assertThat(raw(node, get + " HTTP/1.1\r\nHost: localhost\r\n")).startsWith("HTTP/1.1 200 ");
             assertThat(web.call("GET", "/" + hash, null).statusCode()).isEqualTo(200);
         }
         try (TestNode node = TestNode.start()) {
             String hash = put(new Web(node), "/a.txt", bytes("a"));
-            assertThat(raw(node, "GET /" + hash + " HTTP/1.1\r\nHost: files.example\r\n")).as("off where nobody asks").startsWith("HTTP/1.1 200 ");
+            assertThat(raw(node, "GET /" + hash + " HTTP/1.1\r\nHost: files.example\r\n")).as("off by default")
+                    .startsWith("HTTP/1.1 200 ");
         }
     }
 
     @Test
-    void fault_2_what_was_deleted_can_be_kept_from_coming_back_and_whoever_stores_it_is_told() {
+    void fault_2_a_setting_makes_deletions_permanent() {
         try (TestNode node = TestNode.start(Map.of("dtfc-deleted-stays", "true"))) {
             Web web = new Web(node);
             String hash = put(web, "/gone.txt", bytes("gone"));
@@ -69,29 +74,32 @@ class DtfcBoundsTest {
     }
 
     @Test
-    void dt_24_an_address_has_only_so_many_requests_at_once() throws Exception {
+    void dt_24_limits_concurrent_requests_per_address() throws Exception {
         try (TestNode node = TestNode.start(Map.of("dtfc-transfers", "1"))) {
             Web web = new Web(node);
             String hash = put(web, "/a.txt", bytes("a"));
             try (Socket slow = open(node, "PUT /slow.txt HTTP/1.1\r\nHost: x\r\nContent-Length: 10\r\n\r\n12345")) {
                 assertThat(slow.isConnected()).isTrue();
-                Awaitility.await().untilAsserted(() -> assertThat(web.call("GET", "/" + hash, null).statusCode()).isEqualTo(429));
+                Awaitility.await().untilAsserted(() ->
+                        assertThat(web.call("GET", "/" + hash, null).statusCode()).isEqualTo(429));
                 HttpResponse<byte[]> refused = web.call("GET", "/" + hash, null);
                 assertThat(text(refused)).isEqualTo("429 Too Many Requests.\n");
                 assertThat(header(refused, "Retry-After")).isNotNull();
                 assertThat(web.call("GET", "/health.html", null).statusCode()).isEqualTo(200);
             }
-            Awaitility.await().untilAsserted(() -> assertThat(web.call("GET", "/" + hash, null).statusCode()).isEqualTo(200));
+            Awaitility.await()
+                    .untilAsserted(() -> assertThat(web.call("GET", "/" + hash, null).statusCode()).isEqualTo(200));
             for (int i = 0; i < 3; i++) {
                 web.call("GET", "/" + "0".repeat(128), null);
                 web.call("GET", "/" + hash, null, "Range", "bytes=9-");
-                assertThat(web.call("HEAD", "/" + hash, null).statusCode()).as("every request gives its place back").isEqualTo(200);
+                assertThat(web.call("HEAD", "/" + hash, null).statusCode()).as("every request releases its permit")
+                        .isEqualTo(200);
             }
         }
     }
 
     @Test
-    void fault_13_sizes_rates_and_room_are_bounded_and_a_refusal_is_never_a_200() {
+    void fault_13_size_rate_and_capacity_limits_return_errors() {
         try (TestNode node = TestNode.start(Map.of("object-bytes", "100KiB", "rate-chunks", "10", "uploads", "1"))) {
             Web web = new Web(node);
             HttpResponse<byte[]> large = web.call("PUT", "/large.bin", random(102_401));
@@ -112,12 +120,13 @@ class DtfcBoundsTest {
     }
 
     @Test
-    void dt_16_a_node_that_has_no_hand_free_asks_to_come_again() throws Exception {
+    void dt_16_a_busy_node_answers_503_with_retry_after() throws Exception {
         try (TestNode node = TestNode.start(Map.of("uploads", "1"))) {
             Web web = new Web(node);
             try (Socket slow = open(node, "PUT /slow.txt HTTP/1.1\r\nHost: x\r\nContent-Length: 10\r\n\r\n12345")) {
                 assertThat(slow.isConnected()).isTrue();
-                Awaitility.await().untilAsserted(() -> assertThat(web.call("PUT", "/b.txt", bytes("b")).statusCode()).isEqualTo(503));
+                Awaitility.await().untilAsserted(() ->
+                        assertThat(web.call("PUT", "/b.txt", bytes("b")).statusCode()).isEqualTo(503));
                 HttpResponse<byte[]> busy = web.call("PUT", "/b.txt", bytes("b"));
                 assertThat(text(busy)).isEqualTo(BUSY);
                 assertThat(header(busy, "Retry-After")).isEqualTo("120");
@@ -126,20 +135,22 @@ class DtfcBoundsTest {
     }
 
     @Test
-    void a_body_that_is_cut_off_is_no_file() throws Exception {
+    void a_truncated_body_stores_no_file() throws Exception {
         try (TestNode node = TestNode.start()) {
             try (Socket cut = open(node, "PUT /cut.txt HTTP/1.1\r\nHost: x\r\nContent-Length: 10\r\n\r\n12345")) {
                 cut.shutdownOutput();
-                assertThat(new String(cut.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1)).startsWith("HTTP/1.1 500 ")
+                assertThat(new String(cut.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1))
+                        .startsWith("HTTP/1.1 500 ")
                         .endsWith("\r\n\r\nInternal server error.\n");
             }
             assertThat(new Web(node).call("GET", "/" + Sha512.of(bytes("12345")), null).statusCode()).isEqualTo(404);
-            assertThat(new Web(node).call("PUT", "/part.txt", bytes("x"), "Content-Range", "bytes 0-0/2").statusCode()).isEqualTo(400);
+            assertThat(new Web(node).call("PUT", "/part.txt", bytes("x"), "Content-Range", "bytes 0-0/2").statusCode())
+                    .isEqualTo(400);
         }
     }
 
     @Test
-    void dt_22_files_have_as_many_copies_as_the_first_rule_says_that_fits() {
+    void dt_22_the_first_matching_rule_sets_the_copies() {
         try (TestNode node = TestNode.start(Map.of("dtfc-copies", "*.log=1, video/*=5"))) {
             Web web = new Web(node);
             put(web, "/a.log", bytes("a log"));
@@ -157,23 +168,27 @@ class DtfcBoundsTest {
             Web web = new Web(node);
             String hash = put(web, "/small.bin", random(1_000));
             String large = put(web, "/large.bin", random(200_000));
-            node.database().execute("UPDATE apidrive.chunk_data SET data = set_byte(data, 500, get_byte(data, 500) # 1) WHERE id IN ("
-                    + "'" + id(random(1_000)) + "', '" + id(Arrays.copyOfRange(random(200_000), 131_072, 196_608)) + "')");
+            node.database().execute(
+                    "UPDATE apidrive.chunk_data SET data = set_byte(data, 500, get_byte(data, 500) # 1) WHERE id IN ("
+                    + "'" + id(random(1_000)) + "', '" + id(Arrays.copyOfRange(random(200_000), 131_072, 196_608))
+                    + "')");
 
             assertThat(web.call("GET", "/" + hash, null).statusCode()).isEqualTo(404);
-            assertThatThrownBy(() -> web.call("GET", "/" + large, null)).as("the connection ends before the damage").isInstanceOf(RuntimeException.class);
-            assertThat(web.call("GET", "/" + large, null, "Range", "bytes=0-99").body()).isEqualTo(Arrays.copyOf(random(200_000), 100));
+            assertThatThrownBy(() -> web.call("GET", "/" + large, null)).as("the connection ends before the damage")
+                    .isInstanceOf(RuntimeException.class);
+            assertThat(web.call("GET", "/" + large, null, "Range", "bytes=0-99").body())
+                    .isEqualTo(Arrays.copyOf(random(200_000), 100));
         }
     }
 
     @Test
-    void dt_20_a_root_that_lies_about_its_bytes_is_found_out_before_the_last_of_them_leaves() throws Exception {
+    void dt_20_detects_a_forged_root_before_the_last_chunk() throws Exception {
         try (TestNode node = TestNode.start()) {
             Web web = new Web(node);
             byte[] wanted = random(150_000);
             String hash = put(web, "/wanted.bin", wanted);
             byte[] others = random(150_001);
-            byte[] root = lyingRoot(web, others, hash);
+            byte[] root = forgedRoot(web, others, hash);
             node.database().execute("UPDATE apidrive.content SET root = '\\x" + Chunk.of(root).digest() + "',"
                     + " size = 150001, sha1 = decode(repeat('00', 20), 'hex'), sha256 = decode(repeat('00', 32), "
                     + "'hex')");
@@ -186,18 +201,19 @@ class DtfcBoundsTest {
     }
 
     @Test
-    void dt_20_a_name_that_leads_to_an_honest_object_of_other_bytes_leads_nowhere() throws Exception {
+    void dt_20_an_entry_pointing_to_other_bytes_is_404() throws Exception {
         try (TestNode node = TestNode.start()) {
             Web web = new Web(node);
             String hash = put(web, "/wanted.bin", random(1_000));
             web.stored(random(2_000));
-            node.database().execute("UPDATE apidrive.content SET root = '\\x" + Chunk.of(random(2_000)).digest() + "'");
+            node.database().execute("UPDATE apidrive.content SET root = '\\x" + Chunk.of(random(2_000)).digest()
+                    + "'");
             assertThat(web.call("GET", "/" + hash, null).statusCode()).isEqualTo(404);
         }
     }
 
     @Test
-    void health_is_not_well_without_a_database() throws Exception {
+    void health_fails_without_a_database() throws Exception {
         try (TestNode node = TestNode.start(Map.of("pool", "5"))) {
             Web web = new Web(node);
             node.database().execute("REVOKE SELECT ON apidrive.node FROM " + TestDatabase.RUNNER);
@@ -207,8 +223,8 @@ class DtfcBoundsTest {
         }
     }
 
-    /** A root over {@code data} that claims another SHA-512; all of it is stored. */
-    private static byte[] lyingRoot(Web web, byte[] data, String claimed) {
+    /** Stores {@code data} under a root that claims another SHA-512, and returns that root. */
+    private static byte[] forgedRoot(Web web, byte[] data, String claimed) {
         TreeBuilder tree = new TreeBuilder(TreeShape.STANDARD, node -> { });
         for (int from = 0; from < data.length; from += Chunk.MAX_BYTES) {
             byte[] leaf = Arrays.copyOfRange(data, from, Math.min(data.length, from + Chunk.MAX_BYTES));
@@ -238,7 +254,7 @@ class DtfcBoundsTest {
         return Sha512.of(data);
     }
 
-    /** The whole answer to a request whose header is told, each byte a character. */
+    /** Sends raw request headers; returns the whole answer, one character for each byte. */
     private static String raw(TestNode node, String header) throws Exception {
         try (Socket socket = open(node, header + "Connection: close\r\n\r\n")) {
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);

@@ -28,9 +28,9 @@ import org.junit.jupiter.api.Timeout;
 /** The dtfc protocol in an open network, where each node has a directory of its own. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DtfcNetworkIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int SIZE = 4;
-    private static final int MOST_ASKED = 400;  // about a quarter of which is fetched, from one of three
+    private static final int MAX_READS = 400;  // about a quarter of these need a fetch from one of three peers
     private static TestNetwork network;
 
     @BeforeAll
@@ -44,7 +44,7 @@ class DtfcNetworkIT {
     }
 
     @Test
-    void dt_13_and_21_what_one_node_took_in_is_on_two_at_least_when_that_is_answered_and_every_node_gives_it_out() {
+    void dt_13_and_21_uploads_are_replicated_and_readable_everywhere() {
         byte[] data = random(300_000);
         String hash = put(0, "/Holiday%20Film.mp4", data);
         assertThat(copies(Arrays.copyOf(data, Chunk.MAX_BYTES))).as("of the first leaf").isGreaterThanOrEqualTo(2);
@@ -58,16 +58,16 @@ class DtfcNetworkIT {
     }
 
     @Test
-    void dt_3_without_peers_a_node_gives_what_it_keeps_itself_and_nothing_else() {
+    void dt_3_nopeerload_serves_only_local_files() {
         byte[] data = bytes("small enough to be whole where it is");
         String hash = put(1, "/here.txt", data);
-        Awaitility.await().atMost(PATIENCE).until(() -> copies(data) == 3);
+        Awaitility.await().atMost(TIMEOUT).until(() -> copies(data) == 3);
         int whole = 0;
         for (int i = 0; i < SIZE; i++) {
             boolean hasLeaf = copies(i, data) == 1;
             HttpResponse<byte[]> got = web(i).call("GET", "/" + hash + "/nopeerload", null);
             assertThat(got.statusCode()).isIn(200, 404);
-            assertThat(got.statusCode() == 200 && !hasLeaf).as("node %d gives what it has not", i).isFalse();
+            assertThat(got.statusCode() == 200 && !hasLeaf).as("node %d serves a leaf that it lacks", i).isFalse();
             whole += got.statusCode() == 200 ? 1 : 0;
             assertThat(web(i).call("GET", "/" + hash, null).body()).isEqualTo(data);
         }
@@ -75,44 +75,46 @@ class DtfcNetworkIT {
     }
 
     @Test
-    void dt_14_who_is_asked_for_what_a_node_has_not_is_drawn_anew_and_one_that_hangs_is_not_waited_for() throws Exception {
+    void dt_14_reads_use_all_replicas_and_skip_a_hanging_one() throws Exception {
         byte[] data = random(40_000);
         String hash = put(0, "/spread.bin", data);
-        Awaitility.await().atMost(PATIENCE).until(() -> copies(data) == 3);
-        int asking = IntStream.range(0, SIZE).filter(i -> copies(i, data) == 0).findFirst().orElseThrow();
-        int[] holders = IntStream.range(0, SIZE).filter(i -> i != asking).toArray();
-        long[] before = Arrays.stream(holders).mapToLong(i -> network.node(i).requests("/api/peer/fetch")).toArray();
+        Awaitility.await().atMost(TIMEOUT).until(() -> copies(data) == 3);
+        int reader = IntStream.range(0, SIZE).filter(i -> copies(i, data) == 0).findFirst().orElseThrow();
+        int[] replicas = IntStream.range(0, SIZE).filter(i -> i != reader).toArray();
+        long[] before = Arrays.stream(replicas).mapToLong(i -> network.node(i).requests("/api/peer/fetch")).toArray();
         List<String> hashes = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
-            hashes.add(put(holders[i % 3], "/other" + i, random(1_000 + i)));
+            hashes.add(put(replicas[i % 3], "/other" + i, random(1_000 + i)));
         }
-        long[] asked = new long[holders.length];
-        for (int i = 0; i < MOST_ASKED && Arrays.stream(asked).anyMatch(times -> times == 0); i++) {
-            String another = put(holders[i % 3], "/another" + i, random(2_000 + i));
-            assertThat(web(asking).call("GET", "/" + another, null).body()).isEqualTo(random(2_000 + i));
-            asked = IntStream.range(0, 3).mapToLong(holder -> network.node(holders[holder]).requests("/api/peer/fetch") - before[holder])
+        long[] fetches = new long[replicas.length];
+        for (int i = 0; i < MAX_READS && Arrays.stream(fetches).anyMatch(times -> times == 0); i++) {
+            String another = put(replicas[i % 3], "/another" + i, random(2_000 + i));
+            assertThat(web(reader).call("GET", "/" + another, null).body()).isEqualTo(random(2_000 + i));
+            fetches = IntStream.range(0, 3).mapToLong(replica ->
+                    network.node(replicas[replica]).requests("/api/peer/fetch") - before[replica])
                     .toArray();
         }
-        assertThat(asked).as("each of them, not the first alone").doesNotContain(0);
+        assertThat(fetches).as("fetches from each replica").doesNotContain(0);
 
-        try (Connection hanging = network.node(holders[0]).database().owner().getConnection(); Statement lock = hanging.createStatement()) {
+        try (Connection hanging = network.node(replicas[0]).database().owner().getConnection();
+                Statement lock = hanging.createStatement()) {
             hanging.setAutoCommit(false);
             lock.execute("LOCK TABLE apidrive.chunk IN ACCESS EXCLUSIVE MODE");
             for (int i = 0; i < 10; i++) {
-                long begun = System.nanoTime();
-                assertThat(web(asking).call("GET", "/" + hashes.get(i), null).body()).isEqualTo(random(1_000 + i));
-                assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(5));
+                long startNanos = System.nanoTime();
+                assertThat(web(reader).call("GET", "/" + hashes.get(i), null).body()).isEqualTo(random(1_000 + i));
+                assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isLessThan(Duration.ofSeconds(5));
             }
             hanging.rollback();
         }
-        assertThat(web(asking).call("GET", "/" + hash, null).body()).isEqualTo(data);
+        assertThat(web(reader).call("GET", "/" + hash, null).body()).isEqualTo(data);
     }
 
     @Test
-    void dt_15_an_original_peer_loads_from_our_nodes_goes_on_where_it_broke_off_and_keeps_the_name() throws Exception {
+    void dt_15_an_original_peer_resumes_downloads_from_our_nodes() throws Exception {
         byte[] data = random(50_000);
         String hash = put(0, "/To%20Load.bin", data);
-        Awaitility.await().atMost(PATIENCE).until(() -> copies(data) == 3);
+        Awaitility.await().atMost(TIMEOUT).until(() -> copies(data) == 3);
         String[] peers = new String[SIZE + 1];
         peers[0] = "http://127.0.0.1:1/";
         for (int i = 0; i < SIZE; i++) {
@@ -134,13 +136,14 @@ class DtfcNetworkIT {
         return Sha512.of(data);
     }
 
-    /** Of a chunk, on all nodes together. */
+    /** Counts the copies of a chunk on all nodes. */
     private static long copies(byte[] data) {
         return IntStream.range(0, SIZE).mapToLong(node -> copies(node, data)).sum();
     }
 
     private static long copies(int node, byte[] data) {
-        return network.node(node).database().number("SELECT count(*) FROM apidrive.chunk WHERE id = '" + Chunk.of(data).id() + "'");
+        return network.node(node).database()
+                .number("SELECT count(*) FROM apidrive.chunk WHERE id = '" + Chunk.of(data).id() + "'");
     }
 
     private static byte[] bytes(String text) {

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** DT-4: what files tell of themselves, those among them that were made to harm whoever listens. */
+/** DT-4: reading the metadata of files, including malicious ones. */
 @Timeout(120)
 class MediaMetadataTest {
     private static TestNode node;
@@ -55,14 +55,15 @@ class MediaMetadataTest {
     }
 
     @Test
-    void a_picture_tells_its_size() throws Exception {
+    void reads_the_size_of_a_picture() throws Exception {
         ByteArrayOutputStream png = new ByteArrayOutputStream();
         ImageIO.write(new BufferedImage(123, 45, BufferedImage.TYPE_INT_RGB), "png", png);
-        HttpResponse<byte[]> answer = facts(put("/A%20Picture.png", png.toByteArray()));
+        HttpResponse<byte[]> answer = probe(put("/A%20Picture.png", png.toByteArray()));
 
         assertThat(answer.statusCode()).isEqualTo(200);
         assertThat(header(answer, "Content-Type")).isEqualTo("application/json");
-        assertThat(text(answer)).startsWith("{\"sha512\":\"" + Sha512.of(png.toByteArray()) + "\",\"filename\":\"a-picture.png\",\"length\":"
+        assertThat(text(answer)).startsWith("{\"sha512\":\"" + Sha512.of(png.toByteArray())
+                + "\",\"filename\":\"a-picture.png\",\"length\":"
                 + png.size() + ",\"content_type\":\"image/png\",\"metadata\":{");
         assertThat(metadata(answer).text("tiff:ImageWidth")).contains("123");
         assertThat(metadata(answer).text("tiff:ImageLength")).contains("45");
@@ -70,25 +71,26 @@ class MediaMetadataTest {
     }
 
     @Test
-    void a_jpeg_tells_what_its_camera_wrote() throws Exception {
+    void reads_the_camera_model_of_a_jpeg() throws Exception {
         ByteArrayOutputStream jpeg = new ByteArrayOutputStream();
         ImageIO.write(new BufferedImage(16, 8, BufferedImage.TYPE_INT_RGB), "jpg", jpeg);
-        HttpResponse<byte[]> answer = facts(put("/a.jpg", withExif(jpeg.toByteArray(), "Model T")));
+        HttpResponse<byte[]> answer = probe(put("/a.jpg", withExif(jpeg.toByteArray(), "Model T")));
         assertThat(metadata(answer).text("tiff:Model")).contains("Model T");
     }
 
     @Test
-    void sound_tells_how_it_is_made() throws Exception {
+    void reads_the_sample_rate_and_channels_of_audio() throws Exception {
         ByteArrayOutputStream wav = new ByteArrayOutputStream();
-        AudioSystem.write(new AudioInputStream(new ByteArrayInputStream(new byte[44_100 * 4]), new AudioFormat(44_100, 16, 2, true, false),
+        AudioSystem.write(new AudioInputStream(new ByteArrayInputStream(new byte[44_100 * 4]),
+                new AudioFormat(44_100, 16, 2, true, false),
                 44_100), AudioFileFormat.Type.WAVE, wav);
-        Document metadata = metadata(facts(put("/a.wav", wav.toByteArray())));
+        Document metadata = metadata(probe(put("/a.wav", wav.toByteArray())));
         assertThat(metadata.text("samplerate")).contains("44100.0");
         assertThat(metadata.text("channels")).contains("2");
     }
 
     @Test
-    void a_song_tells_its_title() throws Exception {
+    void reads_the_title_of_a_song() throws Exception {
         byte[] title = "A song in one take".getBytes(ISO_8859_1);
         ByteArrayOutputStream mp3 = new ByteArrayOutputStream();
         DataOutputStream out = new DataOutputStream(mp3);
@@ -99,43 +101,45 @@ class MediaMetadataTest {
         out.write(new byte[] {0, 0, 0});
         out.write(title);
         out.write(new byte[200]);
-        assertThat(metadata(facts(put("/a.mp3", mp3.toByteArray()))).text("dc:title")).contains("A song in one take");
+        assertThat(metadata(probe(put("/a.mp3", mp3.toByteArray()))).text("dc:title")).contains("A song in one take");
     }
 
     @Test
-    void a_long_film_whose_index_stands_at_its_end_tells_its_length() throws Exception {
+    void reads_the_duration_at_the_end_of_a_long_video() throws Exception {
         byte[] head = box("ftyp", "isom\0\0\0\0isommp42".getBytes(ISO_8859_1));
         int data = 40 << 20;
         byte[] mdat = ByteBuffer.allocate(8).putInt(8 + data).put("mdat".getBytes(ISO_8859_1)).array();
-        ByteBuffer movie = ByteBuffer.allocate(100).putInt(0).putInt(0).putInt(0).putInt(1_000).putInt(90_500).putInt(0x10000);
+        ByteBuffer movie = ByteBuffer.allocate(100).putInt(0).putInt(0).putInt(0).putInt(1_000).putInt(90_500)
+                .putInt(0x10000);
         byte[] index = box("moov", box("mvhd", movie.array()));
-        InputStream film = new SequenceInputStream(Collections.enumeration(List.of(new ByteArrayInputStream(head), new ByteArrayInputStream(mdat),
+        InputStream film = new SequenceInputStream(
+                Collections.enumeration(List.of(new ByteArrayInputStream(head), new ByteArrayInputStream(mdat),
                 new ZeroStream(data), new ByteArrayInputStream(index))));
         HttpResponse<byte[]> answer = web.stream("PUT", "/film.mp4", film);
         assertThat(answer.statusCode()).isEqualTo(200);
-        HttpResponse<byte[]> facts = facts(Web.document(answer).text("sha512").orElseThrow());
-        assertThat(metadata(facts).text("xmpDM:duration")).contains("90.5");
+        HttpResponse<byte[]> probe = probe(Web.document(answer).text("sha512").orElseThrow());
+        assertThat(metadata(probe).text("xmpDM:duration")).contains("90.5");
     }
 
     @Test
-    void what_is_no_media_tells_its_type() throws Exception {
-        HttpResponse<byte[]> answer = facts(put("/a.txt", "a text".getBytes(UTF_8)));
+    void reports_the_type_of_other_files() throws Exception {
+        HttpResponse<byte[]> answer = probe(put("/a.txt", "a text".getBytes(UTF_8)));
         assertThat(metadata(answer).text("Content-Type").orElseThrow()).startsWith("text/plain");
     }
 
     @Test
-    void a_picture_that_unfolds_to_gigabytes_harms_a_process_of_its_own_alone_and_nothing_is_left_of_it() throws Exception {
+    void a_decompression_bomb_harms_only_the_probe_process() throws Exception {
         String hash = put("/bomb.png", bomb());
-        long before = left();
-        HttpResponse<byte[]> answer = facts(hash);
+        long before = tempFolders();
+        HttpResponse<byte[]> answer = probe(hash);
         assertThat(answer.statusCode()).isIn(200, 422);
         assertThat(answer.body().length).isLessThan(100_000);
-        assertThat(left()).isEqualTo(before);
+        assertThat(tempFolders()).isEqualTo(before);
         assertThat(web.call("GET", "/" + hash, null).statusCode()).isEqualTo(200);
     }
 
     @Test
-    void a_file_that_says_too_much_is_cut_short() throws Exception {
+    void truncates_oversized_metadata() throws Exception {
         ByteArrayOutputStream png = new ByteArrayOutputStream();
         ImageIO.write(new BufferedImage(1, 1, BufferedImage.TYPE_INT_RGB), "png", png);
         byte[] bytes = png.toByteArray();
@@ -145,14 +149,14 @@ class MediaMetadataTest {
             wordy.write(chunk("tEXt", ("Comment" + i + "\0" + "word ".repeat(1_000)).getBytes(ISO_8859_1)));
         }
         wordy.write(bytes, bytes.length - 12, 12);
-        HttpResponse<byte[]> answer = facts(put("/wordy.png", wordy.toByteArray()));
+        HttpResponse<byte[]> answer = probe(put("/wordy.png", wordy.toByteArray()));
         assertThat(answer.statusCode()).isEqualTo(200);
         assertThat(answer.body().length).isLessThan(100_000);
         assertThat(metadata(answer).members()).isNotEmpty();
     }
 
-    /** Folders that processes were given. */
-    private static long left() throws IOException {
+    /** Counts the temporary folders of probe processes. */
+    private static long tempFolders() throws IOException {
         try (var files = Files.list(Path.of(System.getProperty("java.io.tmpdir")))) {
             return files.filter(file -> file.getFileName().toString().startsWith(MediaMetadata.folders())).count();
         }
@@ -163,7 +167,7 @@ class MediaMetadataTest {
         return Sha512.of(data);
     }
 
-    private static HttpResponse<byte[]> facts(String hash) {
+    private static HttpResponse<byte[]> probe(String hash) {
         return web.call("GET", "/" + hash + "/ffmetadata", null);
     }
 
@@ -172,17 +176,17 @@ class MediaMetadataTest {
         return Web.document(answer).get("metadata", Document.class).orElseThrow();
     }
 
-    /** A picture of one dot with a note that is a few MiB folded and 4 GiB unfolded. */
+    /** Returns a one-pixel PNG with a comment of a few MiB that decompresses to 1 GiB. */
     private static byte[] bomb() throws IOException {
         ByteArrayOutputStream png = new ByteArrayOutputStream();
         ImageIO.write(new BufferedImage(1, 1, BufferedImage.TYPE_INT_RGB), "png", png);
         byte[] bytes = png.toByteArray();
         ByteArrayOutputStream note = new ByteArrayOutputStream();
         note.write("Comment\0\0".getBytes(ISO_8859_1));
-        try (DeflaterOutputStream folded = new DeflaterOutputStream(note, new Deflater(1))) {
+        try (DeflaterOutputStream compressed = new DeflaterOutputStream(note, new Deflater(1))) {
             byte[] zeros = new byte[1 << 20];
             for (int i = 0; i < 1_024; i++) {
-                folded.write(zeros);
+                compressed.write(zeros);
             }
         }
         ByteArrayOutputStream bomb = new ByteArrayOutputStream();
@@ -206,20 +210,25 @@ class MediaMetadataTest {
     }
 
     private static byte[] box(String type, byte[] content) {
-        return ByteBuffer.allocate(8 + content.length).putInt(8 + content.length).put(type.getBytes(ISO_8859_1)).put(content).array();
+        return ByteBuffer.allocate(8 + content.length).putInt(8 + content.length).put(type.getBytes(ISO_8859_1))
+                .put(content).array();
     }
 
-    /** With a segment that names the camera, before all others. */
+    /** Inserts an Exif segment with the camera model before all other segments. */
     private static byte[] withExif(byte[] jpeg, String model) {
         byte[] name = (model + "\0").getBytes(ISO_8859_1);
-        ByteBuffer tiff = ByteBuffer.allocate(26 + name.length).put("MM".getBytes(ISO_8859_1)).putShort((short) 42).putInt(8)
-                .putShort((short) 1).putShort((short) 0x110).putShort((short) 2).putInt(name.length).putInt(26).putInt(0).put(name);
-        ByteBuffer segment = ByteBuffer.allocate(10 + tiff.capacity()).putShort((short) 0xFFE1).putShort((short) (8 + tiff.capacity()))
+        ByteBuffer tiff = ByteBuffer.allocate(26 + name.length).put("MM".getBytes(ISO_8859_1))
+                .putShort((short) 42).putInt(8)
+                .putShort((short) 1).putShort((short) 0x110).putShort((short) 2).putInt(name.length).putInt(26)
+                .putInt(0).put(name);
+        ByteBuffer segment = ByteBuffer.allocate(10 + tiff.capacity()).putShort((short) 0xFFE1)
+                .putShort((short) (8 + tiff.capacity()))
                 .put("Exif\0\0".getBytes(ISO_8859_1)).put(tiff.array());
-        return ByteBuffer.allocate(jpeg.length + segment.capacity()).put(jpeg, 0, 2).put(segment.array()).put(jpeg, 2, jpeg.length - 2).array();
+        return ByteBuffer.allocate(jpeg.length + segment.capacity()).put(jpeg, 0, 2).put(segment.array())
+                .put(jpeg, 2, jpeg.length - 2).array();
     }
 
-    /** So many zeros. */
+    /** A stream of a given number of zero bytes. */
     private static final class ZeroStream extends InputStream {
         private int left;
 

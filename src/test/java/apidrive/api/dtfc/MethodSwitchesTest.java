@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** DT-11: verbs that an administrator switches off while the node runs. */
+/** DT-11: HTTP methods that an administrator turns off while the node runs. */
 @Timeout(120)
 class MethodSwitchesTest {
     private static TestNode node;
@@ -46,20 +46,20 @@ class MethodSwitchesTest {
 
     @ParameterizedTest
     @CsvSource({"put,Uploading", "get,Downloading", "delete,Deletion"})
-    void dt_11_a_verb_is_off_at_once_here_and_soon_on_the_other_war_until_it_is_on_again(String verb, String deed) {
-        assertThat(set(verb, true)).isEqualTo("{\"Off\":[\"" + verb + "\"]}");
-        HttpResponse<byte[]> refused = call(node, verb);
+    void dt_11_a_disabled_method_is_refused_on_both_wars(String method, String action) {
+        assertThat(set(method, true)).isEqualTo("{\"Off\":[\"" + method + "\"]}");
+        HttpResponse<byte[]> refused = call(node, method);
         assertThat(refused.statusCode()).isEqualTo(403);
-        assertThat(text(refused)).isEqualTo("403 Forbidden. " + deed + " is disabled.\n");
-        Awaitility.await().untilAsserted(() -> assertThat(call(sibling, verb).statusCode()).isEqualTo(403));
-        assertThat(new Web(node).call("HEAD", "/" + hash, null).statusCode()).as("another verb").isEqualTo(200);
+        assertThat(text(refused)).isEqualTo("403 Forbidden. " + action + " is disabled.\n");
+        Awaitility.await().untilAsserted(() -> assertThat(call(sibling, method).statusCode()).isEqualTo(403));
+        assertThat(new Web(node).call("HEAD", "/" + hash, null).statusCode()).as("another method").isEqualTo(200);
 
-        assertThat(set(verb, false)).isEqualTo("{\"Off\":[]}");
-        assertThat(call(node, verb).statusCode()).isEqualTo(200);
+        assertThat(set(method, false)).isEqualTo("{\"Off\":[]}");
+        assertThat(call(node, method).statusCode()).isEqualTo(200);
     }
 
     @Test
-    void dt_11_head_is_refused_without_words_and_health_never() {
+    void dt_11_head_can_be_disabled_but_health_cannot() {
         set("head", true);
         HttpResponse<byte[]> refused = new Web(node).call("HEAD", "/dtfc/" + hash, null);
         assertThat(refused.statusCode()).isEqualTo(403);
@@ -72,38 +72,41 @@ class MethodSwitchesTest {
     }
 
     @Test
-    void what_is_switched_and_marked_stands_in_the_audit_table() {
+    void switches_and_tombstones_are_audited() {
         set("put", true);
         set("put", false);
         admin.put("dtfc/tombstones/" + hash.toUpperCase(), new Document().with("Status", 403));
         admin.delete("dtfc/tombstones/" + hash);
         List<String> subjects = List.of("put off", "put on", hash + " 403", hash);
         for (String subject : subjects) {
-            assertThat(node.database().number("SELECT count(*) FROM apidrive.audit WHERE subject = '" + subject + "' AND outcome = 'done'"))
+            assertThat(node.database().number("SELECT count(*) FROM apidrive.audit WHERE subject = '" + subject
+                    + "' AND outcome = 'done'"))
                     .as(subject).isPositive();
         }
     }
 
     @Test
-    void what_is_no_verb_no_hash_or_no_status_is_refused() {
+    void refuses_an_invalid_method_hash_or_status() {
         assertThat(admin.put("dtfc/verbs/patch", new Document().with("Off", true)).statusCode()).isEqualTo(404);
         assertThat(admin.put("dtfc/verbs/put", new Document().with("Off", "yes")).statusCode()).isEqualTo(400);
         assertThat(admin.put("dtfc/tombstones/abc", new Document().with("Status", 403)).statusCode()).isEqualTo(400);
-        assertThat(admin.put("dtfc/tombstones/" + hash, new Document().with("Status", 500)).statusCode()).isEqualTo(400);
+        assertThat(admin.put("dtfc/tombstones/" + hash, new Document().with("Status", 500)).statusCode())
+                .isEqualTo(400);
     }
 
-    private static String set(String verb, boolean isOff) {
-        HttpResponse<byte[]> answer = admin.put("dtfc/verbs/" + verb, new Document().with("Off", isOff));
+    private static String set(String method, boolean isOff) {
+        HttpResponse<byte[]> answer = admin.put("dtfc/verbs/" + method, new Document().with("Off", isOff));
         assertThat(answer.statusCode()).isEqualTo(200);
         return new String(Format.JSON.write(Web.document(answer)), UTF_8);
     }
 
-    private static HttpResponse<byte[]> call(TestNode node, String verb) {
-        boolean isPut = verb.equals("put");
-        if (verb.equals("delete")) {
+    private static HttpResponse<byte[]> call(TestNode node, String method) {
+        boolean isPut = method.equals("put");
+        if (method.equals("delete")) {
             new Web(node).call("PUT", "/b.txt", "b".getBytes(UTF_8));
             return new Web(node).call("DELETE", "/" + Sha512.of("b".getBytes(UTF_8)), null);
         }
-        return new Web(node).call(verb.toUpperCase(), isPut ? "/b.txt" : "/" + hash, isPut ? "b".getBytes(UTF_8) : null);
+        return new Web(node)
+                .call(method.toUpperCase(), isPut ? "/b.txt" : "/" + hash, isPut ? "b".getBytes(UTF_8) : null);
     }
 }

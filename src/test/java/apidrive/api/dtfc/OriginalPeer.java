@@ -14,35 +14,35 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An original dtfc that loads what it lacks, as the contract tells: peers in the order of its list, each address joined with the path as
- * text, the name from the header, a second request for the rest of what broke off, and nothing kept that hashes to something else.
+ * Simulates an original dtfc server that loads a missing file. It tries its peers in order, appends the path to each
+ * URL as text, reads the name from the header, resumes an interrupted download, and verifies the hash.
  */
 final class OriginalPeer {
     private static final Pattern NAME = Pattern.compile("filename=\"(.*)\"");
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final List<String> peers;
-    private final int breaksOffAfter;
+    private final int interruptAfter;
 
-    /** What was loaded. */
     record Loaded(byte[] data, String fileName) {
     }
 
-    /** {@code breaksOffAfter} bytes the first download is cut. */
-    OriginalPeer(int breaksOffAfter, String... peers) {
+    /** The first download is interrupted after {@code interruptAfter} bytes. */
+    OriginalPeer(int interruptAfter, String... peers) {
         this.peers = List.of(peers);
-        this.breaksOffAfter = breaksOffAfter;
+        this.interruptAfter = interruptAfter;
     }
 
-    /** Empty when no peer gives what hashes to it. */
+    /** Loads a file; empty if no peer returns bytes with this hash. */
     Optional<Loaded> load(String hash) throws InterruptedException {
         for (String peer : peers) {
             try {
-                Optional<Loaded> loaded = loadFrom(peer + hash + "/nopeerload").filter(got -> Sha512.of(got.data()).equals(hash));
+                Optional<Loaded> loaded = loadFrom(peer + hash + "/nopeerload")
+                        .filter(got -> Sha512.of(got.data()).equals(hash));
                 if (loaded.isPresent()) {
                     return loaded;
                 }
             } catch (IOException e) {
-                continue;  // the next
+                continue;  // try the next peer
             }
         }
         return Optional.empty();
@@ -56,7 +56,7 @@ final class OriginalPeer {
             return Optional.empty();
         }
         try (InputStream body = first.body()) {
-            data.write(body.readNBytes(breaksOffAfter));
+            data.write(body.readNBytes(interruptAfter));
         }
         HttpResponse<InputStream> rest = get(url, data.size());
         try (InputStream body = rest.body()) {
@@ -70,6 +70,7 @@ final class OriginalPeer {
 
     private HttpResponse<InputStream> get(String url, int from) throws IOException, InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url)).header("User-Agent", "dtfc/0.0.5");
-        return http.send((from > 0 ? request.header("Range", "bytes=" + from + "-") : request).build(), BodyHandlers.ofInputStream());
+        return http.send((from > 0 ? request.header("Range", "bytes=" + from + "-") : request).build(),
+                BodyHandlers.ofInputStream());
     }
 }

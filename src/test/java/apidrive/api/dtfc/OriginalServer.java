@@ -17,26 +17,25 @@ import java.util.concurrent.TimeUnit;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
-/** A server of the original, which gives its files as the contract tells, or misbehaves as it is told. */
+/** Simulates an original dtfc server, which serves its files correctly or misbehaves on demand. */
 final class OriginalServer implements AutoCloseable {
     private static final byte[] NOT_FOUND = "404 Not Found.\n".getBytes();
 
-    /** How it gives what it has. */
-    enum Manner {
-        HONEST, OTHER_BYTES, WITHOUT_END, LENGTH_WITHOUT_END, SLOW, SILENT, BREAKS_OFF, GOES_ON_ELSEWHERE, REDIRECTS, BROKEN
+    /** How the server answers a download. */
+    enum Behaviour {
+        HONEST, OTHER_BYTES, ENDLESS, HUGE_LENGTH, SLOW, SILENT, DISCONNECTS, WRONG_RANGE, REDIRECTS, BROKEN
     }
 
-    /** A file, and what it is called. */
     private record File(byte[] data, String name) {
     }
 
     private final HttpServer server;
     private final ExecutorService executor = Executors.newCachedThreadPool();
     private final Map<String, File> files = new ConcurrentHashMap<>();
-    private final List<String> asked = new CopyOnWriteArrayList<>();
-    private volatile Manner manner = Manner.HONEST;
+    private final List<String> requests = new CopyOnWriteArrayList<>();
+    private volatile Behaviour behaviour = Behaviour.HONEST;
     private volatile CountDownLatch gate = new CountDownLatch(0);
-    private volatile String elsewhere;
+    private volatile String redirectBase;
 
     OriginalServer() {
         try {
@@ -49,39 +48,38 @@ final class OriginalServer implements AutoCloseable {
         server.start();
     }
 
-    /** Keeps a file; its hash. */
-    String keep(byte[] data, String name) {
+    /** Stores a file and returns its hash. */
+    String store(byte[] data, String name) {
         String hash = Sha512.of(data);
         files.put(hash, new File(data, name));
         return hash;
     }
 
-    /** From now on. */
-    void behave(Manner other) {
-        manner = other;
+    void behave(Behaviour other) {
+        behaviour = other;
     }
 
-    /** Sends whoever asks to this URL, and the path. */
+    /** Redirects all downloads to the same path under this URL. */
     void redirect(String base) {
-        elsewhere = base;
-        manner = Manner.REDIRECTS;
+        redirectBase = base;
+        behaviour = Behaviour.REDIRECTS;
     }
 
-    /** Answers nobody until the latch is open. */
+    /** Delays all answers until the latch opens. */
     void waitFor(CountDownLatch latch) {
         gate = latch;
     }
 
-    /** What was asked: verb, path, and the fields User-Agent and Range where there are any. */
-    List<String> asked() {
-        return List.copyOf(asked);
+    /** Returns the requests so far: method, path, User-Agent, and Range if present. */
+    List<String> requests() {
+        return List.copyOf(requests);
     }
 
     int port() {
         return server.getAddress().getPort();
     }
 
-    /** As in a list of peers, with the slash that paths are put behind. */
+    /** Returns the URL as in a peer list, with a trailing slash. */
     String url() {
         return "http://127.0.0.1:" + port() + "/";
     }
@@ -94,7 +92,8 @@ final class OriginalServer implements AutoCloseable {
 
     private void answer(HttpExchange exchange) throws IOException {
         String range = exchange.getRequestHeaders().getFirst("Range");
-        asked.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " " + exchange.getRequestHeaders().getFirst("User-Agent")
+        requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " "
+                + exchange.getRequestHeaders().getFirst("User-Agent")
                 + (range == null ? "" : " " + range));
         try (exchange) {
             await();
@@ -105,31 +104,31 @@ final class OriginalServer implements AutoCloseable {
                 exchange.sendResponseHeaders(404, NOT_FOUND.length);
                 exchange.getResponseBody().write(NOT_FOUND);
             } else {
-                give(exchange, file, range == null ? 0 : Integer.parseInt(range.replaceAll("\\D", "")));
+                serve(exchange, file, range == null ? 0 : Integer.parseInt(range.replaceAll("\\D", "")));
             }
         }
     }
 
-    private void give(HttpExchange exchange, File file, int from) throws IOException {
+    private void serve(HttpExchange exchange, File file, int from) throws IOException {
         byte[] data = file.data();
         exchange.getResponseHeaders().set("Content-Disposition", "attachment; filename=\"" + file.name() + "\"");
         exchange.getResponseHeaders().set("Accept-Ranges", "bytes");
         exchange.getResponseHeaders().set("Content-Type", "application/octet-stream");
         OutputStream out = exchange.getResponseBody();
-        switch (manner) {
+        switch (behaviour) {
             case OTHER_BYTES -> {
                 exchange.sendResponseHeaders(200, data.length);
                 byte[] other = data.clone();
                 other[data.length / 2] ^= 1;
                 out.write(other);
             }
-            case WITHOUT_END -> {
+            case ENDLESS -> {
                 exchange.sendResponseHeaders(200, 0);
                 while (!Thread.currentThread().isInterrupted()) {
                     out.write(new byte[65_536]);
                 }
             }
-            case LENGTH_WITHOUT_END -> {
+            case HUGE_LENGTH -> {
                 exchange.sendResponseHeaders(200, Long.MAX_VALUE);
                 while (!Thread.currentThread().isInterrupted()) {
                     out.write(new byte[65_536]);
@@ -147,31 +146,33 @@ final class OriginalServer implements AutoCloseable {
                 exchange.sendResponseHeaders(200, data.length);
                 out.write(data, 0, 1);
                 out.flush();
-                quiet();
+                hang();
             }
-            case BREAKS_OFF -> ranged(exchange, data, from, Math.min(data.length, from + data.length / 3 + 1));
-            case GOES_ON_ELSEWHERE -> {
+            case DISCONNECTS -> sendRange(exchange, data, from, Math.min(data.length, from + data.length / 3 + 1));
+            case WRONG_RANGE -> {
                 if (from == 0) {
-                    ranged(exchange, data, 0, data.length / 2);
+                    sendRange(exchange, data, 0, data.length / 2);
                 } else {
-                    exchange.getResponseHeaders().set("Content-Range", "bytes 0-" + (data.length - 1) + "/" + data.length);
+                    exchange.getResponseHeaders()
+                            .set("Content-Range", "bytes 0-" + (data.length - 1) + "/" + data.length);
                     exchange.sendResponseHeaders(206, data.length);
                     out.write(data);
                 }
             }
             case REDIRECTS -> {
-                exchange.getResponseHeaders().set("Location", elsewhere + exchange.getRequestURI());
+                exchange.getResponseHeaders().set("Location", redirectBase + exchange.getRequestURI());
                 exchange.sendResponseHeaders(301, -1);
             }
             case BROKEN -> exchange.sendResponseHeaders(500, -1);
-            default -> ranged(exchange, data, from, data.length);
+            default -> sendRange(exchange, data, from, data.length);
         }
     }
 
-    /** Promises all that is left, and gives what is before {@code to}. */
-    private static void ranged(HttpExchange exchange, byte[] data, int from, int to) throws IOException {
+    /** Announces all remaining bytes, but sends only those before {@code to}. */
+    private static void sendRange(HttpExchange exchange, byte[] data, int from, int to) throws IOException {
         if (from > 0) {
-            exchange.getResponseHeaders().set("Content-Range", "bytes " + from + "-" + (data.length - 1) + "/" + data.length);
+            exchange.getResponseHeaders()
+                    .set("Content-Range", "bytes " + from + "-" + (data.length - 1) + "/" + data.length);
         }
         exchange.sendResponseHeaders(from > 0 ? 206 : 200, data.length - from == 0 ? -1 : data.length - from);
         exchange.getResponseBody().write(data, from, to - from);
@@ -185,7 +186,7 @@ final class OriginalServer implements AutoCloseable {
         }
     }
 
-    private static void quiet() throws IOException {
+    private static void hang() throws IOException {
         try {
             new CountDownLatch(1).await();
         } catch (InterruptedException e) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** DT-24: what CouchDB does not track goes, when an administrator says so who has seen how much that is. */
+/** DT-24: an administrator previews, and then deletes, the files that CouchDB does not track. */
 @Timeout(120)
 class PurgeTest {
     private static final String PURGE = "/api/admin/dtfc/purge";
@@ -48,28 +48,31 @@ class PurgeTest {
     }
 
     @Test
-    void what_is_not_in_the_list_is_told_first_and_hidden_only_when_that_is_said() {
+    void reports_untracked_files_and_deletes_them_only_on_request() {
         List<String> hashes = stored(6);
         age("P30D");
-        String tracked = hashes.get(0) + "\n" + hashes.get(3).toUpperCase() + "\n\n" + hashes.get(3) + "\n" + "f".repeat(128) + "\n";
-        Document told = purge("", tracked);
-        assertThat(told.number("Tracked")).hasValue(4);
-        assertThat(told.number("Untracked")).hasValue(4);
-        assertThat(told.number("Removed")).hasValue(0);
-        assertThat(told.get("First").orElseThrow()).isEqualTo(List.of(hashes.get(1), hashes.get(2), hashes.get(4), hashes.get(5)));
-        assertThat(seen(hashes)).containsExactlyElementsOf(hashes);
+        String tracked = hashes.get(0) + "\n" + hashes.get(3).toUpperCase() + "\n\n" + hashes.get(3) + "\n"
+                + "f".repeat(128) + "\n";
+        Document report = purge("", tracked);
+        assertThat(report.number("Tracked")).hasValue(4);
+        assertThat(report.number("Untracked")).hasValue(4);
+        assertThat(report.number("Removed")).hasValue(0);
+        assertThat(report.get("First").orElseThrow())
+                .isEqualTo(List.of(hashes.get(1), hashes.get(2), hashes.get(4), hashes.get(5)));
+        assertThat(readable(hashes)).containsExactlyElementsOf(hashes);
 
         assertThat(purge("?most=3", tracked).number("Removed")).as("the lowest of them").hasValue(3);
-        assertThat(seen(hashes)).containsExactly(hashes.get(0), hashes.get(3), hashes.get(5));
+        assertThat(readable(hashes)).containsExactly(hashes.get(0), hashes.get(3), hashes.get(5));
         Document rest = purge("?most=100000&age=P29D", tracked);
-        assertThat(rest.number("Untracked")).as("what is hidden is not told again").hasValue(1);
-        assertThat(seen(hashes)).containsExactly(hashes.get(0), hashes.get(3));
-        assertThat(node.database().number("SELECT count(*) FROM apidrive.audit WHERE action = 'purge-dtfc' AND outcome = 'done'"))
+        assertThat(rest.number("Untracked")).as("deleted files are not reported again").hasValue(1);
+        assertThat(readable(hashes)).containsExactly(hashes.get(0), hashes.get(3));
+        assertThat(node.database()
+                .number("SELECT count(*) FROM apidrive.audit WHERE action = 'purge-dtfc' AND outcome = 'done'"))
                 .isEqualTo(2);
     }
 
     @Test
-    void what_is_younger_than_is_said_stays_and_so_does_what_was_stored_again_lately() {
+    void keeps_files_that_were_stored_recently() {
         List<String> hashes = stored(3);
         assertThat(purge("?most=10", "").number("Untracked")).hasValue(0);
         age("P8D");
@@ -77,11 +80,11 @@ class PurgeTest {
         assertThat(web.call("PUT", "/file1.txt", again).statusCode()).isEqualTo(200);
         assertThat(purge("?age=P9D", "").number("Untracked")).hasValue(0);
         assertThat(purge("?age=P7D&most=10", "").number("Removed")).hasValue(2);
-        assertThat(seen(hashes)).containsExactly(Sha512.of(again));
+        assertThat(readable(hashes)).containsExactly(Sha512.of(again));
     }
 
     @Test
-    void what_came_by_other_protocols_or_is_marked_is_left_alone() {
+    void skips_other_protocols_and_files_with_a_tombstone() {
         web.stored(random(5_000));
         List<String> hashes = stored(1);
         admin.put("dtfc/tombstones/" + hashes.get(0), new Document().with("Status", 403));
@@ -92,22 +95,22 @@ class PurgeTest {
     }
 
     @Test
-    void a_list_of_any_length_is_walked_as_it_comes() {
+    void streams_a_list_of_any_length() {
         List<String> hashes = stored(2);
         age("P30D");
         TreeSet<String> many = new TreeSet<>(hashes);
         for (int i = 0; i < 30_000; i++) {
             many.add(String.format("%08x", i * 140_000L).repeat(16));
         }
-        Document told = purge("?most=10", String.join("\n", many));
-        assertThat(told.number("Tracked")).hasValue(many.size());
-        assertThat(told.number("Untracked")).hasValue(0);
-        assertThat(seen(hashes)).hasSize(2);
+        Document report = purge("?most=10", String.join("\n", many));
+        assertThat(report.number("Tracked")).hasValue(many.size());
+        assertThat(report.number("Untracked")).hasValue(0);
+        assertThat(readable(hashes)).hasSize(2);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"UNSORTED", "not a hash\n", "LONG"})
-    void a_list_that_cannot_be_right_removes_nothing(String list) {
+    void an_invalid_list_removes_nothing(String list) {
         List<String> hashes = stored(3);
         age("P30D");
         String body = list.equals("UNSORTED") ? "f".repeat(128) + "\n" + hashes.get(0) + "\n"
@@ -116,31 +119,35 @@ class PurgeTest {
         assertThat(refused.statusCode()).as(text(refused)).isEqualTo(400);
         assertThat(text(refused)).contains(list.equals("UNSORTED") ? "not sorted"
                 : list.equals("LONG") ? "more than 200 bytes" : "not a SHA-512");
-        assertThat(seen(hashes)).hasSize(3);
+        assertThat(readable(hashes)).hasSize(3);
     }
 
     @Test
-    void a_list_that_breaks_off_removes_nothing() throws IOException {
+    void a_truncated_list_removes_nothing() throws IOException {
         List<String> hashes = stored(3);
         age("P30D");
         try (Socket socket = new Socket("127.0.0.1", node.uri("/").getPort())) {
-            socket.getOutputStream().write(("POST " + PURGE + "?most=10 HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer " + token
-                    + "\r\nConnection: close\r\nContent-Length: 1000\r\n\r\n" + hashes.get(0) + "\n").getBytes(StandardCharsets.US_ASCII));
+            socket.getOutputStream()
+                    .write(("POST " + PURGE + "?most=10 HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer " + token
+                    + "\r\nConnection: close\r\nContent-Length: 1000\r\n\r\n" + hashes.get(0) + "\n")
+                    .getBytes(StandardCharsets.US_ASCII));
             socket.shutdownOutput();
-            assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1)).startsWith("HTTP/1.1 4");
+            assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1))
+                    .startsWith("HTTP/1.1 4");
         }
-        assertThat(seen(hashes)).hasSize(3);
+        assertThat(readable(hashes)).hasSize(3);
     }
 
     @Test
-    void it_is_for_administrators_and_its_numbers_are_bounded() {
+    void requires_an_administrator_and_valid_parameters() {
         assertThat(web.call("POST", PURGE, new byte[0]).statusCode()).isEqualTo(401);
-        for (String query : List.of("?most=100001", "?most=-1", "?most=all", "?age=P1Y", "?age=-P1D", "?age=week&most=1")) {
+        for (String query
+                : List.of("?most=100001", "?most=-1", "?most=all", "?age=P1Y", "?age=-P1D", "?age=week&most=1")) {
             assertThat(call(query, "").statusCode()).as(query).isEqualTo(400);
         }
     }
 
-    /** In ascending order of their hashes. */
+    /** Stores files and returns their hashes in ascending order. */
     private List<String> stored(int count) {
         TreeSet<String> hashes = new TreeSet<>();
         for (int i = 0; i < count; i++) {
@@ -151,7 +158,7 @@ class PurgeTest {
         return List.copyOf(hashes);
     }
 
-    /** Everything was stored so much earlier. */
+    /** Makes all files older by this duration. */
     private void age(String duration) {
         for (String table : List.of("entry", "version")) {
             node.database().execute("UPDATE apidrive." + table + " SET modified_at = modified_at - interval '"
@@ -160,10 +167,10 @@ class PurgeTest {
         }
     }
 
-    private List<String> seen(List<String> hashes) {
-        List<String> seen = new ArrayList<>(hashes);
-        seen.removeIf(hash -> web.call("HEAD", "/" + hash, null).statusCode() != 200);
-        return seen;
+    private List<String> readable(List<String> hashes) {
+        List<String> readable = new ArrayList<>(hashes);
+        readable.removeIf(hash -> web.call("HEAD", "/" + hash, null).statusCode() != 200);
+        return readable;
     }
 
     private Document purge(String query, String list) {
@@ -174,6 +181,7 @@ class PurgeTest {
     }
 
     private HttpResponse<byte[]> call(String query, String list) {
-        return web.call("POST", PURGE + query, list.getBytes(UTF_8), "Authorization", "Bearer " + token, "Content-Type", "text/plain");
+        return web.call("POST", PURGE + query, list.getBytes(UTF_8), "Authorization", "Bearer " + token,
+                "Content-Type", "text/plain");
     }
 }

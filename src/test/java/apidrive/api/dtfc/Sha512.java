@@ -4,7 +4,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** What the tests ask for contents by. */
+/** Computes the hashes that name dtfc files. */
 final class Sha512 {
     private Sha512() {
     }

@@ -41,7 +41,7 @@ class ToolsIT {
     }
 
     @Test
-    void dt_15_curl_stores_a_file_saves_it_under_its_name_and_goes_on_with_half_of_it() throws Exception {
+    void dt_15_curl_uploads_downloads_and_resumes_a_file() throws Exception {
         String hash = store("Holiday Film.mp4");
         Files.createDirectory(folder.resolve("downloads"));
         run("curl", "-fsSOJ", "--output-dir", "downloads", url("/" + hash));
@@ -53,7 +53,7 @@ class ToolsIT {
     }
 
     @Test
-    void dt_15_wget_goes_on_with_half_of_a_file() throws Exception {
+    void dt_15_wget_resumes_a_download() throws Exception {
         String hash = store("film.mp4");
         Files.write(folder.resolve(hash), Arrays.copyOf(DATA, 1_234_567));
         run("wget", "-q", "-c", url("/" + hash));
@@ -69,21 +69,23 @@ class ToolsIT {
                 DocumentedCommands.blocks("dtfc.md").get(0));
 
         assertThat(folder.resolve("holiday-film.mp4")).hasBinaryContent(DATA);
-        assertThat(out).contains("\"filename\":\"holiday-film.mp4\"").contains("\"metadata\":{").contains("\"deleted\":true")
+        assertThat(out).contains("\"filename\":\"holiday-film.mp4\"").contains("\"metadata\":{")
+                .contains("\"deleted\":true")
                 .contains("All systems go.");
     }
 
     /** Imports a folder of the original dtfc with the documented commands. */
     @Test
-    void dt_18_a_base_directory_of_the_original_is_taken_in_with_the_last_of_its_names_and_its_marks() throws Exception {
+    void dt_18_imports_a_dtfc_directory_with_names_and_tombstones() throws Exception {
         byte[] film = random(70_000);
         byte[] secret = "a secret".getBytes(StandardCharsets.UTF_8);
-        lay(film, "first.mp4\nholiday-film.mp4\n");
-        Files.createFile(lay(secret, "secret.txt\n").resolve("403"));
-        Path gone = lay("gone".getBytes(StandardCharsets.UTF_8), "gone.txt\n");
+        writeDtfcFile(film, "first.mp4\nholiday-film.mp4\n");
+        Files.createFile(writeDtfcFile(secret, "secret.txt\n").resolve("403"));
+        Path gone = writeDtfcFile("gone".getBytes(StandardCharsets.UTF_8), "gone.txt\n");
         Files.delete(gone.resolve("data"));
         Files.createFile(gone.resolve("404"));
-        String administration = "admin() { curl -fsS -H 'Authorization: Bearer " + new AdminCaller(node).signedIn().token("token")
+        String administration = "admin() { curl -fsS -H 'Authorization: Bearer "
+                + new AdminCaller(node).signedIn().token("token")
                 + "' \"$@\"; }";
         DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL, "base='base directory'", "url=" + url(""),
                 administration, DocumentedCommands.blocks("dtfc.md").get(1));
@@ -95,9 +97,10 @@ class ToolsIT {
                 + Sha512.of(film) + "'")).as("as SQL shows it").contains("holiday-film.mp4");
     }
 
-    /** A content as the original keeps it; its folder. */
-    private Path lay(byte[] data, String names) throws IOException {
-        Path layout = Files.createDirectories(folder.resolve("base directory/" + Sha512.of(data).replaceAll("(..)", "$1/")));
+    /** Writes a file in the disk layout of dtfc, and returns its folder. */
+    private Path writeDtfcFile(byte[] data, String names) throws IOException {
+        Path layout = Files.createDirectories(
+                folder.resolve("base directory/" + Sha512.of(data).replaceAll("(..)", "$1/")));
         Files.write(layout.resolve("data"), data);
         Files.writeString(layout.resolve("filename"), names);
         return layout;
@@ -105,31 +108,38 @@ class ToolsIT {
 
     /** DT-11, 12 and 24. */
     @Test
-    void the_lines_for_administrators_do_what_they_say() throws Exception {
+    void documented_admin_commands_work() throws Exception {
         String token = new AdminCaller(node).signedIn().token("token");
         String lines = DocumentedCommands.page("dtfc.md").split("```\nadmin ")[1].split("```")[0];
         Files.writeString(folder.resolve("marked.txt"), "to be marked");
-        String out = run("bash", "-euo", "pipefail", "-c", "url=" + url("") + "\nadmin() { curl -fsS -H 'Authorization: Bearer " + token
+        String out = run("bash", "-euo", "pipefail", "-c",
+                "url=" + url("") + "\nadmin() { curl -fsS -H 'Authorization: Bearer " + token
                 + "' \"$@\"; }\nhash=$(curl -fsS -T marked.txt $url/marked.txt | cut -d'\"' -f4)\nadmin " + lines);
-        assertThat(out).startsWith("{\"Off\":[\"put\"]}{\"Sha512\":\"" + Sha512.of("to be marked".getBytes(StandardCharsets.UTF_8))
+        assertThat(out).startsWith("{\"Off\":[\"put\"]}{\"Sha512\":\""
+                + Sha512.of("to be marked".getBytes(StandardCharsets.UTF_8))
                 + "\",\"Status\":403}").contains("{\"Off\":[]}{\"Tracked\":1,\"Untracked\":0,\"Removed\":0,");
     }
 
     /** DT-31. */
     @Test
-    void the_convention_of_couchdb_is_a_map_of_what_put_answers() throws Exception {
+    void the_couchdb_example_matches_the_answers_to_put() throws Exception {
         String page = Files.readString(Path.of("ops/dtfc/README.md"));
         String json = page.split("```json\n")[1].split("```")[0];
-        Document files = Format.JSON.readDocument(json.getBytes(StandardCharsets.UTF_8)).get("dtfc", Document.class).orElseThrow();
+        Document files = Format.JSON.readDocument(json.getBytes(StandardCharsets.UTF_8)).get("dtfc", Document.class)
+                .orElseThrow();
         assertThat(files.members()).hasSize(2);
         for (String name : files.members().keySet()) {
             Document stub = files.get(name, Document.class).orElseThrow();
-            Files.writeString(folder.resolve(name), "0123456789".substring(0, (int) stub.number("length").orElseThrow()));
+            Files.writeString(folder.resolve(name),
+                    "0123456789".substring(0, (int) stub.number("length").orElseThrow()));
             String answer = run("curl", "-fsS", "-T", name, url("/dtfc/" + name));
-            assertThat(new String(Format.JSON.write(stub), StandardCharsets.UTF_8)).as("what the page shows of %s", name).isEqualTo(answer);
-            assertThat(run("curl", "-fsS", url("/" + stub.text("sha512").orElseThrow()))).isEqualTo(Files.readString(folder.resolve(name)));
+            assertThat(new String(Format.JSON.write(stub), StandardCharsets.UTF_8))
+                    .as("what the page shows of %s", name).isEqualTo(answer);
+            assertThat(run("curl", "-fsS", url("/" + stub.text("sha512").orElseThrow())))
+                    .isEqualTo(Files.readString(folder.resolve(name)));
         }
-        String lines = Arrays.stream(page.split("```sh\n")).skip(1).map(block -> block.split("```")[0]).collect(Collectors.joining());
+        String lines = Arrays.stream(page.split("```sh\n")).skip(1).map(block -> block.split("```")[0])
+                .collect(Collectors.joining());
         Files.writeString(folder.resolve("report.txt"), "a report");
         String put = run("bash", "-euo", "pipefail", "-c", "dtfc=" + url("/dtfc") + "\n" + lines);
         Document doc = Format.JSON.readDocument(put.getBytes(StandardCharsets.UTF_8));
@@ -138,7 +148,8 @@ class ToolsIT {
         String purge = page.split("```\ngrep ")[1].split("```")[0];
         assertThat(run("bash", "-euo", "pipefail", "-c", "url=" + url("") + "; token=" + token + "\ngrep " + purge))
                 .contains("{\"Tracked\":1,\"Untracked\":0,\"Removed\":0");
-        assertThat(doc.get("dtfc", Document.class).orElseThrow().get("report.txt", Document.class).orElseThrow().text("sha512"))
+        assertThat(doc.get("dtfc", Document.class).orElseThrow().get("report.txt", Document.class).orElseThrow()
+                .text("sha512"))
                 .contains(Sha512.of("a report".getBytes(StandardCharsets.UTF_8)));
     }
 
@@ -148,9 +159,10 @@ class ToolsIT {
         return Sha512.of(DATA);
     }
 
-    /** What it prints; it must not fail. */
+    /** Runs a command that must succeed, and returns its output. */
     private String run(String... command) throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile()).redirectError(ProcessBuilder.Redirect.INHERIT);
+        ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile())
+                .redirectError(ProcessBuilder.Redirect.INHERIT);
         builder.environment().put("no_proxy", "*");
         Process process = builder.start();
         String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -139,9 +139,11 @@ class FilesTest {
         }
         assertThat(names("many?versions")).hasSize(10);
         assertThat(node.database().number("""
-                SELECT count(*) FROM apidrive.released_pin LEFT JOIN apidrive.content ON content = pin WHERE content IS NULL""")).isPositive();
+                SELECT count(*) FROM apidrive.released_pin LEFT JOIN apidrive.content ON content = pin
+                 WHERE content IS NULL""")).isPositive();
         assertThat(node.database().number("""
-                SELECT count(*) FROM apidrive.content LEFT JOIN apidrive.version USING (space, content) WHERE entry IS NULL""")).isZero();
+                SELECT count(*) FROM apidrive.content LEFT JOIN apidrive.version USING (space, content)
+                 WHERE entry IS NULL""")).isZero();
     }
 
     @Test

@@ -61,7 +61,8 @@ class ForwardedProtocolIT {
     @Test
     void sos_clients_get_the_answers_of_the_node_with_the_directory() {
         String id = hash("SHA-1", DATA);
-        HttpResponse<byte[]> upload = far.call("POST", "/upload", DATA, "X-Colour", "blue", "X-Mime-Type", "image/png");
+        HttpResponse<byte[]> upload = far.call("POST", "/upload", DATA, "X-Colour", "blue", "X-Mime-Type",
+                "image/png");
         assertThat(text(upload)).isEqualTo("{\"id\":\"" + id + "\",\"status\":\"OK\",\"size\":3000000}");
         assertThat(far.call("POST", "/sos/blob/empty", new byte[0]).statusCode()).isEqualTo(200);
 

@@ -145,7 +145,8 @@ class KilledFilesIT {
         List<String> files = new ArrayList<>();
         String after = "";
         while (after != null) {
-            Document page = Format.JSON.readDocument(send(url, "GET", "?recursive&limit=500&after=" + after, null).body());
+            Document page = Format.JSON.readDocument(send(url, "GET", "?recursive&limit=500&after=" + after,
+                    null).body());
             ((List<?>) page.get("Entries").orElseThrow()).stream().map(Document.class::cast)
                     .filter(entry -> entry.text("Kind").orElseThrow().equals("file"))
                     .forEach(entry -> files.add(entry.text("Name").orElseThrow()));
@@ -157,7 +158,8 @@ class KilledFilesIT {
     private HttpResponse<byte[]> send(URI url, String method, String path, byte[] body) throws Exception {
         return http.send(HttpRequest.newBuilder(url.resolve(FILES + path)).header("Apidrive-Secret", SECRET)
                 .method(method, body == null ? HttpRequest.BodyPublishers.noBody()
-                        : HttpRequest.BodyPublishers.ofByteArray(body)).build(), HttpResponse.BodyHandlers.ofByteArray());
+                        : HttpRequest.BodyPublishers.ofByteArray(body)).build(),
+                        HttpResponse.BodyHandlers.ofByteArray());
     }
 
     /** One chunk or two, of bytes that follow from the name. */

@@ -74,7 +74,8 @@ class LinksTest {
         String link = ada.link("ada/locked", "Password", "sésame");
         String other = ada.link("ada/locked", "Password", "sésame");
         Person browser = stranger.with("Cookie",
-                Web.header(stranger.json("POST", link + "/?unlock", "Password", "sésame"), "Set-Cookie").split(";")[0]);
+                Web.header(stranger.json("POST", link + "/?unlock", "Password", "sésame"), "Set-Cookie")
+                .split(";")[0]);
 
         assertThat(List.of(browser.read(link), stranger.basic("sésame").read(link))).containsOnly("treasure");
         assertThat(List.of(stranger.status("GET", link + "?info"), browser.status("GET", other))).containsOnly(401);

@@ -142,7 +142,8 @@ class InstanceIT {
         instance.store("secret", "filename=g", "mode=private");
 
         assertThat(instance.call("GET", "ipv4access/Kalahari@g?duration=60&ipv4=10.0.0.7")).isEqualTo("200 10.0.0.7");
-        assertThat(instance.get("stream/Kalahari@g", "X-Forwarded-For", "10.0.0.7", "HTTP-X-FORWARDED-FOR", "10.0.0.7"))
+        assertThat(instance.get("stream/Kalahari@g", "X-Forwarded-For", "10.0.0.7", "HTTP-X-FORWARDED-FOR",
+                "10.0.0.7"))
                 .startsWith("401 ");
         instance.call("GET", "ipv4access/Kalahari@g?duration=60&ipv4=127.0.0.1");
         assertThat(instance.get("stream/Kalahari@g")).isEqualTo("200 secret");
@@ -182,7 +183,8 @@ class InstanceIT {
         instance.store("secret", "filename=s", "mode=private");
 
         assertThat(instance.call("GET", "shard_download/Kalahari@s?signature=None")).startsWith("401 Access denied");
-        assertThat(instance.call("GET", "shard_download/Any@s?check=1")).isEqualTo("200 File s exists on instance Any");
+        assertThat(instance.call("GET", "shard_download/Any@s?check=1"))
+                .isEqualTo("200 File s exists on instance Any");
         assertThat(instance.call("GET", "shard_download/Kalahari@s?internal=true")).isEqualTo("200 secret");
         assertThat(instance.get("shard_download/Kalahari@s?signature=x&internal", "SHARD-KEY", KEY,
                 "HTTP-X-FORWARDED-FOR", "10.0.0.7")).startsWith("401 ");
@@ -265,7 +267,8 @@ class InstanceIT {
 
     @Test
     void hf_33_browsers_of_any_origin_may_send_the_key() {
-        HttpResponse<byte[]> preflight = instance.web().call("OPTIONS", API + "store", null, "Origin", "http://a.test");
+        HttpResponse<byte[]> preflight = instance.web()
+                .call("OPTIONS", API + "store", null, "Origin", "http://a.test");
 
         assertThat(summary(preflight)).isEqualTo("200 ");
         assertThat(Web.header(preflight, "Access-Control-Allow-Headers")).contains("shard-key");

@@ -16,35 +16,37 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class BodiesTest {
-    private static final int MOST = 4 * 1024 * 1024;
-    private static final int AT_ONCE = 72 * 1024;  // bytes for which there is room before any come
+    private static final int MAX_BYTES = 4 * 1024 * 1024;
+    private static final int INITIAL_BYTES = 72 * 1024;  // size of the first buffer
     private static final int DRIP = 1_000;  // bytes a read
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, AT_ONCE - 1, AT_ONCE, AT_ONCE + 1, 4 * AT_ONCE, 4 * AT_ONCE + 1, 16 * AT_ONCE + 1, MOST})
-    void a_body_comes_whole_whatever_room_has_to_be_made_for_it(int size) {
+    @ValueSource(ints = {0, 1, INITIAL_BYTES - 1, INITIAL_BYTES, INITIAL_BYTES + 1, 4 * INITIAL_BYTES,
+            4 * INITIAL_BYTES + 1, 16 * INITIAL_BYTES + 1, MAX_BYTES})
+    void reads_bodies_of_any_size_up_to_the_limit(int size) {
         byte[] body = body(size);
 
-        assertThat(Bodies.read(new ByteArrayInputStream(body), size, MOST)).isEqualTo(body);
-        assertThat(Bodies.read(dripping(body), size, MOST)).as("in small pieces").isEqualTo(body);
-        assertThat(Bodies.read(dripping(body), -1, MOST)).as("of unknown length").isEqualTo(body);
+        assertThat(Bodies.read(new ByteArrayInputStream(body), size, MAX_BYTES)).isEqualTo(body);
+        assertThat(Bodies.read(dripping(body), size, MAX_BYTES)).as("in small pieces").isEqualTo(body);
+        assertThat(Bodies.read(dripping(body), -1, MAX_BYTES)).as("of unknown length").isEqualTo(body);
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, AT_ONCE, AT_ONCE + 1, 4 * AT_ONCE + 1})
-    void a_body_that_breaks_off_is_malformed_wherever_that_is(int declared) {
+    @ValueSource(ints = {1, INITIAL_BYTES, INITIAL_BYTES + 1, 4 * INITIAL_BYTES + 1})
+    void a_truncated_body_is_malformed(int declared) {
         assertRefused(Problem.MALFORMED, declared - 1, declared);
     }
 
     @Test
-    void a_body_beyond_the_bound_is_too_large_declared_or_not() {
-        assertRefused(Problem.TOO_LARGE, 0, MOST + 1);
-        assertRefused(Problem.TOO_LARGE, MOST + 1, -1);
+    void refuses_oversized_bodies_with_or_without_content_length() {
+        assertRefused(Problem.TOO_LARGE, 0, MAX_BYTES + 1);
+        assertRefused(Problem.TOO_LARGE, MAX_BYTES + 1, -1);
     }
 
-    private static void assertRefused(Problem why, int size, int declared) {
-        assertThatThrownBy(() -> Bodies.read(dripping(body(size)), declared, MOST))
-                .isInstanceOfSatisfying(ProblemException.class, refused -> assertThat(refused.problem()).isEqualTo(why));
+    private static void assertRefused(Problem expected, int size, int declared) {
+        assertThatThrownBy(() -> Bodies.read(dripping(body(size)), declared, MAX_BYTES))
+                .isInstanceOfSatisfying(ProblemException.class,
+                        refused -> assertThat(refused.problem()).isEqualTo(expected));
     }
 
     private static byte[] body(int size) {
@@ -56,8 +58,8 @@ class BodiesTest {
     private static InputStream dripping(byte[] body) {
         return new FilterInputStream(new ByteArrayInputStream(body)) {
             @Override
-            public int read(byte[] into, int from, int most) throws IOException {
-                return super.read(into, from, Math.min(most, DRIP));
+            public int read(byte[] into, int from, int length) throws IOException {
+                return super.read(into, from, Math.min(length, DRIP));
             }
         };
     }

@@ -18,11 +18,11 @@ class BufferOutputTest {
 
     @Test
     void a_stream_that_takes_buffers_gets_the_buffer_itself() throws IOException {
-        Taking stream = new Taking();
+        BufferStream stream = new BufferStream();
         ByteBuffer bytes = ByteBuffer.allocateDirect(BYTES.length).put(BYTES).flip();
         BufferOutput.write(bytes, stream);
 
-        assertThat(stream.taken).isSameAs(bytes);
+        assertThat(stream.received).isSameAs(bytes);
         assertThat(stream.bytes.size()).isZero();
     }
 
@@ -39,14 +39,15 @@ class BufferOutputTest {
     }
 
     @Test
-    void what_the_stream_throws_is_thrown() {
-        Taking stream = new Taking();
+    void propagates_exceptions_of_the_stream() {
+        BufferStream stream = new BufferStream();
         stream.isBroken = true;
 
-        assertThatThrownBy(() -> BufferOutput.write(ByteBuffer.allocateDirect(1), stream)).isInstanceOf(EOFException.class);
+        assertThatThrownBy(() -> BufferOutput.write(ByteBuffer.allocateDirect(1), stream))
+                .isInstanceOf(EOFException.class);
     }
 
-    /** As Servlet 6.0 has it. */
+    /** A stream with only the methods of Servlet 6.0. */
     public static class Plain extends ServletOutputStream {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
@@ -66,20 +67,20 @@ class BufferOutputTest {
         }
     }
 
-    /** As containers have it. */
-    public static final class Taking extends Plain {
-        private ByteBuffer taken;
+    /** A stream that accepts buffers, like those of Jetty and Tomcat. */
+    public static final class BufferStream extends Plain {
+        private ByteBuffer received;
         private boolean isBroken;
 
         public void write(ByteBuffer given) throws IOException {
             if (isBroken) {
                 throw new EOFException("the client has gone");
             }
-            taken = given;
+            received = given;
         }
     }
 
-    /** Of a class that a WAR may not call. */
+    /** A stream whose class is not accessible to the WAR. */
     private static final class Hidden extends Plain {
         @SuppressWarnings("unused")
         public void write(ByteBuffer given) {

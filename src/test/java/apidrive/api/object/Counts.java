@@ -9,9 +9,9 @@ import java.sql.Statement;
 
 import apidrive.sql.EmbeddedDatabase;
 
-/** What a running node with a PostgreSQL of its own counts and keeps, asked of its rows. */
+/** Queries the counters and rows in the embedded PostgreSQL of a running node. */
 public final class Counts {
-    /** By how much what is counted differs from the rows. */
+    /** The difference between the usage counters and the actual rows. */
     static final String DIFFERENCE = """
             SELECT abs(used - count(id)) + abs(slots.bytes - COALESCE(sum(size), 0))
               FROM apidrive_view.slots LEFT JOIN apidrive_view.chunks ON true GROUP BY used, slots.bytes""";
@@ -21,7 +21,8 @@ public final class Counts {
     /** Bytes without a chunk, or chunks without bytes. */
     static final String STRAY = """
             SELECT count(*) FROM apidrive.chunk FULL JOIN apidrive.chunk_data USING (id)
-             WHERE chunk.id IS NULL AND NOT EXISTS (SELECT FROM apidrive.deferred_delete WHERE deferred_delete.id = chunk_data.id)
+             WHERE chunk.id IS NULL
+                   AND NOT EXISTS (SELECT FROM apidrive.deferred_delete WHERE deferred_delete.id = chunk_data.id)
                 OR chunk_data.id IS NULL""";
 
     private final Path data;

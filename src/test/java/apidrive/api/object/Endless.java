@@ -4,11 +4,11 @@ import java.io.InputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** Bytes of any number that follow from their place, no two chunks of them alike, and the SHA-256 of those read. */
+/** Generates any number of bytes from their offsets, so that all chunks differ, and hashes them with SHA-256. */
 final class Endless extends InputStream {
     final MessageDigest digest;
     private final long end;
-    private long place;
+    private long position;
 
     Endless(long end) {
         this.end = end;
@@ -27,15 +27,15 @@ final class Endless extends InputStream {
 
     @Override
     public int read(byte[] into, int offset, int length) {
-        if (place == end) {
+        if (position == end) {
             return -1;
         }
-        int count = (int) Math.min(length, end - place);
+        int count = (int) Math.min(length, end - position);
         for (int i = 0; i < count; i++) {
-            into[offset + i] = at(place + i);
+            into[offset + i] = at(position + i);
         }
         digest.update(into, offset, count);
-        place += count;
+        position += count;
         return count;
     }
 
@@ -47,8 +47,8 @@ final class Endless extends InputStream {
         return bytes;
     }
 
-    /** The least byte of its chunk's number and of its place there, and now and then a higher one. */
-    private static byte at(long place) {
-        return (byte) (place >>> 16 >>> 8 * (place & 3) ^ place);
+    /** Returns one of the four bytes of the chunk number, in rotation, XORed with the offset. */
+    private static byte at(long position) {
+        return (byte) (position >>> 16 >>> 8 * (position & 3) ^ position);
     }
 }

@@ -23,12 +23,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that is killed with kill -9 while it frees a large object that was deleted, and started again on the same folder. */
+/** Kills a node with kill -9 while it frees a large deleted object, and restarts it on the same folder. */
 @Timeout(300)
 class KilledFreeingIT {
     private static final long MIB = 1 << 20;
     private static final long SIZE = 96 * MIB;
-    private static final long KEPT = 4 * MIB + 77;  // begins as that does, and shares its chunks but for the last
+    private static final long KEPT = 4 * MIB + 77;  // a prefix of the deleted object: shares all but its last chunk
 
     private final HttpClient http = HttpClient.newHttpClient();
 
@@ -36,27 +36,28 @@ class KilledFreeingIT {
     private Path folder;
 
     @Test
-    void all_of_it_is_free_afterwards_and_what_another_object_shares_with_it_is_there() throws Exception {
+    void frees_the_object_after_restarts_and_keeps_shared_chunks() throws Exception {
         Counts counts = new Counts(folder.resolve("data"));
         String kept;
         long pins;
         try (WarProcess node = begin("before")) {
             URI url = node.awaitUrl();
-            kept = stored(url, KEPT);
-            pins = counts.number(Counts.PINS);  // of its chunks, one each
-            String deleted = stored(url, SIZE);
+            kept = store(url, KEPT);
+            pins = counts.number(Counts.PINS);  // one for each chunk
+            String deleted = store(url, SIZE);
             assertThat(send(url, deleted, "DELETE", BodyPublishers.noBody())).isEqualTo(204);
             soon().until(() -> counts.number(Counts.DEFERRED_DELETES) > 0);
             node.kill();
         }
         try (WarProcess node = begin("between")) {
-            ConditionFactory starting = soon().ignoreExceptions();  // until its PostgreSQL answers, and no longer that of the killed one
+            // until the new PostgreSQL has replaced the old one
+            ConditionFactory starting = soon().ignoreExceptions();
             AtomicLong left = new AtomicLong();
             starting.until(() -> {
                 left.set(toBeFreed(counts, pins));
                 return counts.number(Counts.DIFFERENCE) == 0;
             });
-            assertThat(left).as("in the middle of it").hasPositiveValue();
+            assertThat(left).as("killed while freeing").hasPositiveValue();
             starting.until(() -> toBeFreed(counts, pins) < left.get());
             node.kill();
         }
@@ -75,31 +76,34 @@ class KilledFreeingIT {
         }
     }
 
-    /** Chunks whose bytes are left, and pins beside the {@code kept} ones. */
+    /** Counts deferred deletes, plus pins other than the {@code kept} ones. */
     private static long toBeFreed(Counts counts, long kept) throws SQLException {
         return counts.number(Counts.DEFERRED_DELETES) + counts.number(Counts.PINS) - kept;
     }
 
-    /** Where the object is. */
-    private String stored(URI url, long size) throws Exception {
+    /** Stores an object and returns its path. */
+    private String store(URI url, long size) throws Exception {
         HttpResponse<String> answer = http.send(HttpRequest.newBuilder(url.resolve("/api/drive/object?copies=1"))
                 .headers(Web.UPLOADER)
-                .PUT(BodyPublishers.ofInputStream(() -> new Endless(size))).build(), HttpResponse.BodyHandlers.ofString());
+                .PUT(BodyPublishers.ofInputStream(() -> new Endless(size))).build(),
+                HttpResponse.BodyHandlers.ofString());
         assertThat(answer.statusCode()).isEqualTo(201);
         return answer.headers().firstValue("Location").orElseThrow();
     }
 
-    /** The status of the answer. */
+    /** Sends a request and returns the status. */
     private int send(URI url, String path, String method, BodyPublisher body) throws Exception {
         return http.send(HttpRequest.newBuilder(url.resolve(path)).headers(Web.UPLOADER).method(method, body).build(),
                 HttpResponse.BodyHandlers.discarding()).statusCode();
     }
 
     private static ConditionFactory soon() {
-        return Awaitility.await().atMost(Duration.ofSeconds(30)).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(5));
+        return Awaitility.await().atMost(Duration.ofSeconds(30)).pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(5));
     }
 
     private WarProcess begin(String log) throws IOException {
-        return WarProcess.begin(folder.resolve(log), "--port", "0", "--data", folder.resolve("data").toString(), "--cache-bytes", "0");
+        return WarProcess.begin(folder.resolve(log), "--port", "0", "--data", folder.resolve("data").toString(),
+                "--cache-bytes", "0");
     }
 }

@@ -24,13 +24,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that is killed with kill -9 in the middle of a part of an upload, and started again on the same folder. */
+/** Kills a node with kill -9 during an upload, and restarts it on the same folder. */
 @Timeout(300)
 class KilledUploadIT {
     private static final long MIB = 1 << 20;
-    private static final long STALL = TreeShape.STANDARD.capacity(1) + 20 * MIB;  // beyond one manifest, and beyond what was last noted
+    // beyond one tree node and the last checkpoint
+    private static final long STALL = TreeShape.STANDARD.capacity(1) + 20 * MIB;
     private static final long SIZE = STALL + 5 * MIB + 77;
-    private static final long MOST_LOST = 18 * MIB;  // 16, and what was under way
+    private static final long MAX_LOST = 18 * MIB;  // 16 MiB between checkpoints, plus bytes in flight
 
     private final HttpClient http = HttpClient.newHttpClient();
 
@@ -38,33 +39,38 @@ class KilledUploadIT {
     private Path folder;
 
     @Test
-    void what_it_had_noted_is_kept_and_the_rest_makes_the_object() throws Exception {
+    void resumes_from_the_last_checkpoint_after_a_crash() throws Exception {
         String upload;
         CountDownLatch killed = new CountDownLatch(1);
         try (WarProcess node = begin("before")) {
             URI url = node.awaitUrl();
-            upload = send(url, "/api/drive/upload", "POST", BodyPublishers.noBody(), "Upload-Length", Long.toString(SIZE)).headers()
+            upload = send(url, "/api/drive/upload", "POST", BodyPublishers.noBody(), "Upload-Length",
+                    Long.toString(SIZE)).headers()
                     .firstValue("Location").orElseThrow();
-            CompletableFuture<HttpResponse<Void>> part = http.sendAsync(part(url, upload, 0, new Stalling(new Endless(STALL), killed)),
+            CompletableFuture<HttpResponse<Void>> part =
+                    http.sendAsync(part(url, upload, 0, new Stalling(new Endless(STALL), killed)),
                     HttpResponse.BodyHandlers.discarding());
-            Awaitility.await().atMost(Duration.ofSeconds(120)).until(() -> offset(url, upload) > STALL - MOST_LOST);
-            assertThat(part).as("in the middle of it").isNotDone();
+            Awaitility.await().atMost(Duration.ofSeconds(120)).until(() -> offset(url, upload) > STALL - MAX_LOST);
+            assertThat(part).as("still uploading").isNotDone();
             node.kill();
             killed.countDown();
         }
         try (WarProcess node = begin("after")) {
             URI url = node.awaitUrl();
             long offset = offset(url, upload);
-            assertThat(offset).isBetween(STALL - MOST_LOST, STALL);
-            Awaitility.await("the killed node's hold on it to end").atMost(Duration.ofSeconds(90)).pollInterval(Duration.ofSeconds(1))
-                    .until(() -> added(url, upload, offset, InputStream.nullInputStream()) == 204);
+            assertThat(offset).isBetween(STALL - MAX_LOST, STALL);
+            Awaitility.await("the killed node's lock to expire").atMost(Duration.ofSeconds(90))
+                    .pollInterval(Duration.ofSeconds(1))
+                    .until(() -> append(url, upload, offset, InputStream.nullInputStream()) == 204);
             Endless rest = new Endless(SIZE);
             rest.skipNBytes(offset);
-            assertThat(added(url, upload, offset, rest)).isEqualTo(204);
+            assertThat(append(url, upload, offset, rest)).isEqualTo(204);
 
-            String object = send(url, upload, "HEAD", BodyPublishers.noBody()).headers().firstValue("Object-Location").orElseThrow();
-            HttpResponse<Void> atOnce = send(url, "/api/drive/object", "PUT", BodyPublishers.ofInputStream(() -> new Endless(SIZE)));
-            assertThat(atOnce.headers().firstValue("Location")).as("its root, all digests in it").hasValue(object);
+            String object = send(url, upload, "HEAD", BodyPublishers.noBody()).headers().firstValue("Object-Location")
+                    .orElseThrow();
+            HttpResponse<Void> atOnce = send(url, "/api/drive/object", "PUT",
+                    BodyPublishers.ofInputStream(() -> new Endless(SIZE)));
+            assertThat(atOnce.headers().firstValue("Location")).as("the same root and digests").hasValue(object);
             Endless whole = new Endless(SIZE);
             try (InputStream got = url.resolve(object).toURL().openStream()) {
                 whole.skipNBytes(SIZE);
@@ -73,7 +79,7 @@ class KilledUploadIT {
         }
     }
 
-    /** Bytes that stop coming at their end, and break off when {@code until} is told. */
+    /** A stream that blocks at its end, and fails when {@code until} opens. */
     private static final class Stalling extends FilterInputStream {
         private final CountDownLatch until;
 
@@ -91,7 +97,7 @@ class KilledUploadIT {
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                 }
-                throw new IOException("the sender broke off");
+                throw new IOException("the client disconnected");
             }
             return read;
         }
@@ -103,16 +109,19 @@ class KilledUploadIT {
     }
 
     private long offset(URI url, String upload) throws Exception {
-        return send(url, upload, "HEAD", BodyPublishers.noBody()).headers().firstValueAsLong("Upload-Offset").orElseThrow();
+        return send(url, upload, "HEAD", BodyPublishers.noBody()).headers().firstValueAsLong("Upload-Offset")
+                .orElseThrow();
     }
 
-    /** The status of the answer. */
-    private int added(URI url, String upload, long offset, InputStream bytes) throws Exception {
+    /** Appends bytes and returns the status. */
+    private int append(URI url, String upload, long offset, InputStream bytes) throws Exception {
         return http.send(part(url, upload, offset, bytes), HttpResponse.BodyHandlers.discarding()).statusCode();
     }
 
-    private HttpResponse<Void> send(URI url, String path, String method, BodyPublisher body, String... more) throws Exception {
-        HttpRequest.Builder request = HttpRequest.newBuilder(url.resolve(path)).method(method, body).header("Tus-Resumable", "1.0.0");
+    private HttpResponse<Void> send(URI url, String path, String method, BodyPublisher body, String... more)
+            throws Exception {
+        HttpRequest.Builder request = HttpRequest.newBuilder(url.resolve(path)).method(method, body)
+                .header("Tus-Resumable", "1.0.0");
         if (more.length > 0) {
             request.headers(more);
         }
@@ -121,7 +130,8 @@ class KilledUploadIT {
 
     private static HttpRequest part(URI url, String upload, long offset, InputStream bytes) {
         return HttpRequest.newBuilder(url.resolve(upload)).method("PATCH", BodyPublishers.ofInputStream(() -> bytes))
-                .headers("Tus-Resumable", "1.0.0", "Upload-Offset", Long.toString(offset), "Content-Type", "application/offset+octet-stream")
+                .headers("Tus-Resumable", "1.0.0", "Upload-Offset", Long.toString(offset), "Content-Type",
+                        "application/offset+octet-stream")
                 .build();
     }
 }

@@ -26,16 +26,16 @@ import apidrive.wire.Format;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Objects far larger than the node's heap pass through it, some at a time. */
+/** Streams objects far larger than the node's heap, several at a time. */
 @Timeout(300)
 class MemoryIT {
-    /** What lives in the heap of a node at rest, 24 MB, and 64 MB more. */
+    /** The 24 MB that an idle node uses, plus 64 MB. */
     private static final String HEAP = "-Xmx88m";
     private static final long SIZE = 300L << 20;
     private final HttpClient http = HttpClient.newHttpClient();
 
     @Test
-    void three_hundred_mib_go_in_and_out_twice_at_once_through_a_heap_of_a_quarter_of_that() throws Exception {
+    void streams_two_300_mib_objects_through_a_small_heap() throws Exception {
         Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), HEAP,
                 "-XX:+ExitOnOutOfMemoryError", "-cp", System.getProperty("java.class.path"),
                 "-Djava.util.logging.config.file=src/test/resources/logging.properties", SmallHeap.class.getName())
@@ -49,8 +49,9 @@ class MemoryIT {
             }
             URI object = base.resolve(puts.get(0).get());
             String sha256 = sha256(new Endless(SIZE));
-            for (Future<String> got : both.invokeAll(List.<Callable<String>>of(() -> got(object), () -> got(object)))) {
-                assertThat(got.get()).isEqualTo(sha256);
+            for (Future<String> download
+                    : both.invokeAll(List.<Callable<String>>of(() -> download(object), () -> download(object)))) {
+                assertThat(download.get()).isEqualTo(sha256);
             }
             assertThat(process.isAlive()).isTrue();
         } finally {
@@ -62,24 +63,27 @@ class MemoryIT {
         }
     }
 
-    /** The path of the object. */
+    /** Stores the object and returns its path. */
     private String put(URI base) throws IOException, InterruptedException {
         HttpResponse<byte[]> answer = http.send(HttpRequest.newBuilder(base.resolve("/api/drive/object"))
-                .PUT(BodyPublishers.ofInputStream(() -> new Endless(SIZE))).build(), HttpResponse.BodyHandlers.ofByteArray());
-        Document told = Format.JSON.readDocument(answer.body());
-        return "/api/drive/object/" + told.text("Root").orElseThrow(() -> new AssertionError(Web.text(answer)));
+                .PUT(BodyPublishers.ofInputStream(() -> new Endless(SIZE))).build(),
+                HttpResponse.BodyHandlers.ofByteArray());
+        Document stored = Format.JSON.readDocument(answer.body());
+        return "/api/drive/object/" + stored.text("Root").orElseThrow(() -> new AssertionError(Web.text(answer)));
     }
 
     private String upload(URI base) throws IOException, InterruptedException {
         HttpResponse<byte[]> answer = http.send(HttpRequest.newBuilder(base.resolve("/api/drive/upload"))
                 .header("Tus-Resumable", "1.0.0").header("Upload-Length", Long.toString(SIZE))
                 .header("Content-Type", "application/offset+octet-stream")
-                .POST(BodyPublishers.ofInputStream(() -> new Endless(SIZE))).build(), HttpResponse.BodyHandlers.ofByteArray());
+                .POST(BodyPublishers.ofInputStream(() -> new Endless(SIZE))).build(),
+                HttpResponse.BodyHandlers.ofByteArray());
         return answer.headers().firstValue("Object-Location").orElseThrow(() -> new AssertionError(Web.text(answer)));
     }
 
-    private String got(URI object) throws Exception {
-        return sha256(http.send(HttpRequest.newBuilder(object).build(), HttpResponse.BodyHandlers.ofInputStream()).body());
+    private String download(URI object) throws Exception {
+        return sha256(http.send(HttpRequest.newBuilder(object).build(),
+                HttpResponse.BodyHandlers.ofInputStream()).body());
     }
 
     static String sha256(InputStream in) throws Exception {

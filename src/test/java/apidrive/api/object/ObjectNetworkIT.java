@@ -33,7 +33,7 @@ class ObjectNetworkIT {
     }
 
     @Test
-    void every_node_finds_an_object_by_each_hash_also_with_two_of_five_down() {
+    void finds_objects_by_every_hash_with_two_nodes_down() {
         byte[] small = random(1_000);
         byte[] large = random(200_000);
         Document first = stored(small);

@@ -4,7 +4,7 @@ import java.util.Map;
 
 import apidrive.TestNode;
 
-/** A node in a JVM of its own, whose heap its starter bounds: prints its address, and ends with its input. */
+/** Runs a node in its own JVM with a limited heap. Prints its URL, and exits when standard input closes. */
 final class SmallHeap {
     private SmallHeap() {
     }
@@ -14,7 +14,7 @@ final class SmallHeap {
         System.out.println(node.uri(""));
         System.out.flush();
         while (System.in.read() >= 0) {
-            // until whoever started this ends
+            // wait until the parent process closes the pipe
         }
         node.close();
         System.exit(0);

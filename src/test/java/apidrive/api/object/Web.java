@@ -15,7 +15,7 @@ import apidrive.TestNode;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 
-/** Speaks HTTP to a node, for the tests of objects and of the protocols they come by. */
+/** An HTTP client for tests of objects and protocols. */
 public final class Web {
     /** The header with which a client stores an object that it deletes later. */
     public static final String[] UPLOADER = {"Apidrive-Secret", "a-secret-that-is-long-enough-for-this-test-0"};
@@ -27,17 +27,17 @@ public final class Web {
         this.node = node;
     }
 
-    /** {@code headers} are names and values in turn; {@code body} may be null. */
+    /** Sends a request; {@code headers} alternate names and values, and {@code body} may be null. */
     public HttpResponse<byte[]> call(String method, String path, byte[] body, String... headers) {
         return send(method, path, body == null ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body), headers);
     }
 
-    /** Of unknown length. */
+    /** Sends a body without Content-Length. */
     public HttpResponse<byte[]> stream(String method, String path, InputStream body, String... headers) {
         return send(method, path, BodyPublishers.ofInputStream(() -> body), headers);
     }
 
-    /** Stores an object; its root. */
+    /** Stores an object and returns its root. */
     public String stored(byte[] body, String... headers) {
         HttpResponse<byte[]> answer = call("PUT", "/api/drive/object", body, headers);
         if (answer.statusCode() != 201) {
@@ -62,7 +62,7 @@ public final class Web {
         return new String(answer.body(), StandardCharsets.UTF_8);
     }
 
-    /** The type of the problem that was answered. */
+    /** Returns the problem type of an answer. */
     public static String problem(HttpResponse<byte[]> answer) {
         return document(answer).text("type").orElseThrow().substring("urn:apidrive:problem:".length());
     }

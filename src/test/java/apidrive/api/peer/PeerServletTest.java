@@ -48,23 +48,23 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The protocol and the client on the two ends of a real connection. */
+/** Tests the peer servlet and the peer client over a real connection. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class PeerServletTest {
-    private static final Duration LIMIT = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final NodeKey SERVER = NodeKey.generate(new SecureRandom());
     private static final NodeKey MEMBER = NodeKey.generate(new SecureRandom());
     private static final NodeKey STRANGER = NodeKey.generate(new SecureRandom());
     private static final Optional<byte[]> KEY = Optional.of("0123456789abcdef".getBytes(US_ASCII));
-    private static final int MOST = 100_000;
-    /** What a server takes that started just now. */
+    private static final int MAX_BYTES = 100_000;
+    /** A clock far enough ahead that a server which has just started accepts its calls. */
     private static final InstantSource AHEAD = InstantSource.offset(InstantSource.system(), Duration.ofMillis(29_990));
     private static final List<ByteBuffer> NOTHING = List.of();
 
     private record Route(String path, boolean isForMembers, UnaryOperator<byte[]> answer) implements PeerRoute {
         @Override
         public int mostBytes() {
-            return MOST;
+            return MAX_BYTES;
         }
 
         @Override
@@ -73,7 +73,7 @@ class PeerServletTest {
         }
     }
 
-    private final RejectionCounts refusals = new RejectionCounts();
+    private final RejectionCounts rejections = new RejectionCounts();
     private final List<PeerClient> clients = new ArrayList<>();
     private Server server;
     private URI peer;
@@ -86,17 +86,18 @@ class PeerServletTest {
                 }), new Route("/api/peer/broken", true, body -> {
                     throw new IllegalStateException("a secret of the node");
                 }));
-        PeerServlet protocol = new PeerServlet(new RequestSigner("net", 10, KEY, SERVER, InstantSource.system()), routes,
-                id -> id.equals(SERVER.id()) || id.equals(MEMBER.id()), refusals,
-                new RequestMetrics(new SimpleMeterRegistry()), null);  // nothing is admitted to storing here
+        PeerServlet servlet = new PeerServlet(new RequestSigner("net", 10, KEY, SERVER, InstantSource.system()),
+                routes,
+                id -> id.equals(SERVER.id()) || id.equals(MEMBER.id()), rejections,
+                new RequestMetrics(new SimpleMeterRegistry()), null);  // these routes need no rate limit
         server = new Server();
         ServerConnector connector = new ServerConnector(server);
         connector.setHost("127.0.0.1");
         server.addConnector(connector);
         ServletContextHandler context = new ServletContextHandler();
         context.setContextPath("/drive");
-        ServletHolder holder = new ServletHolder(protocol);
-        protocol.paths().forEach(path -> context.addServlet(holder, path));
+        ServletHolder registration = new ServletHolder(servlet);
+        servlet.paths().forEach(path -> context.addServlet(registration, path));
         server.setHandler(context);
         server.start();
         peer = URI.create("http://127.0.0.1:" + connector.getLocalPort() + "/drive");
@@ -112,7 +113,8 @@ class PeerServletTest {
     void many_calls_at_once_each_get_their_own_answer() {
         PeerClient client = client("net", KEY, MEMBER);
         List<CompletableFuture<byte[]>> answers = IntStream.range(0, 500).mapToObj(i -> client.send(SERVER.id(), peer,
-                "/api/peer/members", List.of(ByteBuffer.wrap(chunk(i)), ByteBuffer.wrap(new byte[] {7})), LIMIT, MOST)).toList();
+                "/api/peer/members", List.of(ByteBuffer.wrap(chunk(i)), ByteBuffer.wrap(new byte[] {7})), TIMEOUT,
+                MAX_BYTES)).toList();
 
         for (int i = 0; i < answers.size(); i++) {
             byte[] answer = answers.get(i).join();
@@ -122,91 +124,97 @@ class PeerServletTest {
     }
 
     @Test
-    void a_stranger_may_only_what_strangers_may() {
+    void a_non_member_may_call_only_open_routes() {
         PeerClient stranger = client("net", KEY, STRANGER);
 
-        assertThat(stranger.call(peer, "/api/peer/open", new byte[] {1}, LIMIT, MOST)).containsExactly(1);
+        assertThat(stranger.call(peer, "/api/peer/open", new byte[] {1}, TIMEOUT, MAX_BYTES)).containsExactly(1);
         assertThat(problem(stranger, "/api/peer/members", 1)).isEqualTo(Problem.PEER_UNKNOWN);
-        assertThat(refusals.of(RejectionReason.UNKNOWN_NODE)).isEqualTo(1);
+        assertThat(rejections.of(RejectionReason.UNKNOWN_NODE)).isEqualTo(1);
     }
 
     @Test
-    void nobody_calls_in_the_name_of_a_member_or_of_the_node_itself() throws Exception {
-        String own = recorded(client("net", KEY, STRANGER), SERVER.id());
-        String members = recorded(client("net", KEY, MEMBER, AHEAD), SERVER.id());
+    void refuses_calls_that_impersonate_a_member_or_the_receiver() throws Exception {
+        String own = capture(client("net", KEY, STRANGER), SERVER.id());
+        String members = capture(client("net", KEY, MEMBER, AHEAD), SERVER.id());
         String asMember = own.replaceFirst("Apidrive-Node: \\S+", "Apidrive-Node: " + field(members, "Apidrive-Node"));
 
         assertThat(answer(asMember)).startsWith("HTTP/1.1 403").contains("wrong-network-key");
-        assertThat(answer(recorded(client("net", KEY, SERVER), SERVER.id()))).startsWith("HTTP/1.1 403")
+        assertThat(answer(capture(client("net", KEY, SERVER), SERVER.id()))).startsWith("HTTP/1.1 403")
                 .contains("peer-unknown");
         assertThat(answer(members)).startsWith("HTTP/1.1 200");
     }
 
     @Test
-    void a_call_is_answered_once_and_by_the_node_that_it_names() throws Exception {
+    void refuses_replayed_altered_and_misaddressed_calls() throws Exception {
         PeerClient client = client("net", KEY, MEMBER, AHEAD);
-        String call = recorded(client, SERVER.id());
+        String call = capture(client, SERVER.id());
 
         assertThat(answer(call)).startsWith("HTTP/1.1 200").endsWith("hello");
         assertThat(answer(call)).startsWith("HTTP/1.1 425").contains("repeated-call");
-        assertThat(refusals.of(RejectionReason.REPEATED_CALL)).isEqualTo(1);
-        assertThat(answer(recorded(client, STRANGER.id()))).startsWith("HTTP/1.1 421").contains("wrong-receiver");
-        assertThat(answer(recorded(client, SERVER.id()).replace("hello", "jello"))).startsWith("HTTP/1.1 400");
-        assertThat(catchThrowable(() -> client.call(peer, "/api/peer/members", new byte[0], LIMIT, MOST)))
+        assertThat(rejections.of(RejectionReason.REPEATED_CALL)).isEqualTo(1);
+        assertThat(answer(capture(client, STRANGER.id()))).startsWith("HTTP/1.1 421").contains("wrong-receiver");
+        assertThat(answer(capture(client, SERVER.id()).replace("hello", "jello"))).startsWith("HTTP/1.1 400");
+        assertThat(catchThrowable(() -> client.call(peer, "/api/peer/members", new byte[0], TIMEOUT, MAX_BYTES)))
                 .as("without a receiver").isInstanceOfSatisfying(ProblemException.class,
                         refused -> assertThat(refused.problem()).isEqualTo(Problem.WRONG_RECEIVER));
     }
 
     @Test
-    void a_peer_whose_clock_is_days_off_is_refused_once_and_then_answered() {
+    void a_peer_with_clock_skew_is_refused_only_once() {
         for (Duration off : List.of(Duration.ofDays(9), Duration.ofDays(-9))) {
             PeerClient client = client("net", KEY, MEMBER, InstantSource.offset(InstantSource.system(), off));
-            long refused = refusals.of(RejectionReason.REPEATED_CALL);
+            long refused = rejections.of(RejectionReason.REPEATED_CALL);
             for (int i = 0; i < 3; i++) {
-                assertThat(client.call(SERVER.id(), peer, "/api/peer/members", NOTHING, LIMIT, MOST)).isEmpty();
+                assertThat(client.call(SERVER.id(), peer, "/api/peer/members", NOTHING, TIMEOUT, MAX_BYTES)).isEmpty();
             }
-            assertThat(refusals.of(RejectionReason.REPEATED_CALL)).isEqualTo(refused + 1);
+            assertThat(rejections.of(RejectionReason.REPEATED_CALL)).isEqualTo(refused + 1);
         }
     }
 
     @Test
     void another_network_and_another_key_are_refused_and_counted() {
         assertThat(problem(client("other", KEY, MEMBER), "/api/peer/open", 1)).isEqualTo(Problem.FOREIGN_NETWORK);
-        assertThat(problem(client("net", Optional.empty(), MEMBER), "/api/peer/open", 1)).isEqualTo(Problem.WRONG_NETWORK_KEY);
-        assertThat(problem(client("net", Optional.of("fedcba9876543210".getBytes(US_ASCII)), MEMBER), "/api/peer/open", 1))
+        assertThat(problem(client("net", Optional.empty(), MEMBER), "/api/peer/open", 1))
                 .isEqualTo(Problem.WRONG_NETWORK_KEY);
-        assertThat(refusals.of(RejectionReason.FOREIGN_NETWORK)).isEqualTo(1);
-        assertThat(refusals.of(RejectionReason.WRONG_KEY)).isEqualTo(2);
+        assertThat(problem(client("net", Optional.of("fedcba9876543210".getBytes(US_ASCII)), MEMBER), "/api/peer/open",
+                1))
+                .isEqualTo(Problem.WRONG_NETWORK_KEY);
+        assertThat(rejections.of(RejectionReason.FOREIGN_NETWORK)).isEqualTo(1);
+        assertThat(rejections.of(RejectionReason.WRONG_KEY)).isEqualTo(2);
     }
 
     @Test
-    void a_body_beyond_the_routes_bound_is_too_large() {
+    void refuses_a_body_over_the_limit_of_the_route() {
         PeerClient client = client("net", KEY, MEMBER);
 
-        assertThat(client.call(peer, "/api/peer/open", new byte[MOST], LIMIT, MOST)).hasSize(MOST);
-        assertThat(problem(client, "/api/peer/open", MOST + 1)).isEqualTo(Problem.TOO_LARGE);
+        assertThat(client.call(peer, "/api/peer/open", new byte[MAX_BYTES], TIMEOUT, MAX_BYTES)).hasSize(MAX_BYTES);
+        assertThat(problem(client, "/api/peer/open", MAX_BYTES + 1)).isEqualTo(Problem.TOO_LARGE);
     }
 
     @Test
-    void what_a_route_throws_reaches_the_caller_as_its_problem_and_no_more() {
+    void route_failures_reach_the_caller_without_internal_details() {
         PeerClient client = client("net", KEY, MEMBER);
-        Throwable busy = catchThrowable(() -> client.call(SERVER.id(), peer, "/api/peer/busy", NOTHING, LIMIT, MOST));
-        Throwable broken = catchThrowable(() -> client.call(SERVER.id(), peer, "/api/peer/broken", NOTHING, LIMIT, MOST));
+        Throwable busy = catchThrowable(() ->
+                client.call(SERVER.id(), peer, "/api/peer/busy", NOTHING, TIMEOUT, MAX_BYTES));
+        Throwable broken = catchThrowable(() ->
+                client.call(SERVER.id(), peer, "/api/peer/broken", NOTHING, TIMEOUT, MAX_BYTES));
 
         assertThat(busy).isInstanceOfSatisfying(ProblemException.class,
                 problem -> assertThat(problem.retryAfter()).contains(Duration.ofSeconds(9)));
         assertThat(broken).isInstanceOfSatisfying(ProblemException.class,
-                problem -> assertThat(problem.problem()).isEqualTo(Problem.INTERNAL)).hasMessageNotContaining("secret");
-        assertThat(catchThrowable(() -> client.call(peer, "/api/peer/nothing", new byte[0], LIMIT, MOST)))
+                problem -> assertThat(problem.problem()).isEqualTo(Problem.INTERNAL))
+                .hasMessageNotContaining("secret");
+        assertThat(catchThrowable(() -> client.call(peer, "/api/peer/nothing", new byte[0], TIMEOUT, MAX_BYTES)))
                 .isInstanceOf(PeerFailure.class);
     }
 
     @Test
-    void other_verbs_are_not_allowed_and_a_call_without_an_envelope_is_refused() throws Exception {
+    void refuses_other_methods_and_unsigned_calls() throws Exception {
         HttpClient http = HttpClient.newHttpClient();
         URI open = URI.create(peer + "/api/peer/open");
 
-        assertThat(http.send(HttpRequest.newBuilder(open).build(), BodyHandlers.discarding()).statusCode()).isEqualTo(405);
+        assertThat(http.send(HttpRequest.newBuilder(open).build(), BodyHandlers.discarding()).statusCode())
+                .isEqualTo(405);
         assertThat(http.send(HttpRequest.newBuilder(open).POST(BodyPublishers.ofString("hello")).build(),
                 BodyHandlers.discarding()).statusCode()).isEqualTo(403);
     }
@@ -216,24 +224,26 @@ class PeerServletTest {
     }
 
     private Problem problem(PeerClient client, String path, int bytes) {
-        Throwable thrown = catchThrowable(() -> client.call(SERVER.id(), peer, path, List.of(ByteBuffer.allocate(bytes)),
-                LIMIT, MOST));
+        Throwable thrown = catchThrowable(() ->
+                client.call(SERVER.id(), peer, path, List.of(ByteBuffer.allocate(bytes)),
+                TIMEOUT, MAX_BYTES));
         assertThat(thrown).isInstanceOf(ProblemException.class);
         return ((ProblemException) thrown).problem();
     }
 
-    /** The bytes of a call of {@code client} to a node, as somebody overhears them. */
-    private static String recorded(PeerClient client, NodeId node) throws IOException {
-        try (ServerSocket ear = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-            CompletableFuture<byte[]> call = client.send(node, URI.create("http://127.0.0.1:" + ear.getLocalPort() + "/drive"),
-                    "/api/peer/members", List.of(ByteBuffer.wrap("hello".getBytes(US_ASCII))), LIMIT, MOST);
-            try (Socket connection = ear.accept()) {
-                StringBuilder heard = new StringBuilder();
-                while (!heard.toString().endsWith("\r\n\r\nhello")) {
-                    heard.append((char) connection.getInputStream().read());
+    /** Captures the bytes of a call from {@code client} to a node, as an eavesdropper would. */
+    private static String capture(PeerClient client, NodeId node) throws IOException {
+        try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            CompletableFuture<byte[]> call = client.send(node,
+                    URI.create("http://127.0.0.1:" + listener.getLocalPort() + "/drive"),
+                    "/api/peer/members", List.of(ByteBuffer.wrap("hello".getBytes(US_ASCII))), TIMEOUT, MAX_BYTES);
+            try (Socket connection = listener.accept()) {
+                StringBuilder captured = new StringBuilder();
+                while (!captured.toString().endsWith("\r\n\r\nhello")) {
+                    captured.append((char) connection.getInputStream().read());
                 }
                 call.cancel(true);
-                return heard.toString();
+                return captured.toString();
             }
         }
     }
@@ -242,10 +252,11 @@ class PeerServletTest {
         return request.replaceFirst("(?s).*\r\n" + name + ": (\\S+).*", "$1");
     }
 
-    /** What the server answers to these bytes. */
+    /** Sends raw bytes and returns the server's answer. */
     private String answer(String request) throws IOException {
         try (Socket socket = new Socket("127.0.0.1", peer.getPort())) {
-            socket.getOutputStream().write(request.replaceFirst("\r\n", "\r\nConnection: close\r\n").getBytes(US_ASCII));
+            socket.getOutputStream()
+                    .write(request.replaceFirst("\r\n", "\r\nConnection: close\r\n").getBytes(US_ASCII));
             return new String(socket.getInputStream().readAllBytes(), US_ASCII);
         }
     }
@@ -257,7 +268,8 @@ class PeerServletTest {
     private PeerClient client(String network, Optional<byte[]> key, NodeKey node, InstantSource clock) {
         try {
             PeerClient client = new PeerClient(new RequestSigner(network, 10, key, node, clock),
-                    new PeerAddress(true, InetAddress::getAllByName), SSLContext.getDefault(), new SimpleMeterRegistry());
+                    new PeerAddress(true, InetAddress::getAllByName), SSLContext.getDefault(),
+                    new SimpleMeterRegistry());
             clients.add(client);
             return client;
         } catch (java.security.NoSuchAlgorithmException e) {

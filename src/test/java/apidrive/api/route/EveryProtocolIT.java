@@ -26,21 +26,20 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What came in by any protocol, at any node, is found by every other that can name it, at every node. */
+/** A file stored through one protocol and node can be read through all others. */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class EveryProtocolIT {
     private static final int NODES = 5;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String TUS = "Tus-Resumable";
 
-    /** A way in. */
-    private enum Way {
+    private enum UploadRoute {
         OBJECT, RESUMABLE, FILE, SOS_UPLOAD, SOS_BLOB, DTFC, BELOW_SOS, BELOW_DTFC
     }
 
     /** A file that was stored, and the paths at which every node finds it. */
-    private record Stored(String what, byte[] data, List<String> paths) {
-        private static Stored of(String what, byte[] data) {
+    private record Stored(String description, byte[] data, List<String> paths) {
+        private static Stored of(String description, byte[] data) {
             String sha1 = hash("SHA-1", data);
             String sha256 = hash("SHA-256", data);
             String sha512 = hash("SHA-512", data);
@@ -50,17 +49,18 @@ class EveryProtocolIT {
             }
             paths.addAll(List.of("/fetch/" + sha1, "/sos/fetch/" + sha1 + ".ext", "/blob/" + sha1, "/sos/blob/" + sha1,
                     "/" + sha512, "/dtfc/" + sha512));
-            return new Stored(what, data, paths);
+            return new Stored(description, data, paths);
         }
     }
 
     @Test
-    void what_came_in_by_any_protocol_at_any_node_is_found_by_every_other_at_every_node_also_with_two_of_five_down() {
-        try (TestNetwork network = TestNetwork.start(NODES, Map.of("gossip-period", "PT0.2S", "allow-private-peers", "true"))) {
+    void every_protocol_reads_every_file_even_with_two_nodes_down() {
+        try (TestNetwork network = TestNetwork.start(NODES,
+                Map.of("gossip-period", "PT0.2S", "allow-private-peers", "true"))) {
             List<Stored> files = new ArrayList<>();
-            for (Way way : Way.values()) {
+            for (UploadRoute route : UploadRoute.values()) {
                 for (int node = 0; node < NODES; node++) {
-                    files.add(store(way, new Web(network.node(node)), files.size()));
+                    files.add(store(route, new Web(network.node(node)), files.size()));
                 }
             }
             assertFound(network, files, 0, 1, 2, 3, 4);
@@ -70,8 +70,9 @@ class EveryProtocolIT {
             network.stop(1);
             assertFound(network, files, 2, 3, 4);
             List<Stored> meanwhile = new ArrayList<>();
-            for (Way way : Way.values()) {
-                meanwhile.add(store(way, new Web(network.node(2 + way.ordinal() % 3)), files.size() + way.ordinal()));
+            for (UploadRoute route : UploadRoute.values()) {
+                meanwhile.add(store(route, new Web(network.node(2 + route.ordinal() % 3)),
+                        files.size() + route.ordinal()));
             }
             assertFound(network, meanwhile, 2, 3, 4);
 
@@ -87,37 +88,39 @@ class EveryProtocolIT {
         }
     }
 
-    /** One leaf, or several. */
-    private static Stored store(Way way, Web web, int number) {
+    /** Stores a file of one leaf if {@code number} is even, else of several. */
+    private static Stored store(UploadRoute route, Web web, int number) {
         byte[] data = random(number % 2 == 0 ? 50_000 + number : 140_000 + number);
-        String what = way + " " + number;
-        return switch (way) {
-            case OBJECT -> stored(what, data, web.call("PUT", "/api/drive/object", data));
+        String description = route + " " + number;
+        return switch (route) {
+            case OBJECT -> stored(description, data, web.call("PUT", "/api/drive/object", data));
             case RESUMABLE -> {
-                HttpResponse<byte[]> upload = web.call("POST", "/api/drive/upload", null, TUS, "1.0.0", "Upload-Length",
+                HttpResponse<byte[]> upload = web.call("POST", "/api/drive/upload", null, TUS, "1.0.0",
+                        "Upload-Length",
                         Integer.toString(data.length));
                 String url = header(upload, "Location");
                 int half = data.length / 2;
                 append(web, url, data, 0, half);
                 append(web, url, data, half, data.length);
-                yield Stored.of(what, data);
+                yield Stored.of(description, data);
             }
-            case FILE -> stored(what, data, web.call("PUT", "/api/drive/files/public/file" + number, data));
-            case SOS_UPLOAD -> stored(what, data, web.call("POST", "/upload", data));
-            case BELOW_SOS -> stored(what, data, web.call("POST", "/sos/upload", data));
-            case SOS_BLOB -> stored(what, data, web.call("POST", "/blob/file" + number, data));
-            case DTFC -> stored(what, data, web.call("PUT", "/file" + number + ".bin", data));
-            case BELOW_DTFC -> stored(what, data, web.call("PUT", "/dtfc/file" + number + ".bin", data));
+            case FILE -> stored(description, data, web.call("PUT", "/api/drive/files/public/file" + number, data));
+            case SOS_UPLOAD -> stored(description, data, web.call("POST", "/upload", data));
+            case BELOW_SOS -> stored(description, data, web.call("POST", "/sos/upload", data));
+            case SOS_BLOB -> stored(description, data, web.call("POST", "/blob/file" + number, data));
+            case DTFC -> stored(description, data, web.call("PUT", "/file" + number + ".bin", data));
+            case BELOW_DTFC -> stored(description, data, web.call("PUT", "/dtfc/file" + number + ".bin", data));
         };
     }
 
-    private static Stored stored(String what, byte[] data, HttpResponse<byte[]> answer) {
-        assertThat(answer.statusCode()).as(what + " " + text(answer)).isIn(200, 201);
-        return Stored.of(what, data);
+    private static Stored stored(String description, byte[] data, HttpResponse<byte[]> answer) {
+        assertThat(answer.statusCode()).as(description + " " + text(answer)).isIn(200, 201);
+        return Stored.of(description, data);
     }
 
     private static void append(Web web, String url, byte[] data, int from, int to) {
-        assertThat(web.call("PATCH", url, Arrays.copyOfRange(data, from, to), TUS, "1.0.0", "Upload-Offset", Integer.toString(from),
+        assertThat(web.call("PATCH", url, Arrays.copyOfRange(data, from, to), TUS, "1.0.0", "Upload-Offset",
+                Integer.toString(from),
                 "Content-Type", "application/offset+octet-stream").statusCode()).isEqualTo(204);
     }
 
@@ -127,8 +130,10 @@ class EveryProtocolIT {
             for (Stored file : files) {
                 for (String path : file.paths()) {
                     HttpResponse<byte[]> got = web.call("GET", path, null);
-                    assertThat(got.statusCode()).as("%s at node %d by %s", file.what(), node, path).isEqualTo(200);
-                    assertThat(Arrays.equals(got.body(), file.data())).as("%s at node %d by %s", file.what(), node, path).isTrue();
+                    assertThat(got.statusCode()).as("%s at node %d by %s", file.description(), node, path)
+                            .isEqualTo(200);
+                    assertThat(Arrays.equals(got.body(), file.data()))
+                            .as("%s at node %d by %s", file.description(), node, path).isTrue();
                 }
             }
         });
@@ -136,17 +141,18 @@ class EveryProtocolIT {
 
     /** Returns when three nodes have each chunk, so that the loss of two nodes loses none. */
     private static void awaitCopies(TestNetwork network) {
-        Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofMillis(500)).untilAsserted(() ->
-                assertThat(rare(network, "SELECT id::text FROM apidrive.chunk")).as("chunks on fewer nodes").isEmpty());
+        Awaitility.await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(500)).untilAsserted(() ->
+                assertThat(underReplicated(network, "SELECT id::text FROM apidrive.chunk"))
+                .as("chunks on fewer nodes").isEmpty());
     }
 
-    private static List<String> rare(TestNetwork network, String query) {
+    private static List<String> underReplicated(TestNetwork network, String query) {
         List<String> all = IntStream.range(0, NODES).boxed()
                 .flatMap(node -> network.node(node).database().texts(query).stream()).sorted().toList();
         return all.stream().distinct().filter(id -> all.lastIndexOf(id) - all.indexOf(id) < 2).toList();
     }
 
-    /** What names all of the bytes, whoever cuts them. */
+    /** Computes the root id, which is the same for every protocol. */
     private static String root(byte[] data) {
         if (data.length < Chunk.MAX_BYTES) {
             return Chunk.of(data).id().toString();
@@ -157,7 +163,8 @@ class EveryProtocolIT {
             tree.leaf(Chunk.of(leaf).digest(), leaf.length);
         }
         HexFormat hex = HexFormat.of();
-        return Chunk.of(tree.root(ObjectDigests.of(hex.parseHex(hash("SHA-1", data)), hex.parseHex(hash("SHA-256", data)),
+        return Chunk.of(
+                tree.root(ObjectDigests.of(hex.parseHex(hash("SHA-1", data)), hex.parseHex(hash("SHA-256", data)),
                 hex.parseHex(hash("SHA-512", data))))).id().toString();
     }
 

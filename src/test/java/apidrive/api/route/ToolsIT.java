@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Programs that know HTTP and nothing of us, at every protocol: SOS-11, DT-15, DT-29, DT-34. */
+/** Uses curl, wget and aria2 with every protocol: SOS-11, DT-15, DT-29, DT-34. */
 @Timeout(180)
 class ToolsIT {
     private static final byte[] DATA = random(20_000_003);
@@ -45,7 +45,8 @@ class ToolsIT {
         node = TestNode.start();
         Web web = new Web(node);
         root = web.stored(DATA);
-        for (HttpResponse<byte[]> stored : List.of(web.call("POST", "/upload", DATA), web.call("PUT", "/film.bin", DATA))) {
+        for (HttpResponse<byte[]> stored
+                : List.of(web.call("POST", "/upload", DATA), web.call("PUT", "/film.bin", DATA))) {
             assertThat(stored.statusCode()).isEqualTo(200);
         }
     }
@@ -55,15 +56,16 @@ class ToolsIT {
         node.close();
     }
 
-    /** What the same bytes are asked for by. */
+    /** Returns the paths of the same file in each protocol. */
     static Stream<String> paths() throws Exception {
-        return Stream.of("/api/drive/object/{root}", "/fetch/" + hash("SHA-1"), "/sos/blob/" + hash("SHA-1"), "/" + hash("SHA-512"),
+        return Stream.of("/api/drive/object/{root}", "/fetch/" + hash("SHA-1"), "/sos/blob/" + hash("SHA-1"),
+                "/" + hash("SHA-512"),
                 "/dtfc/" + hash("SHA-512"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"/api/drive/object", "/sos/upload", "/up.bin", "/dtfc/up.bin"})
-    void curl_stores_a_file_of_which_every_byte_arrives(String path) throws Exception {
+    void curl_uploads_a_file_intact(String path) throws Exception {
         byte[] data = random(3_000_000 + path.length());
         Files.write(folder.resolve("up.bin"), data);
         String out = path.endsWith(".bin") ? run("curl", "-fsS", "-T", "up.bin", url(path))
@@ -74,42 +76,43 @@ class ToolsIT {
 
     @ParameterizedTest
     @MethodSource("paths")
-    void curl_fetches_all_of_it_and_goes_on_after_it_was_killed_in_the_middle(String path) throws Exception {
+    void curl_downloads_and_resumes_after_being_killed(String path) throws Exception {
         run("curl", "-fsS", "-o", OUT, url(path));
         assertWhole();
-        killedInTheMiddle("curl", "-fsS", "-o", OUT, "--limit-rate", "2M", url(path));
+        killMidway("curl", "-fsS", "-o", OUT, "--limit-rate", "2M", url(path));
         run("curl", "-fsS", "-o", OUT, "-C", "-", url(path));
         assertWhole();
     }
 
     @ParameterizedTest
     @MethodSource("paths")
-    void wget_fetches_all_of_it_and_goes_on_after_it_was_killed_in_the_middle(String path) throws Exception {
+    void wget_downloads_and_resumes_after_being_killed(String path) throws Exception {
         run("wget", "-q", "-O", OUT, url(path));
         assertWhole();
-        killedInTheMiddle("wget", "-q", "-O", OUT, "--limit-rate=2M", url(path));
+        killMidway("wget", "-q", "-O", OUT, "--limit-rate=2M", url(path));
         run("wget", "-q", "-c", "-O", OUT, url(path));
         assertWhole();
     }
 
     @ParameterizedTest
     @MethodSource("paths")
-    void aria2_fetches_sixteen_ranges_at_once_and_goes_on_after_it_was_killed_in_the_middle(String path) throws Exception {
-        List<String> sixteen = List.of("aria2c", "-q", "--no-conf", "-x", "16", "-s", "16", "-k", "1M", "--auto-file-renaming=false",
+    void aria2_downloads_parallel_ranges_and_resumes_after_being_killed(String path) throws Exception {
+        List<String> sixteen = List.of("aria2c", "-q", "--no-conf", "-x", "16", "-s", "16", "-k", "1M",
+                "--auto-file-renaming=false",
                 "--allow-overwrite=true", "--checksum=sha-512=" + hash("SHA-512"), "-o", OUT, url(path));
         run(sixteen.toArray(String[]::new));
         assertWhole();
         Files.delete(folder.resolve(OUT));
         List<String> slowly = new ArrayList<>(sixteen);
         slowly.addAll(1, List.of("--max-download-limit=2M", "--auto-save-interval=1", "--file-allocation=none"));
-        Process process = begun(slowly.toArray(String[]::new));
+        Process process = launch(slowly.toArray(String[]::new));
         Path control = folder.resolve(OUT + ".aria2");
         Awaitility.await().atMost(30, TimeUnit.SECONDS).until(() -> Files.exists(control));
         process.destroyForcibly().waitFor();
-        assertThat(control).as("it was in the middle").exists();
-        List<String> on = new ArrayList<>(sixteen);
-        on.add(1, "-c");
-        run(on.toArray(String[]::new));
+        assertThat(control).as("killed during the download").exists();
+        List<String> resume = new ArrayList<>(sixteen);
+        resume.add(1, "-c");
+        run(resume.toArray(String[]::new));
         assertWhole();
         assertThat(control).doesNotExist();
     }
@@ -118,28 +121,31 @@ class ToolsIT {
         assertThat(folder.resolve(OUT)).hasBinaryContent(DATA);
     }
 
-    /** Ends the program when it has some of it, and leaves that in its file. */
-    private void killedInTheMiddle(String... command) throws Exception {
+    /** Starts a download and kills it midway, leaving a partial file. */
+    private void killMidway(String... command) throws Exception {
         Files.delete(folder.resolve(OUT));
-        Process process = begun(command);
+        Process process = launch(command);
         Awaitility.await().atMost(30, TimeUnit.SECONDS).pollInterval(20, TimeUnit.MILLISECONDS)
                 .until(() -> Files.exists(folder.resolve(OUT)) && Files.size(folder.resolve(OUT)) > 1_000_000);
         process.destroyForcibly().waitFor();
-        assertThat(folder.resolve(OUT)).as("killed in the middle").satisfies(file -> assertThat(Files.size(file)).isLessThan(DATA.length));
+        assertThat(folder.resolve(OUT)).as("killed in the middle")
+                .satisfies(file -> assertThat(Files.size(file)).isLessThan(DATA.length));
         assertThat(Arrays.equals(Files.readAllBytes(folder.resolve(OUT)), DATA)).isFalse();
     }
 
-    private Process begun(String... command) throws IOException {
-        assumeTrue(Stream.of(System.getenv("PATH").split(File.pathSeparator)).anyMatch(bin -> Files.isExecutable(Path.of(bin, command[0]))),
+    private Process launch(String... command) throws IOException {
+        assumeTrue(Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                .anyMatch(bin -> Files.isExecutable(Path.of(bin, command[0]))),
                 command[0] + " is not installed");
-        ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile()).redirectError(ProcessBuilder.Redirect.INHERIT);
+        ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile())
+                .redirectError(ProcessBuilder.Redirect.INHERIT);
         builder.environment().put("no_proxy", "*");
         return builder.start();
     }
 
-    /** What it prints; it must not fail. */
+    /** Runs a command that must succeed, and returns its output. */
     private String run(String... command) throws IOException, InterruptedException {
-        Process process = begun(command);
+        Process process = launch(command);
         String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as("%s: %s", String.join(" ", command), out).isZero();
         return out;

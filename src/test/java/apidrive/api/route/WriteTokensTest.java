@@ -38,13 +38,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** DT-25 and C9a: one switch has every write, by every protocol, bring a token. */
+/** DT-25 and C9a: one setting requires a token for every write in every protocol. */
 @Timeout(120)
 class WriteTokensTest {
     private static final String ENTRIES = "SELECT count(*) FROM apidrive.entry";
     private static final byte[] DATA = random(3_000);
     private static final String CHUNK = "/api/drive/chunk/" + Chunk.of(DATA).id();
-    private static final String NOBODY = "apidrive_" + "0".repeat(32) + "_" + "a".repeat(43);
+    private static final String UNKNOWN_TOKEN = "apidrive_" + "0".repeat(32) + "_" + "a".repeat(43);
     private static TestNode node;
     private static Web web;
     private static AdminCaller admin;
@@ -64,136 +64,164 @@ class WriteTokensTest {
     }
 
     @ParameterizedTest
-    @CsvSource(nullValues = "-", value = {"PUT,/api/drive/chunk,-", "POST,/api/drive/chunk,-", "POST,/api/drive/store,-",
-        "POST,/api/drive/batch/store,-", "PUT,/api/drive/object,-", "POST,/api/drive/object,-", "DELETE,/api/drive/object/abc,-",
+    @CsvSource(nullValues = "-", value = {"PUT,/api/drive/chunk,-", "POST,/api/drive/chunk,-",
+            "POST,/api/drive/store,-",
+        "POST,/api/drive/batch/store,-", "PUT,/api/drive/object,-", "POST,/api/drive/object,-",
+        "DELETE,/api/drive/object/abc,-",
         "PUT,/api/drive/files/public/a,-", "DELETE,/api/drive/files/public/a,-",
         "POST,/api/drive/upload,-", "PATCH,/api/drive/upload/x,-", "DELETE,/api/drive/upload/x,-",
         "PUT,/API/Drive/Chunk/,-", "PROPFIND,/api/drive/slots,-",
         "POST,/upload,{\"error\":\"upload failed\"}", "POST,/sos/upload,{\"error\":\"upload failed\"}",
         "POST,/blob/abc,sign in", "POST,/sos/blob/abc,sign in", "PUT,/a.txt,401 Unauthorized.",
-        "PUT,/dtfc/a.txt,401 Unauthorized.", "DELETE,/dtfc/a.txt,401 Unauthorized.", "PUT,/refreshpeers.html,401 Unauthorized."})
-    void whoever_writes_without_a_token_is_refused_in_the_form_of_the_protocol(String verb, String path, String words) {
-        HttpResponse<byte[]> refused = web.call(verb, path, DATA);
+        "PUT,/dtfc/a.txt,401 Unauthorized.", "DELETE,/dtfc/a.txt,401 Unauthorized.",
+        "PUT,/refreshpeers.html,401 Unauthorized."})
+    void each_protocol_refuses_anonymous_writes_in_its_own_format(String method, String path, String expectedText) {
+        HttpResponse<byte[]> refused = web.call(method, path, DATA);
         assertThat(refused.statusCode()).isEqualTo(401);
         assertThat(header(refused, "WWW-Authenticate")).startsWith("Basic realm=").contains("Bearer realm=");
-        if (words == null) {
+        if (expectedText == null) {
             assertThat(header(refused, "Content-Type")).startsWith("application/problem+json");
             assertThat(problem(refused)).isEqualTo("unauthenticated");
         } else {
             assertThat(header(refused, "Content-Type")).isEqualToIgnoringWhitespace("text/plain; charset=utf-8");
-            assertThat(text(refused)).startsWith(words);
+            assertThat(text(refused)).startsWith(expectedText);
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"Bearer", "bearer", "Basic"})
-    void a_writers_token_opens_every_protocol(String scheme) {
-        String[] proof = {"Authorization", proof(scheme, writer)};
+    void a_writer_token_works_in_every_protocol(String scheme) {
+        String[] authorization = {"Authorization", authorization(scheme, writer)};
         byte[] data = random(2_000 + scheme.hashCode() % 100);
-        assertThat(web.call("PUT", "/api/drive/chunk", data, proof).statusCode()).isEqualTo(200);
-        assertThat(web.call("POST", "/upload", data, proof).statusCode()).isEqualTo(200);
-        assertThat(web.call("POST", "/sos/blob/abc", data, proof).statusCode()).isEqualTo(200);
-        assertThat(web.call("PUT", "/a.txt", data, proof).statusCode()).isEqualTo(200);
-        HttpResponse<byte[]> file = web.call("PUT", "/api/drive/files/public/a", data, proof);
+        assertThat(web.call("PUT", "/api/drive/chunk", data, authorization).statusCode()).isEqualTo(200);
+        assertThat(web.call("POST", "/upload", data, authorization).statusCode()).isEqualTo(200);
+        assertThat(web.call("POST", "/sos/blob/abc", data, authorization).statusCode()).isEqualTo(200);
+        assertThat(web.call("PUT", "/a.txt", data, authorization).statusCode()).isEqualTo(200);
+        HttpResponse<byte[]> file = web.call("PUT", "/api/drive/files/public/a", data, authorization);
         assertThat(file.statusCode()).isEqualTo(201);
-        assertThat(web.call("DELETE", "/api/drive/files/public/a", null, "Authorization", proof[1], "Apidrive-Secret",
+        assertThat(web.call("DELETE", "/api/drive/files/public/a", null, "Authorization", authorization[1],
+                "Apidrive-Secret",
                 document(file).text("Secret").orElseThrow()).statusCode()).isEqualTo(204);
-        String hash = document(web.call("PUT", "/dtfc/b.txt", data, proof)).text("sha512").orElseThrow();
-        assertThat(web.call("DELETE", "/" + hash, null, proof).statusCode()).isEqualTo(200);
-        HttpResponse<byte[]> upload = web.call("POST", "/api/drive/upload", null, "Authorization", proof[1], "Tus-Resumable", "1.0.0",
+        String hash = document(web.call("PUT", "/dtfc/b.txt", data, authorization)).text("sha512").orElseThrow();
+        assertThat(web.call("DELETE", "/" + hash, null, authorization).statusCode()).isEqualTo(200);
+        HttpResponse<byte[]> upload = web.call("POST", "/api/drive/upload", null, "Authorization", authorization[1],
+                "Tus-Resumable", "1.0.0",
                 "Upload-Length", "5");
         assertThat(upload.statusCode()).isEqualTo(201);
-        assertThat(web.call("DELETE", header(upload, "Location"), null, "Authorization", proof[1], "Tus-Resumable", "1.0.0").statusCode())
+        assertThat(web.call("DELETE", header(upload, "Location"), null, "Authorization", authorization[1],
+                "Tus-Resumable", "1.0.0").statusCode())
                 .isEqualTo(204);
     }
 
     @Test
-    void reading_is_open_to_all_however_it_is_asked() {
-        web.call("PUT", "/api/drive/chunk", DATA, "Authorization", proof("Bearer", writer));
-        String root = document(web.call("PUT", "/api/drive/object", DATA, "Authorization", proof("Bearer", writer))).text("Root")
+    void reads_need_no_token() {
+        web.call("PUT", "/api/drive/chunk", DATA, "Authorization", authorization("Bearer", writer));
+        String root = document(web.call("PUT", "/api/drive/object", DATA, "Authorization",
+                authorization("Bearer", writer))).text("Root")
                 .orElseThrow();
         String id = Chunk.of(DATA).id().toString();
         assertThat(web.call("GET", CHUNK, null).body()).isEqualTo(DATA);
         assertThat(web.call("GET", "/api/drive/object/" + root, null).body()).isEqualTo(DATA);
         assertThat(web.call("HEAD", CHUNK, null).statusCode()).isEqualTo(200);
-        assertThat(web.call("POST", "/api/drive/retrieve", ("{\"Id\":\"" + id + "\"}").getBytes(UTF_8), "Content-Type", "application/json")
+        assertThat(web.call("POST", "/api/drive/retrieve", ("{\"Id\":\"" + id + "\"}").getBytes(UTF_8), "Content-Type",
+                "application/json")
                 .statusCode()).isEqualTo(200);
-        assertThat(web.call("POST", "/API/Drive/Retrieve/", ("{\"Id\":\"" + id + "\"}").getBytes(UTF_8), "Content-Type", "application/json")
+        assertThat(web.call("POST", "/API/Drive/Retrieve/", ("{\"Id\":\"" + id + "\"}").getBytes(UTF_8),
+                "Content-Type", "application/json")
                 .statusCode()).isEqualTo(200);
         for (String many : List.of("retrieve", "renew")) {
-            assertThat(web.call("POST", "/api/drive/batch/" + many, new byte[0], "Content-Type", "application/bson").statusCode())
+            assertThat(web.call("POST", "/api/drive/batch/" + many, new byte[0], "Content-Type",
+                    "application/bson").statusCode())
                     .isEqualTo(200);
         }
         assertThat(web.call("GET", "/blobs", null).statusCode()).isEqualTo(200);
         assertThat(web.call("GET", "/health.html", null).statusCode()).isEqualTo(200);
         assertThat(web.call("OPTIONS", "/api/drive/upload", null).statusCode()).isEqualTo(204);
-        assertThat(web.call("POST", "/api/peer/nothing", DATA).statusCode()).as("which proves itself otherwise").isEqualTo(404);
+        assertThat(web.call("POST", "/api/peer/nothing", DATA).statusCode()).as("peers authenticate differently")
+                .isEqualTo(404);
     }
 
     @Test
-    void an_administrators_token_lets_write_and_a_writers_administers_nothing() {
+    void admin_tokens_can_write_but_writer_tokens_cannot_administer() {
         String token = admin.token("token");
-        assertThat(web.call("PUT", "/api/drive/chunk", DATA, "Authorization", proof("Bearer", token)).statusCode()).isEqualTo(200);
-        assertThat(web.call("GET", "/api/admin/tokens", null, "Authorization", proof("Bearer", token)).statusCode()).isEqualTo(200);
-        assertThat(web.call("GET", "/api/admin/tokens", null, "Authorization", proof("Bearer", writer)).statusCode())
+        assertThat(web.call("PUT", "/api/drive/chunk", DATA, "Authorization", authorization("Bearer", token))
+                .statusCode()).isEqualTo(200);
+        assertThat(web.call("GET", "/api/admin/tokens", null, "Authorization", authorization("Bearer", token))
+                .statusCode()).isEqualTo(200);
+        assertThat(web.call("GET", "/api/admin/tokens", null, "Authorization",
+                authorization("Bearer", writer)).statusCode())
                 .isEqualTo(403);
         byte[] signIn = ("{\"Token\":\"" + writer + "\"}").getBytes(UTF_8);
-        assertThat(web.call("POST", "/api/admin/session", signIn, "Content-Type", "application/json").statusCode()).isEqualTo(401);
+        assertThat(web.call("POST", "/api/admin/session", signIn, "Content-Type", "application/json").statusCode())
+                .isEqualTo(401);
         admin.signedIn();
     }
 
     @Test
     void a_revoked_token_is_refused_within_seconds() {
         String token = admin.token("writer");
-        assertThat(web.call("PUT", "/api/drive/chunk", DATA, "Authorization", proof("Bearer", token)).statusCode()).isEqualTo(200);
-        String id = UUID.fromString(token.substring(9, 41).replaceFirst("(.{8})(.{4})(.{4})(.{4})(.{12})", "$1-$2-$3-$4-$5")).toString();
+        assertThat(web.call("PUT", "/api/drive/chunk", DATA, "Authorization", authorization("Bearer", token))
+                .statusCode()).isEqualTo(200);
+        String id = UUID.fromString(token.substring(9, 41)
+                .replaceFirst("(.{8})(.{4})(.{4})(.{4})(.{12})", "$1-$2-$3-$4-$5")).toString();
         assertThat(admin.delete("tokens/" + id).statusCode()).isEqualTo(204);
-        Awaitility.await().atMost(Duration.ofSeconds(20)).pollInterval(Duration.ofSeconds(3)).untilAsserted(() -> assertThat(
-                web.call("PUT", "/api/drive/chunk", DATA, "Authorization", proof("Bearer", token)).statusCode()).isEqualTo(401));
+        Awaitility.await().atMost(Duration.ofSeconds(20)).pollInterval(Duration.ofSeconds(3))
+                .untilAsserted(() -> assertThat(
+                web.call("PUT", "/api/drive/chunk", DATA, "Authorization", authorization("Bearer", token))
+                .statusCode()).isEqualTo(401));
         admin.signedIn();
     }
 
     @Test
-    void of_a_token_only_its_hash_is_kept() {
+    void stores_only_the_hash_of_a_token() {
         String secret = writer.substring(42);
         assertThat(node.database().number("SELECT count(*) FROM apidrive.credential"
                 + " WHERE NOT administers AND hash = '" + Secret.hash(secret) + "'")).isPositive();
         assertThat(node.database()
                 .number("SELECT count(*) FROM apidrive.credential t WHERE t::text LIKE '%" + secret + "%'")).isZero();
-        assertThat(node.database().number("SELECT count(*) FROM apidrive.audit a WHERE a::text LIKE '%" + secret + "%'")).isZero();
+        assertThat(node.database()
+                .number("SELECT count(*) FROM apidrive.audit a WHERE a::text LIKE '%" + secret + "%'")).isZero();
     }
 
     @Test
-    void who_guesses_is_locked_out_and_many_who_come_at_once_with_a_good_token_are_not() {
+    void locks_out_guessing_but_not_concurrent_valid_requests() {
         try (TestNode other = TestNode.start(Map.of("public-access", "read"))) {
             String good = new AdminCaller(other).signedIn().token("writer");
             try (TestNode sibling = TestNode.start(other.database(), Map.of("public-access", "read"))) {
                 Web there = new Web(sibling);
-                List<CompletableFuture<Integer>> many = IntStream.range(0, 24).mapToObj(i -> CompletableFuture.supplyAsync(() ->
-                        there.call("PUT", "/api/drive/chunk", random(100 + i), "Authorization", proof("Bearer", good)).statusCode()))
+                List<CompletableFuture<Integer>> many = IntStream.range(0, 24)
+                        .mapToObj(i -> CompletableFuture.supplyAsync(() ->
+                        there.call("PUT", "/api/drive/chunk", random(100 + i), "Authorization",
+                                authorization("Bearer", good)).statusCode()))
                         .toList();
                 assertThat(many.stream().map(CompletableFuture::join)).containsOnly(200);
                 for (int i = 0; i < 5; i++) {
-                    assertThat(there.call("PUT", "/a.txt", DATA, "Authorization", proof("Basic", NOBODY)).statusCode()).isEqualTo(401);
+                    assertThat(there.call("PUT", "/a.txt", DATA, "Authorization",
+                            authorization("Basic", UNKNOWN_TOKEN)).statusCode()).isEqualTo(401);
                 }
-                HttpResponse<byte[]> locked = there.call("POST", "/upload", DATA, "Authorization", proof("Bearer", NOBODY));
+                HttpResponse<byte[]> locked = there.call("POST", "/upload", DATA, "Authorization",
+                        authorization("Bearer", UNKNOWN_TOKEN));
                 assertThat(locked.statusCode()).isEqualTo(429);
                 assertThat(header(locked, "Retry-After")).isNotNull();
-                assertThat(there.call("PUT", "/api/drive/chunk", DATA, "Authorization", proof("Bearer", good)).statusCode())
-                        .as("who was let in before is not kept out by who guesses").isEqualTo(200);
+                assertThat(there.call("PUT", "/api/drive/chunk", DATA, "Authorization",
+                        authorization("Bearer", good)).statusCode())
+                        .as("a token verified earlier still works").isEqualTo(200);
             }
         }
     }
 
     @Test
-    void a_page_of_another_site_cannot_use_what_a_browser_was_told() throws IOException {
-        String basic = "Authorization: " + proof("Basic", writer);
+    void refuses_basic_credentials_from_another_origin() throws IOException {
+        String basic = "Authorization: " + authorization("Basic", writer);
         String authority = "127.0.0.1:" + node.uri("/").getPort();
-        assertThat(raw("POST /blob/page HTTP/1.1\r\n" + basic + "\r\nOrigin: https://evil.example\r\n")).startsWith("HTTP/1.1 403 ");
+        assertThat(raw("POST /blob/page HTTP/1.1\r\n" + basic + "\r\nOrigin: https://evil.example\r\n"))
+                .startsWith("HTTP/1.1 403 ");
         assertThat(raw("POST /blob/page HTTP/1.1\r\n" + basic + "\r\nOrigin: null\r\n")).startsWith("HTTP/1.1 403 ");
-        assertThat(raw("POST /blob/page HTTP/1.1\r\n" + basic + "\r\nOrigin: http://" + authority + "\r\n")).startsWith("HTTP/1.1 200 ");
-        assertThat(raw("POST /blob/page HTTP/1.1\r\nAuthorization: " + proof("Bearer", writer) + "\r\nOrigin: https://evil.example\r\n"))
-                .as("no browser sends that by itself").startsWith("HTTP/1.1 200 ");
+        assertThat(raw("POST /blob/page HTTP/1.1\r\n" + basic + "\r\nOrigin: http://" + authority + "\r\n"))
+                .startsWith("HTTP/1.1 200 ");
+        assertThat(raw("POST /blob/page HTTP/1.1\r\nAuthorization: " + authorization("Bearer", writer)
+                + "\r\nOrigin: https://evil.example\r\n"))
+                .as("browsers never add a bearer token automatically").startsWith("HTTP/1.1 200 ");
     }
 
     @ParameterizedTest
@@ -203,23 +231,25 @@ class WriteTokensTest {
         "/api/drive/files/public/%2e%2e/%2e%2e/%2e%2e/admin/x", "/api/admin/%2e%2e/drive/chunk",
         "/api/drive;x/files/public/x",
         "/api/drive/retrieve/../chunk"})
-    void no_detour_leads_past_it(String path) throws IOException {
+    void path_tricks_do_not_bypass_the_token_check(String path) throws IOException {
         long before = node.database().number(ENTRIES);
         assertThat(raw("PUT " + path + " HTTP/1.1\r\n")).matches("(?s)HTTP/1.1 4\\d\\d .*").doesNotContain("\"Root\"");
         assertThat(node.database().number(ENTRIES)).isEqualTo(before);
     }
 
     @Test
-    void a_token_that_another_node_made_opens_this_one_too_once_it_is_told() {
+    void accepts_a_token_imported_from_another_node() {
         try (TestNode other = TestNode.start(Map.of("public-access", "read"))) {
             Web there = new Web(other);
             AdminCaller itsAdmin = new AdminCaller(other).signedIn();
-            assertThat(there.call("PUT", "/api/drive/chunk", DATA, "Authorization", proof("Bearer", writer)).statusCode()).isEqualTo(401);
-            Document told = new Document().with("Name", "from there").with("Kind", "writer").with("Token", writer);
-            assertThat(itsAdmin.send("POST", "tokens", told).statusCode()).isEqualTo(200);
-            assertThat(there.call("PUT", "/api/drive/chunk", DATA, "Authorization", proof("Bearer", writer)).statusCode()).isEqualTo(200);
+            assertThat(there.call("PUT", "/api/drive/chunk", DATA, "Authorization", authorization("Bearer", writer))
+                    .statusCode()).isEqualTo(401);
+            Document imported = new Document().with("Name", "from there").with("Kind", "writer").with("Token", writer);
+            assertThat(itsAdmin.send("POST", "tokens", imported).statusCode()).isEqualTo(200);
+            assertThat(there.call("PUT", "/api/drive/chunk", DATA, "Authorization", authorization("Bearer", writer))
+                    .statusCode()).isEqualTo(200);
 
-            assertThat(itsAdmin.send("POST", "tokens", told).statusCode()).as("twice").isEqualTo(400);
+            assertThat(itsAdmin.send("POST", "tokens", imported).statusCode()).as("twice").isEqualTo(400);
             for (Document wrong : List.of(new Document().with("Name", "x").with("Kind", "token").with("Token", writer),
                     new Document().with("Name", "x").with("Kind", "writer").with("Token", "guess"),
                     new Document().with("Name", "x").with("Kind", "link"))) {
@@ -237,11 +267,12 @@ class WriteTokensTest {
         assertThat(folder.resolve("refused.txt")).hasContent("401 Unauthorized.\n");
     }
 
-    private static String proof(String scheme, String token) {
-        return scheme + " " + (scheme.equals("Basic") ? Base64.getEncoder().encodeToString(("anybody:" + token).getBytes(UTF_8)) : token);
+    private static String authorization(String scheme, String token) {
+        return scheme + " " + (scheme.equals("Basic")
+                ? Base64.getEncoder().encodeToString(("user:" + token).getBytes(UTF_8)) : token);
     }
 
-    /** What is answered to two bytes under this header. */
+    /** Sends these headers with a two-byte body, and returns the raw answer. */
     private static String raw(String header) throws IOException {
         try (Socket socket = new Socket("127.0.0.1", node.uri("/").getPort())) {
             socket.getOutputStream().write((header + "Host: 127.0.0.1:" + node.uri("/").getPort()

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The API server's half of the SOS contract, row by row, at the root and in the folder; and what a node refuses. */
+/** The API server's half of the SOS contract, row by row, at the root and under its path prefix. */
 class ApiServerTest {
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final String CATCH_ALL = "Invalid method or location.";
@@ -39,37 +39,39 @@ class ApiServerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "/sos"})
-    void sos_10_and_11_what_is_uploaded_is_fetched_by_its_sha_1(String folder) {
+    void sos_10_and_11_fetches_an_upload_by_its_sha_1(String prefix) {
         for (int size : new int[] {0, 1, 200_000}) {
             byte[] data = random(size);
-            HttpResponse<byte[]> stored = web.call("POST", folder + "/upload", data);
+            HttpResponse<byte[]> stored = web.call("POST", prefix + "/upload", data);
             assertThat(stored.statusCode()).isEqualTo(200);
-            assertThat(text(stored)).isEqualTo("{\"id\":\"" + Sha1.of(data) + "\",\"status\":\"OK\",\"size\":" + size + "}");
+            assertThat(text(stored))
+                    .isEqualTo("{\"id\":\"" + Sha1.of(data) + "\",\"status\":\"OK\",\"size\":" + size + "}");
             assertThat(header(stored, "Content-Type")).isEqualToIgnoringWhitespace(TEXT);
-            HttpResponse<byte[]> got = web.call("GET", folder + "/fetch/" + Sha1.of(data), null);
+            HttpResponse<byte[]> got = web.call("GET", prefix + "/fetch/" + Sha1.of(data), null);
             assertThat(got.statusCode()).isEqualTo(200);
             assertThat(got.body()).isEqualTo(data);
         }
         byte[] streamed = random(150_000);
-        assertThat(text(web.stream("POST", folder + "/upload", new ByteArrayInputStream(streamed)))).contains(Sha1.of(streamed));
+        assertThat(text(web.stream("POST", prefix + "/upload", new ByteArrayInputStream(streamed))))
+                .contains(Sha1.of(streamed));
         assertThat(text(web.call("GET", "/blobs", null))).contains(Sha1.of(streamed));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "/sos"})
-    void sos_12_head_of_a_fetch_tells_whether_it_is_there(String folder) {
-        web.call("POST", folder + "/blob/head", random(321));
-        HttpResponse<byte[]> there = web.call("HEAD", folder + "/fetch/head.jpg", null);
+    void sos_12_head_reports_whether_a_blob_exists(String prefix) {
+        web.call("POST", prefix + "/blob/head", random(321));
+        HttpResponse<byte[]> there = web.call("HEAD", prefix + "/fetch/head.jpg", null);
         assertThat(there.statusCode()).isEqualTo(200);
         assertThat(header(there, "Content-Length")).isEqualTo("321");
         assertThat(header(there, "Connection")).isEqualTo("close");
-        HttpResponse<byte[]> missing = web.call("HEAD", folder + "/fetch/nobody", null);
+        HttpResponse<byte[]> missing = web.call("HEAD", prefix + "/fetch/unknown", null);
         assertThat(missing.statusCode()).isEqualTo(404);
         assertThat(header(missing, "Connection")).isEqualTo("close");
     }
 
     @Test
-    void sos_13_the_last_extension_is_dropped_and_only_that() {
+    void sos_13_drops_only_the_last_extension() {
         web.call("POST", "/blob/abc", random(10));
         for (String file : new String[] {"abc", "abc.jpg", "abc.", "abc.tar%3F"}) {
             assertThat(web.call("GET", "/fetch/" + file, null).body()).as(file).isEqualTo(random(10));
@@ -78,8 +80,9 @@ class ApiServerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"nobody", "nobody.txt", "ABC", "a-b", ".jpg", "da39a3ee5e6b4b0d3255bfef95601890afd80700"})
-    void sos_11_what_is_missing_is_404_without_a_word(String file) {
+    @ValueSource(strings = {"unknown", "unknown.txt", "ABC", "a-b", ".jpg",
+            "da39a3ee5e6b4b0d3255bfef95601890afd80700"})
+    void sos_11_a_missing_blob_is_404_without_a_body(String file) {
         HttpResponse<byte[]> missing = web.call("GET", "/fetch/" + file, null);
         assertThat(missing.statusCode()).isEqualTo(404);
         assertThat(missing.body()).isEmpty();
@@ -87,9 +90,10 @@ class ApiServerTest {
     }
 
     @Test
-    void sos_8_and_9_metadata_travels_with_the_upload_and_the_type_is_what_it_says() {
+    void sos_8_and_9_keeps_metadata_and_media_type() {
         byte[] data = random(77);
-        web.call("POST", "/upload", data, "X-Colour", "blue", "X-Mime-Type", "image/png", "X-Forwarded-For", "192.0.2.1");
+        web.call("POST", "/upload", data, "X-Colour", "blue", "X-Mime-Type", "image/png", "X-Forwarded-For",
+                "192.0.2.1");
         HttpResponse<byte[]> got = web.call("GET", "/fetch/" + Sha1.of(data) + ".txt", null);
         assertThat(header(got, "X-Colour")).isEqualTo("blue");
         assertThat(header(got, "Content-Type")).isEqualTo("image/png");
@@ -106,18 +110,19 @@ class ApiServerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"GET,/upload", "DELETE,/upload", "POST,/upload/x", "POST,/fetch/x", "DELETE,/fetch/x", "PUT,/fetch/x", "GET,/fetch",
+    @CsvSource({"GET,/upload", "DELETE,/upload", "POST,/upload/x", "POST,/fetch/x", "DELETE,/fetch/x", "PUT,/fetch/x",
+            "GET,/fetch",
             "GET,/fetch/", "GET,/fetch/a/b"})
-    void sos_6_whatever_else_is_asked_for_is_an_invalid_method_or_location(String verb, String path) {
-        for (String folder : new String[] {"", "/sos"}) {
-            HttpResponse<byte[]> answer = web.call(verb, folder + path, verb.equals("GET") ? null : new byte[3]);
-            assertThat(answer.statusCode()).as(folder + path).isEqualTo(404);
-            assertThat(text(answer)).as(folder + path).isEqualTo(CATCH_ALL);
+    void sos_6_other_requests_get_the_sos_404(String method, String path) {
+        for (String prefix : new String[] {"", "/sos"}) {
+            HttpResponse<byte[]> answer = web.call(method, prefix + path, method.equals("GET") ? null : new byte[3]);
+            assertThat(answer.statusCode()).as(prefix + path).isEqualTo(404);
+            assertThat(text(answer)).as(prefix + path).isEqualTo(CATCH_ALL);
         }
     }
 
     @Test
-    void c2_a_single_name_that_is_put_at_the_root_is_for_dtfc() {
+    void c2_put_of_a_single_name_goes_to_dtfc() {
         assertThat(text(web.call("PUT", "/upload", random(3)))).contains("\"sha512\"");
         assertThat(text(web.call("PUT", "/alive", random(3)))).contains("\"sha512\"");
         assertThat(web.call("GET", "/health/ready", null).statusCode()).isEqualTo(200);
@@ -142,9 +147,9 @@ class ApiServerTest {
     }
 
     @Test
-    void fault_10_an_address_stores_its_chunks_of_a_period_and_objects_have_a_size() {
-        try (TestNode bounded = TestNode.start(Map.of("rate-chunks", "4", "object-bytes", "1MiB"))) {
-            Web there = new Web(bounded);
+    void fault_10_enforces_rate_and_size_limits() {
+        try (TestNode limited = TestNode.start(Map.of("rate-chunks", "4", "object-bytes", "1MiB"))) {
+            Web there = new Web(limited);
             HttpResponse<byte[]> upload = there.call("POST", "/upload", random(300_000));
             assertThat(upload.statusCode()).isEqualTo(429);
             assertThat(text(upload)).isEqualTo("{\"error\":\"upload failed\"}");
@@ -158,7 +163,7 @@ class ApiServerTest {
     }
 
     @Test
-    void sos_32_without_strictness_an_id_that_looks_like_a_sha_1_is_any_name_but_with_it_again_means_its_bytes_alone() {
+    void sos_32_only_strict_mode_verifies_sha_1_ids() {
         try (TestNode tolerant = TestNode.start(Map.of("sos-strict", "false"))) {
             String sha1 = Sha1.of(random(9));
             Web there = new Web(tolerant);
@@ -174,7 +179,7 @@ class ApiServerTest {
     }
 
     @Test
-    void sos_29_while_the_database_is_away_nothing_is_200() {
+    void sos_29_a_database_failure_gives_server_errors() {
         try (TestNode node = TestNode.start()) {
             Web there = new Web(node);
             there.call("POST", "/blob/kept", random(5));

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Clients of SOS delete nothing; an administrator does. */
+/** Only an administrator can delete SOS blobs. */
 @Timeout(120)
 class DeletionTest {
     private static TestNode node;
@@ -35,7 +35,7 @@ class DeletionTest {
     }
 
     @Test
-    void a_deleted_blob_is_gone_by_every_route_until_a_client_stores_it_again() {
+    void a_deleted_blob_is_gone_until_it_is_stored_again() {
         byte[] data = random(70_000);
         String id = Sha1.of(data);
         web.call("POST", "/upload", data, "X-Colour", "blue");
@@ -71,7 +71,7 @@ class DeletionTest {
     }
 
     @Test
-    void what_nobody_stored_by_these_protocols_cannot_be_deleted_and_the_deed_stands_in_the_audit_table() {
+    void deletes_only_sos_blobs_and_audits_the_deletion() {
         byte[] data = random(90_000);
         web.stored(data);
         assertThat(admin.delete("sos/" + Sha1.of(data)).statusCode()).isEqualTo(404);
@@ -79,7 +79,8 @@ class DeletionTest {
         assertThat(admin.delete("sos/NoId").statusCode()).isEqualTo(404);
         web.call("POST", "/blob/audited", data);
         admin.delete("sos/audited");
-        assertThat(node.database().number("SELECT count(*) FROM apidrive.audit WHERE action = 'delete-blob' AND subject = 'audited'"
+        assertThat(node.database()
+                .number("SELECT count(*) FROM apidrive.audit WHERE action = 'delete-blob' AND subject = 'audited'"
                 + " AND outcome = 'done'")).isOne();
         assertThat(web.call("DELETE", "/api/admin/sos/audited", null).statusCode()).isEqualTo(401);
     }

@@ -16,15 +16,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What the original's API server and its replication job say to blob servers, as the contract tells: locations joined as text, bodies of
- * unknown length, the fields that begin with {@code X-}, and no look at the status of a store.
+ * Simulates the original SOS API server and its replication job. Like them, it joins URLs as text, sends bodies
+ * without Content-Length, forwards the {@code X-} headers, and ignores the status of an upload.
  */
 final class OriginalApi {
     private static final Pattern ID = Pattern.compile("\"([^\"]*)\"");
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final List<String> locations;
 
-    /** What a replication did. */
+    /** The result of a replication run. */
     record Mirrored(int copies, List<String> failed) {
     }
 
@@ -32,19 +32,19 @@ final class OriginalApi {
         this.locations = List.of(locations);
     }
 
-    /** The body of the first blob server's answer that can be reached; null where none can. */
+    /** Uploads to the first reachable blob server and returns its answer; null if none is reachable. */
     String upload(byte[] data, String... headers) throws InterruptedException {
         for (String location : locations) {
             try {
                 return new String(post(location + "/blob/" + Sha1.of(data), data, headers).body());
             } catch (IOException e) {
-                continue;  // the next
+                continue;  // try the next server
             }
         }
         return null;
     }
 
-    /** What the first blob server gives that has it; null where none has. */
+    /** Returns the answer of the first blob server that has the blob; null if none has it. */
     HttpResponse<byte[]> fetch(String id) throws InterruptedException {
         for (String location : locations) {
             try {
@@ -53,13 +53,13 @@ final class OriginalApi {
                     return answer;
                 }
             } catch (IOException e) {
-                continue;  // the next
+                continue;  // try the next server
             }
         }
         return null;
     }
 
-    /** Copies every object of every member to every other that says it has it not. */
+    /** Copies every blob to every server that lacks it. */
     Mirrored replicate() throws IOException, InterruptedException {
         int copies = 0;
         List<String> failed = new ArrayList<>();
@@ -82,13 +82,17 @@ final class OriginalApi {
         return new Mirrored(copies, failed);
     }
 
-    private HttpResponse<byte[]> post(String url, byte[] data, String... headers) throws IOException, InterruptedException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url)).POST(BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(data)));
-        return http.send((headers.length > 0 ? request.headers(headers) : request).build(), BodyHandlers.ofByteArray());
+    private HttpResponse<byte[]> post(String url, byte[] data, String... headers) throws IOException,
+            InterruptedException {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url))
+                .POST(BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(data)));
+        return http.send((headers.length > 0 ? request.headers(headers) : request).build(),
+                BodyHandlers.ofByteArray());
     }
 
-    private HttpResponse<byte[]> call(String verb, String url) throws IOException, InterruptedException {
-        return http.send(HttpRequest.newBuilder(URI.create(url)).method(verb, BodyPublishers.noBody()).build(), BodyHandlers.ofByteArray());
+    private HttpResponse<byte[]> call(String method, String url) throws IOException, InterruptedException {
+        return http.send(HttpRequest.newBuilder(URI.create(url)).method(method, BodyPublishers.noBody()).build(),
+                BodyHandlers.ofByteArray());
     }
 
     private static String[] metadata(HttpResponse<?> answer) {

@@ -21,16 +21,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes in the place of the original's blob servers and API servers: alone, and as a network. */
+/** Nodes replace the original blob servers and API servers, alone and as a network. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class OriginalClientsIT {
-    private static final String NOBODY = "http://127.0.0.1:1";
+    private static final String UNREACHABLE = "http://127.0.0.1:1";
     private static final Map<String, String> FAST = Map.of("gossip-period", "PT0.2S", "allow-private-peers", "true");
 
     @Test
-    void sos_19_and_20_an_original_api_server_stores_and_finds_by_our_nodes_past_one_that_is_down() throws Exception {
+    void sos_19_and_20_an_original_api_server_uses_our_nodes() throws Exception {
         try (TestNode one = TestNode.start(); TestNode other = TestNode.start()) {
-            OriginalApi api = new OriginalApi(NOBODY, one.uri("/sos").toString(), other.uri("").toString());
+            OriginalApi api = new OriginalApi(UNREACHABLE, one.uri("/sos").toString(), other.uri("").toString());
             byte[] data = random(300_000);
             assertThat(api.upload(data, "X-Mime-Type", "image/png", "X-Colour", "blue"))
                     .isEqualTo("{\"id\":\"" + Sha1.of(data) + "\",\"status\":\"OK\",\"size\":300000}");
@@ -40,18 +40,19 @@ class OriginalClientsIT {
             assertThat(header(got, "Content-Type")).isEqualTo("image/png");
 
             new Web(other).call("POST", "/blob/" + Sha1.of(random(7)), random(7));
-            assertThat(api.fetch(Sha1.of(random(7))).body()).as("which only the last has").isEqualTo(random(7));
-            assertThat(api.fetch("nobody")).isNull();
+            assertThat(api.fetch(Sha1.of(random(7))).body()).as("only on the last server").isEqualTo(random(7));
+            assertThat(api.fetch("unknown")).isNull();
         }
     }
 
     @Test
-    void sos_23_and_fault_9_an_original_replication_mirrors_every_blob_with_its_metadata_and_then_has_nothing_to_do() throws Exception {
+    void sos_23_and_fault_9_original_replication_copies_each_blob_once() throws Exception {
         try (TestNode one = TestNode.start(); TestNode other = TestNode.start()) {
             Web here = new Web(one);
             Web there = new Web(other);
             for (int size = 0; size < 20; size++) {
-                here.call("POST", "/blob/name" + size, random(size * 5_000), "X-Size", Integer.toString(size), "X-Mime-Type", "image/png");
+                here.call("POST", "/blob/name" + size, random(size * 5_000), "X-Size", Integer.toString(size),
+                        "X-Mime-Type", "image/png");
             }
             there.call("POST", "/upload", random(100), "X-Other", "way");
             OriginalApi job = new OriginalApi(one.uri("").toString(), other.uri("/sos").toString());
@@ -70,12 +71,13 @@ class OriginalClientsIT {
     }
 
     @Test
-    void sos_27_and_31_what_one_node_takes_every_node_gives_out_without_any_job_also_when_two_of_five_are_down(@TempDir Path folder)
+    void sos_27_and_31_serves_blobs_everywhere_with_two_nodes_down(@TempDir Path folder)
             throws Exception {
         Path key = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share");
         try (TestNetwork network = TestNetwork.startWithDirectory(5, key)) {
             byte[] data = random(400_000);
-            assertThat(new Web(network.node(0)).call("POST", "/upload", data, "X-Colour", "blue").statusCode()).isEqualTo(200);
+            assertThat(new Web(network.node(0)).call("POST", "/upload", data, "X-Colour", "blue").statusCode())
+                    .isEqualTo(200);
             new Web(network.node(1)).call("POST", "/blob/other", random(10));
             new Web(network.node(1)).call("POST", "/blob/other", random(20));
             for (int i = 0; i < 5; i++) {
@@ -93,7 +95,8 @@ class OriginalClientsIT {
                 }
                 assertThat(copies).as("7 leaves and a root, and two small objects, three times").isEqualTo(3 * 10);
             });
-            String[] all = IntStream.range(0, 5).mapToObj(i -> network.node(i).uri("").toString()).toArray(String[]::new);
+            String[] all = IntStream.range(0, 5).mapToObj(i -> network.node(i).uri("").toString())
+                    .toArray(String[]::new);
             assertThat(new OriginalApi(all).replicate()).isEqualTo(new OriginalApi.Mirrored(0, List.of()));
             network.stop(3);
             network.stop(4);
@@ -105,9 +108,9 @@ class OriginalClientsIT {
         }
     }
 
-    /** A cache of which server holds which id is not needed: that follows from the id. */
+    /** No location cache is needed, because an id determines its replicas. */
     @Test
-    void sos_34_a_node_that_has_not_what_it_is_asked_for_knows_whom_to_ask_and_asks_nobody_for_it_again() throws Exception {
+    void sos_34_fetches_directly_from_replicas_and_caches_the_result() throws Exception {
         try (TestNetwork network = TestNetwork.start(6, FAST)) {
             byte[] data = random(60_000);
             String path = "/fetch/" + Sha1.of(data);
@@ -116,36 +119,41 @@ class OriginalClientsIT {
             Awaitility.await().untilAsserted(() -> assertThat(IntStream.range(0, 6).filter(i ->
                     network.node(i).database().number(leaf) == 1)).hasSize(3));
             int[] others = IntStream.range(0, 6).filter(i -> network.node(i).database().number(leaf) == 0).toArray();
-            for (int asking : others) {
-                long[] before = IntStream.range(0, 6).mapToLong(i -> network.node(i).requests("/api/peer/fetch")).toArray();
-                assertThat(new Web(network.node(asking)).call("GET", path, null).body()).isEqualTo(data);
-                long[] asked = IntStream.range(0, 6).mapToLong(i -> network.node(i).requests("/api/peer/fetch") - before[i]).toArray();
-                assertThat(LongStream.of(asked).sum()).as("for its root and its leaf").isBetween(1L, 4L);
+            for (int reader : others) {
+                long[] before = IntStream.range(0, 6)
+                        .mapToLong(i -> network.node(i).requests("/api/peer/fetch")).toArray();
+                assertThat(new Web(network.node(reader)).call("GET", path, null).body()).isEqualTo(data);
+                long[] fetches = IntStream.range(0, 6)
+                        .mapToLong(i -> network.node(i).requests("/api/peer/fetch") - before[i]).toArray();
+                assertThat(LongStream.of(fetches).sum()).as("for its root and its leaf").isBetween(1L, 4L);
 
                 for (int again = 0; again < 5; again++) {
-                    assertThat(new Web(network.node(asking)).call("GET", path, null).body()).isEqualTo(data);
+                    assertThat(new Web(network.node(reader)).call("GET", path, null).body()).isEqualTo(data);
                 }
-                assertThat(IntStream.range(0, 6).mapToLong(i -> network.node(i).requests("/api/peer/fetch") - before[i]).sum())
-                        .as("what was fetched is kept for a while").isLessThanOrEqualTo(LongStream.of(asked).sum() + 4);
+                assertThat(IntStream.range(0, 6)
+                        .mapToLong(i -> network.node(i).requests("/api/peer/fetch") - before[i]).sum())
+                        .as("fetched chunks are cached").isLessThanOrEqualTo(LongStream.of(fetches).sum() + 4);
             }
         }
     }
 
-    /** Millions take longer to fill in than a test may; ops/bench/run does, and that time does not grow with them. */
+    /** Millions of ids are too slow to insert here; ops/bench/run checks that they do not slow requests down. */
     @Test
-    void sos_38_a_hundred_thousand_ids_are_listed_in_order_and_what_is_stored_among_them_is_found() throws Exception {
+    void sos_38_works_with_a_hundred_thousand_ids() throws Exception {
         try (TestNode node = TestNode.start()) {
             Web web = new Web(node);
             web.call("POST", "/blob/id000000", random(100));
             node.database().execute("""
-                    WITH first AS (SELECT * FROM apidrive.entry JOIN apidrive.version USING (space, entry, version, modified_at)
+                    WITH first AS (SELECT * FROM apidrive.entry
+                                     JOIN apidrive.version USING (space, entry, version, modified_at)
                                     WHERE key = 'id000000'),
                          added AS (INSERT INTO apidrive.entry (space, parent, key, version, modified_at)
                                    SELECT space, parent, 'id' || lpad(i::text, 6, '0'), version, modified_at
                                      FROM first, generate_series(1, 99999) AS i
                                    RETURNING entry)
                     INSERT INTO apidrive.version (space, entry, version, content, media_type, metadata, modified_at)
-                    SELECT space, added.entry, version, content, media_type, metadata, modified_at FROM first, added""");
+                    SELECT space, added.entry, version, content, media_type, metadata, modified_at
+                      FROM first, added""");
             String list = text(web.call("GET", "/blobs", null));
             String[] ids = list.substring(2, list.length() - 2).split("\",\"");
             assertThat(ids).hasSize(100_000).isSorted().startsWith("id000000", "id000001").endsWith("id099999");
@@ -156,12 +164,14 @@ class OriginalClientsIT {
     }
 
     @Test
-    void sos_19_and_fault_2_an_upload_at_a_full_node_goes_to_those_that_have_room() throws Exception {
+    void sos_19_and_fault_2_a_full_node_stores_on_its_peers() throws Exception {
         try (TestNetwork network = TestNetwork.start(3, FAST);
-             TestNode full = TestNode.start(Map.of("slots", "1", "gossip-period", "PT0.2S", "allow-private-peers", "true", "join",
+             TestNode full = TestNode.start(Map.of("slots", "1", "gossip-period", "PT0.2S", "allow-private-peers",
+                     "true", "join",
                      network.node(0).uri("").toString()))) {
             Web web = new Web(full);
-            Awaitility.await().untilAsserted(() -> assertThat(text(web.call("GET", "/api/drive/servers?state=active", null)).split("\"Id\""))
+            Awaitility.await().untilAsserted(() ->
+                    assertThat(text(web.call("GET", "/api/drive/servers?state=active", null)).split("\"Id\""))
                     .hasSize(5));
             byte[] data = random(600_000);
             HttpResponse<byte[]> upload = web.call("POST", "/upload", data);

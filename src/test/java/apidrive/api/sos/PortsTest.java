@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** SOS-14: uploads, downloads and blobs each on a port of their own, on which there is nothing else. */
+/** SOS-14: uploads, downloads and blobs each have a dedicated port that serves nothing else. */
 class PortsTest {
     private static final String INVALID = "Invalid method or location.";
     private static final String NOT_HOSTED = "404 - content is not hosted here.";
@@ -47,54 +47,62 @@ class PortsTest {
     }
 
     @Test
-    void sos_14_what_is_uploaded_on_one_is_fetched_on_another_and_read_as_a_blob_on_a_third() throws Exception {
+    void sos_14_all_three_ports_share_the_same_blobs() throws Exception {
         assertThat(call(UPLOAD, "POST", "/upload").body()).contains("\"id\":\"" + ID + "\"");
-        assertThat(HTTP.send(HttpRequest.newBuilder(uri(DOWNLOAD, "/fetch/" + ID + ".bin")).build(), BodyHandlers.ofByteArray()).body())
+        assertThat(HTTP.send(HttpRequest.newBuilder(uri(DOWNLOAD, "/fetch/" + ID + ".bin")).build(),
+                BodyHandlers.ofByteArray()).body())
                 .isEqualTo(DATA);
-        assertThat(HTTP.send(HttpRequest.newBuilder(uri(BLOB, "/sos/blob/" + ID)).build(), BodyHandlers.ofByteArray()).body())
-                .as("in the folder too, for who takes the path as it came").isEqualTo(DATA);
+        assertThat(HTTP.send(HttpRequest.newBuilder(uri(BLOB, "/sos/blob/" + ID)).build(),
+                BodyHandlers.ofByteArray()).body())
+                .as("the path prefix works on this port too").isEqualTo(DATA);
         assertThat(call(BLOB, "GET", "/blobs").body()).isEqualTo("[\"" + ID + "\"]");
     }
 
     @ParameterizedTest
-    @CsvSource({"GET,/fetch/x", "GET,/upload", "PUT,/upload", "GET,/blob/x", "POST,/blob/x", "GET,/blobs", "GET,/alive", "GET,/", "GET,/admin/",
-            "GET,/health/ready", "GET,/metrics", "GET,/api/drive/slots", "PUT,/api/drive/chunk", "POST,/api/peer/ping", "GET,/sos/fetch/x",
+    @CsvSource({"GET,/fetch/x", "GET,/upload", "PUT,/upload", "GET,/blob/x", "POST,/blob/x", "GET,/blobs",
+            "GET,/alive", "GET,/", "GET,/admin/",
+            "GET,/health/ready", "GET,/metrics", "GET,/api/drive/slots", "PUT,/api/drive/chunk", "POST,/api/peer/ping",
+            "GET,/sos/fetch/x",
             "GET,/sos/alive", "GET,/sos/"})
-    void sos_14_on_the_port_of_uploads_there_is_nothing_else(String verb, String path) throws Exception {
-        assertRefused(call(UPLOAD, verb, path), INVALID);
+    void sos_14_the_upload_port_serves_nothing_else(String method, String path) throws Exception {
+        assertRefused(call(UPLOAD, method, path), INVALID);
     }
 
     @ParameterizedTest
-    @CsvSource({"POST,/upload", "POST,/fetch/x", "GET,/blob/x", "POST,/blob/x", "GET,/alive", "GET,/", "GET,/health/ready", "GET,/api/drive/slots",
+    @CsvSource({"POST,/upload", "POST,/fetch/x", "GET,/blob/x", "POST,/blob/x", "GET,/alive", "GET,/",
+            "GET,/health/ready", "GET,/api/drive/slots",
             "POST,/sos/upload"})
-    void sos_14_on_the_port_of_downloads_there_is_nothing_else(String verb, String path) throws Exception {
-        assertRefused(call(DOWNLOAD, verb, path), INVALID);
+    void sos_14_the_download_port_serves_nothing_else(String method, String path) throws Exception {
+        assertRefused(call(DOWNLOAD, method, path), INVALID);
     }
 
     @ParameterizedTest
-    @CsvSource({"POST,/upload", "GET,/fetch/x", "GET,/", "GET,/health/ready", "GET,/api/drive/slots", "PUT,/blob", "POST,/sos/upload"})
-    void sos_14_on_the_port_of_blobs_there_is_nothing_else(String verb, String path) throws Exception {
-        assertRefused(call(BLOB, verb, path), NOT_HOSTED);
+    @CsvSource({"POST,/upload", "GET,/fetch/x", "GET,/", "GET,/health/ready", "GET,/api/drive/slots", "PUT,/blob",
+            "POST,/sos/upload"})
+    void sos_14_the_blob_port_serves_nothing_else(String method, String path) throws Exception {
+        assertRefused(call(BLOB, method, path), NOT_HOSTED);
     }
 
     @ParameterizedTest
     @CsvSource({"POST,/upload", "GET,/fetch/x", "GET,/blobs", "GET,/sos/blobs"})
-    void a_protocol_that_is_not_open_on_all_ports_is_not_on_the_others(String verb, String path) {
+    void the_main_port_does_not_serve_disabled_protocols(String method, String path) {
         Web web = new Web(node);
-        assertThat(problem(web.call(verb, path, verb.equals("POST") ? DATA : null))).isEqualTo("not-found");
+        assertThat(problem(web.call(method, path, method.equals("POST") ? DATA : null))).isEqualTo("not-found");
         assertThat(web.call("GET", "/health/ready", null).statusCode()).isEqualTo(200);
         assertThat(text(web.call("GET", "/", null))).contains("API Drive");
     }
 
-    private static void assertRefused(HttpResponse<String> answer, String words) {
+    private static void assertRefused(HttpResponse<String> answer, String expectedText) {
         assertThat(answer.statusCode()).isEqualTo(404);
-        assertThat(answer.body()).isEqualTo(words);
-        assertThat(answer.headers().firstValue("Content-Type").orElseThrow()).isEqualToIgnoringWhitespace("text/plain; charset=utf-8");
+        assertThat(answer.body()).isEqualTo(expectedText);
+        assertThat(answer.headers().firstValue("Content-Type").orElseThrow())
+                .isEqualToIgnoringWhitespace("text/plain; charset=utf-8");
     }
 
-    private static HttpResponse<String> call(int port, String verb, String path) throws Exception {
+    private static HttpResponse<String> call(int port, String method, String path) throws Exception {
         return HTTP.send(HttpRequest.newBuilder(uri(port, path))
-                .method(verb, verb.equals("GET") ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(DATA)).build(), BodyHandlers.ofString());
+                .method(method, method.equals("GET") ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(DATA))
+                .build(), BodyHandlers.ofString());
     }
 
     private static URI uri(int port, String path) {

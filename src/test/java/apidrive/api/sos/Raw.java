@@ -4,17 +4,17 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** One exchange to the byte, without what a library makes of it. */
+/** Sends a request over a plain socket, so that no HTTP library changes its bytes. */
 final class Raw {
-    private static final int PATIENCE_MILLIS = 20_000;
+    private static final int TIMEOUT_MILLIS = 20_000;
 
     private Raw() {
     }
 
-    /** Everything that comes until the server ends the connection, each byte a character. */
+    /** Returns everything that the server sends until it closes the connection, one character for each byte. */
     static String exchange(int port, String request) throws IOException {
         try (Socket socket = new Socket("127.0.0.1", port)) {
-            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
             socket.getOutputStream().flush();
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);

@@ -4,7 +4,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** What the tests compare ids with. */
+/** Computes the hashes that SOS uses as ids. */
 final class Sha1 {
     private Sha1() {
     }

@@ -54,7 +54,8 @@ class CloudstrypeAccountsIT {
         smtp.start();
         smtp.setUser("drive@example.org", "secret");
         node = TestNode.start(Map.of("registration", "true", "public-access", "none", "url", "https://drive.example",
-                "smtp-url", "smtp://drive%40example.org@127.0.0.1:" + setup.getPort(), "smtp-from", "drive@example.org",
+                "smtp-url", "smtp://drive%40example.org@127.0.0.1:" + setup.getPort(), "smtp-from",
+                "drive@example.org",
                 "smtp-password-file", Files.writeString(folder.resolve("password"), "secret").toString()));
         stranger = new FormClient(Person.stranger(node));
         admin = new FormClient(Person.administrator(node));

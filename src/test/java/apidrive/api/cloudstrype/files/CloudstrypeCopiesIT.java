@@ -29,7 +29,8 @@ class CloudstrypeCopiesIT {
         try (TestNetwork network = TestNetwork.startWithDirectory(4, key)) {
             Client ada = new Client(Client.create(network.node(0), "ada").person().at(network.node(1)));
             Map<String, Integer> copiesById = new HashMap<>();
-            Map.of("none", 1, "raid1(1)", 1, "raid1-2", 2, "raid1(3)", 3, "raid1(4)", 4).forEach((durability, copies) ->
+            Map.of("none", 1, "raid1(1)", 1, "raid1-2", 2, "raid1(3)", 3, "raid1(4)", 4)
+                    .forEach((durability, copies) ->
                     copiesById.put(store(ada, "durability=" + durability), copies));
             ada.post("options/", "{'raid_replicas': 1}").is(200);
             copiesById.put(store(ada, "encryption=aes256"), 2);

@@ -164,7 +164,8 @@ class OAuthIT {
         assertThat(Web.header(ada.person().call("GET", "/oauth2/authorize/?" + query, null), "Location"))
                 .isEqualTo("/account/#authorize/" + query);
         ada.expect(400, "POST /oauth2/authorize/?" + query + "&redirect_uri=" + REDIRECT + "/x", "allow", "true");
-        Stream.of("javascript:alert(1)", "http://app.example/", "http://localhost.evil.example/", REDIRECT + "#a", "/a")
+        Stream.of("javascript:alert(1)", "http://app.example/", "http://localhost.evil.example/", REDIRECT + "#a",
+                "/a")
                 .forEach(uri -> maker.expect(400, REGISTER, "name", "Bad", "redirect_uris", uri));
     }
 
@@ -227,7 +228,8 @@ class OAuthIT {
 
     /** Ada answers a valid request with these changes. Returns where her browser goes. */
     private String consent(String... changes) {
-        return ada.expect(200, "POST /oauth2/authorize/", changed(Map.of("client_id", clientId, "response_type", "code",
+        return ada.expect(200, "POST /oauth2/authorize/",
+                changed(Map.of("client_id", clientId, "response_type", "code",
                 "code_challenge", CHALLENGE, "code_challenge_method", "S256", "allow", "true"), changes))
                 .get("location");
     }
