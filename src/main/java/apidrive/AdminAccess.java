@@ -20,7 +20,7 @@ public final class AdminAccess {
     public static String link(NodeConfig config) {
         try (NodeDatabase node = NodeDatabase.join(config)) {
             Database database = new Database(node.runner());
-            return AdminLink.make(database, config.url(), ACTOR, new DatabaseClock(database));
+            return AdminLink.create(database, config.url(), ACTOR, new DatabaseClock(database));
         } catch (SqlFailure failure) {
             throw new IllegalStateException(failure.is(SqlFailure.UNDEFINED_TABLE)
                     ? "The database has no tables of this build yet: start the node once." : failure.getMessage(),

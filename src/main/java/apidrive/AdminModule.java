@@ -105,7 +105,7 @@ final class AdminModule implements AutoCloseable {
         jobs.start(history);
         if (audit.isEmpty()) {
             LOG.info("the admin page opens once, within {} hours, at {} ; 'apidrive admin-link' makes another link",
-                    AdminLink.LIFETIME.toHours(), AdminLink.make(database, config.url(), "first start", clock));
+                    AdminLink.LIFETIME.toHours(), AdminLink.create(database, config.url(), "first start", clock));
         }
     }
 
@@ -165,7 +165,7 @@ final class AdminModule implements AutoCloseable {
         ReplicationModule replication = storage.replication();
         TreeFindings findings =
                 new TreeFindings(replication.chunks(), replication.repairRequests(), new PostgresPins(database));
-        ObjectReader reader = storage.objects().reader(replication.chunks()::look);
+        ObjectReader reader = storage.objects().reader(replication.chunks()::peek);
         return new FsckResource(Map.of(
                 "files", new TreeCheck(drive.contents(), reader, replication.locator(), findings, clock),
                 "objects", new TreeCheck(storage.objects().pins(), reader, replication.locator(), findings, clock),

@@ -29,7 +29,7 @@ final class ChunkModule implements AutoCloseable {
         this.clock = context.leaseClock();
         this.lease = new Lease(config.chunks().lifetime());
         this.store = new PostgresChunkStore(database, config.chunks().slots(), lease);
-        store.openAhead(clock.instant());
+        store.createPartitionsAhead(clock.instant());
         this.inventory = new PostgresInventory(database);
         this.blocks = new PostgresBlockList(database);
         this.service = new ChunkService(store, inventory, blocks, clock, lease, limits(config), context.metrics());
@@ -68,12 +68,12 @@ final class ChunkModule implements AutoCloseable {
         service.close();
     }
 
-    private static ChunkService.Bounds limits(NodeConfig config) {
+    private static ChunkService.Limits limits(NodeConfig config) {
         NodeConfig.Store writes = config.chunks().store();
         NodeConfig.Read reads = config.chunks().read();
         int otherConnections = config.postgres().pool() - writes.writers() - reads.readers();
         long cacheBytes = config.chunks().cacheBytes() * 3 / 4;  // the rest caches chunks from peers
-        return new ChunkService.Bounds(writes.writers(), writes.queue(), writes.patience(), reads.readers(),
+        return new ChunkService.Limits(writes.writers(), writes.queue(), writes.maxWait(), reads.readers(),
                 otherConnections, reads.queue(), cacheBytes);
     }
 }

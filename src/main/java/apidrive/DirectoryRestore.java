@@ -121,7 +121,7 @@ public final class DirectoryRestore {
 
     private static Stream<AvailableDump> dumps(PeerClient peers, URI node) {
         try {
-            return DumpList.ask(peers, node).stream().map(dump -> new AvailableDump(node, dump));
+            return DumpList.fetch(peers, node).stream().map(dump -> new AvailableDump(node, dump));
         } catch (ProblemException | PeerFailure e) {
             LOG.warn("{} does not answer: {}", node, e.getMessage());
             return Stream.empty();

@@ -77,7 +77,7 @@ final class DriveModule implements AutoCloseable {
                 objects.responder(), chunks, access.authenticator());
         this.servlets = List.of(new FilesServlet(parts, traffic.metrics(), rateLimit),
                 new LinkServlet(parts, new Links(database, clock), traffic.metrics(), rateLimit));
-        this.blobs = new Blobs(new Blobs.Parts(files, directory, listing, objects.writer(), objects.reader(),
+        this.blobs = new Blobs(new Blobs.Services(files, directory, listing, objects.writer(), objects.reader(),
                 objects.responder(), chunks, traffic.addresses()), objects.downloadLimit(), rateLimit,
                 config.protocols().sosStrict());
         this.dtfc = new DtfcModule(context, storage, this, traffic, isReady);

@@ -41,7 +41,7 @@ final class DtfcModule implements AutoCloseable {
         LocalObjects localObjects = new LocalObjects(objects.reader(storage.local().service()::retrieve),
                 storage.local().inventory(), context.leaseClock());
         DownloadHandler downloads = new DownloadHandler(objects.reader(), localObjects, objects.responder());
-        this.peers = new PeerReader(peerAddresses, PeerReader.Patience.USUAL, config.objects().most());
+        this.peers = new PeerReader(peerAddresses, PeerReader.Timeouts.DEFAULT, config.objects().maxBytes());
         PeerFetch peerFetch = new PeerFetch(new PeerList(settings.peerFile(), config.url(), peerAddresses), peers,
                 uploads, contents);
         this.protocol = new DtfcProtocol(uploads, downloads, peerFetch, contents, switches, isReady, settings,

@@ -96,7 +96,7 @@ final class MembershipModule implements AutoCloseable {
             for (Member member : page.stream().filter(Member::reachable).toList()) {
                 boolean isSelf = member.id().equals(membership.id());
                 total += member.profile().slots();
-                used += (isSelf ? membership.vitals() : member.vitals().orElse(LoadReport.NONE)).slotsUsed();
+                used += (isSelf ? membership.loadReport() : member.loadReport().orElse(LoadReport.NONE)).slotsUsed();
             }
             page = membership.table().page(page.get(page.size() - 1).id(), MemberTable.MAX_PAGE);
         }
@@ -144,7 +144,7 @@ final class MembershipModule implements AutoCloseable {
         if (isClosed()) {
             routes.add(dumps);
         }
-        return new PeerServlet(signer, routes, membership::isMember, membership.refusals(), traffic.metrics(),
+        return new PeerServlet(signer, routes, membership::isMember, membership.rejections(), traffic.metrics(),
                 traffic.rateLimit());
     }
 

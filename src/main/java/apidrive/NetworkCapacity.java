@@ -21,7 +21,7 @@ record NetworkCapacity(Membership membership, ChunkService chunks, int copies) i
                 membership.table().page(NodeId.LOWEST, MemberTable.MAX_PAGE).stream()
                         .filter(member -> member.reachable() && !member.id().equals(membership.id()))
                         .map(member -> new Slots(member.profile().slots(),
-                                member.vitals().orElse(LoadReport.NONE).slotsUsed())))
+                                member.loadReport().orElse(LoadReport.NONE).slotsUsed())))
                 .filter(slots -> slots.total() > 0).toList();
         double bytesPerSlot = (double) Chunk.MAX_BYTES / Math.max(1, Math.min(copies, nodes.size()));
         return new Capacity((long) (nodes.stream().mapToDouble(Slots::total).sum() * bytesPerSlot),

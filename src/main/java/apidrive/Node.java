@@ -141,7 +141,7 @@ public final class Node implements AutoCloseable {
         chunks.start(jobs);
         jobs.start(traffic.quota());
         jobs.start(new ClockJob(context.clock(), context.leaseClock()));
-        jobs.start(network.membership().keeping());
+        jobs.start(network.membership().persister());
         replication.start(jobs);
         objects.start(jobs);
         drive.start(jobs);
@@ -220,7 +220,7 @@ public final class Node implements AutoCloseable {
         List<Filter> all = new ArrayList<>();
         all.add(new AbortedResponseFilter());
         all.add(access.forwardedVerifier());
-        all.add(new ProtocolFilter(drive.protocols(), context.config().protocols(), PageFilter::isOurs,
+        all.add(new ProtocolFilter(drive.protocols(), context.config().protocols(), PageFilter::isNative,
                 access.authenticator(), traffic.metrics()));
         all.add(new PageFilter());
         access.proxy().ifPresent(proxy -> all.add(new ForwardingFilter(proxy, traffic.metrics())));

@@ -106,7 +106,7 @@ final class NodeFilter implements Filter {
             response.setContentType(Format.JSON_TYPE);
             response.getWriter().write("{\"Status\":\"up\"}");
         } else {
-            ContentNegotiation.settle(request);
+            ContentNegotiation.negotiate(request);
             ProblemAnswers.of(NOT_READY.because(reason, RETRY), request).write(response);
         }
     }
@@ -131,7 +131,7 @@ final class NodeFilter implements Filter {
             String path = RequestPath.of((HttpServletRequest) request);
             for (ApiServlet servlet : servlets) {
                 for (String served : servlet.paths()) {
-                    boolean isBelow = servlet.below().isPresent() && path.startsWith(served + "/");
+                    boolean isBelow = servlet.subPath().isPresent() && path.startsWith(served + "/");
                     if (isBelow || path.equals(served)) {
                         String below = isBelow ? path.substring(served.length()) : null;
                         servlet.service(new MappedRequest((HttpServletRequest) request, served, below), response);

@@ -8,9 +8,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import apidrive.config.NodeConfig;
 import apidrive.sql.Outage;
 import jakarta.servlet.DispatcherType;
@@ -18,6 +15,8 @@ import jakarta.servlet.FilterRegistration;
 import jakarta.servlet.ServletContext;
 import jakarta.servlet.ServletContextEvent;
 import jakarta.servlet.ServletContextListener;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Starts and stops a node together with the web application.
@@ -119,7 +118,7 @@ public final class NodeListener implements ServletContextListener {
             try {
                 return Node.start(settings, UNLIMITED);
             } catch (RuntimeException e) {
-                if (!Outage.logged(e)) {
+                if (!Outage.logIfOutage(e)) {
                     throw e;
                 }
                 Thread.sleep(RETRY_MILLIS);

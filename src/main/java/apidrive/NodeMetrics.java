@@ -62,7 +62,7 @@ final class NodeMetrics implements AutoCloseable {
         gauge("apidrive.peer.health", "Extra periods between probes, up to 8; 0 while peers answer in time",
                 membership::localHealth);
         for (RejectionReason reason : RejectionReason.values()) {
-            FunctionCounter.builder("apidrive.peer.refused", membership, source -> source.refusals().of(reason))
+            FunctionCounter.builder("apidrive.peer.refused", membership, source -> source.rejections().of(reason))
                     .tag("reason", reason.name().toLowerCase(Locale.ROOT))
                     .description("Refused calls and announcements of peers").register(registry);
         }
@@ -72,10 +72,10 @@ final class NodeMetrics implements AutoCloseable {
         RepairJobs repair = replication.repair();
         gauge("apidrive.replication.queue", "Chunks waiting to be sent to peers", replication.writer()::waiting);
         databaseGauge("apidrive.heal.copies", "Copies in this node's heal queue",
-                () -> repair.backlog(clock.instant()).needs());
+                () -> repair.backlog(clock.instant()).hints());
         databaseGauge("apidrive.heal.chunks", "Chunks in this node's heal queue",
                 () -> repair.backlog(clock.instant()).chunks());
-        Gauge.builder("apidrive.repair.rate", () -> repair.budget().rate()).baseUnit("bytes")
+        Gauge.builder("apidrive.repair.rate", () -> repair.throttle().rate()).baseUnit("bytes")
                 .description("Current limit of heal and scrub, in bytes per second").register(registry);
         FunctionCounter.builder("apidrive.healed.copies", repair, jobs -> jobs.heal().healed())
                 .description("Copies that the heal job created, on this node or on peers").register(registry);
@@ -88,8 +88,8 @@ final class NodeMetrics implements AutoCloseable {
     }
 
     void registerObjects(ObjectModule objects) {
-        gauge("apidrive.object.uploads", "Object uploads in progress", objects.uploadLimit()::taken);
-        gauge("apidrive.object.downloads", "Object downloads in progress", objects.downloadLimit()::taken);
+        gauge("apidrive.object.uploads", "Object uploads in progress", objects.uploadLimit()::running);
+        gauge("apidrive.object.downloads", "Object downloads in progress", objects.downloadLimit()::running);
     }
 
     /** Registers counters for the jobs that have been started so far. */

@@ -73,11 +73,11 @@ final class ObjectModule implements AutoCloseable {
         this.downloadLimit = new TransferLimit("downloads", limits.downloads());
         this.readers = source -> new ObjectReader(source, lookup, limits.readAhead(), fetchPool);
         this.reader = readers.apply(chunks::retrieve);
-        this.writer = new ObjectWriter(chunks, lookup, uploadLimit, limits.most());
-        this.pinner = new ObjectPinner(chunks, limits.most());
+        this.writer = new ObjectWriter(chunks, lookup, uploadLimit, limits.maxBytes());
+        this.pinner = new ObjectPinner(chunks, limits.maxBytes());
         Uploads uploads = new Uploads(database, chunks, network.self(),
-                new UploadAppend.Reading(chunks, limits.readAhead(), fetchPool), clock,
-                uploadLimit, limits.most(), limits.uploadLifetime());
+                new UploadAppend.LeafSource(chunks, limits.readAhead(), fetchPool), clock,
+                uploadLimit, limits.maxBytes(), limits.uploadLifetime());
         this.cleanup = new ObjectCleanupJob(uploads, pins);
         this.handoff = new ObjectHandoffJob(pins, reader, pinner, network, client);
         this.responder = new ObjectResponder(downloadLimit);

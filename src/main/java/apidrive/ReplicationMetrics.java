@@ -45,19 +45,19 @@ final class ReplicationMetrics {
         copies.register(status.copies().entrySet().stream().<Row<?>>map(entry -> Row.of(Tags.of(
                 "wanted", entry.getKey().wanted().map(Object::toString).orElse("unknown"),
                 "known", Integer.toString(entry.getKey().known())), entry.getValue())).toList(), true);
-        risk.register(status.only().entrySet().stream()
+        risk.register(status.soleCopies().entrySet().stream()
                 .sorted(Map.Entry.comparingByValue((one, other) -> Long.compare(other, one)))
                 .limit(MAX_SERVERS).<Row<?>>map(server ->
                 Row.of(Tags.of("server", server.getKey().toString()), server.getValue())).toList(), true);
-        parts.register(status.parts().entrySet().stream().<Row<?>>map(entry ->
-                Row.of(Tags.of("whole", entry.getKey().toString()), entry.getValue().parts())).toList(), true);
+        parts.register(status.partitions().entrySet().stream().<Row<?>>map(entry ->
+                Row.of(Tags.of("whole", entry.getKey().toString()), entry.getValue().count())).toList(), true);
         compared.register(List.of(
                 outcome("same", status, one -> one.error().isEmpty() && one.different().isEmpty()),
                 outcome("different", status, one -> one.error().isEmpty() && !one.different().isEmpty()),
                 outcome("failed", status, one -> one.error().isPresent())), true);
     }
 
-    private static Row<?> outcome(String name, ReplicationStatus status, Predicate<SyncJob.Compared> matches) {
+    private static Row<?> outcome(String name, ReplicationStatus status, Predicate<SyncJob.Comparison> matches) {
         return Row.of(Tags.of("outcome", name), status.comparisons().values().stream().filter(matches).count());
     }
 }

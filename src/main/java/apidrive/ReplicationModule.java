@@ -17,6 +17,7 @@ import apidrive.chunk.Slots;
 import apidrive.chunk.postgres.PostgresPins;
 import apidrive.chunk.postgres.PostgresReleases;
 import apidrive.config.NodeConfig;
+import apidrive.job.DelayedExecutor;
 import apidrive.job.JobRunner;
 import apidrive.peer.transport.PeerRoute;
 import apidrive.replication.ChunkBlocker;
@@ -39,7 +40,6 @@ import apidrive.replication.status.ReplicationStatus;
 import apidrive.replication.status.ReplicationStatusCollector;
 import apidrive.replication.status.ReplicationStatusJob;
 import apidrive.replication.status.ReplicationStatusTable;
-import apidrive.replication.write.DelayedTasks;
 import apidrive.replication.write.ReplicatedWriter;
 import apidrive.replication.write.WriteConcern;
 import apidrive.sql.Database;
@@ -55,9 +55,9 @@ final class ReplicationModule implements AutoCloseable {
     private static final int LOW_SPACE_DIVISOR = 20;  // below 1/20 free slots, deleted files are released immediately
 
     private final ExecutorService calls = threads();
-    private final DelayedTasks delayedCopies = new DelayedTasks(ReplicatedWriter.LEISURE);
-    private final DelayedTasks hedgedWrites = new DelayedTasks(ReplicatedWriter.HURRY);
-    private final DelayedTasks hedgedReads = new DelayedTasks(HedgedReader.HEDGE);
+    private final DelayedExecutor delayedCopies = new DelayedExecutor(ReplicatedWriter.LINGER);
+    private final DelayedExecutor hedgedWrites = new DelayedExecutor(ReplicatedWriter.HEDGE_DELAY);
+    private final DelayedExecutor hedgedReads = new DelayedExecutor(HedgedReader.HEDGE_DELAY);
     private final ReplicatedChunks chunks;
     private final RepairJobs repair;
     private final ReplicatedWriter writer;
@@ -96,17 +96,17 @@ final class ReplicationModule implements AutoCloseable {
             membership.requireNoSuccessor(peer);  // a node that was replaced must not release pins
             return peers.replicaStore(peer);
         };
-        this.releaseJob = new PinReleaseJob(releases, network, receivers, localChunks::forget,
+        this.releaseJob = new PinReleaseJob(releases, network, receivers, localChunks::evict,
                 () -> isFull(localChunks.slots()), context.clock(), clock, calls);
         this.collector = new PinCollectorJob(network, peers, new PostgresPins(database), releaseJob,
-                repair.heal()::takeMissedRelease);
+                repair.heal()::pollMissedRelease);
         this.replicaStore = new LocalReplicaStore(localChunks, network, queue, releaseJob, lease, clock);
         this.locator = new ReplicaLocator(network, peers, replicaStore, calls);
         this.repairRequests = new RepairRequests(network, queue, clock);
         this.blocker = new ChunkBlocker(network, peers, localChunks.blocks(), clock);
         this.statusCollector = new ReplicationStatusCollector(network, new ChunkCounts(database, network.self()),
                 repair.sync(), settings.copies());
-        this.statusTable = new ReplicationStatusTable(database, clock::real);
+        this.statusTable = new ReplicationStatusTable(database, clock::toRealTime);
         this.statusMetrics = new ReplicationMetrics(context.metrics(), clock);
     }
 
@@ -140,11 +140,11 @@ final class ReplicationModule implements AutoCloseable {
 
     /** The routes through which peers read and write this node's chunks. */
     List<PeerRoute> routes() {
-        return Stream.of(ReplicaRpc.values()).map(route -> route.to(replicaStore)).toList();
+        return Stream.of(ReplicaRpc.values()).map(route -> route.route(replicaStore)).toList();
     }
 
     void start(JobRunner jobs) {
-        jobs.start(writer.receipts(), clock);
+        jobs.start(writer.hintAckJob(), clock);
         jobs.start(releaseJob);
         jobs.start(collector, clock);
         repair.jobs().forEach(job -> jobs.start(job, clock));

@@ -74,7 +74,7 @@ public class Browser implements AutoCloseable {
     }
 
     /** Clears the console and network logs, then opens the page. */
-    public void openAnew(URI page) {
+    public void clearLogsAndOpen(URI page) {
         driver.get("about:blank");
         driver.manage().logs().get(LogType.BROWSER);
         driver.manage().logs().get(LogType.PERFORMANCE);
@@ -118,7 +118,7 @@ public class Browser implements AutoCloseable {
     }
 
     /** Returns the console warnings and errors since the last call. */
-    public List<String> complaints() {
+    public List<String> consoleWarnings() {
         return driver.manage().logs().get(LogType.BROWSER).getAll().stream()
                 .filter(entry -> entry.getLevel().intValue() >= Level.WARNING.intValue()).map(LogEntry::getMessage)
                 .filter(message -> !message.contains("'beforeunload'")).toList();  // a test left a busy page
@@ -137,7 +137,7 @@ public class Browser implements AutoCloseable {
     }
 
     /** Fails if the browser sent a request to another origin since the last call. */
-    public void assertAsksOnly(String origin) {
+    public void assertRequestsOnlyTo(String origin) {
         List<String> urls = driver.manage().logs().get(LogType.PERFORMANCE).getAll().stream().map(LogEntry::getMessage)
                 .filter(message -> message.contains("\"Network.requestWillBeSent\""))
                 .map(message -> message.replaceAll("(?s).*\"request\":\\{.*?\"url\":\"(.*?)\".*", "$1"))

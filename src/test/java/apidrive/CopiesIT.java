@@ -15,14 +15,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
+import apidrive.wire.Chunk;
+import apidrive.wire.Document;
+import apidrive.wire.Format;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-
-import apidrive.wire.Chunk;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
 
 /** Replication with three copies per chunk, on real nodes that each have their own database. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -171,7 +170,7 @@ class CopiesIT {
     }
 
     private TestNode join() {
-        TestDatabase database = TestDatabase.opened();
+        TestDatabase database = TestDatabase.withPartitions();
         databases.add(database);
         Map<String, String> settings =
                 new HashMap<>(Map.of("zone", "z" + nodes.size() % 3, "allow-private-peers", "true",

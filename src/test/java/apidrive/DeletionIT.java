@@ -133,8 +133,8 @@ class DeletionIT {
         }
         Awaitility.await().atMost(SOON).untilAsserted(() -> assertThat(chunks(0)).isEqualTo(before));
         assertThat(store(1, again)).isEqualTo(stored);
-        network.startAgain(2);
-        network.awaitWhole();
+        network.restart(2);
+        network.awaitAllActive();
 
         Awaitility.await().atMost(SOON.multipliedBy(3)).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
             admin(2).send("POST", "network/sync", null);

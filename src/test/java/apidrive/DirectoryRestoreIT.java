@@ -41,7 +41,7 @@ class DirectoryRestoreIT {
         Map<String, String> settings = withWindow(key);
         byte[] kept = Web.random(200_000);
         byte[] deleted = Web.random(100_000);
-        try (TestDatabase lost = TestDatabase.opened(); TestDatabase empty = TestDatabase.migrated()) {
+        try (TestDatabase lost = TestDatabase.withPartitions(); TestDatabase empty = TestDatabase.migrated()) {
             TestNode first = TestNode.start(lost, settings);
             String token = new JoinToken(first.uri(""), first.uri(""),
                     new NodeConfig.Key(Files.readAllBytes(key))).text();

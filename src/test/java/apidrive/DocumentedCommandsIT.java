@@ -168,7 +168,7 @@ class DocumentedCommandsIT {
             assertThat(web.call("POST", "/blob/note", "a note".getBytes(UTF_8)).statusCode()).isEqualTo(200);
             assertThat(web.call("PUT", "/api/drive/files/public/photos/one", "a photo".getBytes(UTF_8)).statusCode())
                     .isEqualTo(201);
-            String root = web.stored("an object".getBytes(UTF_8));
+            String root = web.store("an object".getBytes(UTF_8));
             String id = storeOnOtherNodes(node);
             network.stop(3);
             String server = dead(web);

@@ -13,15 +13,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
+import apidrive.admin.AdminCaller;
+import apidrive.wire.Document;
+import apidrive.wire.Format;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-
-import apidrive.admin.AdminCaller;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
 
 /**
  * Two nodes with the same identity, because one runs on a copy of the other's database. A third node observes them.
@@ -30,8 +29,8 @@ import apidrive.wire.Format;
 class DuplicatesIT {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
-    private final TestDatabase database = TestDatabase.opened();
-    private final TestDatabase thirdDatabase = TestDatabase.opened();
+    private final TestDatabase database = TestDatabase.withPartitions();
+    private final TestDatabase thirdDatabase = TestDatabase.withPartitions();
     private final List<AutoCloseable> opened = new ArrayList<>(List.of(database, thirdDatabase));
     private final int port = Ports.next();
     private TestNode third;

@@ -18,15 +18,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
+import apidrive.admin.AdminCaller;
+import apidrive.wire.Document;
+import apidrive.wire.Format;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-
-import apidrive.admin.AdminCaller;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
 
 /** Joining and failure detection, on real nodes that each have their own database. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -164,7 +163,7 @@ class NetworkIT {
     }
 
     private TestDatabase database() {
-        TestDatabase database = TestDatabase.opened();
+        TestDatabase database = TestDatabase.withPartitions();
         databases.add(database);
         return database;
     }

@@ -19,7 +19,7 @@ class NodeListenerTest {
 
     @Test
     void answers_503_until_the_database_is_up_then_starts() throws Exception {
-        try (TestDatabase database = TestDatabase.opened()) {
+        try (TestDatabase database = TestDatabase.withPartitions()) {
             database.executeOutside("ALTER DATABASE " + database.name() + " RENAME TO away");
             try (TestNode node = TestNode.startLater(database)) {
                 HttpResponse<String> refused = get(node, "/api/drive/slots");
@@ -52,7 +52,7 @@ class NodeListenerTest {
 
     @Test
     void a_container_can_stop_a_node_that_waits_for_its_database() {
-        try (TestDatabase database = TestDatabase.opened()) {
+        try (TestDatabase database = TestDatabase.withPartitions()) {
             database.executeOutside("ALTER DATABASE " + database.name() + " RENAME TO away");
             TestNode.startLater(database).close();
             assertThat(Thread.getAllStackTraces().keySet())

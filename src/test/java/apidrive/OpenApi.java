@@ -83,23 +83,23 @@ public final class OpenApi {
         JsonNode media = response.path("content").path(type);
         assertThat(media.isObject()).as(what + " as " + type).isTrue();
         if (JSON_TYPES.contains(type)) {
-            assertThat(faults(media.path("schema"), tree(answer.body()))).as(what).isEmpty();
+            assertThat(validate(media.path("schema"), tree(answer.body()))).as(what).isEmpty();
         }
     }
 
     /** Validates a JSON text against the named schema of the document; returns the errors. */
-    public static List<Error> faults(String schema, String json) {
-        return faults(DOCUMENT.at("/components/schemas/" + schema), tree(json.getBytes(UTF_8)));
+    public static List<Error> validate(String schema, String json) {
+        return validate(DOCUMENT.at("/components/schemas/" + schema), tree(json.getBytes(UTF_8)));
     }
 
     /** Returns the examples that do not match their schema, each with its error. */
     public static Stream<String> wrongExamples() {
         return DOCUMENT.findParents("example").stream().filter(parent -> parent.has("schema")).flatMap(parent ->
-                faults(parent.path("schema"), parent.path("example")).stream()
+                validate(parent.path("schema"), parent.path("example")).stream()
                 .map(error -> parent.path("example") + ": " + error));
     }
 
-    private static List<Error> faults(JsonNode schema, JsonNode value) {
+    private static List<Error> validate(JsonNode schema, JsonNode value) {
         ObjectNode whole = schema.deepCopy();
         whole.set(COMPONENTS, DOCUMENT.path(COMPONENTS));
         return SCHEMAS.getSchema(whole).validate(value,

@@ -61,12 +61,12 @@ public final class TestDatabase implements AutoCloseable {
     /**
      * A migrated database that already has the expiry partitions for the default lifetime, which are slow to create.
      */
-    public static TestDatabase opened() {
-        return opened(BEGIN);
+    public static TestDatabase withPartitions() {
+        return withPartitions(BEGIN);
     }
 
     /** A migrated database with the expiry partitions that a node creates when it starts at {@code now}. */
-    public static synchronized TestDatabase opened(Instant now) {
+    public static synchronized TestDatabase withPartitions(Instant now) {
         return copyOf(OPENED.computeIfAbsent(now, TestDatabase::open));
     }
 
@@ -162,7 +162,7 @@ public final class TestDatabase implements AutoCloseable {
 
     private static String open(Instant now) {
         TestDatabase template = migrated();
-        new PostgresChunkStore(new Database(template.runner()), 0, LEASE).openAhead(now);
+        new PostgresChunkStore(new Database(template.runner()), 0, LEASE).createPartitionsAhead(now);
         template.runner.close();
         return template.name;
     }

@@ -15,9 +15,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-import org.awaitility.Awaitility;
-
 import apidrive.wire.Format;
+import org.awaitility.Awaitility;
 
 /** A network of real nodes in this JVM, each with its own database and zone. */
 public final class TestNetwork implements AutoCloseable {
@@ -72,12 +71,12 @@ public final class TestNetwork implements AutoCloseable {
     }
 
     /** Restarts a node with the same database and address. Does not wait until it has found its peers. */
-    public void startAgain(int number) {
+    public void restart(int number) {
         nodes.set(number, TestNode.start(databases.get(number), settings.get(number)));
     }
 
     /** Returns when every node lists every other as active. */
-    public void awaitWhole() {
+    public void awaitAllActive() {
         for (TestNode node : nodes) {
             Awaitility.await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(50))
                     .untilAsserted(() -> assertThat(active(node)).as("servers that %s knows", node.uri(""))
@@ -105,10 +104,10 @@ public final class TestNetwork implements AutoCloseable {
                 all.put("directory-node", urls.get(0));
             }
             settings.add(all);
-            databases.add(TestDatabase.opened());
+            databases.add(TestDatabase.withPartitions());
             nodes.add(TestNode.start(databases.get(number), all));
         }
-        awaitWhole();
+        awaitAllActive();
     }
 
     private long active(TestNode node) throws IOException, InterruptedException {

@@ -80,7 +80,7 @@ final class DirectStore implements Contender {
             public int exchange() throws Exception {
                 block.next();
                 Digest digest = Digest.of(request, bodyAt, RandomBlock.BYTES);
-                HttpConnection connection = connections.get(placement.holders(ChunkId.of(digest), 1).get(0));
+                HttpConnection connection = connections.get(placement.replicas(ChunkId.of(digest), 1).get(0));
                 connection.exchange(request);
                 NodeStore.requireDigest(connection.body(), digest);
                 return 1;

@@ -20,7 +20,7 @@ final class NetworkSync implements Section {
     private static final Duration SETTLING = Duration.ofSeconds(70);  // a sync ignores very recent chunks
     private static final byte[] METRICS = HttpConnection.get("/metrics");
     private static final Pattern BYTES = Pattern.compile(
-            "apidrive_peer_bytes_total\\{[^}]*route=\"(?:summaries|list|held|fetch|blocks)\"[^}]*} (\\S+)");
+            "apidrive_peer_bytes_total\\{[^}]*route=\"(?:summaries|list|leases|fetch|blocks)\"[^}]*} (\\S+)");
     private static final Pattern AT = Pattern.compile("\"At\" *: *\"([^\"]*)\"");
     private static final String DELETE_HINTS = "DELETE FROM apidrive.heal";
     private static final String COUNT_CHUNKS = "SELECT count(*) FROM apidrive.chunk";

@@ -108,7 +108,7 @@ final class RetentionCost implements Section {
                 if (store.get(batch, now).size() < batch.size()) {
                     throw new IllegalStateException("a chunk of an object is lost");
                 }
-                inventory.checked(batch, now);
+                inventory.markVerified(batch, now);
             }
         }
     }

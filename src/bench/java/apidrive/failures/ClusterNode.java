@@ -95,7 +95,7 @@ final class ClusterNode {
                 "--data", data().toString()));
         all.putAll(overrides);
         starts++;
-        process = WarProcess.begin(List.of(), folder.resolve("log-" + starts), build.war(),
+        process = WarProcess.start(List.of(), folder.resolve("log-" + starts), build.war(),
                 build.supportedArguments(all));
     }
 

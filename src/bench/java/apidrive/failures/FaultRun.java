@@ -64,17 +64,17 @@ final class FaultRun implements AutoCloseable {
         if (fault.destroysCopies()) {
             requireCopies("before " + fault.name());
         }
-        Clients.Tally before = clients.tally();
+        Clients.Counts before = clients.counts();
         long start = System.nanoTime();
         String affected = fault.inject(cluster, random, hold);
-        Clients.Tally duringFault = clients.tally().since(before);
+        Clients.Counts duringFault = clients.counts().since(before);
         cluster.awaitMembership(MEMBERSHIP_TIMEOUT);
         awaitProgress(fault.name());
-        Clients.Tally meanwhile = clients.tally().since(before);
+        Clients.Counts meanwhile = clients.counts().since(before);
         row(fault.name(), affected, seconds(start), Long.toString(meanwhile.stored()),
                 Long.toString(meanwhile.refused()),
-                Long.toString(meanwhile.read()), Long.toString(meanwhile.denied()),
-                Long.toString(meanwhile.mistaken()));
+                Long.toString(meanwhile.read()), Long.toString(meanwhile.failedReads()),
+                Long.toString(meanwhile.falseNotFound()));
         if (duringFault.stored() == 0 || duringFault.read() == 0) {
             violations.add(fault.name() + ": the rest of the network did not serve meanwhile");
         }
@@ -139,9 +139,9 @@ final class FaultRun implements AutoCloseable {
     }
 
     private void awaitProgress(String after) throws InterruptedException {
-        long wanted = clients.tally().stored() + PROGRESS;
+        long wanted = clients.counts().stored() + PROGRESS;
         long until = System.nanoTime() + PROGRESS_TIMEOUT.toNanos();
-        while (clients.tally().stored() < wanted) {
+        while (clients.counts().stored() < wanted) {
             if (System.nanoTime() > until) {
                 violations.add("after " + after + " hardly any store was acknowledged for "
                         + PROGRESS_TIMEOUT.toSeconds() + " s");

@@ -46,12 +46,12 @@ public final class MemberScale {
 
     /** Fills the table with generated members and returns a thousandth of their ids. */
     public static List<NodeId> fill(MemberTable table, int members, long seed) {
-        Census generator = new Census(seed);
+        MemberGenerator generator = new MemberGenerator(seed);
         List<NodeId> sample = new ArrayList<>();
         for (int i = 0; i < members; i++) {
             Announcement announcement = generator.next();
             table.put(announcement, ObservedState.ALIVE, Duration.ofSeconds(i % 5_000));
-            table.told(announcement.id(), new LoadReport(i, 0.3f, 0));
+            table.recordLoad(announcement.id(), new LoadReport(i, 0.3f, 0));
             if (i % 1_000 == 0) {
                 sample.add(announcement.id());
             }
@@ -69,7 +69,7 @@ public final class MemberScale {
         for (Optional<byte[]> request = joining.request(); request.isPresent(); request = joining.request()) {
             byte[] answer = seed.answer(request.get(), 0);
             bytes += request.get().length + answer.length;
-            joining.take(answer, 0);
+            joining.receive(answer, 0);
         }
         if (empty.size() != full.size()) {
             throw new IllegalStateException("joined with " + empty.size() + " of " + full.size());

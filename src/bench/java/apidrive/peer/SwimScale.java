@@ -31,7 +31,7 @@ final class SwimScale {
         System.out.println("| nodes | crashes | known to half | to all, median | to all, worst | 3 log2(N) "
                 + "| false deaths in probes at 5 % loss | B/s per node at rest | heap per node |");
         System.out.println("| ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: |");
-        SimNetwork.settled(10, 0, SETTINGS).run(1);  // warm-up: one-time allocations must not count in the first row
+        SimNetwork.converged(10, 0, SETTINGS).run(1);  // warm-up: one-time allocations must not count in the first row
         List<double[]> medians = new ArrayList<>();
         double rest = 0;
         for (int size : sizes) {
@@ -51,7 +51,7 @@ final class SwimScale {
         Row row = new Row(size <= 100 ? 100 : size <= 1_000 ? 10 : 1);
         for (int trial = 0; trial < row.toAll.length; trial++) {
             long before = trial == 0 ? MemberScale.heap() : 0;
-            SimNetwork network = SimNetwork.settled(size, 1 + trial, SETTINGS);
+            SimNetwork network = SimNetwork.converged(size, 1 + trial, SETTINGS);
             if (trial == 0) {
                 row.heap = (MemberScale.heap() - before) / size + ownAnnouncements(size);
             }

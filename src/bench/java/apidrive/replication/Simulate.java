@@ -24,12 +24,12 @@ final class Simulate {
         if (arguments[0].equals("replay")) {
             printNodeLog();
             long seed = Long.parseLong(arguments[1]);
-            System.out.println(described(arguments.length > 2 ? Simulation.run(seed, false, System.out::println)
+            System.out.println(describe(arguments.length > 2 ? Simulation.run(seed, false, System.out::println)
                     : Simulation.run(seed, System.out::println)));
             return;
         }
         long first = arguments.length > 1 ? Long.parseLong(arguments[1]) : System.nanoTime();
-        Tally tally = run(Integer.parseInt(arguments[0]), first, outcome -> System.out.println(described(outcome)),
+        Tally tally = run(Integer.parseInt(arguments[0]), first, outcome -> System.out.println(describe(outcome)),
                 System.out::println);
         System.exit(tally.failed() == 0 ? 0 : 1);
     }
@@ -79,7 +79,7 @@ final class Simulate {
         });
     }
 
-    static String described(Simulation.Outcome outcome) {
+    static String describe(Simulation.Outcome outcome) {
         return "seed " + outcome.seed() + ": " + outcome.failure().orElse("passed") + (outcome.cause() == null ? ""
                 : "\n" + Objects.toString(stack(outcome.cause()))) + "  (history " + Long.toHexString(outcome.hash())
                 + ")";

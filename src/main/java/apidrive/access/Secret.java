@@ -36,7 +36,7 @@ public final class Secret {
     }
 
     /** Derives a secret for one {@code purpose}. The result does not reveal {@code secret}. */
-    public static String derived(String secret, String purpose) {
+    public static String derive(String secret, String purpose) {
         return text(sha256(purpose + ":" + secret));
     }
 

@@ -57,7 +57,7 @@ public final class StoreQuota implements Job {
     }
 
     /** Counts {@code chunks} against the client's limit if they fit. Returns empty if the client has no limit. */
-    public Optional<Allowance> take(String client, int chunks) {
+    public Optional<Allowance> tryAcquire(String client, int chunks) {
         OptionalLong limit = limits.of(client);
         Instant now = clock.instant();
         Key key = new Key(client, periodOf(now));
@@ -65,7 +65,7 @@ public final class StoreQuota implements Job {
             Count count = count(key);
             synchronized (count) {
                 if (!count.evicted) {
-                    Allowance allowance = take(count, chunks, limit.orElse(Long.MAX_VALUE),
+                    Allowance allowance = tryAcquire(count, chunks, limit.orElse(Long.MAX_VALUE),
                             Duration.between(now, key.period().plus(period)));
                     return limit.isPresent() ? Optional.of(allowance) : Optional.empty();
                 }
@@ -136,7 +136,7 @@ public final class StoreQuota implements Job {
         database.autocommit(connection -> Sql.run(connection, DELETE_OLD, oldest));
     }
 
-    private Allowance take(Count count, int chunks, long limit, Duration reset) {
+    private Allowance tryAcquire(Count count, int chunks, long limit, Duration reset) {
         count.touched = true;
         long left = limit - count.saved - count.unsaved;
         boolean granted = chunks <= left;

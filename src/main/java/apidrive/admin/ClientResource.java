@@ -80,7 +80,7 @@ public final class ClientResource {
         }
         database.inTransaction(connection -> {
             limits.set(connection, client, chunks);
-            Audit.done(connection, AdminAuthFilter.actor(request), "set-limit", client + " to "
+            Audit.recordSuccess(connection, AdminAuthFilter.actor(request), "set-limit", client + " to "
                     + (chunks.isPresent() ? chunks.getAsLong() + " chunks" : "no limit"));
             return null;
         });
@@ -97,7 +97,7 @@ public final class ClientResource {
             if (!limits.clear(connection, client)) {
                 throw NOT_FOUND.because(client + " has no limit of its own");
             }
-            Audit.done(connection, AdminAuthFilter.actor(request), "clear-limit", client);
+            Audit.recordSuccess(connection, AdminAuthFilter.actor(request), "clear-limit", client);
             return null;
         });
         limits.refresh();

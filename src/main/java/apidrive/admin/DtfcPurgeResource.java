@@ -82,7 +82,7 @@ public final class DtfcPurgeResource {
 
     private static int parseLimit(String text) {
         if (!text.matches("\\d{1,6}")) {
-            throw MALFORMED.because("most must be a whole number up to " + Purge.MOST);
+            throw MALFORMED.because("most must be a whole number up to " + Purge.MAX_DELETES);
         }
         return Integer.parseInt(text);
     }

@@ -65,7 +65,7 @@ public final class DtfcResource {
                 .orElseThrow(() -> MALFORMED.because("Off must be true or false"));
         database.inTransaction(connection -> {
             switches.set(connection, method, isOff);
-            Audit.done(connection, AdminAuthFilter.actor(request), "switch-dtfc",
+            Audit.recordSuccess(connection, AdminAuthFilter.actor(request), "switch-dtfc",
                     method.text() + (isOff ? " off" : " on"));
             return null;
         });

@@ -71,7 +71,7 @@ public final class FileAdminResource {
             @QueryParam("after") @DefaultValue("") String after, @QueryParam("limit") @DefaultValue("50") String limit,
             @Context HttpServletRequest request) {
         Listing.Page page = listing.page(FilePath.parse(space, path), AdminAuthFilter.caller(request),
-                new Listing.Question("", after, QueryParameters.limit(limit), false));
+                new Listing.Query("", after, QueryParameters.limit(limit), false));
         return new Document().with("Entries", page.entries().stream().map(FileDocuments::entry).toList())
                 .with("Next", page.next().orElse(null));
     }

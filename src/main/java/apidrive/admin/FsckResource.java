@@ -50,13 +50,13 @@ public final class FsckResource {
             throw MALFORMED.because("Part must be one of " + checks.keySet().stream().sorted().toList());
         }
         boolean shouldRepair = body.get("Repair", Boolean.class).orElse(false);
-        Check.Page page = check.look(body.text("After").orElse(""));
+        Check.Page page = check.check(body.text("After").orElse(""));
         List<Document> findings = page.findings().stream()
                 .map(finding -> describe(finding).with("Repaired", shouldRepair
                         && tryRepair(finding, AdminAuthFilter.actor(request)))).toList();
         return new Document().with("Part", part).with("Checked", page.checked()).with("Unknown", page.unknown())
                 .with("Findings", findings).with("Next", page.next().orElse(null))
-                .with("Silent", page.silent().stream().map(NodeId::toString).sorted().toList());
+                .with("Silent", page.unreachable().stream().map(NodeId::toString).sorted().toList());
     }
 
     private boolean tryRepair(Finding finding, Audit.Actor actor) {

@@ -63,8 +63,8 @@ public final class HealResource {
     @GET
     @Path("risk")
     public Document risk() {
-        ReplicationStatus status = statusCollector.look(clock.instant());
-        return new Document().with("Away", status.away()).with("Servers", status.only().entrySet().stream()
+        ReplicationStatus status = statusCollector.collect(clock.instant());
+        return new Document().with("Away", status.unavailable()).with("Servers", status.soleCopies().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
                 .map(server -> new Document().with("Id", server.getKey().toString())
                         .with("Chunks", server.getValue())).toList());

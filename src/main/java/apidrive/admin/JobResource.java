@@ -37,10 +37,10 @@ public final class JobResource {
     public List<Document> list() {
         return jobs.statuses().stream().map(job -> new Document().with("Name", job.name())
                 .with("Description", job.description()).with("Running", job.isRunning())
-                .with("StepsInARow", job.inARow())
+                .with("StepsInARow", job.consecutiveSteps())
                 .with("Steps", job.steps()).with("Failures", job.failures())
                 .with("LastRun", job.lastRun().orElse(null))
-                .with("LastMs", job.lastTook().map(Duration::toMillis).orElse(null))
+                .with("LastMs", job.lastDuration().map(Duration::toMillis).orElse(null))
                 .with("NextRun", job.nextRun().orElse(null)).with("LastError", job.lastError().orElse(null))
                 .with("Progress", job.progress().map(JobResource::describe).orElse(null))).toList();
     }
@@ -56,7 +56,7 @@ public final class JobResource {
     }
 
     private static Document describe(Progress progress) {
-        return new Document().with("Done", progress.done()).with("All", progress.all())
+        return new Document().with("Done", progress.done()).with("All", progress.total())
                 .with("Units", progress.units());
     }
 }

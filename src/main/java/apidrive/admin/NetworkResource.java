@@ -67,13 +67,13 @@ public final class NetworkResource {
         }
         Document refused = new Document();
         for (RejectionReason reason : RejectionReason.values()) {
-            refused.with(toPascalCase(reason.name()), membership.refusals().of(reason));
+            refused.with(toPascalCase(reason.name()), membership.rejections().of(reason));
         }
         return new Document().with("Name", name).with("Closed", isClosed).with("Id", membership.id().toString())
                 .with("State", ServerState.of(membership.self().profile().declared()).text())
                 .with("Sequence", membership.self().sequence()).with("Health", membership.localHealth())
                 .with("Members", members).with("Refused", refused)
-                .with("Misfit", membership.refusals().misfit().orElse(null));
+                .with("Misfit", membership.rejections().mismatch().orElse(null));
     }
 
     /** Joins the network through 1 to 16 {@code Urls}. Returns the server's id or the error for each. */
@@ -82,7 +82,7 @@ public final class NetworkResource {
     @Consumes(Format.JSON_TYPE)
     public Document join(Document body, @Context HttpServletRequest request) {
         List<String> urls = urls(body);
-        List<Membership.Joined> joined = actions.run(AdminAuthFilter.actor(request), "join-network",
+        List<Membership.JoinResult> joined = actions.run(AdminAuthFilter.actor(request), "join-network",
                 String.join(" ", urls),
                 () -> membership.join(urls));
         return new Document()

@@ -69,7 +69,7 @@ public final class NodeAdminResource {
     @Path("settings")
     public List<Document> settings() {
         return Arrays.stream(Setting.values()).map(setting -> new Document().with("Key", setting.environmentKey())
-                .with("Value", settings.shownText(setting)).with("Default", setting.defaultValue())
+                .with("Value", settings.redactedText(setting)).with("Default", setting.defaultValue())
                 .with("Origin", settings.value(setting).origin().name().toLowerCase(Locale.ROOT))
                 .with("Meaning", setting.meaning())).toList();
     }

@@ -85,11 +85,11 @@ public final class ObjectAdminResource {
         Iterator<TreeWalk.Leaf> walk = object.leaves(first * Chunk.MAX_BYTES,
                 Math.min(object.object().size(), end * Chunk.MAX_BYTES));
         walk.forEachRemaining(leaf -> chunks.add(ChunkId.of(leaf.digest())));
-        ReplicaLocator.Answer answer = locator.of(chunks);
+        ReplicaLocator.Locations answer = locator.locate(chunks);
         Map<Integer, Integer> byCopies = new TreeMap<>();
         Map<NodeId, Integer> byServer = new HashMap<>();
         for (ChunkId chunk : chunks) {
-            Set<NodeId> replicas = answer.keepers().get(chunk);
+            Set<NodeId> replicas = answer.present().get(chunk);
             byCopies.merge(replicas.size(), 1, Integer::sum);
             replicas.forEach(server -> byServer.merge(server, 1, Integer::sum));
         }
@@ -100,7 +100,7 @@ public final class ObjectAdminResource {
                 .with("Servers", byServer.entrySet().stream().sorted(Map.Entry.comparingByKey())
                         .map(entry -> new Document().with("Id", entry.getKey().toString())
                                 .with("Chunks", entry.getValue())).toList())
-                .with("Silent", describe(answer.silent()));
+                .with("Silent", describe(answer.unreachable()));
     }
 
     /** Deletes the object on all servers that answer. Files with the same bytes stay. */

@@ -46,7 +46,7 @@ public final class ReleaseResource {
     @POST
     @Path("release")
     public void release(@Context HttpServletRequest request) {
-        releases.hasten(clock.instant());
+        releases.expedite(clock.instant());
         audit.add(AdminAuthFilter.actor(request), "release-now", "network", Audit.DONE);
     }
 

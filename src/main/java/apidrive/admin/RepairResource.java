@@ -78,24 +78,24 @@ public final class RepairResource {
     public Document repair() {
         Instant now = clock.instant();
         HealQueue.Backlog backlog = repair.backlog(now);
-        double pace = repair.heal().pace(now);
+        double pace = repair.heal().rate(now);
         boolean isDraining = network.isDraining();
         HandoffJob.Drain drain = repair.handoff().drain();  // from the last pass, which may predate a state change
         return new Document()
                 .with("Copies", copies())
-                .with("Heal", new Document().with("Chunks", backlog.chunks()).with("Copies", backlog.needs())
+                .with("Heal", new Document().with("Chunks", backlog.chunks()).with("Copies", backlog.hints())
                         .with("Failing", backlog.failing()).with("OldestSeconds", backlog.oldest().toSeconds())
                         .with("CopiesPerSecond", pace)
-                        .with("SecondsLeft", backlog.needs() == 0 || pace < 0.01 ? null
-                                : Math.round(backlog.needs() / pace))
+                        .with("SecondsLeft", backlog.hints() == 0 || pace < 0.01 ? null
+                                : Math.round(backlog.hints() / pace))
                         .with("Healed", repair.heal().healed()).with("HealedBytes", repair.heal().healedBytes())
-                        .with("BytesPerSecond", Math.round(repair.budget().rate())))
+                        .with("BytesPerSecond", Math.round(repair.throttle().rate())))
                 .with("Drain", new Document().with("Draining", isDraining).with("Left", drain.left())
                         .with("Done", isDraining && drain.isDone() && unsettled.getAsLong() == 0))
                 .with("Scrub", new Document().with("Checked", repair.scrub().checked())
                         .with("Damaged", repair.scrub().damaged()))
                 .with("Sync", repair.sync().comparisons().entrySet().stream().map(entry -> new Document()
-                        .with("Id", entry.getKey().toString()).with("At", clock.real(entry.getValue().at()))
+                        .with("Id", entry.getKey().toString()).with("At", clock.toRealTime(entry.getValue().at()))
                         .with("Different", entry.getValue().different().size())
                         .with("Error", entry.getValue().error().orElse(null))).toList());
     }
@@ -107,10 +107,10 @@ public final class RepairResource {
      * server.
      */
     private Document copies() {
-        ReplicationStatusCollector.Lacking lacking = statusCollector.lacking(clock.instant());
+        ReplicationStatusCollector.UnderReplicated lacking = statusCollector.lacking(clock.instant());
         return new Document().with("Wanted", Math.min(copies, network.size()))
                 .with("Possible", Math.min(copies, network.placement().size()))
-                .with("Lacking", lacking.chunks()).with("IsCounted", lacking.isCounted()).with("Most", lacking.most())
+                .with("Lacking", lacking.chunks()).with("IsCounted", lacking.isCounted()).with("Most", lacking.peak())
                 .with("RepairInSeconds", network.untilRepair().map(Duration::toSeconds).orElse(null));
     }
 
@@ -142,7 +142,7 @@ public final class RepairResource {
             Integer minComplete = null;
             for (int value = row * partitionsPerRow; value < (row + 1) * partitionsPerRow; value++) {
                 IdPrefix partition = new IdPrefix(placement.bits(), value);
-                replicas.addAll(known.holders(partition));
+                replicas.addAll(known.replicas(partition));
                 chunks += localChunks.getOrDefault(partition, 0L);
                 OptionalInt completeCopies = known.of(partition);
                 if (completeCopies.isPresent()) {
@@ -162,7 +162,7 @@ public final class RepairResource {
     @POST
     @Path("sync")
     public void sync(@Context HttpServletRequest request) {
-        repair.sync().ask();
+        repair.sync().requestRound();
         jobs.runNow(repair.sync().name());
         audit.add(AdminAuthFilter.actor(request), "sync-now", "network", Audit.DONE);
     }
@@ -171,7 +171,7 @@ public final class RepairResource {
     @POST
     @Path("scrub")
     public void scrub(@Context HttpServletRequest request) {
-        repair.scrub().ask();
+        repair.scrub().requestPass();
         jobs.runNow(repair.scrub().name());
         audit.add(AdminAuthFilter.actor(request), "scrub-now", "network", Audit.DONE);
     }

@@ -71,7 +71,7 @@ public final class Bulkhead {
     }
 
     /** Runs {@code work} with a permit. Throws like {@link #acquire}. */
-    public <T> T pass(Supplier<T> work) {
+    public <T> T run(Supplier<T> work) {
         Permit permit = acquire();
         try (permit) {
             return work.get();

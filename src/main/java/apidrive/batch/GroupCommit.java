@@ -37,22 +37,22 @@ public final class GroupCommit<W, R> implements AutoCloseable {
     /**
      * How writes share transactions.
      *
-     * @param most    largest number of writes in a transaction
-     * @param company number of writes, 2 or more, at which more writes hardly make a transaction more efficient
+     * @param maxBatch    largest number of writes in a transaction
+     * @param goodBatch number of writes, 2 or more, at which more writes hardly make a transaction more efficient
      * @param writers largest number of transactions at the same time
      */
-    public record Sharing(int most, int company, int writers) {
+    public record Limits(int maxBatch, int goodBatch, int writers) {
     }
 
-    private record Waiting<W, R>(W write, long sinceNanos, CompletableFuture<R> result) {
+    private record QueuedWrite<W, R>(W write, long sinceNanos, CompletableFuture<R> result) {
     }
 
     private final Function<List<W>, List<R>> transaction;
-    private final Sharing limits;
+    private final Limits limits;
     private final long maxWaitNanos;
     private final int capacity;
     private final long lingerNanos;
-    private final Deque<Waiting<W, R>> queue = new ArrayDeque<>();
+    private final Deque<QueuedWrite<W, R>> queue = new ArrayDeque<>();
     private final List<Thread> writers = new ArrayList<>();
     private int inFlight;
     private int expected = 1;
@@ -65,7 +65,7 @@ public final class GroupCommit<W, R> implements AutoCloseable {
      * @param name        part of the names of the threads
      * @param transaction commits writes, and returns a result for each, in order; if it throws, all of them fail
      */
-    public GroupCommit(String name, Function<List<W>, List<R>> transaction, Sharing limits, int capacity,
+    public GroupCommit(String name, Function<List<W>, List<R>> transaction, Limits limits, int capacity,
             Duration maxWait) {
         this(name, transaction, limits, capacity, maxWait, LINGER);
     }
@@ -74,7 +74,7 @@ public final class GroupCommit<W, R> implements AutoCloseable {
      * Starts the threads with a given linger time: how long a transaction waits for more writes after the last one
      * ended. If that one took longer, the next waits as long as it took, but at most three times {@code linger}.
      */
-    GroupCommit(String name, Function<List<W>, List<R>> transaction, Sharing limits, int capacity, Duration maxWait,
+    GroupCommit(String name, Function<List<W>, List<R>> transaction, Limits limits, int capacity, Duration maxWait,
             Duration linger) {
         this.transaction = transaction;
         this.limits = limits;
@@ -96,7 +96,7 @@ public final class GroupCommit<W, R> implements AutoCloseable {
      */
     public synchronized CompletableFuture<R> submit(W write) {
         CompletableFuture<R> result = add(write);
-        beginIfWorthIt();
+        wakeWriter();
         return result;
     }
 
@@ -110,7 +110,7 @@ public final class GroupCommit<W, R> implements AutoCloseable {
                 results.add(CompletableFuture.failedFuture(busy));
             }
         }
-        beginIfWorthIt();
+        wakeWriter();
         return results;
     }
 
@@ -138,7 +138,7 @@ public final class GroupCommit<W, R> implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        for (Waiting<W, R> left = next(); left != null; left = next()) {
+        for (QueuedWrite<W, R> left = next(); left != null; left = next()) {
             left.result().completeExceptionally(busy("the node is stopping"));
         }
     }
@@ -147,33 +147,33 @@ public final class GroupCommit<W, R> implements AutoCloseable {
         if (stopping || queue.size() >= capacity) {
             throw busy(stopping ? "the node is stopping" : "too many writes are waiting");
         }
-        Waiting<W, R> waiting = new Waiting<>(write, System.nanoTime(), new CompletableFuture<>());
+        QueuedWrite<W, R> waiting = new QueuedWrite<>(write, System.nanoTime(), new CompletableFuture<>());
         queue.add(waiting);
         return waiting.result();
     }
 
     /** Wakes a thread, either to begin a transaction or to start the linger time. */
-    private void beginIfWorthIt() {
-        if (!queue.isEmpty() && (inFlight == 0 || isWorthATransaction())) {
+    private void wakeWriter() {
+        if (!queue.isEmpty() && (inFlight == 0 || isBatchReady())) {
             notify();
         }
     }
 
-    private synchronized Waiting<W, R> next() {
+    private synchronized QueuedWrite<W, R> next() {
         return queue.poll();
     }
 
     private void write() {
         try {
-            for (List<Waiting<W, R>> group = take(); !group.isEmpty(); group = take()) {
+            for (List<QueuedWrite<W, R>> group = awaitBatch(); !group.isEmpty(); group = awaitBatch()) {
                 try {
-                    group.removeIf(this::isTooLate);
+                    group.removeIf(this::failIfTimedOut);
                     commit(group);
                 } catch (RuntimeException | Error e) {
                     LOG.debug("writes failed count={}", group.size(), e);
                     group.forEach(waiting -> waiting.result().completeExceptionally(e));
                 } finally {
-                    ended();
+                    finishTransaction();
                 }
             }
         } catch (InterruptedException e) {
@@ -182,13 +182,13 @@ public final class GroupCommit<W, R> implements AutoCloseable {
     }
 
     /** Waits until a transaction can begin, and returns its writes; empty if the node stops and none are left. */
-    private synchronized List<Waiting<W, R>> take() throws InterruptedException {
-        while (!isWorthATransaction() && !stopping) {
+    private synchronized List<QueuedWrite<W, R>> awaitBatch() throws InterruptedException {
+        while (!isBatchReady() && !stopping) {
             boolean isLingering = inFlight == 0 && !queue.isEmpty();
             wait(isLingering ? Math.max(1, TimeUnit.NANOSECONDS.toMillis(expectedUntil - System.nanoTime())) : 0);
         }
-        List<Waiting<W, R>> group = new ArrayList<>(Math.min(queue.size(), limits.most()));
-        while (!queue.isEmpty() && group.size() < limits.most()) {
+        List<QueuedWrite<W, R>> group = new ArrayList<>(Math.min(queue.size(), limits.maxBatch()));
+        while (!queue.isEmpty() && group.size() < limits.maxBatch()) {
             group.add(queue.remove());
         }
         inFlight++;
@@ -196,12 +196,12 @@ public final class GroupCommit<W, R> implements AutoCloseable {
     }
 
     /**
-     * Whether enough writes are waiting: the expected number if no transaction runs, {@link Sharing#company} if one
+     * Whether enough writes are waiting: the expected number if no transaction runs, {@link Limits#goodBatch} if one
      * runs, its square if two run, and so on.
      */
-    private boolean isWorthATransaction() {
+    private boolean isBatchReady() {
         if (inFlight > 0) {
-            return queue.size() >= (int) Math.min(limits.most(), Math.pow(limits.company(), inFlight));
+            return queue.size() >= (int) Math.min(limits.maxBatch(), Math.pow(limits.goodBatch(), inFlight));
         }
         boolean isLingering = System.nanoTime() - expectedUntil < 0;
         return queue.size() >= (isLingering ? expected : 1);
@@ -212,16 +212,16 @@ public final class GroupCommit<W, R> implements AutoCloseable {
      * next writes come right after these.
      */
     private synchronized void expect(int written, long took) {
-        expected = Math.min(Math.min(limits.company(), limits.most()), written + queue.size());
+        expected = Math.min(Math.min(limits.goodBatch(), limits.maxBatch()), written + queue.size());
         expectedUntil = System.nanoTime() + Math.max(lingerNanos, Math.min(took, MAX_LINGER_FACTOR * lingerNanos));
     }
 
-    private synchronized void ended() {
+    private synchronized void finishTransaction() {
         inFlight--;
-        beginIfWorthIt();
+        wakeWriter();
     }
 
-    private boolean isTooLate(Waiting<W, R> waiting) {
+    private boolean failIfTimedOut(QueuedWrite<W, R> waiting) {
         boolean late = System.nanoTime() - waiting.sinceNanos() > maxWaitNanos;
         if (late) {
             waiting.result().completeExceptionally(busy("the write waited too long in the queue"));
@@ -229,12 +229,12 @@ public final class GroupCommit<W, R> implements AutoCloseable {
         return late;
     }
 
-    private void commit(List<Waiting<W, R>> group) {
+    private void commit(List<QueuedWrite<W, R>> group) {
         if (group.isEmpty()) {
             return;
         }
         long start = System.nanoTime();
-        List<R> results = transaction.apply(group.stream().map(Waiting::write).toList());
+        List<R> results = transaction.apply(group.stream().map(QueuedWrite::write).toList());
         expect(group.size(), System.nanoTime() - start);
         for (int i = 0; i < group.size(); i++) {
             group.get(i).result().complete(results.get(i));

@@ -35,13 +35,13 @@ public final class ReadBatcher<K, V> {
      * A read that waits. {@code turn} completes with the results of another read, or empty when this read must run
      * itself.
      */
-    private record Waiting<K, V>(Collection<K> ids, CompletableFuture<Optional<Map<K, V>>> turn) {
+    private record QueuedRead<K, V>(Collection<K> ids, CompletableFuture<Optional<Map<K, V>>> turn) {
     }
 
     private final Function<Set<K>, Map<K, V>> statement;
     private final int maxKeys;
     private final int capacity;
-    private final Deque<Waiting<K, V>> queue = new ArrayDeque<>();
+    private final Deque<QueuedRead<K, V>> queue = new ArrayDeque<>();
     private int freePermits;
 
     /**
@@ -60,8 +60,8 @@ public final class ReadBatcher<K, V> {
      * for 10 s.
      */
     public Map<K, V> get(Collection<K> ids) {
-        Waiting<K, V> request = new Waiting<>(ids, new CompletableFuture<>());
-        if (takesPlace(request)) {
+        QueuedRead<K, V> request = new QueuedRead<>(ids, new CompletableFuture<>());
+        if (acquireOrEnqueue(request)) {
             return read(request);
         }
         return await(request).orElseGet(() -> read(request));
@@ -72,7 +72,7 @@ public final class ReadBatcher<K, V> {
         return queue.size();
     }
 
-    private synchronized boolean takesPlace(Waiting<K, V> request) {
+    private synchronized boolean acquireOrEnqueue(QueuedRead<K, V> request) {
         if (freePermits > 0) {
             freePermits--;
             return true;
@@ -84,7 +84,7 @@ public final class ReadBatcher<K, V> {
         return false;
     }
 
-    private Optional<Map<K, V>> await(Waiting<K, V> request) {
+    private Optional<Map<K, V>> await(QueuedRead<K, V> request) {
         try {
             return request.turn().get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
@@ -93,19 +93,19 @@ public final class ReadBatcher<K, V> {
             if (e instanceof InterruptedException) {
                 Thread.currentThread().interrupt();
             }
-            if (!leaves(request)) {  // its turn came, or its chunks are being read
+            if (!dequeue(request)) {  // its turn came, or its chunks are being read
                 return request.turn().join();
             }
             throw busy(e);
         }
     }
 
-    private synchronized boolean leaves(Waiting<K, V> request) {
+    private synchronized boolean dequeue(QueuedRead<K, V> request) {
         return queue.remove(request);
     }
 
-    private Map<K, V> read(Waiting<K, V> request) {
-        List<Waiting<K, V>> group = new ArrayList<>(List.of(request));
+    private Map<K, V> read(QueuedRead<K, V> request) {
+        List<QueuedRead<K, V>> group = new ArrayList<>(List.of(request));
         try {
             Map<K, V> results = statement.apply(gather(group));
             group.forEach(one -> one.turn().complete(Optional.of(results)));
@@ -114,23 +114,23 @@ public final class ReadBatcher<K, V> {
             group.forEach(one -> one.turn().completeExceptionally(e));
             throw e;
         } finally {
-            passOn();
+            releasePermit();
         }
     }
 
     /** Adds waiting reads to the group, in their order, as long as there is room for their keys. Returns all keys. */
-    private synchronized Set<K> gather(List<Waiting<K, V>> group) {
+    private synchronized Set<K> gather(List<QueuedRead<K, V>> group) {
         Set<K> ids = new LinkedHashSet<>(group.get(0).ids());
         while (!queue.isEmpty() && ids.size() + queue.peek().ids().size() <= maxKeys) {
-            Waiting<K, V> next = queue.remove();
+            QueuedRead<K, V> next = queue.remove();
             ids.addAll(next.ids());
             group.add(next);
         }
         return ids;
     }
 
-    private synchronized void passOn() {
-        Waiting<K, V> next = queue.poll();
+    private synchronized void releasePermit() {
+        QueuedRead<K, V> next = queue.poll();
         if (next == null) {
             freePermits++;
         } else {

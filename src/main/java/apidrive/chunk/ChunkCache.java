@@ -17,7 +17,7 @@ import com.github.benmanes.caffeine.cache.Ticker;
  */
 final class ChunkCache {
     /** After this time a chunk is read again, because an administrator may have deleted it through another process. */
-    static final Duration LONGEST = Duration.ofMinutes(10);
+    static final Duration TTL = Duration.ofMinutes(10);
     private static final int ENTRY_OVERHEAD = 256;  // bytes of heap an entry takes besides its data, about
     // one hit in 16 makes a copy, so rarely retrieved chunks seldom get one
     private static final int HITS_PER_COPY = 16;
@@ -36,7 +36,7 @@ final class ChunkCache {
         this.chunks = Caffeine.newBuilder()
                 .maximumWeight(maxBytes)
                 .weigher(ChunkCache::weight)
-                .expireAfter(Expiry.creating((ChunkId id, StoredChunk stored) -> LONGEST))
+                .expireAfter(Expiry.creating((ChunkId id, StoredChunk stored) -> TTL))
                 .ticker(ticker)
                 .executor(Runnable::run)
                 .recordStats()
@@ -46,7 +46,7 @@ final class ChunkCache {
     /** Returns the chunk if it is cached, and a lease or a pin keeps it at {@code now}. */
     Optional<StoredChunk> get(ChunkId id, Instant now) {
         return Optional.ofNullable(chunks.getIfPresent(id)).filter(stored -> stored.isAlive(now))
-                .map(this::warmed);
+                .map(this::promote);
     }
 
     void put(StoredChunk stored) {
@@ -74,12 +74,12 @@ final class ChunkCache {
     }
 
     private static int weight(ChunkId id, StoredChunk stored) {
-        return stored.chunk().size() * (stored.direct().isPresent() ? PART_DIRECT : 1) + ENTRY_OVERHEAD;
+        return stored.chunk().size() * (stored.offHeap().isPresent() ? PART_DIRECT : 1) + ENTRY_OVERHEAD;
     }
 
     /** Returns the chunk. Some hits also create its off-heap response, if there is memory for it. */
-    private StoredChunk warmed(StoredChunk hit) {
-        if (hit.direct().isPresent() || ThreadLocalRandom.current().nextInt(HITS_PER_COPY) > 0) {
+    private StoredChunk promote(StoredChunk hit) {
+        if (hit.offHeap().isPresent() || ThreadLocalRandom.current().nextInt(HITS_PER_COPY) > 0) {
             return hit;
         }
         Optional<OffHeapResponse> answer = OffHeapResponse.of(hit.chunk(), offHeap);

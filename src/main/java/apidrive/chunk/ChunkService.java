@@ -32,7 +32,7 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
     private static final int GOOD_BATCH = 8;  // chunks in a transaction
 
     /** The limits of a service; see the settings of the same names. */
-    public record Bounds(int writers, int queue, Duration patience, int readers, int others, int readQueue,
+    public record Limits(int writers, int queue, Duration maxWait, int readers, int others, int readQueue,
             long cacheBytes) {
     }
 
@@ -41,7 +41,7 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
     private final BlockList blocks;
     private final InstantSource clock;
     private final Lease lease;
-    private final Bounds limits;
+    private final Limits limits;
     private final GroupCommit<Put, PutResult> commits;
     private final ReadBatcher<ChunkId, GetResult> reads;
     private final Bulkhead bulkhead;
@@ -55,7 +55,7 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
      * Starts the writers. The caller runs {@link #renewals()} as a job, and closes the service before the database.
      */
     public ChunkService(ChunkStore store, Inventory inventory, BlockList blocks, InstantSource clock, Lease lease,
-            Bounds limits,
+            Limits limits,
             MeterRegistry metrics) {
         this.store = store;
         this.inventory = inventory;
@@ -64,8 +64,8 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
         this.lease = lease;
         this.limits = limits;
         this.commits = new GroupCommit<>("store", puts -> store.put(puts, lease.from(clock.instant())),
-                new GroupCommit.Sharing(ChunkStore.MAX_PUT, GOOD_BATCH, limits.writers()), limits.queue(),
-                limits.patience());
+                new GroupCommit.Limits(ChunkStore.MAX_PUT, GOOD_BATCH, limits.writers()), limits.queue(),
+                limits.maxWait());
         this.reads = new ReadBatcher<>(ids -> store.get(ids, clock.instant()), ChunkStore.MAX_GET, limits.readers(),
                 limits.readQueue());
         this.bulkhead = new Bulkhead(limits.others(), limits.readQueue());
@@ -75,11 +75,11 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
         this.retrieveTimer = timer("apidrive.retrieve", "Time to read and verify a requested chunk", metrics);
         this.damaged = Counter.builder("apidrive.chunks.damaged")
                 .description("Retrievals whose bytes did not match their digest").register(metrics);
-        measure(metrics);
+        registerMetrics(metrics);
     }
 
     @Override
-    public List<CompletableFuture<PutResult>> keep(List<Put> puts) {
+    public List<CompletableFuture<PutResult>> store(List<Put> puts) {
         Timer.Sample sample = Timer.start();
         Set<ChunkId> blocked = puts.stream().map(put -> put.chunk().id()).filter(blocks::isBlocked)
                 .collect(Collectors.toSet());
@@ -87,10 +87,10 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
                 commits.submit(puts.stream().filter(put -> !blocked.contains(put.chunk().id())).toList()).iterator();
         return puts.stream().map(put -> blocked.contains(put.chunk().id())
                 ? CompletableFuture.completedFuture(PutResult.refused(CHUNK_BLOCKED))
-                : committed.next().thenApply(result -> counted(put, result, sample))).toList();
+                : committed.next().thenApply(result -> recordResult(put, result, sample))).toList();
     }
 
-    private PutResult counted(Put put, PutResult result, Timer.Sample sample) {
+    private PutResult recordResult(Put put, PutResult result, Timer.Sample sample) {
         if (result.refusal().isEmpty()) {
             if (put.isFresh()) {
                 sample.stop(storeTimer);
@@ -130,7 +130,7 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
         List<ChunkId> missing = missing(ids, results);
         if (!missing.isEmpty()) {
             Map<ChunkId, GetResult> read = reads.get(missing);
-            missing.stream().filter(read::containsKey).forEach(id -> results.put(id, counted(read.get(id))));
+            missing.stream().filter(read::containsKey).forEach(id -> results.put(id, recordResult(read.get(id))));
         }
         return results;
     }
@@ -143,7 +143,7 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
         if (blocks.isBlocked(id)) {
             throw ChunkProblems.of(CHUNK_BLOCKED, id);
         }
-        return bulkhead.pass(() -> store.info(id, clock.instant()));
+        return bulkhead.run(() -> store.info(id, clock.instant()));
     }
 
     /**
@@ -151,17 +151,17 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
      * left out.
      */
     public Map<ChunkId, Instant> renew(List<ChunkId> ids) {
-        return bulkhead.pass(() -> store.renew(ids, lease.from(clock.instant()), false));
+        return bulkhead.run(() -> store.renew(ids, lease.from(clock.instant()), false));
     }
 
     @Override
-    public void renewedLate(Collection<ChunkId> ids) {
+    public void addLateRenewals(Collection<ChunkId> ids) {
         renewals.addLate(ids);
     }
 
     @Override
-    public List<ChunkId> takeRenewedLate(int max) {
-        return renewals.takeLate(max);
+    public List<ChunkId> pollLateRenewals(int max) {
+        return renewals.pollLate(max);
     }
 
     /**
@@ -174,7 +174,7 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
         Instant latest = lease.from(now).until();
         List<InventoryEntry> capped = leases.stream().map(entry -> entry.leasedUntil().isAfter(latest)
                 ? new InventoryEntry(entry.id(), entry.copies(), latest) : entry).toList();
-        bulkhead.pass(() -> {
+        bulkhead.run(() -> {
             inventory.merge(capped, now);
             return null;
         });
@@ -183,21 +183,21 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
 
     @Override
     public int release(Collection<InventoryEntry> copies) {
-        int released = bulkhead.pass(() -> inventory.release(copies));
-        forget(copies.stream().map(InventoryEntry::id).toList());
+        int released = bulkhead.run(() -> inventory.release(copies));
+        evict(copies.stream().map(InventoryEntry::id).toList());
         return released;
     }
 
     /** Adds pins to chunks, like {@link Inventory#pin}. */
     public Set<ChunkId> pin(Map<ChunkId, Set<UUID>> pins) {
-        return bulkhead.pass(() -> inventory.pin(pins));
+        return bulkhead.run(() -> inventory.pin(pins));
     }
 
     /** Removes chunks that were deleted from the cache and from the waiting renewals. */
-    public void forget(Collection<ChunkId> deleted) {
+    public void evict(Collection<ChunkId> deleted) {
         deleted.forEach(id -> {
             cache.remove(id);
-            renewals.forget(id);
+            renewals.remove(id);
         });
     }
 
@@ -255,10 +255,10 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
         List<ChunkId> missing = missing(ids, results);
         if (!missing.isEmpty()) {
             Map<ChunkId, GetResult> read = reads.get(missing);
-            missing.stream().filter(read::containsKey).forEach(id -> results.put(id, arrived(read.get(id))));
+            missing.stream().filter(read::containsKey).forEach(id -> results.put(id, cacheResult(read.get(id))));
         }
         Lease.Term term = lease.from(now);
-        results.replaceAll((id, result) -> result.refusal().isPresent() ? result : renewed(result, term));
+        results.replaceAll((id, result) -> result.refusal().isPresent() ? result : renewIfDue(result, term));
         results.values().stream().filter(result -> result.refusal().isEmpty())
                 .forEach(found -> sample.stop(retrieveTimer));
         return results;
@@ -285,14 +285,14 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
         return reads.waiting() + bulkhead.waiting();
     }
 
-    private GetResult arrived(GetResult read) {
-        if (counted(read).refusal().isEmpty()) {
+    private GetResult cacheResult(GetResult read) {
+        if (recordResult(read).refusal().isEmpty()) {
             cache.put(read.stored());
         }
         return read;
     }
 
-    private GetResult counted(GetResult read) {
+    private GetResult recordResult(GetResult read) {
         if (read.refusal().isPresent()) {
             damaged.increment();
         }
@@ -300,7 +300,7 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
     }
 
     /** Extends the lease, if it has one that has not ended. */
-    private GetResult renewed(GetResult found, Lease.Term term) {
+    private GetResult renewIfDue(GetResult found, Lease.Term term) {
         StoredChunk stored = found.stored();
         Instant until = stored.leasedUntil();
         boolean isDue = until.isBefore(term.renewBelow()) && until.isAfter(term.now());
@@ -316,7 +316,7 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
         return Timer.builder(name).description(description).publishPercentiles(0.5, 0.95, 0.99).register(metrics);
     }
 
-    private void measure(MeterRegistry metrics) {
+    private void registerMetrics(MeterRegistry metrics) {
         Gauge.builder("apidrive.store.queue", commits, GroupCommit::waiting)
                 .description("Chunks waiting to be stored").register(metrics);
         Gauge.builder("apidrive.retrieve.queue", this, ChunkService::readsWaiting)

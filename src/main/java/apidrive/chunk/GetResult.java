@@ -9,9 +9,9 @@ import apidrive.wire.ChunkId;
 /**
  * The result for one requested chunk: its bytes, or the reason why there are none; then {@code stored} is null.
  *
- * @param told an exception with more details than the problem; null if there is none
+ * @param exception an exception with more details than the problem; null if there is none
  */
-public record GetResult(StoredChunk stored, Optional<Problem> refusal, ProblemException told) {
+public record GetResult(StoredChunk stored, Optional<Problem> refusal, ProblemException exception) {
     public static GetResult found(StoredChunk stored) {
         return new GetResult(stored, Optional.empty(), null);
     }
@@ -26,7 +26,7 @@ public record GetResult(StoredChunk stored, Optional<Problem> refusal, ProblemEx
 
     /** Returns the exception for the chunk that was requested as {@code id}; empty if the chunk was found. */
     public Optional<ProblemException> failure(ChunkId id) {
-        return refusal.map(problem -> told != null ? told : ChunkProblems.of(problem, id));
+        return refusal.map(problem -> exception != null ? exception : ChunkProblems.of(problem, id));
     }
 
     /** Returns the chunk that was requested as {@code id}, or throws the reason why there is none. */

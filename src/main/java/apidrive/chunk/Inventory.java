@@ -37,7 +37,7 @@ public interface Inventory {
     List<InventoryEntry> list(Collection<IdPrefix> within, ChunkId after, int limit, Instant now);
 
     /** Returns the entries of these chunks, in no order; leaves out chunks that this node does not have. */
-    List<InventoryEntry> held(Collection<ChunkId> ids, Instant now);
+    List<InventoryEntry> find(Collection<ChunkId> ids, Instant now);
 
     /**
      * Extends leases and increases wanted copies to the given values. Ignores chunks that the node does not have, and
@@ -47,7 +47,7 @@ public interface Inventory {
     void merge(Collection<InventoryEntry> leases, Instant now);
 
     /** Records that the bytes of these chunks were read and match their ids. */
-    void checked(Collection<ChunkId> ids, Instant now);
+    void markVerified(Collection<ChunkId> ids, Instant now);
 
     /**
      * Deletes copies that other nodes have, with their pins, and frees their slots; returns how many. A copy whose

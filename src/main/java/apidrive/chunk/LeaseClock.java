@@ -19,7 +19,7 @@ import apidrive.sql.Sql;
  */
 public final class LeaseClock implements InstantSource {
     /** After a longer time without a tick, the node was off, or the clock of the database has jumped. */
-    static final Duration LONGEST_PAUSE = Duration.ofMinutes(2);
+    static final Duration MAX_PAUSE = Duration.ofMinutes(2);
 
     private static final String LOCK = "SELECT pg_advisory_xact_lock(hashtext('apidrive.running_period'))";
     private static final String LAST = """
@@ -50,12 +50,12 @@ public final class LeaseClock implements InstantSource {
     @Override
     public Instant instant() {
         Reading reading = last;
-        long passed = Math.min(System.nanoTime() - reading.nanos(), LONGEST_PAUSE.toNanos());
+        long passed = Math.min(System.nanoTime() - reading.nanos(), MAX_PAUSE.toNanos());
         return reading.time().plusNanos(passed).truncatedTo(ChronoUnit.MICROS);
     }
 
     /** Returns the real time at {@code time}, if the node keeps running until then. */
-    public Instant real(Instant time) {
+    public Instant toRealTime(Instant time) {
         Reading reading = last;
         return time.plus(Duration.between(reading.time(), reading.real()));
     }
@@ -80,7 +80,7 @@ public final class LeaseClock implements InstantSource {
     private static Instant next(Connection connection, Instant startsAt, Instant realStart, Instant seenAt,
             Instant now) throws SQLException {
         Duration pause = Duration.between(seenAt, now);
-        if (pause.isNegative() || pause.compareTo(LONGEST_PAUSE) > 0) {
+        if (pause.isNegative() || pause.compareTo(MAX_PAUSE) > 0) {
             return start(connection, startsAt.plus(Duration.between(realStart, seenAt)), now);
         }
         Sql.run(connection, SEEN, now, startsAt);

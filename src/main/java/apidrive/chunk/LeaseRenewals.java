@@ -53,14 +53,14 @@ final class LeaseRenewals implements Job {
     }
 
     /** Removes and returns at most {@code max} chunks whose renewal must be sent to other nodes. */
-    List<ChunkId> takeLate(int max) {
+    List<ChunkId> pollLate(int max) {
         List<ChunkId> some = late.stream().limit(max).toList();
         some.forEach(late::remove);
         return some;
     }
 
     /** Forgets a chunk that was deleted. */
-    void forget(ChunkId id) {
+    void remove(ChunkId id) {
         pending.remove(id);
         late.remove(id);
     }

@@ -14,11 +14,11 @@ public interface LocalChunks {
      * Stores several chunks; returns one future for each, in order. It completes after the commit was flushed, and
      * fails with BUSY or a failure of the database. A blocked chunk is refused as CHUNK_BLOCKED.
      */
-    List<CompletableFuture<PutResult>> keep(List<Put> puts);
+    List<CompletableFuture<PutResult>> store(List<Put> puts);
 
     /** Stores one chunk. */
-    default CompletableFuture<PutResult> keep(Put put) {
-        return keep(List.of(put)).get(0);
+    default CompletableFuture<PutResult> store(Put put) {
+        return store(List.of(put)).get(0);
     }
 
     /**
@@ -28,10 +28,10 @@ public interface LocalChunks {
     Map<ChunkId, GetResult> copies(Collection<ChunkId> ids);
 
     /** Records that retrievals renewed these leases shortly before their end, so they must be sent to other nodes. */
-    void renewedLate(Collection<ChunkId> ids);
+    void addLateRenewals(Collection<ChunkId> ids);
 
     /** Removes and returns at most {@code max} chunks whose late renewal must be sent to other nodes. */
-    List<ChunkId> takeRenewedLate(int max);
+    List<ChunkId> pollLateRenewals(int max);
 
     /** Extends leases like {@link Inventory#merge}. */
     void merge(Collection<InventoryEntry> leases);

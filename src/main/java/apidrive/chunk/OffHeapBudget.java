@@ -22,7 +22,7 @@ final class OffHeapBudget {
     }
 
     /** Returns a buffer, which is freed when nothing refers to it any more; empty if the limit is reached. */
-    Optional<ByteBuffer> take(int bytes) {
+    Optional<ByteBuffer> allocate(int bytes) {
         AtomicLong count = allocated;
         if (count.addAndGet(bytes) > maxBytes) {
             count.addAndGet(-bytes);

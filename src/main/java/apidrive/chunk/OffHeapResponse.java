@@ -30,7 +30,7 @@ public final class OffHeapResponse {
 
     /** Creates the answer for a chunk in memory from {@code budget}; empty if there is too little. */
     static Optional<OffHeapResponse> of(Chunk chunk, OffHeapBudget budget) {
-        return budget.take(OVERHEAD_BYTES + chunk.size()).map(buffer -> new OffHeapResponse(
+        return budget.allocate(OVERHEAD_BYTES + chunk.size()).map(buffer -> new OffHeapResponse(
                 buffer.put(Format.BSON.encode(document(chunk.data()))).flip().asReadOnlyBuffer(), chunk.size()));
     }
 

@@ -13,8 +13,8 @@ public interface PinOwners {
     List<UUID> after(UUID after, int limit);
 
     /** Records that the owner of this pin is unreachable; returns when this was first recorded. */
-    Instant silentSince(UUID pin, Instant now);
+    Instant markUnreachable(UUID pin, Instant now);
 
     /** Records that the nodes with these ids answer. */
-    void answered(Collection<UUID> owners);
+    void markReachable(Collection<UUID> owners);
 }

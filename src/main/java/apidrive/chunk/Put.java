@@ -23,18 +23,18 @@ import apidrive.wire.NodeId;
  * @param copies      copies that the network should have, 1 to {@link #MAX_COPIES}
  * @param isFresh     whether a client stores it now; false for a copy that a peer sends
  * @param leasedUntil end of its lease, shortened to one lifetime from now; in the past: no lease
- * @param owed        nodes that still lack a copy; the same transaction stores hints for them in {@code heal}
+ * @param hints        nodes that still lack a copy; the same transaction stores hints for them in {@code heal}
  * @param pins        pins of the objects that contain it
  * @param object      the object whose root it is; empty for other chunks
  */
-public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil, Collection<NodeId> owed,
+public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil, Collection<NodeId> hints,
         Set<UUID> pins, Optional<StoredObject> object) {
     /** More copies than this add no useful safety. */
     public static final int MAX_COPIES = 8;
     /** Copies if the client does not ask for a number: two may be lost. */
-    public static final int USUAL_COPIES = 3;
+    public static final int DEFAULT_COPIES = 3;
     /** Time for the storing node to send missing copies itself, before the heal queue does. */
-    public static final Duration OWED_AFTER = Duration.ofSeconds(30);
+    public static final Duration HINT_DELAY = Duration.ofSeconds(30);
     /** If a client stores a chunk twice within this time, the lease is written once. */
     private static final Duration LEASE_TOLERANCE = Duration.ofMinutes(1);
 
@@ -72,7 +72,7 @@ public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil,
         }
         Set<UUID> left = new HashSet<>(pins);
         left.removeAll(released);
-        return Optional.of(new Put(chunk, copies, isFresh, leasedUntil, owed, left, object))
+        return Optional.of(new Put(chunk, copies, isFresh, leasedUntil, hints, left, object))
                 .filter(put -> put.isAlive(now));
     }
 
@@ -80,12 +80,12 @@ public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil,
      * Whether this put changes the row of a known chunk. A new lease of a client is written unless the last one began
      * a moment ago: a node that is about to delete its copy then sees that the chunk was stored again.
      */
-    public boolean adds(int knownCopies, Instant knownUntil) {
+    public boolean changesRow(int knownCopies, Instant knownUntil) {
         boolean extendsLease = knownUntil.isBefore(isFresh ? leasedUntil.minus(LEASE_TOLERANCE) : leasedUntil);
         return !pins.isEmpty() || copies > knownCopies || extendsLease;
     }
 
-    public boolean isOfSameBytes(Put other) {
+    public boolean hasSameBytes(Put other) {
         return chunk.digest().equals(other.chunk().digest());
     }
 
@@ -96,20 +96,20 @@ public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil,
     public static SortedMap<ChunkId, Put> distinct(List<Put> puts, Lease.Term term) {
         SortedMap<ChunkId, Put> distinct = new TreeMap<>();
         puts.stream().filter(put -> put.isAlive(term.now())).map(put -> put.within(term))
-                .forEach(put -> distinct.merge(put.chunk().id(), put, Put::and));
+                .forEach(put -> distinct.merge(put.chunk().id(), put, Put::merge));
         return distinct;
     }
 
     private Put within(Lease.Term term) {
-        return leasedUntil.isAfter(term.until()) ? new Put(chunk, copies, isFresh, term.until(), owed, pins, object)
+        return leasedUntil.isAfter(term.until()) ? new Put(chunk, copies, isFresh, term.until(), hints, pins, object)
                 : this;
     }
 
-    private Put and(Put other) {
-        if (!isOfSameBytes(other)) {
+    private Put merge(Put other) {
+        if (!hasSameBytes(other)) {
             return this;
         }
-        List<NodeId> allHints = Stream.concat(owed.stream(), other.owed().stream()).distinct().toList();
+        List<NodeId> allHints = Stream.concat(hints.stream(), other.hints().stream()).distinct().toList();
         Set<UUID> allPins = new HashSet<>(pins);
         allPins.addAll(other.pins());
         return new Put(chunk, Math.max(copies, other.copies()), isFresh || other.isFresh(),

@@ -10,7 +10,7 @@ import apidrive.problem.Problem;
  * null.
  */
 public record PutResult(Instant leasedUntil, Optional<Problem> refusal) {
-    public static PutResult kept(Instant leasedUntil) {
+    public static PutResult stored(Instant leasedUntil) {
         return new PutResult(leasedUntil, Optional.empty());
     }
 

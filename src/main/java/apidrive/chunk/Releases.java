@@ -16,23 +16,23 @@ import apidrive.wire.ChunkId;
  */
 public interface Releases {
     /** How long a node remembers a released pin. */
-    Duration REMEMBERED = Duration.ofDays(60);
+    Duration RETENTION = Duration.ofDays(60);
 
     /**
      * How long a node keeps a pin that begins with its id but that it does not know, such as that of an unfinished
      * upload.
      */
-    Duration UNKNOWN_KEPT = Duration.ofDays(30);
+    Duration UNKNOWN_PIN_RETENTION = Duration.ofDays(30);
 
     /** The chunks that were deleted, and whether the pin has more. */
-    record Freed(Set<ChunkId> chunks, boolean isMore) {
+    record Freed(Set<ChunkId> chunks, boolean hasMore) {
     }
 
     /** Releases pins of this node at that time. */
     void schedule(Collection<UUID> pins, Instant at);
 
     /** Releases scheduled pins now instead of at their time. */
-    void hasten(Instant now);
+    void expedite(Instant now);
 
     /** Releases no scheduled pin before {@code until}. */
     void postpone(Instant until);
@@ -45,7 +45,7 @@ public interface Releases {
 
     /**
      * Returns those of these pins of this node that are released. A pin that the node does not know is released {@link
-     * #UNKNOWN_KEPT} after the first call with it. {@code runningTime} is the clock for this.
+     * #UNKNOWN_PIN_RETENTION} after the first call with it. {@code runningTime} is the clock for this.
      */
     Set<UUID> released(Collection<UUID> pins, Instant now, Instant runningTime);
 
@@ -56,13 +56,13 @@ public interface Releases {
     List<UUID> unsent(int limit);
 
     /** Records that these were sent to the other nodes. */
-    void sent(Collection<UUID> pins);
+    void markSent(Collection<UUID> pins);
 
     /**
-     * Forgets at most {@code limit} pins that were released longer ago than {@link #REMEMBERED}; returns how many.
+     * Forgets at most {@code limit} pins that were released longer ago than {@link #RETENTION}; returns how many.
      * Pins that were released at a later time than now, before the clock was set back, are due at once.
      */
-    int forget(Instant now, int limit);
+    int purge(Instant now, int limit);
 
     /**
      * Deletes the pin from at most {@code limit} chunks, and the chunks that nothing else keeps. A chunk that

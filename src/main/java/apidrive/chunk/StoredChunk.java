@@ -12,10 +12,10 @@ import apidrive.wire.Chunk;
  * @param copies      copies that the network should have, 1 to 8
  * @param leasedUntil end of its lease, which retrievals renew; in the past if it has none
  * @param isPinned    whether an object contains it
- * @param direct      an answer outside of the heap; empty for a chunk that is not retrieved often
+ * @param offHeap      an answer outside of the heap; empty for a chunk that is not retrieved often
  */
 public record StoredChunk(Chunk chunk, int copies, Instant leasedUntil, boolean isPinned,
-        Optional<OffHeapResponse> direct) {
+        Optional<OffHeapResponse> offHeap) {
     public StoredChunk(Chunk chunk, int copies, Instant leasedUntil, boolean isPinned) {
         this(chunk, copies, leasedUntil, isPinned, Optional.empty());
     }
@@ -32,6 +32,6 @@ public record StoredChunk(Chunk chunk, int copies, Instant leasedUntil, boolean 
 
     /** Returns the bytes, from the off-heap response if there is one. The caller must not change them. */
     public ByteBuffer bytes() {
-        return direct.map(OffHeapResponse::bytes).orElseGet(() -> ByteBuffer.wrap(chunk.data()));
+        return offHeap.map(OffHeapResponse::bytes).orElseGet(() -> ByteBuffer.wrap(chunk.data()));
     }
 }

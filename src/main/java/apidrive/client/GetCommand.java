@@ -130,16 +130,16 @@ final class GetCommand implements Callable<Integer> {
             throw new CommandFailure(ExitCode.FAILED, "there is no folder " + folder);
         }
         try (PartialFile partialFile = PartialFile.open(manifest, target)) {
-            if (partialFile.heldChunks() > 0) {
-                transfer.note(target + ": " + partialFile.heldChunks() + " of " + manifest.count()
+            if (partialFile.writtenChunks() > 0) {
+                transfer.note(target + ": " + partialFile.writtenChunks() + " of " + manifest.count()
                         + " chunks remain from an interrupted run");
             }
             long total = manifest.isSized() ? manifest.length() : (long) manifest.count() * Chunk.MAX_BYTES;
             int fetched;
             try (Progress progress = transfer.progress("get " + target.getFileName(), total,
-                    partialFile.heldBytes())) {
+                    partialFile.writtenBytes())) {
                 fetched = new ManifestDownload(http, manifest, partialFile, options.servers(), transfer, progress)
-                        .run(transfer.connections(manifest.places().size()));
+                        .run(transfer.connections(manifest.endpoints().size()));
                 partialFile.finish(force);
             } catch (FileAlreadyExistsException e) {
                 throw e;
@@ -147,10 +147,10 @@ final class GetCommand implements Callable<Integer> {
                 throw new CommandFailure(ExitCode.INCOMPLETE,
                         Report.describe(e) + ". Run the same command again to resume");
             }
-            long bytes = partialFile.heldBytes();
+            long bytes = partialFile.writtenBytes();
             report.addResult(result(manifest, target, bytes, fetched, startNanos),
                     target + ": " + Progress.bytes(bytes) + " in "
-                    + manifest.count() + " chunks from " + manifest.places().size() + " servers in "
+                    + manifest.count() + " chunks from " + manifest.endpoints().size() + " servers in "
                     + Progress.duration(Duration.ofNanos(System.nanoTime() - startNanos)), ExitCode.DONE);
         }
     }

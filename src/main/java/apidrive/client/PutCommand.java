@@ -185,13 +185,13 @@ final class PutCommand implements Callable<Integer> {
             return DriveRequest.ack(text);
         } catch (ProblemException e) {
             throw new ParameterException(spec.commandLine(),
-                    "--ack must be 1 to " + DriveRequest.MOST_COPIES + " or all");
+                    "--ack must be 1 to " + DriveRequest.MAX_COPIES + " or all");
         }
     }
 
     private Destination networkDestination(NetworkView network, List<ServerUrl> named, Integer ackCount) {
-        if (copies != null && copies > DriveRequest.MOST_COPIES) {
-            throw new ParameterException(spec.commandLine(), "--copies must be at most " + DriveRequest.MOST_COPIES
+        if (copies != null && copies > DriveRequest.MAX_COPIES) {
+            throw new ParameterException(spec.commandLine(), "--copies must be at most " + DriveRequest.MAX_COPIES
                     + " in a network; --direct stores on more servers");
         }
         int requestedCopies = requestedCopies(network);

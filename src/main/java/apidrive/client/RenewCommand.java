@@ -51,10 +51,10 @@ final class RenewCommand implements Callable<Integer> {
     private void renew(Manifest manifest, Http http, Report report) throws IOException, InterruptedException {
         LeaseRenewer renewer;
         long listedCopies = IntStream.range(0, manifest.count())
-                .mapToLong(order -> manifest.placesOf(order).length).sum();
+                .mapToLong(order -> manifest.endpointsOf(order).length).sum();
         try (Progress progress = transfer.counting("renew " + manifest.name(), listedCopies)) {
             renewer = new LeaseRenewer(http, manifest, options.servers(), transfer, progress);
-            renewer.run(transfer.connections(manifest.places().size()));
+            renewer.run(transfer.connections(manifest.endpoints().size()));
         }
         report.addResult(document(manifest, renewer), text(manifest, renewer), exitCode(manifest, renewer));
     }

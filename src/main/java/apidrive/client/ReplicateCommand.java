@@ -173,7 +173,7 @@ final class ReplicateCommand implements Callable<Integer> {
     }
 
     private Replicator replicate(Manifest manifest, HttpClients clients, Report report) throws InterruptedException {
-        long named = IntStream.range(0, manifest.count()).mapToLong(order -> manifest.placesOf(order).length).sum();
+        long named = IntStream.range(0, manifest.count()).mapToLong(order -> manifest.endpointsOf(order).length).sum();
         Replicator replicator;
         try (Progress progress = transfer.counting("replicate " + manifest.name(), named)) {
             replicator = replicate(manifest, clients, progress, true);

@@ -75,10 +75,10 @@ final class VerifyCommand implements Callable<Integer> {
     private void verify(Manifest manifest, Http http, Report report) throws IOException, InterruptedException {
         ReplicaCounter counter;
         long listedCopies = IntStream.range(0, manifest.count())
-                .mapToLong(order -> manifest.placesOf(order).length).sum();
+                .mapToLong(order -> manifest.endpointsOf(order).length).sum();
         try (Progress progress = transfer.counting("verify " + manifest.name(), listedCopies)) {
             counter = new ReplicaCounter(http, manifest, deep, options.servers(), transfer, progress);
-            counter.run(Placement.MAX_RANKED, transfer.connections(manifest.places().size()));
+            counter.run(Placement.MAX_RANKED, transfer.connections(manifest.endpoints().size()));
         }
         Map<Integer, Integer> histogram = new TreeMap<>();
         IntStream.range(0, manifest.count()).forEach(order -> histogram.merge(counter.live(order), 1, Integer::sum));
@@ -98,7 +98,7 @@ final class VerifyCommand implements Callable<Integer> {
                 .with("LiveCopies", counts)
                 .with("Worst", worst.stream().map(order -> new Document().with("Order", order)
                         .with("Id", manifest.id(order)).with("Copies", counter.live(order))
-                        .with("Named", manifest.placesOf(order).length)).toList())
+                        .with("Named", manifest.endpointsOf(order).length)).toList())
                 .with("Servers", counter.counts().stream().map(count -> new Document().with("Url", count.server())
                         .with("Live", count.live()).with("Missing", count.missing())).toList());
     }

@@ -440,7 +440,7 @@ final class ConfigReader {
     }
 
     private <T> T reject(Setting setting, String rule, T fallback) {
-        errors.add(name(setting) + " " + rule + "; it is '" + settings.shownText(setting) + "'");
+        errors.add(name(setting) + " " + rule + "; it is '" + settings.redactedText(setting) + "'");
         return fallback;
     }
 

@@ -37,7 +37,7 @@ public record JoinToken(URI node, URI directory, NodeConfig.Key key) {
     }
 
     /** Returns the value of a setting with all but the prefix of each token removed, so that it can be shown. */
-    public static String hidden(String text) {
+    public static String redact(String text) {
         return text.replaceAll(PREFIX + "[\\w-]+", PREFIX + "…");
     }
 }

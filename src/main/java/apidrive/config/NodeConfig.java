@@ -92,7 +92,7 @@ public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres 
     }
 
     /** Limits of chunk writes: concurrent transactions, queued chunks, and the time that a chunk may wait. */
-    public record Store(int writers, int queue, Duration patience) {
+    public record Store(int writers, int queue, Duration maxWait) {
     }
 
     /** Limits of chunk reads: concurrent statements and queued retrievals. */
@@ -102,13 +102,13 @@ public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres 
     /**
      * Limits of objects.
      *
-     * @param most           maximum size of an object in bytes
+     * @param maxBytes           maximum size of an object in bytes
      * @param readAhead      chunks that a download prefetches
      * @param uploads        maximum number of concurrent uploads
      * @param downloads      maximum number of concurrent downloads
      * @param uploadLifetime how long a resumable upload is kept after its last request
      */
-    public record Objects(long most, int readAhead, int uploads, int downloads, Duration uploadLifetime) {
+    public record Objects(long maxBytes, int readAhead, int uploads, int downloads, Duration uploadLifetime) {
     }
 
     /**

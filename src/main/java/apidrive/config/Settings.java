@@ -61,8 +61,8 @@ public final class Settings {
     }
 
     /** Returns the text of a setting without its secrets. */
-    public String shownText(Setting setting) {
-        return setting.isSecret() && !text(setting).isEmpty() ? "(secret)" : JoinToken.hidden(text(setting));
+    public String redactedText(Setting setting) {
+        return setting.isSecret() && !text(setting).isEmpty() ? "(secret)" : JoinToken.redact(text(setting));
     }
 
     /** Returns messages for the operator about unknown keys and unreadable files. */

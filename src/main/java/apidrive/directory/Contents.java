@@ -35,9 +35,9 @@ public final class Contents implements PinnedObjects {
     }
 
     @Override
-    public List<Kept> after(UUID pin, int limit) {
+    public List<PinnedObject> after(UUID pin, int limit) {
         return database.inTransactionByIndex(connection ->
-                Sql.rows(connection, AFTER, row -> new Kept(row.getObject(1, UUID.class),
+                Sql.rows(connection, AFTER, row -> new PinnedObject(row.getObject(1, UUID.class),
                 ChunkId.of(Digest.ofBytes(row.getBytes(2))), Instants.instant(row, 3)), pin, limit));
     }
 

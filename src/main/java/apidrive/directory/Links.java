@@ -32,7 +32,7 @@ public final class Links {
 
         /** The cookie that proves that a browser sent the right password; empty if there is no password. */
         public Optional<String> cookie() {
-            return link.passwordHash().map(hash -> Secret.derived(secret, hash));
+            return link.passwordHash().map(hash -> Secret.derive(secret, hash));
         }
     }
 

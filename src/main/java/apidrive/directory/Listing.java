@@ -38,7 +38,7 @@ public final class Listing {
      * @param after       only entries after this path, relative to the folder; empty for the first page
      * @param isRecursive whether to include the contents of subfolders
      */
-    public record Question(String prefix, String after, int limit, boolean isRecursive) {
+    public record Query(String prefix, String after, int limit, boolean isRecursive) {
     }
 
     private final Database database;
@@ -84,12 +84,12 @@ public final class Listing {
      * Returns a page of what a folder contains, sorted by the UTF-8 bytes of the paths. The path of a folder ends in a
      * slash, so a folder comes before what it contains.
      */
-    public Page page(FilePath folder, Caller caller, Question query) {
+    public Page page(FilePath folder, Caller caller, Query query) {
         return database.inTransactionByIndex(connection -> page(connection, folder, caller, query));
     }
 
     private static Page page(Connection connection, FilePath folder, Caller caller,
-            Question query) throws SQLException {
+            Query query) throws SQLException {
         FilePath.requireCharacters(query.prefix());
         PathLookup.require(connection, folder, caller);
         int slash = query.prefix().lastIndexOf('/') + 1;

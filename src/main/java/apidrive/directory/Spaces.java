@@ -115,7 +115,7 @@ public final class Spaces {
             if (Sql.run(connection, SET_QUOTA, quota.orElse(null), quota.isPresent(), name) == 0) {
                 throw unknown(name);
             }
-            Audit.done(connection, actor, "set-quota", name + " " + quota.map(Object::toString).orElse("none"));
+            Audit.recordSuccess(connection, actor, "set-quota", name + " " + quota.map(Object::toString).orElse("none"));
             return null;
         });
     }
@@ -135,7 +135,7 @@ public final class Spaces {
                     settings.isCompressed(), name, caller.isAdministrator(), caller.subjects(connection)) == 0) {
                 throw unknown(name);
             }
-            Audit.done(connection, new Audit.Actor(caller.name(), caller.client()), "configure-space", name
+            Audit.recordSuccess(connection, new Audit.Actor(caller.name(), caller.client()), "configure-space", name
                     + " versions=" + settings.maxVersions() + " compressed=" + settings.isCompressed()
                     + " copies=" + settings.copies().map(Object::toString).orElse("default"));
             return null;

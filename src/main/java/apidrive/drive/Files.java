@@ -143,11 +143,11 @@ public final class Files {
         SpaceSettings settings = directory.settings(path.space());
         boolean isDefault = settings.copies().isEmpty() && !settings.isCompressed();
         if (isDefault && path.isPublic() == source.key().isEmpty()) {
-            return pinner.claim(plain, upload.label(), committer(
+            return pinner.pinAndCommit(plain, upload.label(), committer(
                     () -> source.key().map(key -> privateContent(new ContentEncoding(key, false), md5)), upload,
                     draft -> directory.put(path, caller, condition, draft)));
         }
-        try (OpenObject.Passage all = plain.passage(0, size)) {
+        try (OpenObject.RangeReader all = plain.openRange(0, size)) {
             return put(path, caller, condition, new Upload(all.stream(), size, upload.label(), upload.metadata(),
                     StorePreconditions.NONE, upload.writeConcern(), upload.admission()));
         }
@@ -223,7 +223,7 @@ public final class Files {
             }
 
             @Override
-            public WrittenVersion keep(StoredObject object, UUID pin) {
+            public WrittenVersion commit(StoredObject object, UUID pin) {
                 return commit.apply(new VersionDraft(pin, object, encrypted.get(), upload.metadata()));
             }
 

@@ -58,7 +58,7 @@ public record SpaceTransfer(Files files, Directory directory, Listing listing, C
         }
         Optional<String> after = Optional.of("");
         while (after.isPresent()) {
-            Listing.Page page = listing.page(from, caller, new Listing.Question("", after.get(), PAGE, true));
+            Listing.Page page = listing.page(from, caller, new Listing.Query("", after.get(), PAGE, true));
             for (Entry entry : page.entries()) {
                 if (entry.isFolder()) {
                     directory.createFolder(to.resolve(entry.name() + "/"), caller);
@@ -74,7 +74,7 @@ public record SpaceTransfer(Files files, Directory directory, Listing listing, C
         Files.Open source = files.open(from, caller, version);
         StoredObject object = source.version().object();
         Label label = new Label(object.label().mediaType(), Optional.of(to.name()));
-        try (OpenObject.Passage all = source.object().passage(0, object.size())) {
+        try (OpenObject.RangeReader all = source.object().openRange(0, object.size())) {
             Precondition isFree = existing -> existing.ifPresent(file -> requireOverwrite(to));
             directory.requirePut(to, caller, isFree);  // put stores small public files before it checks rights
             files.put(to, caller, isFree, new Files.Upload(all.stream(), object.size(), label,

@@ -16,9 +16,9 @@ public interface Check {
      * @param checked number of items that were checked
      * @param unknown number of items that could not be checked because servers did not answer
      * @param next    where the next page begins; empty at the end
-     * @param silent  servers that did not answer
+     * @param unreachable  servers that did not answer
      */
-    record Page(long checked, long unknown, List<Finding> findings, Optional<String> next, Set<NodeId> silent) {
+    record Page(long checked, long unknown, List<Finding> findings, Optional<String> next, Set<NodeId> unreachable) {
         /** The result of a check that needs no other servers. */
         public Page(long checked, List<Finding> findings, Optional<String> next) {
             this(checked, 0, findings, next, Set.of());
@@ -29,5 +29,5 @@ public interface Check {
      * Checks the page that begins at {@code after}, which is {@code next} of another page, or empty for the first one.
      * Throws MALFORMED for other texts.
      */
-    Page look(String after);
+    Page check(String after);
 }

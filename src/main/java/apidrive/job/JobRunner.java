@@ -11,10 +11,9 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
+import apidrive.sql.Outage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-
-import apidrive.sql.Outage;
 
 /** Runs jobs until it is closed. A step that throws is logged and retried with exponential back-off. */
 public final class JobRunner implements AutoCloseable {
@@ -29,15 +28,15 @@ public final class JobRunner implements AutoCloseable {
      *
      * @param steps     successful steps since the start
      * @param failures  failed steps since the start
-     * @param inARow    steps since the job was last idle; 0 while it is idle
+     * @param consecutiveSteps    steps since the job was last idle; 0 while it is idle
      * @param lastRun   when the last step began; empty before the first
-     * @param lastTook  duration of the last step; empty before the first has ended
+     * @param lastDuration  duration of the last step; empty before the first has ended
      * @param nextRun   when the next step is due; empty while a step runs
      * @param lastError why the last step failed; empty if it succeeded
      * @param progress  progress as of the last step; empty while the job is idle
      */
-    public record Status(String name, String description, long steps, long failures, long inARow, boolean isRunning,
-            Optional<Instant> lastRun, Optional<Duration> lastTook, Optional<Instant> nextRun,
+    public record Status(String name, String description, long steps, long failures, long consecutiveSteps, boolean isRunning,
+            Optional<Instant> lastRun, Optional<Duration> lastDuration, Optional<Instant> nextRun,
             Optional<String> lastError, Optional<Progress> progress) {
         private static Status ofNew(Job job) {
             return new Status(job.name(), job.description(), 0, 0, 0, false, Optional.empty(), Optional.empty(),
@@ -46,13 +45,13 @@ public final class JobRunner implements AutoCloseable {
         }
 
         private Status withStart(Instant now) {
-            return new Status(name, description, steps, failures, inARow, true, Optional.of(now), lastTook,
+            return new Status(name, description, steps, failures, consecutiveSteps, true, Optional.of(now), lastDuration,
                     Optional.empty(), lastError,
                     progress);
         }
 
         private Status withSuccess(Duration took, Duration wait, Optional<Progress> reached) {
-            return new Status(name, description, steps + 1, failures, wait.isZero() ? inARow + 1 : 0, false, lastRun,
+            return new Status(name, description, steps + 1, failures, wait.isZero() ? consecutiveSteps + 1 : 0, false, lastRun,
                     Optional.of(took), Optional.empty(), Optional.empty(), reached);
         }
 
@@ -63,7 +62,7 @@ public final class JobRunner implements AutoCloseable {
         }
 
         private Status withNextRun(Instant next) {
-            return new Status(name, description, steps, failures, inARow, isRunning, lastRun, lastTook,
+            return new Status(name, description, steps, failures, consecutiveSteps, isRunning, lastRun, lastDuration,
                     Optional.of(next), lastError,
                     progress);
         }
@@ -171,7 +170,7 @@ public final class JobRunner implements AutoCloseable {
                 pause = FIRST_PAUSE;
             } catch (RuntimeException | Error e) {
                 status = status.withFailure(Duration.ofNanos(System.nanoTime() - beganNanos), e);
-                if (!Outage.logged(e)) {
+                if (!Outage.logIfOutage(e)) {
                     LOG.warn("job failed name={} retry_after={}", job.name(), pause, e);
                 }
                 wait = pause;

@@ -60,7 +60,7 @@ final class DemoNode {
         Files.createDirectories(node.folder);
         Tenant tenant = new Tenant("node_" + number, password(), password());
         Map<Setting, String> settings = plan.settings(number);
-        settings.put(Setting.JDBC_URL, server.provide(tenant));
+        settings.put(Setting.JDBC_URL, server.provision(tenant));
         settings.put(Setting.JDBC_USER, tenant.runner());
         settings.put(Setting.JDBC_PASSWORD_FILE,
                 node.writeSecret("runner.password", tenant.runnerPassword()).toString());

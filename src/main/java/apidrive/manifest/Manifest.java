@@ -67,19 +67,19 @@ public final class Manifest {
     }
 
     /** The distinct retrieve endpoints of all chunks. */
-    public List<URI> places() {
+    public List<URI> endpoints() {
         return endpoints;
     }
 
-    /** The chunk's endpoints as distinct indices into {@link #places}, in manifest order. */
-    public int[] placesOf(int order) {
+    /** The chunk's endpoints as distinct indices into {@link #endpoints}, in manifest order. */
+    public int[] endpointsOf(int order) {
         return Arrays.copyOfRange(urls, firstUrl[order], firstUrl[order + 1]);
     }
 
     /** The chunk's distinct retrieve URLs, in manifest order. */
     public List<URI> urls(int order) {
         List<URI> found = new ArrayList<>();
-        for (int index : placesOf(order)) {
+        for (int index : endpointsOf(order)) {
             found.add(endpoints.get(index));
         }
         return found;

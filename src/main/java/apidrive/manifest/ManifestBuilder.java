@@ -20,7 +20,7 @@ import apidrive.wire.Digest;
 /** Collects the chunks of one file in any order and checks that they are complete. */
 public final class ManifestBuilder {
     /** Limits a file to one TiB, so that a hostile manifest cannot exhaust memory. */
-    public static final int MOST_CHUNKS = 1 << 24;
+    public static final int MAX_CHUNKS = 1 << 24;
     private static final int FIRST_CAPACITY = 64;
 
     private final String name;
@@ -46,8 +46,8 @@ public final class ManifestBuilder {
      */
     public ManifestBuilder add(long order, ChunkId id, List<URI> chunkUrls, OptionalInt size,
             Optional<Digest> digest) {
-        if (order < 0 || order >= MOST_CHUNKS) {
-            throw malformed("order " + order + " is not one of 0 to " + (MOST_CHUNKS - 1));
+        if (order < 0 || order >= MAX_CHUNKS) {
+            throw malformed("order " + order + " is not one of 0 to " + (MAX_CHUNKS - 1));
         }
         if (size.isPresent() && (size.getAsInt() < 0 || size.getAsInt() > Chunk.MAX_BYTES)) {
             throw malformed("the chunk of order " + order + " has size " + size.getAsInt() + ", not 0 to "
@@ -59,8 +59,8 @@ public final class ManifestBuilder {
         if (digest.isPresent() && id.uuid().version() == 8 && !ChunkId.of(digest.get()).equals(id)) {
             throw malformed("the chunk of order " + order + " has an Id that does not match its Digest");
         }
-        if (count == MOST_CHUNKS) {
-            throw malformed("it has more than " + MOST_CHUNKS + " chunks");
+        if (count == MAX_CHUNKS) {
+            throw malformed("it has more than " + MAX_CHUNKS + " chunks");
         }
         grow();
         orders[count] = (int) order;

@@ -35,7 +35,7 @@ public final class PartialFile implements Closeable {
     private final long[] positions;  // null while sizes are unknown: then chunk i starts at i × 65,536
     private final int[] sizes;
     private final BitSet written = new BitSet();
-    private long heldBytes;
+    private long writtenBytes;
 
     private PartialFile(Manifest manifest, Path target, Path part, Path journalPath, PartialFileJournal journal,
             FileChannel channel) {
@@ -62,7 +62,7 @@ public final class PartialFile implements Closeable {
             FileChannel channel = FileChannel.open(part, StandardOpenOption.CREATE, StandardOpenOption.READ,
                     StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
             PartialFile file = new PartialFile(manifest, target, part, journalPath, journal, channel);
-            if (journal.continues()) {
+            if (journal.isResumed()) {
                 journal.forEach(file::recover);
             } else {
                 channel.truncate(0);
@@ -79,13 +79,13 @@ public final class PartialFile implements Closeable {
     }
 
     /** The number of chunks written. */
-    public synchronized int heldChunks() {
+    public synchronized int writtenChunks() {
         return written.cardinality();
     }
 
     /** The number of bytes written. */
-    public synchronized long heldBytes() {
-        return heldBytes;
+    public synchronized long writtenBytes() {
+        return writtenBytes;
     }
 
     /** Writes a chunk that the caller has checked with {@link Manifest#accepts}. Idempotent. */
@@ -98,7 +98,7 @@ public final class PartialFile implements Closeable {
         while (buffer.hasRemaining()) {
             position += channel.write(buffer, position);
         }
-        writeBehind.wrote(data.length);
+        writeBehind.recordWrite(data.length);
         journal.append(order, data.length, crc(order, data));
         markWritten(order, data.length);
     }
@@ -108,7 +108,7 @@ public final class PartialFile implements Closeable {
      * {@link FileAlreadyExistsException} if the target exists and {@code replace} is false.
      */
     public void finish(boolean replace) throws IOException {
-        if (heldChunks() != manifest.count()) {
+        if (writtenChunks() != manifest.count()) {
             throw new IllegalStateException("chunks are missing");
         }
         Path whole = part;
@@ -152,7 +152,7 @@ public final class PartialFile implements Closeable {
         if (!written.get(order)) {
             written.set(order);
             sizes[order] = size;
-            heldBytes += size;
+            writtenBytes += size;
         }
     }
 

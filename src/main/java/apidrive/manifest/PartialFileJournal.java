@@ -30,7 +30,7 @@ final class PartialFileJournal implements Closeable {
     }
 
     private final FileChannel channel;
-    private boolean continues;
+    private boolean isResumed;
 
     private PartialFileJournal(FileChannel channel) {
         this.channel = channel;
@@ -54,8 +54,8 @@ final class PartialFileJournal implements Closeable {
     }
 
     /** Whether it was left by an interrupted run for the same chunks. */
-    boolean continues() {
-        return continues;
+    boolean isResumed() {
+        return isResumed;
     }
 
     /** Reads every complete record in the order written, then truncates the rest. */
@@ -115,8 +115,8 @@ final class PartialFileJournal implements Closeable {
         ByteBuffer found = ByteBuffer.allocate(HEADER_BYTES);
         channel.read(found, 0);
         found.flip();
-        continues = header.equals(found);
-        if (continues) {
+        isResumed = header.equals(found);
+        if (isResumed) {
             return;
         }
         int compared = Math.min(found.remaining(), MAGIC.length);  // a run may have died while writing the header

@@ -14,8 +14,8 @@ public final class TreeBuilder {
     private final TreeShape shape;
     private final Consumer<byte[]> nodes;
     // per level: the concatenated SHA-256s of the children
-    private final byte[][] pending = new byte[TreeShape.MOST_LEVELS + 1][];
-    private final int[] counts = new int[TreeShape.MOST_LEVELS + 1];
+    private final byte[][] pending = new byte[TreeShape.MAX_LEVELS + 1][];
+    private final int[] counts = new int[TreeShape.MAX_LEVELS + 1];
     private long bytes;
     private boolean isComplete;
 
@@ -59,7 +59,7 @@ public final class TreeBuilder {
     /** Emits the remaining inner nodes and returns the root's chunk. The builder must not be used afterwards. */
     public byte[] root(ObjectDigests digests) {
         int level = 1;
-        while (level < TreeShape.MOST_LEVELS && counts[level + 1] > 0) {
+        while (level < TreeShape.MAX_LEVELS && counts[level + 1] > 0) {
             long full = shape.capacity(level);
             long rest = bytes % full;
             emit(level, rest == 0 ? full : rest);
@@ -75,7 +75,7 @@ public final class TreeBuilder {
     public byte[] state() {
         int levels = 0;
         int length = Long.BYTES;
-        while (levels < TreeShape.MOST_LEVELS && counts[levels + 1] > 0) {
+        while (levels < TreeShape.MAX_LEVELS && counts[levels + 1] > 0) {
             levels++;
             length += Integer.BYTES + counts[levels] * Digest.BYTES;
         }

@@ -98,7 +98,7 @@ public final class TreeNode {
     }
 
     /** Returns this node if it has the given level and size; otherwise throws MALFORMED. */
-    TreeNode at(int level, long bytes) {
+    TreeNode require(int level, long bytes) {
         if (this.level != level || this.bytes != bytes) {
             throw malformed("it does not belong at this position");
         }
@@ -161,7 +161,7 @@ public final class TreeNode {
         if (isRoot < 0 || isRoot > 1 || filler != 0 || node.getLong() != 0) {
             throw malformed("its header has values that this build does not know");
         }
-        boolean isValidLevel = level >= 1 && level <= TreeShape.MOST_LEVELS;
+        boolean isValidLevel = level >= 1 && level <= TreeShape.MAX_LEVELS;
         int minBytes = isRoot == 1 ? 0 : 1;
         if (!isValidLevel || bytes < minBytes || bytes > shape.capacity(level)) {
             throw malformed("its size does not fit its level");

@@ -15,7 +15,7 @@ public record TreeShape(int leafBytes, int fanOut) {
     public static final TreeShape STANDARD = new TreeShape(Chunk.MAX_BYTES,
             (Chunk.MAX_BYTES - TreeNode.ROOT_HEADER_BYTES) / Digest.BYTES);
     /** The highest level of a root; leaves are level 0. Four levels hold an exbibyte. */
-    public static final int MOST_LEVELS = 4;
+    public static final int MAX_LEVELS = 4;
 
     public TreeShape {
         if (leafBytes < 1 || fanOut < 2) {
@@ -34,7 +34,7 @@ public record TreeShape(int leafBytes, int fanOut) {
 
     /** The lowest level, at least 1, that holds {@code bytes}. Throws MALFORMED if there is none. */
     public int rootLevel(long bytes) {
-        for (int level = 1; level <= MOST_LEVELS; level++) {
+        for (int level = 1; level <= MAX_LEVELS; level++) {
             if (bytes <= capacity(level)) {
                 return level;
             }

@@ -102,7 +102,7 @@ public final class TreeWalk implements Iterator<TreeWalk.Leaf> {
     }
 
     private TreeNode child(TreeNode parent, int child) {
-        return nodes.node(shape, parent.child(child)).at(parent.level() - 1, parent.childBytes(child));
+        return nodes.node(shape, parent.child(child)).require(parent.level() - 1, parent.childBytes(child));
     }
 
     private void enter(TreeNode node, long offset) {

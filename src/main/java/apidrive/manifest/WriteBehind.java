@@ -31,7 +31,7 @@ final class WriteBehind implements Closeable {
     }
 
     /** Counts written bytes, and starts a flush once there are enough. */
-    synchronized void wrote(int bytes) {
+    synchronized void recordWrite(int bytes) {
         unflushed += bytes;
         if (unflushed >= BYTES_PER_FLUSH && !isFlushing) {
             unflushed = 0;

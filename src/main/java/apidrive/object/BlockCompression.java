@@ -30,8 +30,8 @@ public final class BlockCompression {
     }
 
     /** Reads the plain bytes from {@code from}, inclusive, to {@code to}, exclusive, of {@code size} in all. */
-    public static OpenObject.Passage read(OpenObject stored, long size, long from, long to) {
-        OpenObject.Passage blocks = stored.passage(offset(stored, size, from / BLOCK_BYTES),
+    public static OpenObject.RangeReader read(OpenObject stored, long size, long from, long to) {
+        OpenObject.RangeReader blocks = stored.openRange(offset(stored, size, from / BLOCK_BYTES),
                 offset(stored, size, blocks(to)));
         InputStream in = blocks.stream();
         Iterator<Long> numbers = LongStream.range(from / BLOCK_BYTES, blocks(to)).iterator();
@@ -45,7 +45,7 @@ public final class BlockCompression {
         if (block == 0 || block == blocks(size)) {
             return block == 0 ? 0 : index;
         }
-        try (OpenObject.Passage entry = stored.passage(index + block * Long.BYTES, index + (block + 1) * Long.BYTES)) {
+        try (OpenObject.RangeReader entry = stored.openRange(index + block * Long.BYTES, index + (block + 1) * Long.BYTES)) {
             return new DataInputStream(entry.stream()).readLong();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -31,7 +31,7 @@ public final class ObjectCleanupJob implements Job {
 
     @Override
     public Duration step(Instant now) {
-        boolean hasMore = uploads.deleteExpired(now, BATCH) == BATCH | objects.deleteDue(now, BATCH) == BATCH;
+        boolean hasMore = uploads.deleteExpired(now, BATCH) == BATCH | objects.deleteExpired(now, BATCH) == BATCH;
         return hasMore ? Duration.ZERO : INTERVAL;
     }
 }

@@ -73,7 +73,7 @@ public final class ObjectHandoffJob implements Job, PeerRoute {
             return IDLE;
         }
         for (ObjectPins.Owned object : batch) {
-            if (isTaken(object, now)) {
+            if (handOff(object, now)) {
                 pins.delete(object.pin());
             }
         }
@@ -84,8 +84,8 @@ public final class ObjectHandoffJob implements Job, PeerRoute {
     /**
      * Moves the object; returns whether it succeeded. A blocked or damaged one stays until it is usable or deleted.
      */
-    private boolean isTaken(ObjectPins.Owned object, Instant now) {
-        Optional<NodeId> node = network.placement().ranking(network.placement().part(object.root())).stream()
+    private boolean handOff(ObjectPins.Owned object, Instant now) {
+        Optional<NodeId> node = network.placement().ranking(network.placement().partition(object.root())).stream()
                 .filter(one -> !one.equals(network.self()) && network.isReachable(one)).findFirst();
         if (node.isEmpty()) {
             return false;
@@ -110,7 +110,7 @@ public final class ObjectHandoffJob implements Job, PeerRoute {
     }
 
     @Override
-    public int mostBytes() {
+    public int maxBytes() {
         return MAX_BYTES;
     }
 
@@ -123,7 +123,7 @@ public final class ObjectHandoffJob implements Job, PeerRoute {
         String proof = request.text("Uploader").flatMap(Digest::parse).map(Digest::toString)
                 .orElseThrow(() -> MALFORMED.because("Uploader is missing"));
         OpenObject object = reader.open(root);
-        pinner.claim(object, object.object().label(), pins.keeper(lifetime, same -> proof));
+        pinner.pinAndCommit(object, object.object().label(), pins.committer(lifetime, same -> proof));
         return List.of(ByteBuffer.wrap(Format.BSON.write(new Document())));
     }
 }

@@ -13,7 +13,7 @@ public final class ObjectHasher {
     private long bytes;
 
     public ObjectHasher() {
-        this(made("SHA-1"), made("SHA-256"), made("SHA-512"), 0);
+        this(newDigest("SHA-1"), newDigest("SHA-256"), newDigest("SHA-512"), 0);
     }
 
     private ObjectHasher(MessageDigest sha1, MessageDigest sha256, MessageDigest sha512, long bytes) {
@@ -50,7 +50,7 @@ public final class ObjectHasher {
         return ObjectDigests.of(sha1.digest(), sha256.digest(), sha512.digest());
     }
 
-    public static MessageDigest made(String algorithm) {
+    public static MessageDigest newDigest(String algorithm) {
         try {
             return MessageDigest.getInstance(algorithm);
         } catch (NoSuchAlgorithmException e) {

@@ -84,13 +84,13 @@ public final class ObjectPeers {
         Collection<NodeId> nodes = network.reachable();
         CompletableFuture<Optional<StoredObject>> first = new CompletableFuture<>();
         AtomicInteger left = new AtomicInteger(nodes.size());
-        AtomicInteger unreachable = new AtomicInteger(network.away().size());
+        AtomicInteger unreachable = new AtomicInteger(network.unreachable().size());
         for (NodeId node : nodes) {
             call(node, FIND, new Document().with("Object", text)).thenApply(ObjectPeers::object)
                     .whenComplete((found, failure) -> {
                 if (failure != null) {
                     unreachable.incrementAndGet();
-                } else if (found.filter(object -> isAskedFor(object, text)).isPresent()) {
+                } else if (found.filter(object -> matches(object, text)).isPresent()) {
                     first.complete(found);
                 }
                 if (left.decrementAndGet() == 0) {
@@ -109,7 +109,7 @@ public final class ObjectPeers {
         return answer.members().isEmpty() ? Optional.empty() : Optional.of(ObjectDocument.read(answer));
     }
 
-    private static boolean isAskedFor(StoredObject object, String text) {
+    private static boolean matches(StoredObject object, String text) {
         ObjectDigests digests = object.digests();
         return List.of(object.id().toString(), digests.sha1(), digests.sha256(), digests.sha512()).contains(text);
     }
@@ -129,7 +129,7 @@ public final class ObjectPeers {
     public boolean delete(ChunkId root, List<Uploader> uploaders, boolean isAll) {
         ObjectPins.Selection selected = new ObjectPins.Selection(root, isAll,
                 uploaders.stream().map(uploader -> uploader.proof(root)).toList());
-        AtomicInteger unreachable = new AtomicInteger(network.away().size());
+        AtomicInteger unreachable = new AtomicInteger(network.unreachable().size());
         AtomicInteger deleted = new AtomicInteger();
         pins.storedAt(selected).ifPresent(time -> deleted.addAndGet(pins.delete(selected, time)));
         await(CompletableFuture.allOf(network.reachable().stream().map(node -> deleteOn(node, selected)

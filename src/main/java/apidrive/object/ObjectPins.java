@@ -66,12 +66,12 @@ public final class ObjectPins implements PinnedObjects {
     }
 
     /** Returns a committer whose objects stay for {@code lifetime}; if that is empty, until a client deletes them. */
-    public ObjectCommitter<Stored> keeper(Optional<Duration> lifetime, Uploader uploader) {
-        return keeper(lifetime, uploader::proof);
+    public ObjectCommitter<Stored> committer(Optional<Duration> lifetime, Uploader uploader) {
+        return committer(lifetime, uploader::proof);
     }
 
     /** {@code proof} returns the {@link Uploader#proof} for a root. */
-    ObjectCommitter<Stored> keeper(Optional<Duration> lifetime, Function<ChunkId, String> proof) {
+    ObjectCommitter<Stored> committer(Optional<Duration> lifetime, Function<ChunkId, String> proof) {
         return new ObjectCommitter<>() {
             @Override
             public UUID newPin() {
@@ -79,7 +79,7 @@ public final class ObjectPins implements PinnedObjects {
             }
 
             @Override
-            public Stored keep(StoredObject object, UUID pin) {
+            public Stored commit(StoredObject object, UUID pin) {
                 return database.autocommit(connection ->
                         add(connection, object, pin, proof.apply(object.id()), lifetime, clock.instant()));
             }
@@ -137,14 +137,14 @@ public final class ObjectPins implements PinnedObjects {
     }
 
     /** Deletes at most {@code limit} objects whose lifetime has ended; returns how many. */
-    int deleteDue(Instant now, int limit) {
+    int deleteExpired(Instant now, int limit) {
         return delete(DELETE_DUE, now, limit);
     }
 
     @Override
-    public List<Kept> after(UUID pin, int limit) {
+    public List<PinnedObject> after(UUID pin, int limit) {
         return database.inTransactionByIndex(connection -> Sql.rows(connection, AFTER, row ->
-                new Kept(row.getObject(1, UUID.class), new ChunkId(row.getObject(2, UUID.class)),
+                new PinnedObject(row.getObject(1, UUID.class), new ChunkId(row.getObject(2, UUID.class)),
                         Instants.instant(row, 3)), pin, limit));
     }
 

@@ -24,10 +24,10 @@ public final class TransferLimit {
     }
 
     /** The place of one transfer. */
-    public final class Place implements AutoCloseable {
+    public final class Permit implements AutoCloseable {
         private boolean isTaken = true;
 
-        private Place() {
+        private Permit() {
         }
 
         /** Ends the transfer; does nothing the second time. */
@@ -41,15 +41,15 @@ public final class TransferLimit {
     }
 
     /** Begins a transfer. Throws BUSY if there are as many as allowed. */
-    public Place take() {
+    public Permit acquire() {
         if (!free.tryAcquire()) {
             throw BUSY.because("this node serves at most " + most + " " + what + " at the same time", RETRY);
         }
-        return new Place();
+        return new Permit();
     }
 
     /** Returns how many transfers run now. */
-    public int taken() {
+    public int running() {
         return most - free.availablePermits();
     }
 }

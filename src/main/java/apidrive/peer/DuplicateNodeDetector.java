@@ -77,7 +77,7 @@ final class DuplicateNodeDetector implements PeerRoute {
     }
 
     @Override
-    public int mostBytes() {
+    public int maxBytes() {
         return REQUEST_BYTES;
     }
 
@@ -94,7 +94,7 @@ final class DuplicateNodeDetector implements PeerRoute {
         ByteBuffer request = ByteBuffer.wrap(body).position(NONCE_BYTES);
         long theirs = request.getLong();
         long seen = request.getLong();
-        long own = store.started();
+        long own = store.startedAt();
         if (seen == own && theirs < own) {
             stop("a node that calls this one");
         }
@@ -103,11 +103,11 @@ final class DuplicateNodeDetector implements PeerRoute {
 
     /** If the other node started later, a second request proves it, with a start time read after the first answer. */
     private void check(URI url) {
-        long own = store.started();
+        long own = store.startedAt();
         long theirs = requestStartTime(url, own, 0);
         if (theirs > own) {
             long seen = theirs;
-            own = store.started();
+            own = store.startedAt();
             theirs = requestStartTime(url, own, seen);
         }
         if (theirs < own) {
@@ -134,8 +134,8 @@ final class DuplicateNodeDetector implements PeerRoute {
         String reason = "Another database has the key of this node, and its node started earlier (" + other
                 + "). This node does not talk to other nodes any more. "
                 + "Stop one of the two; if this one is to stay, start it again";
-        client.envelope().fence(reason);
-        rejections.tell(reason);
+        client.signer().fence(reason);
+        rejections.reportMismatch(reason);
     }
 
     private static byte[] bytesToSign(byte[] request, long started) {

@@ -66,8 +66,8 @@ final class GossipRoutes {
             throw BUSY.because("too many pings are being relayed", RETRY);
         }
         try {
-            Relay relay = swim.help(request, System.nanoTime());
-            byte[] answer = swim.helped(relay, relay.call().flatMap(this::send), System.nanoTime());
+            Relay relay = swim.startRelay(request, System.nanoTime());
+            byte[] answer = swim.finishRelay(relay, relay.call().flatMap(this::send), System.nanoTime());
             admitPending.run();
             return answer;
         } finally {

@@ -69,7 +69,7 @@ final class Joiner {
     }
 
     /** Exchanges member lists with the node at this URL. */
-    Membership.Joined join(URI url) {
+    Membership.JoinResult join(URI url) {
         try {
             MemberExchange.Conversation conversation = exchange.begin();
             for (int turn = 0; turn < MAX_TURNS; turn++) {
@@ -77,16 +77,16 @@ final class Joiner {
                 if (request.isEmpty()) {
                     break;
                 }
-                conversation.take(client.call(url, GossipRoutes.EXCHANGE, request.get(), EXCHANGE_TIMEOUT,
+                conversation.receive(client.call(url, GossipRoutes.EXCHANGE, request.get(), EXCHANGE_TIMEOUT,
                         MemberExchange.MAX_BYTES), System.nanoTime());
             }
-            return new Membership.Joined(url, conversation.partner().map(Announcement::id), Optional.empty());
+            return new Membership.JoinResult(url, conversation.partner().map(Announcement::id), Optional.empty());
         } catch (PeerFailure | ProblemException failure) {
             if (failure instanceof ProblemException refused && refused.problem() == Problem.OTHER_PARTITIONS) {
-                rejections.tell(refused.detail());
+                rejections.reportMismatch(refused.detail());
             }
             LOG.debug("exchange failed url={} cause={}", url, failure.getMessage());
-            return new Membership.Joined(url, Optional.empty(), Optional.of(failure.getMessage()));
+            return new Membership.JoinResult(url, Optional.empty(), Optional.of(failure.getMessage()));
         }
     }
 
@@ -118,7 +118,7 @@ final class Joiner {
                         + (long) (pause.toNanos() * ThreadLocalRandom.current().nextDouble(0.5, 1));
             }
         } catch (RuntimeException e) {
-            if (!Outage.logged(e)) {
+            if (!Outage.logIfOutage(e)) {
                 LOG.error("joining failed; will retry", e);
             }
         }

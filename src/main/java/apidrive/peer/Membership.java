@@ -54,7 +54,7 @@ public final class Membership implements AutoCloseable {
     private static final int TICKS_PER_PERIOD = 10;
 
     /** The result of joining through a URL: the node that answered, or the reason for the failure. */
-    public record Joined(URI url, Optional<NodeId> id, Optional<String> failure) {
+    public record JoinResult(URI url, Optional<NodeId> id, Optional<String> failure) {
     }
 
     private final NodeConfig.Network network;
@@ -76,7 +76,7 @@ public final class Membership implements AutoCloseable {
     private final Workers ticker = new Workers("apidrive-gossip", 1);
     private final Workers workers = new Workers("apidrive-gossip-worker", WORKERS);
     private final Workers blockingWorkers = new Workers("apidrive-join", BLOCKING_WORKERS);
-    private volatile LoadReport vitals = LoadReport.NONE;
+    private volatile LoadReport loadReport = LoadReport.NONE;
     private volatile AnnouncedState declared;
 
     /**
@@ -99,7 +99,7 @@ public final class Membership implements AutoCloseable {
         this.table = new MemberTable(network.healDelay(), FORGET_AFTER);
         this.duplicates = new DuplicateNodeDetector(own.key(), store, client, rejections);
         duplicates.add(profile.url());
-        store.each(network.name(), (id, announcement, observed, since) -> {
+        store.forEach(network.name(), (id, announcement, observed, since) -> {
             if (id.equals(own.key().id())) {
                 duplicates.add(Announcement.of(announcement).profile().url());
             } else {
@@ -115,9 +115,9 @@ public final class Membership implements AutoCloseable {
                     .ifPresent(one -> duplicates.add(one.profile().url()));
             return admitted;
         };
-        LocalMember self = new LocalMember(own.key(), network.name(), profile.declaring(own.declared()),
+        LocalMember self = new LocalMember(own.key(), network.name(), profile.withState(own.declared()),
                 own.sequence(), table, announcement -> sequence.accumulateAndGet(announcement.sequence(), Math::max));
-        this.swim = new Swim(settings, self, table, policy, rejections, new SplittableRandom(), () -> vitals,
+        this.swim = new Swim(settings, self, table, policy, rejections, new SplittableRandom(), () -> loadReport,
                 System.nanoTime());
         this.exchange = new MemberExchange(swim, table, policy, rejections);
         this.joiner = new Joiner(exchange, client, new Seeds(network.join(), network.joinFile(), addresses),
@@ -139,7 +139,7 @@ public final class Membership implements AutoCloseable {
                             + "or APIDRIVE_ALLOW_PRIVATE_PEERS=true in a private network", self().profile().url());
             return;
         }
-        store.start();
+        store.recordStart();
         blockingWorkers.run(() -> {
             try {
                 checkDuplicates();
@@ -171,13 +171,13 @@ public final class Membership implements AutoCloseable {
         return table;
     }
 
-    public RejectionCounts refusals() {
+    public RejectionCounts rejections() {
         return rejections;
     }
 
     /** The load that this node reports to peers; a few seconds old. */
-    public LoadReport vitals() {
-        return vitals;
+    public LoadReport loadReport() {
+        return loadReport;
     }
 
     /** Lifeguard's score of this node's own health, 0 (good) to 8. */
@@ -194,7 +194,7 @@ public final class Membership implements AutoCloseable {
      * Exchanges member lists with each URL in turn and returns the results. Throws PRECONDITION_FAILED if peers may
      * not call this node's own URL, and MALFORMED for an invalid peer URL.
      */
-    public List<Joined> join(List<String> urls) {
+    public List<JoinResult> join(List<String> urls) {
         if (!isReachable) {
             throw PRECONDITION_FAILED.because("others may not call this node's own URL " + self().profile().url());
         }
@@ -219,7 +219,7 @@ public final class Membership implements AutoCloseable {
     }
 
     /** The job that saves changes to the member list, reloads this node's state and measures its load. */
-    public Job keeping() {
+    public Job persister() {
         return persister;
     }
 
@@ -248,8 +248,8 @@ public final class Membership implements AutoCloseable {
     private static SwimSettings settings(Duration period) {
         SwimSettings defaults = SwimSettings.DEFAULT;
         double factor = (double) period.toNanos() / defaults.period().toNanos();
-        return new SwimSettings(period, scaled(defaults.timeout(), factor), defaults.helpers(), defaults.suspicion(),
-                defaults.patience(), defaults.confirmations(), defaults.retransmissions(), defaults.rumourBytes(),
+        return new SwimSettings(period, scaled(defaults.timeout(), factor), defaults.helpers(), defaults.suspicionMultiplier(),
+                defaults.maxSuspicionMultiplier(), defaults.confirmations(), defaults.retransmissions(), defaults.rumourBytes(),
                 scaled(defaults.exchange(), factor));
     }
 
@@ -259,7 +259,7 @@ public final class Membership implements AutoCloseable {
 
     private void tick() {
         try {
-            if (client.envelope().fence().isEmpty()) {
+            if (client.signer().fence().isEmpty()) {
                 send(swim.tick(System.nanoTime()));
             }
         } catch (RuntimeException e) {
@@ -279,9 +279,9 @@ public final class Membership implements AutoCloseable {
         client.send(call.to(), call.url(), GossipRoutes.path(call.kind()), List.of(ByteBuffer.wrap(call.body())),
                 call.timeout(), Message.MAX_BYTES).whenComplete((body, failure) -> workers.run(() -> {
                     if (failure != null) {
-                        send(swim.failed(call, System.nanoTime()));
+                        send(swim.onFailure(call, System.nanoTime()));
                     } else {
-                        send(swim.replied(call, body, System.nanoTime()));
+                        send(swim.onReply(call, body, System.nanoTime()));
                         admitPending();
                     }
                 }));
@@ -292,7 +292,7 @@ public final class Membership implements AutoCloseable {
         if (isAdmissionQueued.compareAndSet(false, true)) {
             blockingWorkers.run(() -> {
                 isAdmissionQueued.set(false);
-                swim.settle(System.nanoTime());
+                swim.admitPending(System.nanoTime());
             });
         }
     }
@@ -313,11 +313,11 @@ public final class Membership implements AutoCloseable {
 
     private void announce(AnnouncedState state) {
         declared = state;
-        swim.announce(self().profile().declaring(state));
+        swim.announce(self().profile().withState(state));
     }
 
     private void refresh() {
-        vitals = loadMeter.get();
+        loadReport = loadMeter.get();
         AnnouncedState state = store.declared();
         if (state != declared) {
             announce(state);

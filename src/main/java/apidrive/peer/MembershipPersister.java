@@ -60,7 +60,7 @@ final class MembershipPersister implements Job {
         refresh.run();
         long newest = sequence.getAsLong();
         if (newest > savedSequence) {
-            store.announced(newest);
+            store.saveSequence(newest);
             savedSequence = newest;
         }
         return save() ? Duration.ZERO : INTERVAL;

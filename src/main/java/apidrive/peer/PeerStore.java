@@ -95,17 +95,17 @@ public final class PeerStore {
     }
 
     /** Stores the sequence of this node's newest announcement, unless a higher one is already stored. */
-    public void announced(long sequence) {
+    public void saveSequence(long sequence) {
         database.autocommit(connection -> Sql.run(connection, SAVE_SEQUENCE, sequence, sequence));
     }
 
     /** Records that a server of this node is starting. */
-    void start() {
+    void recordStart() {
         database.autocommit(connection -> Sql.run(connection, START));
     }
 
     /** When a server of this node started last, in microseconds since 1970. It only grows. */
-    long started() {
+    long startedAt() {
         return database.autocommit(connection -> Sql.first(connection, STARTED, row -> row.getLong(1)).orElseThrow());
     }
 
@@ -114,7 +114,7 @@ public final class PeerStore {
     }
 
     /** Streams the saved members of this network. Deletes those of any network that this node was in before. */
-    public void each(String network, Reader reader) {
+    public void forEach(String network, Reader reader) {
         database.inTransaction(connection -> {
             Sql.run(connection, LEAVE_OTHER_NETWORKS, network);
             try (PreparedStatement statement = connection.prepareStatement(ALL_PEERS)) {

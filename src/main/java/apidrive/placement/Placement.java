@@ -75,7 +75,7 @@ public final class Placement {
     }
 
     /** The partition that contains this id. */
-    public IdPrefix part(ChunkId id) {
+    public IdPrefix partition(ChunkId id) {
         return IdPrefix.of(id, bits);
     }
 
@@ -94,8 +94,8 @@ public final class Placement {
     }
 
     /** The chunk's replicas in order of preference: {@code copies} nodes, or all if there are fewer. */
-    public List<NodeId> holders(ChunkId id, int copies) {
-        List<NodeId> ranking = ranking(part(id));
+    public List<NodeId> replicas(ChunkId id, int copies) {
+        List<NodeId> ranking = ranking(partition(id));
         return ranking.subList(0, Math.min(copies, ranking.size()));
     }
 

@@ -48,9 +48,9 @@ final class OtherReplicas {
      */
     Map<ChunkId, Instant> renew(Collection<ChunkId> ids, Duration lifetime) {
         Map<ChunkId, Instant> renewed = new HashMap<>();
-        ask(ids, (replicaStore, batch) -> {
+        callReplicas(ids, (replicaStore, batch) -> {
             replicaStore.renew(batch.stream().map(id -> new LeaseInfo(id, 1, lifetime)).toList());
-            replicaStore.held(batch).forEach(leased -> renewed.merge(leased.id(), clock.instant().plus(leased.left()),
+            replicaStore.leases(batch).forEach(leased -> renewed.merge(leased.id(), clock.instant().plus(leased.remaining()),
                     (one, other) -> one.isAfter(other) ? one : other));
         });
         return renewed;
@@ -61,7 +61,7 @@ final class OtherReplicas {
      */
     Set<ChunkId> pin(Collection<ChunkId> ids, UUID pin) {
         Set<ChunkId> pinned = new HashSet<>();
-        ask(ids, (replicaStore, batch) ->
+        callReplicas(ids, (replicaStore, batch) ->
                 pinned.addAll(replicaStore.pin(batch.stream()
                         .collect(Collectors.toMap(id -> id, id -> Set.of(pin))))));
         return pinned;
@@ -71,11 +71,11 @@ final class OtherReplicas {
      * Calls {@code call} for each node with its chunks, at most {@link ReplicaStore#MAX_IDS} at a time. Ignores nodes
      * that do not answer.
      */
-    private void ask(Collection<ChunkId> ids, BiConsumer<ReplicaStore, List<ChunkId>> call) {
+    private void callReplicas(Collection<ChunkId> ids, BiConsumer<ReplicaStore, List<ChunkId>> call) {
         Map<NodeId, List<ChunkId>> byReplica = new HashMap<>();
-        ids.forEach(id -> of(id).forEach(replica ->
+        ids.forEach(id -> replicasOf(id).forEach(replica ->
                 byReplica.computeIfAbsent(replica, node -> new ArrayList<>()).add(id)));
-        byReplica.forEach((replica, some) -> LocalReplicaStore.parts(some, ReplicaStore.MAX_IDS).forEach(batch -> {
+        byReplica.forEach((replica, some) -> LocalReplicaStore.batches(some, ReplicaStore.MAX_IDS).forEach(batch -> {
             try {
                 call.accept(peers.replicaStore(replica), batch);
             } catch (ProblemException e) {
@@ -84,8 +84,8 @@ final class OtherReplicas {
         }));
     }
 
-    private List<NodeId> of(ChunkId id) {
-        return network.placement().holders(id, copies).stream()
+    private List<NodeId> replicasOf(ChunkId id) {
+        return network.placement().replicas(id, copies).stream()
                 .filter(replica -> !replica.equals(network.self()) && network.isReachable(replica)).toList();
     }
 }

@@ -96,7 +96,7 @@ public final class ReplicatedChunks {
 
     /** Returns the URLs of the servers that have a stored chunk, in the order of their ranking. */
     public List<URI> urls(WriteResult stored) {
-        return stored.holders().stream().map(network::url).flatMap(Optional::stream).toList();
+        return stored.replicas().stream().map(network::url).flatMap(Optional::stream).toList();
     }
 
     /**
@@ -129,7 +129,7 @@ public final class ReplicatedChunks {
     public CompletableFuture<WriteResult> submit(Chunk chunk, WriteConcern writeConcern, Optional<UUID> pin,
             Optional<StoredObject> object) {
         return writer.store(chunk, writeConcern, pin, object)
-                .thenApply(stored -> new WriteResult(forClients(stored.info()), stored.holders()));
+                .thenApply(stored -> new WriteResult(withRealTime(stored.info()), stored.replicas()));
     }
 
     /** Adds the pin to chunks, here and on the other nodes that have them; returns the chunks that no node has. */
@@ -176,16 +176,16 @@ public final class ReplicatedChunks {
             all.put(id, GetResult.found(stored));
             lacking.remove(id);
         });
-        reader.fetch(lacking).forEach((id, fetch) -> all.put(id, fetched(id, all.get(id), fetch)));
+        reader.fetch(lacking).forEach((id, fetch) -> all.put(id, awaitFetch(id, all.get(id), fetch)));
         return all;
     }
 
     /** Retrieves chunks for a check, without renewing leases or caching anything. */
-    public Map<ChunkId, GetResult> look(Collection<ChunkId> ids) {
+    public Map<ChunkId, GetResult> peek(Collection<ChunkId> ids) {
         Map<ChunkId, GetResult> results = new HashMap<>(local.copies(ids));
         ids.forEach(id -> results.putIfAbsent(id, GetResult.refused(CHUNK_NOT_FOUND)));
         if (!isAlone()) {
-            results.replaceAll((id, here) -> here.refusal().isEmpty() || isBlocked(here) ? here : looked(id, here));
+            results.replaceAll((id, here) -> here.refusal().isEmpty() || isBlocked(here) ? here : peekRemote(id, here));
         }
         return results;
     }
@@ -208,9 +208,9 @@ public final class ReplicatedChunks {
             if (damaged != null) {
                 throw damaged;
             }
-            return here.map(this::forClients);
+            return here.map(this::withRealTime);
         }
-        return Futures.join(reader.look(id)).map(replica -> forClients(new ChunkInfo(id, replica.chunk().digest(),
+        return Futures.join(reader.peek(id)).map(replica -> withRealTime(new ChunkInfo(id, replica.chunk().digest(),
                 replica.chunk().size(), leasedUntil(replica))));
     }
 
@@ -218,8 +218,8 @@ public final class ReplicatedChunks {
      * Describes this node's copy of a chunk, so that clients can count copies. Does not renew the lease. Throws
      * CHUNK_DAMAGED.
      */
-    public Optional<ChunkInfo> infoHere(ChunkId id) {
-        return local.info(id).map(this::forClients);
+    public Optional<ChunkInfo> localInfo(ChunkId id) {
+        return local.info(id).map(this::withRealTime);
     }
 
     /** Renews leases here and on the other nodes. Returns the end of each; chunks that no node has are left out. */
@@ -227,7 +227,7 @@ public final class ReplicatedChunks {
         Map<ChunkId, Instant> renewed = new HashMap<>(local.renew(ids));
         others.renew(ids, local.lifetime()).forEach((id, until) -> renewed.merge(id, until,
                 (one, other) -> one.isAfter(other) ? one : other));
-        renewed.replaceAll((id, until) -> clock.real(until));
+        renewed.replaceAll((id, until) -> clock.toRealTime(until));
         return renewed;
     }
 
@@ -237,32 +237,32 @@ public final class ReplicatedChunks {
     }
 
     /** Converts the end of the lease from running time to real time. */
-    private ChunkInfo forClients(ChunkInfo info) {
-        return new ChunkInfo(info.id(), info.digest(), info.size(), info.leasedUntil().map(clock::real));
+    private ChunkInfo withRealTime(ChunkInfo info) {
+        return new ChunkInfo(info.id(), info.digest(), info.size(), info.leasedUntil().map(clock::toRealTime));
     }
 
-    private StoredChunk stored(Replica replica) {
-        return new StoredChunk(replica.chunk(), replica.copies(), clock.instant().plus(replica.left()),
-                replica.left().isZero());
+    private StoredChunk toStoredChunk(Replica replica) {
+        return new StoredChunk(replica.chunk(), replica.copies(), clock.instant().plus(replica.remaining()),
+                replica.remaining().isZero());
     }
 
     private Optional<Instant> leasedUntil(Replica replica) {
-        return replica.left().isZero() ? Optional.empty() : Optional.of(clock.instant().plus(replica.left()));
+        return replica.remaining().isZero() ? Optional.empty() : Optional.of(clock.instant().plus(replica.remaining()));
     }
 
     private static boolean isBlocked(GetResult result) {
         return result.refusal().filter(problem -> problem == CHUNK_BLOCKED).isPresent();
     }
 
-    private GetResult looked(ChunkId id, GetResult here) {
+    private GetResult peekRemote(ChunkId id, GetResult here) {
         try {
-            return Futures.join(reader.look(id)).map(found -> GetResult.found(stored(found))).orElse(here);
+            return Futures.join(reader.peek(id)).map(found -> GetResult.found(toStoredChunk(found))).orElse(here);
         } catch (ProblemException e) {
             return GetResult.refused(e);
         }
     }
 
-    private GetResult fetched(ChunkId id, GetResult here, CompletableFuture<Optional<Replica>> fetch) {
+    private GetResult awaitFetch(ChunkId id, GetResult here, CompletableFuture<Optional<Replica>> fetch) {
         Optional<Replica> found;
         try {
             found = Futures.join(fetch);
@@ -271,12 +271,12 @@ public final class ReplicatedChunks {
         }
         boolean isDamagedHere = here.refusal().filter(problem -> problem == CHUNK_DAMAGED).isPresent();
         if (isDamagedHere) {
-            queue.add(List.of(new HealQueue.Need(id, network.self(), Set.of())), clock.instant());
+            queue.add(List.of(new HealQueue.Hint(id, network.self(), Set.of())), clock.instant());
         }
         if (found.isEmpty()) {
             return here;
         }
-        StoredChunk stored = stored(found.get());
+        StoredChunk stored = toStoredChunk(found.get());
         if (!isDamagedHere) {
             remoteCache.put(id, stored);
         }

@@ -12,7 +12,7 @@
  * this node's chunks and pins with those of its peers. {@link apidrive.replication.repair.HealJob} makes the missing
  * copies. {@link apidrive.replication.repair.HandoffJob} deletes copies that belong on other nodes, after all of these
  * have theirs. {@link apidrive.replication.repair.ScrubJob} reads all bytes and finds damage. A
- * {@link apidrive.replication.repair.RepairThrottle} limits how much they move. Clock, randomness and peers are
+ * {@link apidrive.batch.Throttle} limits how much they move. Clock, randomness and peers are
  * arguments, so the same classes run in a node and in a simulation.
  *
  * <p>Chunks are copied with their pins. Each pin belongs to the node that created it

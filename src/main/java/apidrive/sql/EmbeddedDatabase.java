@@ -106,7 +106,7 @@ public final class EmbeddedDatabase implements AutoCloseable {
     }
 
     /** Creates the tenant's roles and database if they are missing, sets the passwords, and returns the JDBC URL. */
-    public String provide(Tenant tenant) {
+    public String provision(Tenant tenant) {
         try (Connection connection = server.connect();
              Statement statement = connection.createStatement()) {
             for (String role : List.of(tenant.owner(), tenant.runner())) {

@@ -15,9 +15,9 @@ public final class Outage {
     private Outage() {
     }
 
-    /** Logs an outage ({@link SqlFailure#isAway}). Returns false for any other failure, which the caller must log. */
-    public static boolean logged(Throwable thrown) {
-        boolean isAway = SqlFailure.isAway(thrown);
+    /** Logs an outage ({@link SqlFailure#isUnavailable}). Returns false for any other failure, which the caller must log. */
+    public static boolean logIfOutage(Throwable thrown) {
+        boolean isAway = SqlFailure.isUnavailable(thrown);
         long last = LAST.get();
         long now = System.nanoTime();
         if (isAway && now - last >= PAUSE && LAST.compareAndSet(last, now)) {

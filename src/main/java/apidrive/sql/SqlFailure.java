@@ -58,7 +58,7 @@ public final class SqlFailure extends RuntimeException {
      * Whether {@code thrown} or a cause says that the database is unavailable: no connection, stopped, starting, or
      * read-only.
      */
-    public static boolean isAway(Throwable thrown) {
+    public static boolean isUnavailable(Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
             String state = sqlStateOf(cause);
             if (state.startsWith("08") || state.startsWith("57P") || state.equals(READ_ONLY)) {
@@ -81,7 +81,7 @@ public final class SqlFailure extends RuntimeException {
     }
 
     /** The failure of a statement in {@code thrown} or its causes; empty if there is none. */
-    public static Optional<SqlFailure> within(Throwable thrown) {
+    public static Optional<SqlFailure> findIn(Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
             if (cause instanceof SqlFailure failure) {
                 return Optional.of(failure);

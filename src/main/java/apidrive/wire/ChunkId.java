@@ -59,7 +59,7 @@ public record ChunkId(UUID uuid) implements Comparable<ChunkId> {
 
     /** From 16 bytes in .NET order: the first three groups little-endian. */
     public static ChunkId ofDotNet(byte[] bytes) {
-        return ofRfc(swapped(bytes));
+        return ofRfc(swapByteOrder(bytes));
     }
 
     /** 16 bytes in RFC order. */
@@ -70,7 +70,7 @@ public record ChunkId(UUID uuid) implements Comparable<ChunkId> {
 
     /** 16 bytes in .NET order. */
     public byte[] toDotNet() {
-        return swapped(toRfc());
+        return swapByteOrder(toRfc());
     }
 
     /** Compares unsigned bytes, as PostgreSQL orders {@code uuid}. */
@@ -88,7 +88,7 @@ public record ChunkId(UUID uuid) implements Comparable<ChunkId> {
     }
 
     /** Converts between RFC and .NET order by reversing the first three groups (4, 2 and 2 bytes). */
-    private static byte[] swapped(byte[] bytes) {
+    private static byte[] swapByteOrder(byte[] bytes) {
         byte[] swapped = bytes.clone();
         for (int[] pair : new int[][] {{0, 3}, {1, 2}, {4, 5}, {6, 7}}) {
             swapped[pair[0]] = bytes[pair[1]];

@@ -31,7 +31,7 @@ public final class Disposition {
         String name = fileName.get();
         String ascii = name.replaceAll("[^ -~]", "_").replaceAll("[\"\\\\%]", "_");
         String simple = type + "; filename=\"" + ascii + "\"";
-        return ascii.equals(name) ? simple : simple + "; filename*=UTF-8''" + escaped(name);
+        return ascii.equals(name) ? simple : simple + "; filename*=UTF-8''" + escape(name);
     }
 
     /** The file name in a header value, if any; the extended form takes precedence. Throws MALFORMED. */
@@ -42,7 +42,7 @@ public final class Disposition {
             String value = parameter.group(3) == null ? parameter.group(2)
                     : parameter.group(3).replaceAll("\\\\(.)", "$1");
             if (parameter.group(1).equalsIgnoreCase("filename*")) {
-                return Optional.of(unescaped(value));
+                return Optional.of(unescape(value));
             }
             if (parameter.group(1).equalsIgnoreCase("filename")) {
                 simple = Optional.of(value);
@@ -51,7 +51,7 @@ public final class Disposition {
         return simple;
     }
 
-    private static String escaped(String name) {
+    private static String escape(String name) {
         StringBuilder escaped = new StringBuilder();
         for (byte b : name.getBytes(StandardCharsets.UTF_8)) {
             if (b > 0 && PLAIN.indexOf(b) >= 0) {
@@ -63,7 +63,7 @@ public final class Disposition {
         return escaped.toString();
     }
 
-    private static String unescaped(String value) {
+    private static String unescape(String value) {
         Matcher extended = EXTENDED.matcher(value);
         if (!extended.matches() || !extended.group(1).equalsIgnoreCase("UTF-8")) {
             throw MALFORMED.because("the name in Content-Disposition is not in UTF-8");

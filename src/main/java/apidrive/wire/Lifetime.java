@@ -10,19 +10,19 @@ import java.time.format.DateTimeParseException;
  * {@code PT12H}).
  */
 public final class Lifetime {
-    public static final Duration LEAST = Duration.ofSeconds(1);
+    public static final Duration MIN = Duration.ofSeconds(1);
     /** A hundred years. Data without a lifetime stays until it is deleted. */
-    public static final Duration MOST = Duration.ofDays(36_500);
+    public static final Duration MAX = Duration.ofDays(36_500);
     private static final int MAX_CHARACTERS = 32;
 
     private Lifetime() {
     }
 
-    /** Throws MALFORMED unless it is from {@link #LEAST} to {@link #MOST}. */
+    /** Throws MALFORMED unless it is from {@link #MIN} to {@link #MAX}. */
     public static Duration parse(String text) {
         Duration lifetime = duration(text.strip());
-        if (lifetime.compareTo(LEAST) < 0 || lifetime.compareTo(MOST) > 0) {
-            throw MALFORMED.because("a lifetime must be from one second to " + MOST.toDays() + " days");
+        if (lifetime.compareTo(MIN) < 0 || lifetime.compareTo(MAX) > 0) {
+            throw MALFORMED.because("a lifetime must be from one second to " + MAX.toDays() + " days");
         }
         return lifetime;
     }

@@ -5,11 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.time.Instant;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-
 import apidrive.TestDatabase;
 import apidrive.sql.Database;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 class StoreQuotaTest {
     private static final Instant NOON = Instant.parse("2026-11-21T12:00:00Z");
@@ -28,13 +27,13 @@ class StoreQuotaTest {
     void two_wars_share_a_count_after_saving_it() {
         StoreQuota one = quota(5);
         StoreQuota other = quota(5);
-        one.take(CLIENT, 2);
-        other.take(CLIENT, 2);
+        one.tryAcquire(CLIENT, 2);
+        other.tryAcquire(CLIENT, 2);
         one.step(now);
         other.step(now);
 
-        assertThat(other.take(CLIENT, 2).orElseThrow().granted()).isFalse();
-        assertThat(other.take(CLIENT, 1).orElseThrow().remaining()).isZero();
+        assertThat(other.tryAcquire(CLIENT, 2).orElseThrow().granted()).isFalse();
+        assertThat(other.tryAcquire(CLIENT, 1).orElseThrow().remaining()).isZero();
         assertThat(database.number("SELECT chunks FROM apidrive.client_usage")).isEqualTo(4);
     }
 
@@ -42,18 +41,18 @@ class StoreQuotaTest {
     void does_not_count_refused_chunks() {
         StoreQuota quota = quota(3);
 
-        assertThat(quota.take(CLIENT, 4).orElseThrow().granted()).isFalse();
-        assertThat(quota.take(CLIENT, 3).orElseThrow().granted()).isTrue();
+        assertThat(quota.tryAcquire(CLIENT, 4).orElseThrow().granted()).isFalse();
+        assertThat(quota.tryAcquire(CLIENT, 3).orElseThrow().granted()).isTrue();
     }
 
     @Test
     void starts_each_period_at_zero_and_deletes_old_rows() {
         StoreQuota quota = quota(1);
-        quota.take(CLIENT, 1);
+        quota.tryAcquire(CLIENT, 1);
         quota.step(now);
-        assertThat(quota.take(CLIENT, 1).orElseThrow().granted()).isFalse();
+        assertThat(quota.tryAcquire(CLIENT, 1).orElseThrow().granted()).isFalse();
         now = NOON.plus(DAY);
-        assertThat(quota.take(CLIENT, 1).orElseThrow().granted()).isTrue();
+        assertThat(quota.tryAcquire(CLIENT, 1).orElseThrow().granted()).isTrue();
         now = NOON.plus(DAY.multipliedBy(9));
         quota.step(now);
         quota.step(now);
@@ -65,7 +64,7 @@ class StoreQuotaTest {
     void counts_chunks_even_without_a_limit() {
         StoreQuota quota = quota(0);
 
-        assertThat(quota.take(CLIENT, 1_000_000)).isEmpty();
+        assertThat(quota.tryAcquire(CLIENT, 1_000_000)).isEmpty();
         quota.step(now);
         assertThat(database.number("SELECT chunks FROM apidrive.client_usage")).isEqualTo(1_000_000);
     }
@@ -76,14 +75,14 @@ class StoreQuotaTest {
         database.execute(
                 "INSERT INTO apidrive.client_limit (client, chunks) VALUES ('192.0.2.1', 7), ('192.0.2.2', NULL), "
                 + "('2001:db8::/64', 0)");
-        assertThat(quota.take("192.0.2.2/32", 6).orElseThrow().granted()).isFalse();
+        assertThat(quota.tryAcquire("192.0.2.2/32", 6).orElseThrow().granted()).isFalse();
         quota.step(now);
 
-        assertThat(quota.take(CLIENT, 7).orElseThrow().granted()).isTrue();
-        assertThat(quota.take(CLIENT, 1).orElseThrow().granted()).isFalse();
-        assertThat(quota.take("192.0.2.2/32", 1_000)).isEmpty();
-        assertThat(quota.take("2001:db8::/64", 1).orElseThrow().granted()).isFalse();
-        assertThat(quota.take("192.0.2.3/32", 6).orElseThrow().limit()).isEqualTo(5);
+        assertThat(quota.tryAcquire(CLIENT, 7).orElseThrow().granted()).isTrue();
+        assertThat(quota.tryAcquire(CLIENT, 1).orElseThrow().granted()).isFalse();
+        assertThat(quota.tryAcquire("192.0.2.2/32", 1_000)).isEmpty();
+        assertThat(quota.tryAcquire("2001:db8::/64", 1).orElseThrow().granted()).isFalse();
+        assertThat(quota.tryAcquire("192.0.2.3/32", 6).orElseThrow().limit()).isEqualTo(5);
     }
 
     private StoreQuota quota(long limit) {

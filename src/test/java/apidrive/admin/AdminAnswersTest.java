@@ -152,7 +152,7 @@ class AdminAnswersTest {
             admin.send("POST", "jobs/history/run", null);
             String data = new BufferedReader(new InputStreamReader(streams.get(0), UTF_8)).lines()
                     .filter(line -> line.startsWith("data: ")).findFirst().orElseThrow();
-            assertThat(OpenApi.faults("Sample", data.substring("data: ".length()))).isEmpty();
+            assertThat(OpenApi.validate("Sample", data.substring("data: ".length()))).isEmpty();
         } finally {
             close(streams);
         }

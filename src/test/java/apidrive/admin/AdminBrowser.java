@@ -3,10 +3,9 @@ package apidrive.admin;
 import java.nio.file.Path;
 import java.util.List;
 
-import org.openqa.selenium.By;
-
 import apidrive.Browser;
 import apidrive.TestNode;
+import org.openqa.selenium.By;
 
 /** A browser that operates the admin page of a node. */
 final class AdminBrowser extends Browser {
@@ -19,7 +18,7 @@ final class AdminBrowser extends Browser {
     void signIn(TestNode node) {
         size(1280, 900);
         driver.manage().deleteAllCookies();
-        openAnew(node.uri("/admin/#" + new AdminCaller(node).linkToken()));
+        clearLogsAndOpen(node.uri("/admin/#" + new AdminCaller(node).linkToken()));
     }
 
     /** Opens or reloads a view. The item to show may follow after a slash. */

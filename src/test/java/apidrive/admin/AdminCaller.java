@@ -36,7 +36,7 @@ public final class AdminCaller {
 
     /** The token of a fresh link. */
     public String linkToken() {
-        String url = AdminLink.make(new Database(node.database().runner()), node.uri(""), "test", Instant::now);
+        String url = AdminLink.create(new Database(node.database().runner()), node.uri(""), "test", Instant::now);
         return url.substring(url.indexOf('#') + 1);
     }
 

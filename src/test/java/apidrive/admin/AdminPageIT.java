@@ -78,8 +78,8 @@ class AdminPageIT {
     @Test
     void every_view_fits_a_phone_without_errors_or_external_requests() {
         assertThat(browser.layoutProblems(VIEWS, "admin")).isEmpty();
-        assertThat(browser.complaints()).isEmpty();
-        browser.assertAsksOnly(node.uri("").toString());
+        assertThat(browser.consoleWarnings()).isEmpty();
+        browser.assertRequestsOnlyTo(node.uri("").toString());
     }
 
     @Test
@@ -160,7 +160,7 @@ class AdminPageIT {
     void only_unpinned_chunks_show_an_expiry_date() {
         Web web = new Web(node);
         byte[] object = "an object of the admin page's test".getBytes(StandardCharsets.UTF_8);
-        String root = web.stored(object);
+        String root = web.store(object);
         try {
             assertThat(retentionOf(Chunk.of(object))).isEqualTo("until deleted");
             assertThat(retentionOf(Chunk.of(bytes(1)))).matches("until .*\\d.*");

@@ -14,6 +14,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
+import apidrive.TestNetwork;
+import apidrive.TestNode;
+import apidrive.wire.Document;
+import apidrive.wire.Format;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,11 +26,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
-
-import apidrive.TestNetwork;
-import apidrive.TestNode;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
 
 /** Files and objects in the admin pages of two nodes, of which the first has the directory. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -180,7 +179,7 @@ class FilesPageIT {
                 }
             }
         }
-        assertThat(browser.complaints()).isEmpty();
+        assertThat(browser.consoleWarnings()).isEmpty();
     }
 
     private static void search(String text) {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.util.List;
 
+import apidrive.wire.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -16,19 +17,17 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
-import apidrive.wire.Document;
-
 /** The network view of the admin page. Tests may add chunks, but otherwise leave the three servers unchanged. */
 @Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class NetworkPageIT extends NetworkScene {
+class NetworkPageIT extends NetworkPageFixture {
     @BeforeAll
     static void start() {
-        begin();
+        startNetwork();
     }
 
     @AfterAll
     static void stop() {
-        end();
+        stopNetwork();
     }
 
     @BeforeEach
@@ -41,7 +40,7 @@ class NetworkPageIT extends NetworkScene {
         browser.await("three",
                 () -> browser.driver.findElements(By.cssSelector("[aria-label=Servers] tr[data-key] .pill")).stream()
                 .filter(pill -> pill.getText().equals("active")).count() == 3);
-        assertThat(row(one)).contains("this server", "berlin", "now", "of 327,680");
+        assertThat(row(firstNode)).contains("this server", "berlin", "now", "of 327,680");
         assertThat(row(NODES.get(1))).contains("oslo").doesNotContain("this server");
         assertThat(browser.text()).contains("Servers\n3\nall online");
         browser.show("overview");
@@ -56,15 +55,15 @@ class NetworkPageIT extends NetworkScene {
             browser.show("network");
             assertThat(browser.violations()).as(scheme).isEmpty();
         }
-        assertThat(browser.complaints()).isEmpty();
-        browser.assertAsksOnly(one.uri("").toString());
+        assertThat(browser.consoleWarnings()).isEmpty();
+        browser.assertRequestsOnlyTo(firstNode.uri("").toString());
     }
 
     @Test
     void partitions_are_complete_after_a_sync_and_selectable_by_keyboard() {
         browser.click("Sync now");
         browser.awaitNotice("comparing its chunks");
-        AdminCaller admin = new AdminCaller(one).signedIn();
+        AdminCaller admin = new AdminCaller(firstNode).signedIn();
         await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
             admin.send("POST", "network/sync", null);
             List<?> partitions = document(admin.get("network/partitions")).get("Partitions", List.class).orElseThrow();
@@ -85,7 +84,7 @@ class NetworkPageIT extends NetworkScene {
         assertThat(browser.find(".part").getText()).contains("Partition 959", "ids from ef8…");
         browser.find("summary").click();
         assertThat(browser.find("details tbody").getText()).contains("3 of 3 copies complete", "1,024",
-                Long.toString(one.database().number("SELECT count(*) FROM apidrive.chunk")));
+                Long.toString(firstNode.database().number("SELECT count(*) FROM apidrive.chunk")));
     }
 
     @Test
@@ -105,16 +104,16 @@ class NetworkPageIT extends NetworkScene {
     void a_state_change_reaches_peers_and_can_be_undone() {
         browser.click("Read-only");
         browser.awaitNotice("This server is read-only");
-        browser.await("that it shows", () -> row(one).contains("read-only"));
+        browser.await("that it shows", () -> row(firstNode).contains("read-only"));
         browser.show("overview");
         assertThat(browser.text()).contains("State\nread-only");
         browser.signIn(NODES.get(1));
         browser.show("network");
-        browser.await("that others know", () -> row(one).contains("read-only"));
-        browser.signIn(one);
+        browser.await("that others know", () -> row(firstNode).contains("read-only"));
+        browser.signIn(firstNode);
         browser.show("network");
         browser.click("Active");
-        browser.await("that it is active", () -> row(one).contains("active"));
+        browser.await("that it is active", () -> row(firstNode).contains("active"));
     }
 
     @Test
@@ -124,12 +123,12 @@ class NetworkPageIT extends NetworkScene {
         browser.await("that it is done", () -> browser.text().contains("This server may be switched off"));
         browser.screenshot("network-drained");
         browser.click("Active");
-        browser.await("that it is active", () -> row(one).contains("active"));
+        browser.await("that it is active", () -> row(firstNode).contains("active"));
         assertThat(browser.text()).doesNotContain("may be switched off");
     }
 
     /** Returns this server's used slots as the table shows them. */
     private static int used() {
-        return Integer.parseInt(row(one).replaceAll("(?s).*?(\\d+) of [\\d,]+.*", "$1"));
+        return Integer.parseInt(row(firstNode).replaceAll("(?s).*?(\\d+) of [\\d,]+.*", "$1"));
     }
 }

@@ -21,7 +21,7 @@ import org.openqa.selenium.OutputType;
  * src/site/resources/images.
  */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class ReadmePicturesIT extends NetworkScene {
+class ReadmePicturesIT extends NetworkPageFixture {
     private static final Map<String, Integer> FILES = Map.of("Holiday in Lisbon.mp4", 24_300_000,
             "Invoice December.pdf", 184_000,
             "Team photo.jpg", 3_450_000, "Slides for Monday.pptx", 8_120_000, "backup-2026-12.zip", 17_800_000);
@@ -31,26 +31,26 @@ class ReadmePicturesIT extends NetworkScene {
 
     @BeforeAll
     static void start() {
-        begin();
+        startNetwork();
     }
 
     @AfterAll
     static void stop() {
-        end();
+        stopNetwork();
     }
 
     @Test
     void shows_the_upload_page_and_the_admin_page() throws IOException {
         browser.colours("light");
         browser.size(1100, 760);
-        browser.openAnew(one.uri("/"));
+        browser.clearLogsAndOpen(firstNode.uri("/"));
         browser.find("#share-input").sendKeys(paths().stream().map(Path::toString).collect(Collectors.joining("\n")));
         browser.await("all uploads are done",
                 () -> browser.driver.findElements(By.cssSelector("#upload-rows [data-state=done]"))
                 .size() == FILES.size());
         saveScreenshot("upload-page.png");
 
-        browser.signIn(one);
+        browser.signIn(firstNode);
         browser.size(1100, 760);
         browser.show("network");
         browser.await("no copies are missing", () -> browser.text().contains("No copies are missing"));

@@ -6,6 +6,8 @@ import java.net.URI;
 import java.util.List;
 import java.util.stream.IntStream;
 
+import apidrive.TestNode;
+import apidrive.wire.Document;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -13,26 +15,23 @@ import org.junit.jupiter.api.Timeout;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 
-import apidrive.TestNode;
-import apidrive.wire.Document;
-
 /** The admin page while other servers join, leave and die. Each test has its own network. */
 @Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class ServersComeAndGoIT extends NetworkScene {
+class ServersComeAndGoIT extends NetworkPageFixture {
     @BeforeEach
     void start() {
-        begin();
+        startNetwork();
         signIn();
     }
 
     @AfterEach
     void stop() {
-        end();
+        stopNetwork();
     }
 
     @Test
     void shows_queued_copies_of_a_dead_server_and_forgets_it() {
-        TestNode fourth = joined("rome");
+        TestNode fourth = startAndJoin("rome");
         String url = fourth.uri("").toString();
         String name = fourth.uri("").getAuthority();
         browser.await("the fourth", () -> browser.text().contains("Servers\n4\nall online"));
@@ -79,12 +78,12 @@ class ServersComeAndGoIT extends NetworkScene {
         assertThat(browser.find("#notice .bad").isDisplayed()).isTrue();
 
         browser.find("textarea").clear();
-        browser.find("textarea").sendKeys(one.uri("").toString());
+        browser.find("textarea").sendKeys(firstNode.uri("").toString());
         browser.click("Join");
         browser.awaitNotice("1 server has answered");
         browser.await("the others", () -> browser.text().contains("Servers\n4\nall online"));
         new AdminCaller(alone).signedIn().send("PUT", "network/state", new Document().with("State", "left"));
-        browser.signIn(one);
+        browser.signIn(firstNode);
         browser.show("network");
         browser.await("that it left", () -> row(url).contains("left"));
         close(alone);
@@ -95,16 +94,16 @@ class ServersComeAndGoIT extends NetworkScene {
 
     @Test
     void many_servers_are_filtered_by_zone_and_state() {
-        List<TestNode> more = IntStream.range(0, 5).mapToObj(i -> joined("quito")).toList();
+        List<TestNode> more = IntStream.range(0, 5).mapToObj(i -> startAndJoin("quito")).toList();
         List<String> urls = more.stream().map(node -> node.uri("").toString()).toList();
         browser.await("all", () -> browser.text().contains("Servers\n8\nall online"));
         browser.find("input[list=zones]").sendKeys("quito", Keys.ENTER);
-        browser.await("one zone", () -> row(one).isEmpty() && row(urls.get(4)).contains("quito"));
+        browser.await("one zone", () -> row(firstNode).isEmpty() && row(urls.get(4)).contains("quito"));
         browser.find("select").sendKeys("dead");
         browser.await("no server", () -> browser.text().contains("No server matches the filter."));
-        more.forEach(NetworkScene::close);
+        more.forEach(NetworkPageFixture::close);
         browser.await("the dead", () -> urls.stream().allMatch(url -> row(url).contains("dead")));
-        AdminCaller admin = new AdminCaller(one).signedIn();
+        AdminCaller admin = new AdminCaller(firstNode).signedIn();
         List<?> ids = (List<?>) browser.driver.executeScript(
                 "return [...document.querySelectorAll('[aria-label=Servers] tr[data-key]')].map((row) => "
                         + "row.dataset.key)");
@@ -114,6 +113,6 @@ class ServersComeAndGoIT extends NetworkScene {
 
     /** Makes the whole heal queue due now, which skips the back-off for an unreachable server. */
     private static void makeDue() {
-        one.database().execute("UPDATE apidrive.heal SET due_at = now()");
+        firstNode.database().execute("UPDATE apidrive.heal SET due_at = now()");
     }
 }

@@ -30,15 +30,15 @@ class BulkheadTest {
 
     @Test
     void returns_what_the_work_returns() {
-        assertThat(new Bulkhead(1, 0).pass(() -> "done")).isEqualTo("done");
+        assertThat(new Bulkhead(1, 0).run(() -> "done")).isEqualTo("done");
     }
 
     @Test
     void runs_a_waiting_call_when_another_one_finishes() throws Exception {
         Bulkhead bulkhead = new Bulkhead(1, 1);
-        Future<String> first = others.submit(() -> bulkhead.pass(this::stay));
+        Future<String> first = others.submit(() -> bulkhead.run(this::stay));
         inside.await();
-        Future<String> second = others.submit(() -> bulkhead.pass(() -> "second"));
+        Future<String> second = others.submit(() -> bulkhead.run(() -> "second"));
         await().until(() -> bulkhead.waiting() == 1);
         assertThat(second).isNotDone();
         leave.countDown();
@@ -51,10 +51,10 @@ class BulkheadTest {
     @Test
     void refuses_a_call_when_the_queue_is_full() throws Exception {
         Bulkhead bulkhead = new Bulkhead(1, 0);
-        others.submit(() -> bulkhead.pass(this::stay));
+        others.submit(() -> bulkhead.run(this::stay));
         inside.await();
 
-        assertThatThrownBy(() -> bulkhead.pass(() -> "too many")).isInstanceOfSatisfying(ProblemException.class,
+        assertThatThrownBy(() -> bulkhead.run(() -> "too many")).isInstanceOfSatisfying(ProblemException.class,
                 failure -> assertThat(failure.problem()).isEqualTo(BUSY));
         assertThat(bulkhead.waiting()).isZero();
     }
@@ -62,11 +62,11 @@ class BulkheadTest {
     @Test
     void work_that_throws_releases_its_permit() {
         Bulkhead bulkhead = new Bulkhead(1, 0);
-        assertThatThrownBy(() -> bulkhead.pass(() -> {
+        assertThatThrownBy(() -> bulkhead.run(() -> {
             throw new IllegalArgumentException("broken");
         })).hasMessage("broken");
 
-        assertThat(bulkhead.pass(() -> "next")).isEqualTo("next");
+        assertThat(bulkhead.run(() -> "next")).isEqualTo("next");
     }
 
     private String stay() {

@@ -16,8 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
+import apidrive.chunk.BlockingChunkStore;
 import apidrive.chunk.ChunkStore;
-import apidrive.chunk.HeldChunkStore;
 import apidrive.chunk.MemoryChunkStore;
 import apidrive.chunk.Put;
 import apidrive.chunk.PutResult;
@@ -35,7 +35,7 @@ class GroupCommitTest {
     private static final Duration LONG_WAIT = Duration.ofMinutes(1);
 
     private final MemoryChunkStore memory = new MemoryChunkStore(10_000);
-    private final HeldChunkStore store = new HeldChunkStore(memory);
+    private final BlockingChunkStore store = new BlockingChunkStore(memory);
     private GroupCommit<Put, PutResult> commits;
 
     @AfterEach
@@ -199,7 +199,7 @@ class GroupCommitTest {
     @Test
     void a_refusal_affects_only_its_own_chunk() throws Exception {
         start(1, 64, LONG_WAIT);
-        memory.plant(chunk("taken").id(),
+        memory.overwrite(chunk("taken").id(),
                 new StoredChunk(chunk("other bytes"), 3, NOON.plus(MONTH.lifetime()), false));
         store.hold();
         commits.submit(put(chunk("first")));
@@ -236,7 +236,7 @@ class GroupCommitTest {
 
     private void start(int writers, int capacity, Duration maxWait, Duration linger) {
         commits = new GroupCommit<>("store", puts -> store.put(puts, MONTH.from(NOON)),
-                new GroupCommit.Sharing(ChunkStore.MAX_PUT, 4, writers), capacity, maxWait, linger);
+                new GroupCommit.Limits(ChunkStore.MAX_PUT, 4, writers), capacity, maxWait, linger);
     }
 
     private static void assertBusy(ThrowingCallable call) {

@@ -20,9 +20,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
+import apidrive.chunk.BlockingChunkStore;
 import apidrive.chunk.ChunkStore;
 import apidrive.chunk.GetResult;
-import apidrive.chunk.HeldChunkStore;
 import apidrive.chunk.MemoryChunkStore;
 import apidrive.problem.ProblemException;
 import apidrive.wire.ChunkId;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Timeout;
 class ReadBatcherTest {
     private static final int ALL = 1_000;
     private final MemoryChunkStore memory = new MemoryChunkStore(ALL);
-    private final HeldChunkStore store = new HeldChunkStore(memory);
+    private final BlockingChunkStore store = new BlockingChunkStore(memory);
     private final ExecutorService clients = Executors.newCachedThreadPool();
     private final ReadBatcher<ChunkId, GetResult> reads = new ReadBatcher<>(ids -> store.get(ids, NOON),
             ChunkStore.MAX_GET, 1, 40);

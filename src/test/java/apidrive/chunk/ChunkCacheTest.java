@@ -73,7 +73,7 @@ class ChunkCacheTest {
         ChunkCache cache = new ChunkCache(100_000);
         StoredChunk stored = stored(1_000);
         cache.put(stored);
-        OffHeapResponse direct = warmUp(cache, stored).direct().orElseThrow();
+        OffHeapResponse direct = warmUp(cache, stored).offHeap().orElseThrow();
 
         byte[] bson = Format.BSON.write(new Document().with("Id", null).with("Data", stored.chunk().data()));
         assertThat(direct.bson()).isEqualTo(ByteBuffer.wrap(bson)).matches(ByteBuffer::isDirect)
@@ -90,7 +90,7 @@ class ChunkCacheTest {
         many.forEach(one -> warmUp(cache, one));
 
         List<StoredChunk> held = many.stream().flatMap(one -> cache.get(one.chunk().id(), NOON).stream()).toList();
-        long direct = held.stream().filter(one -> one.direct().isPresent()).count();
+        long direct = held.stream().filter(one -> one.offHeap().isPresent()).count();
         assertThat(direct).isBetween(1L, 4L);
         assertThat(held.size() + direct).isLessThanOrEqualTo(9);
     }
@@ -101,12 +101,12 @@ class ChunkCacheTest {
         ChunkCache cache = new ChunkCache(100_000, nanos::get);
         StoredChunk stored = stored(1_000);
         cache.put(stored);
-        nanos.set(ChunkCache.LONGEST.minusSeconds(1).toNanos());
-        assertThat(warmUp(cache, stored).direct()).isPresent();
+        nanos.set(ChunkCache.TTL.minusSeconds(1).toNanos());
+        assertThat(warmUp(cache, stored).offHeap()).isPresent();
         cache.put(new StoredChunk(stored.chunk(), 3, LATER.plusSeconds(60), false));
         assertThat(cache.get(stored.chunk().id(), NOON)).isPresent();
 
-        nanos.set(ChunkCache.LONGEST.plusSeconds(1).toNanos());
+        nanos.set(ChunkCache.TTL.plusSeconds(1).toNanos());
         assertThat(cache.get(stored.chunk().id(), NOON)).isEmpty();
     }
 

@@ -37,12 +37,12 @@ class ChunkServiceTest {
 
     private final MemoryHealQueue heals = new MemoryHealQueue();
     private final MemoryChunkStore memory = new MemoryChunkStore(1_000, heals);
-    private final HeldChunkStore store = new HeldChunkStore(memory);
+    private final BlockingChunkStore store = new BlockingChunkStore(memory);
     private final MemoryBlockList blocks = new MemoryBlockList();
     private final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
     private Instant now = NOON;
     private final ChunkService service = new ChunkService(store, memory, blocks, () -> now, MONTH,
-            new ChunkService.Bounds(1, 64, Duration.ofSeconds(20), 2, 2, 64, 1_000_000), metrics);
+            new ChunkService.Limits(1, 64, Duration.ofSeconds(20), 2, 2, 64, 1_000_000), metrics);
 
     @AfterEach
     void close() {
@@ -52,8 +52,8 @@ class ChunkServiceTest {
 
     @Test
     void times_writes_of_clients_but_not_repair_copies() {
-        service.keep(clientPut("a")).join();
-        service.keep(Put.copy(chunk("b"), 3, END, Set.of())).join();
+        service.store(clientPut("a")).join();
+        service.store(Put.copy(chunk("b"), 3, END, Set.of())).join();
 
         assertThat(metrics.get("apidrive.store").timer().count()).isEqualTo(1);
     }
@@ -61,26 +61,26 @@ class ChunkServiceTest {
     @Test
     void a_write_records_its_wanted_copies_and_hints() {
         NodeId node = new NodeId(new UUID(1, 1));
-        service.keep(Put.leased(chunk("b"), 5, List.of(node))).join();
+        service.store(Put.leased(chunk("b"), 5, List.of(node))).join();
 
         assertThat(service.retrieve(chunk("b").id()).copies()).isEqualTo(5);
-        assertThat(heals.take(END, 10, Duration.ZERO)).extracting(HealQueue.Task::need)
-                .containsExactly(new HealQueue.Need(chunk("b").id(), node, Set.of()));
+        assertThat(heals.claim(END, 10, Duration.ZERO)).extracting(HealQueue.Task::hint)
+                .containsExactly(new HealQueue.Hint(chunk("b").id(), node, Set.of()));
     }
 
     @Test
     void copies_share_a_transaction_and_get_separate_results() throws Exception {
         blocks.change(chunk("blocked").id(), true, NOON);
         store.hold();
-        CompletableFuture<PutResult> user = service.keep(clientPut("a user's"));
+        CompletableFuture<PutResult> user = service.store(clientPut("a user's"));
         store.awaitPut();
         List<CompletableFuture<PutResult>> kept = Stream.of(Put.copy(chunk("a"), 3, END.minusSeconds(9), Set.of()),
                 Put.copy(chunk("blocked"), 3, END, Set.of()), Put.copy(chunk("over"), 3, NOON, Set.of()))
-                .map(service::keep).toList();
+                .map(service::store).toList();
         store.letAllThrough();
 
         assertThat(user.get(20, TimeUnit.SECONDS).leasedUntil()).isEqualTo(END);
-        assertThat(kept.get(0).get(20, TimeUnit.SECONDS)).isEqualTo(PutResult.kept(END.minusSeconds(9)));
+        assertThat(kept.get(0).get(20, TimeUnit.SECONDS)).isEqualTo(PutResult.stored(END.minusSeconds(9)));
         assertThat(kept.get(1).get(20, TimeUnit.SECONDS).refusal()).contains(CHUNK_BLOCKED);
         assertThat(kept.get(2).get(20, TimeUnit.SECONDS).refusal()).contains(CHUNK_NOT_FOUND);
         assertThat(store.puts()).containsExactly(1, 2);
@@ -89,10 +89,10 @@ class ChunkServiceTest {
     @Test
     void refuses_only_the_copies_that_overflow_the_queue() throws Exception {
         store.hold();
-        service.keep(clientPut("a user's"));
+        service.store(clientPut("a user's"));
         store.awaitPut();
         List<CompletableFuture<PutResult>> kept = IntStream.range(0, 66)
-                .mapToObj(i -> service.keep(Put.copy(chunk("copy " + i), 3, END, Set.of()))).toList();
+                .mapToObj(i -> service.store(Put.copy(chunk("copy " + i), 3, END, Set.of()))).toList();
 
         assertThat(kept.subList(64, 66)).allSatisfy(one -> assertThatThrownBy(one::join).cause()
                 .isInstanceOfSatisfying(ProblemException.class, busy -> assertThat(busy.problem()).isEqualTo(BUSY)));
@@ -115,7 +115,7 @@ class ChunkServiceTest {
         assertThat(service.retrieve(A).leasedUntil()).isEqualTo(now.plus(MONTH.lifetime()));
         assertThat(service.copies(List.of(A)).get(A).stored().leasedUntil()).as("peers see renewals by clients")
                 .isEqualTo(now.plus(MONTH.lifetime()));
-        assertThat(memory.held(List.of(A), now).get(0).leasedUntil()).isEqualTo(END);
+        assertThat(memory.find(List.of(A), now).get(0).leasedUntil()).isEqualTo(END);
     }
 
     @Test
@@ -130,7 +130,7 @@ class ChunkServiceTest {
                 .containsExactly(7, END.plusSeconds(60));
         assertThat(service.retrieve(chunk("b").id())).extracting(StoredChunk::copies, StoredChunk::leasedUntil)
                 .containsExactly(3, now.plus(MONTH.lifetime()));
-        assertThat(memory.held(List.of(A, chunk("b").id()), now)).extracting(InventoryEntry::leasedUntil)
+        assertThat(memory.find(List.of(A, chunk("b").id()), now)).extracting(InventoryEntry::leasedUntil)
                 .containsExactly(END.plusSeconds(60), now.plus(MONTH.lifetime()));
     }
 
@@ -147,11 +147,11 @@ class ChunkServiceTest {
 
     @Test
     void neither_stores_nor_serves_a_chunk_while_blocked() {
-        service.keep(clientPut("a")).join();
+        service.store(clientPut("a")).join();
         service.retrieve(A);
         blocks.change(A, true, NOON);
 
-        assertThat(service.keep(List.of(clientPut("a"), clientPut("b"))).stream().map(CompletableFuture::join)
+        assertThat(service.store(List.of(clientPut("a"), clientPut("b"))).stream().map(CompletableFuture::join)
                 .map(PutResult::refusal))
                 .containsExactly(Optional.of(CHUNK_BLOCKED), Optional.empty());
         assertThat(service.retrieve(List.of(A)).get(A).refusal()).contains(CHUNK_BLOCKED);
@@ -164,10 +164,10 @@ class ChunkServiceTest {
 
     @Test
     void a_released_chunk_can_no_longer_be_read() {
-        service.keep(clientPut("a")).join();
+        service.store(clientPut("a")).join();
         service.retrieve(A);
 
-        assertThat(service.release(memory.held(List.of(A), NOON))).isEqualTo(1);
+        assertThat(service.release(memory.find(List.of(A), NOON))).isEqualTo(1);
         assertThat(service.find(A)).isEmpty();
     }
 

@@ -44,7 +44,7 @@ public abstract class ChunkStoreContract {
     public abstract HealQueue heals();
 
     /** Stores different bytes under the chunk's id, to simulate a collision of SHA-256 prefixes. */
-    public abstract void plantClash(Chunk chunk);
+    public abstract void injectCollision(Chunk chunk);
 
     public static Chunk chunk(String text) {
         return Chunk.of(text.getBytes(StandardCharsets.UTF_8));
@@ -102,7 +102,7 @@ public abstract class ChunkStoreContract {
     void reads_several_chunks_and_omits_unknown_ones() {
         Instant later = NOON.plus(Duration.ofDays(3));
         put(chunk("today's"), NOON);
-        openUntil(later);
+        createPartitions(later);
         put(chunk("later"), later);
         Map<ChunkId, GetResult> found = chunks.get(List.of(chunk("later").id(), chunk("never").id(),
                 chunk("today's").id()), later);
@@ -174,7 +174,7 @@ public abstract class ChunkStoreContract {
     void storing_an_expired_chunk_again_renews_it() {
         put(chunk("again"), NOON);
         Instant later = NOON.plus(MONTH.lifetime()).plusSeconds(1);
-        openUntil(later);
+        createPartitions(later);
         PutResult result = put(chunk("again"), later);
 
         assertThat(result.leasedUntil()).isEqualTo(later.plus(MONTH.lifetime()));
@@ -185,7 +185,7 @@ public abstract class ChunkStoreContract {
 
     @Test
     void refuses_only_the_chunk_whose_id_collides() {
-        plantClash(chunk("mine"));
+        injectCollision(chunk("mine"));
         List<PutResult> results = chunks.put(puts(chunk("before"), chunk("mine"), chunk("after")), MONTH.from(NOON));
 
         assertThat(results).extracting(result -> result.refusal().orElse(null)).containsExactly(null, ID_TAKEN, null);
@@ -211,7 +211,7 @@ public abstract class ChunkStoreContract {
         List<PutResult> results = chunks.put(List.of(Put.copy(chunk("own"), 5, end, Set.of()),
                 Put.copy(chunk("too long"), 1, NOON.plus(Duration.ofDays(900)), Set.of())), MONTH.from(NOON));
 
-        assertThat(results).containsExactly(PutResult.kept(end), PutResult.kept(NOON.plus(MONTH.lifetime())));
+        assertThat(results).containsExactly(PutResult.stored(end), PutResult.stored(NOON.plus(MONTH.lifetime())));
         StoredChunk own = get(chunks, chunk("own").id(), end.minusMillis(1)).orElseThrow();
         assertThat(own.copies()).isEqualTo(5);
         assertThat(own.leasedUntil()).isEqualTo(end);
@@ -243,7 +243,7 @@ public abstract class ChunkStoreContract {
         List<PutResult> results = chunks.put(List.of(Put.copy(chunk("a"), 2, middle.plusSeconds(1), Set.of()),
                 Put.copy(chunk("b"), 4, middle.minusSeconds(1), Set.of())), MONTH.from(NOON));
 
-        assertThat(results).containsExactly(PutResult.kept(middle.plusSeconds(1)), PutResult.kept(middle));
+        assertThat(results).containsExactly(PutResult.stored(middle.plusSeconds(1)), PutResult.stored(middle));
         assertThat(get(chunks, chunk("a").id(), NOON).orElseThrow().copies()).isEqualTo(3);
         assertThat(get(chunks, chunk("b").id(), NOON).orElseThrow().copies()).isEqualTo(4);
         assertThat(get(chunks, chunk("a").id(), NOON).orElseThrow().leasedUntil()).isEqualTo(middle.plusSeconds(1));
@@ -279,7 +279,7 @@ public abstract class ChunkStoreContract {
             assertThat(found.chunk().data()).isEqualTo(mixed.get(i).chunk().data());
             assertThat(found.leasedUntil()).isEqualTo(results.get(i).leasedUntil());
         }
-        assertThat(results.get(2)).isEqualTo(results.get(9)).isEqualTo(PutResult.kept(NOON.plus(MONTH.lifetime())));
+        assertThat(results.get(2)).isEqualTo(results.get(9)).isEqualTo(PutResult.stored(NOON.plus(MONTH.lifetime())));
         assertThat(get(chunks, chunk("both's").id(), NOON).orElseThrow().copies()).isEqualTo(7);
         assertThat(chunks.slots().used()).isEqualTo(9);
     }
@@ -294,32 +294,32 @@ public abstract class ChunkStoreContract {
                     Put.leased(chunk("known"), 3, List.of(FAR)),
                     Put.leased(chunk("nothing"), 1, List.of())), MONTH.from(NOON));
         }
-        Instant due = NOON.plus(Put.OWED_AFTER);
+        Instant due = NOON.plus(Put.HINT_DELAY);
 
-        assertThat(heals().take(due.minusMillis(1), 10, Put.OWED_AFTER)).isEmpty();
-        assertThat(heals().take(due, 10, Put.OWED_AFTER)).extracting(HealQueue.Task::need).containsExactlyInAnyOrder(
-                new HealQueue.Need(chunk("new").id(), NEAR, Set.of()),
-                new HealQueue.Need(chunk("new").id(), FAR, Set.of()),
-                new HealQueue.Need(chunk("known").id(), FAR, Set.of()));
+        assertThat(heals().claim(due.minusMillis(1), 10, Put.HINT_DELAY)).isEmpty();
+        assertThat(heals().claim(due, 10, Put.HINT_DELAY)).extracting(HealQueue.Task::hint).containsExactlyInAnyOrder(
+                new HealQueue.Hint(chunk("new").id(), NEAR, Set.of()),
+                new HealQueue.Hint(chunk("new").id(), FAR, Set.of()),
+                new HealQueue.Hint(chunk("known").id(), FAR, Set.of()));
     }
 
     @ParameterizedTest(name = "of {0} slots")
     @ValueSource(ints = {0, SLOTS})
     void records_no_hint_for_a_refused_chunk(int slots) {
         chunks = emptyStore(slots);
-        plantClash(chunk("mine"));
+        injectCollision(chunk("mine"));
         List<PutResult> results = chunks.put(List.of(Put.leased(chunk("mine"), 3, List.of(NEAR)),
                 Put.leased(chunk("another"), 3, List.of(FAR))), MONTH.from(NOON));
 
         assertThat(results.get(0).refusal()).contains(ID_TAKEN);
         assertThat(results.get(1).refusal()).isEqualTo(slots == 0 ? Optional.of(NO_FREE_SLOT) : Optional.empty());
-        assertThat(heals().backlog(NOON).needs()).isEqualTo(slots == 0 ? 0 : 1);
+        assertThat(heals().backlog(NOON).hints()).isEqualTo(slots == 0 ? 0 : 1);
     }
 
     @Test
     void frees_only_the_slots_of_expired_chunks() {
         put(chunk("old"), NOON);
-        openUntil(NOON.plus(Duration.ofDays(3)));
+        createPartitions(NOON.plus(Duration.ofDays(3)));
         put(chunk("young"), NOON.plus(Duration.ofDays(3)));
         sweepAll(NOON.plus(Duration.ofDays(31)));
 
@@ -341,7 +341,7 @@ public abstract class ChunkStoreContract {
     void counts_expired_chunks_until_they_are_swept() {
         put(chunk("old"), NOON);
         Instant later = NOON.plus(Duration.ofDays(40));
-        openUntil(later);
+        createPartitions(later);
         assertThat(chunks.due(NOON)).isZero();
         assertThat(chunks.due(later)).isEqualTo(1);
         sweepAll(later);
@@ -355,7 +355,7 @@ public abstract class ChunkStoreContract {
     }
 
     /** Creates the expiry partitions for leases that begin at {@code now}, if the store needs any. */
-    public void openUntil(Instant now) {
+    public void createPartitions(Instant now) {
         assertThat(now).isAfter(NOON);
     }
 }

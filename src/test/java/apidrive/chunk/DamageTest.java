@@ -64,10 +64,10 @@ class DamageTest {
 
     @BeforeEach
     void start() {
-        database = TestDatabase.opened(NOON);
+        database = TestDatabase.withPartitions(NOON);
         store = new PostgresChunkStore(new Database(database.runner()), 10, MONTH);
-        store.openAhead(NOON);
-        store.openAhead(LATER);
+        store.createPartitionsAhead(NOON);
+        store.createPartitionsAhead(LATER);
         store.put(puts(DAMAGED, INTACT), MONTH.from(NOON));
     }
 
@@ -91,7 +91,7 @@ class DamageTest {
         PutResult repaired = store.put(List.of(Put.copy(DAMAGED, 5, LATER.plusSeconds(60), Set.of()),
                 Put.copy(INTACT, 3, LATER.plusSeconds(60), Set.of())), MONTH.from(LATER)).get(0);
 
-        assertThat(repaired).isEqualTo(PutResult.kept(NOON.plus(MONTH.lifetime())));
+        assertThat(repaired).isEqualTo(PutResult.stored(NOON.plus(MONTH.lifetime())));
         StoredChunk found = get(store, DAMAGED.id(), LATER).orElseThrow();
         assertThat(found.chunk().data()).isEqualTo(DAMAGED.data());
         assertThat(found.copies()).isEqualTo(5);
@@ -117,7 +117,7 @@ class DamageTest {
         SimpleMeterRegistry metrics = new SimpleMeterRegistry();
         try (ChunkService service = new ChunkService(store, new PostgresInventory(new Database(database.runner())),
                 new MemoryBlockList(), () -> NOON, MONTH,
-                new ChunkService.Bounds(1, 64, Duration.ofSeconds(5), 1, 1, 64, 1_000_000), metrics)) {
+                new ChunkService.Limits(1, 64, Duration.ofSeconds(5), 1, 1, 64, 1_000_000), metrics)) {
             service.retrieve(INTACT.id());
             database.execute("UPDATE apidrive.chunk_data SET data = '\\x00'");
 

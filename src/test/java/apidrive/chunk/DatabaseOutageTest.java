@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 class DatabaseOutageTest {
     private TestDatabase database;
     private HikariDataSource pool;
-    private HeldChunkStore store;
+    private BlockingChunkStore store;
     private ChunkService chunks;
 
     @BeforeEach
@@ -40,11 +40,11 @@ class DatabaseOutageTest {
         database = TestDatabase.migrated();
         pool = pool();
         PostgresChunkStore postgres = new PostgresChunkStore(new Database(pool), 10_000, MONTH);
-        postgres.openAhead(NOON);
-        store = new HeldChunkStore(postgres);
+        postgres.createPartitionsAhead(NOON);
+        store = new BlockingChunkStore(postgres);
         chunks = new ChunkService(store, new PostgresInventory(new Database(pool)), new MemoryBlockList(), () -> NOON,
                 MONTH,
-                new ChunkService.Bounds(4, 2_000, Duration.ofSeconds(20), 4, 4, 64, 0), new SimpleMeterRegistry());
+                new ChunkService.Limits(4, 2_000, Duration.ofSeconds(20), 4, 4, 64, 0), new SimpleMeterRegistry());
     }
 
     @AfterEach
@@ -100,7 +100,7 @@ class DatabaseOutageTest {
     }
 
     private CompletableFuture<PutResult> store(String text) {
-        return chunks.keep(Put.leased(chunk(text), 3, List.of()));
+        return chunks.store(Put.leased(chunk(text), 3, List.of()));
     }
 
     private List<CompletableFuture<PutResult>> submit(String text, int count) {

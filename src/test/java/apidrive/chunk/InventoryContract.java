@@ -76,7 +76,7 @@ public abstract class InventoryContract {
 
         assertThat(inventory.list(ALL, FIRST, 10, END.minusSeconds(1))).hasSize(10);
         assertThat(inventory.list(ALL, FIRST, 10, END)).isEmpty();
-        assertThat(inventory.held(IDS, END)).isEmpty();
+        assertThat(inventory.find(IDS, END)).isEmpty();
         assertThat(inventory.summaries(ALL, 0, END, END)).isEmpty();
     }
 
@@ -84,7 +84,7 @@ public abstract class InventoryContract {
     void returns_entries_only_for_stored_ids() {
         put("kept", 5);
 
-        assertThat(inventory.held(List.of(chunk("never").id(), chunk("kept").id()), NOON))
+        assertThat(inventory.find(List.of(chunk("never").id(), chunk("kept").id()), NOON))
                 .containsExactly(new InventoryEntry(chunk("kept").id(), 5, END));
     }
 
@@ -157,7 +157,7 @@ public abstract class InventoryContract {
                 new InventoryEntry(chunk("longer").id(), 4, END.minusSeconds(1)),
                 new InventoryEntry(chunk("unknown").id(), 8, END)), NOON);
 
-        assertThat(inventory.held(List.of(chunk("shorter").id(), chunk("longer").id(), chunk("unknown").id()), NOON))
+        assertThat(inventory.find(List.of(chunk("shorter").id(), chunk("longer").id(), chunk("unknown").id()), NOON))
                 .containsExactlyInAnyOrder(new InventoryEntry(chunk("shorter").id(), 3, END.plusSeconds(1)),
                         new InventoryEntry(chunk("longer").id(), 4, END));
     }
@@ -167,7 +167,7 @@ public abstract class InventoryContract {
         put("gone", 3);
         inventory.merge(List.of(new InventoryEntry(chunk("gone").id(), 3, END.plusSeconds(60))), END);
 
-        assertThat(inventory.held(List.of(chunk("gone").id()), END)).isEmpty();
+        assertThat(inventory.find(List.of(chunk("gone").id()), END)).isEmpty();
     }
 
     @Test
@@ -175,7 +175,7 @@ public abstract class InventoryContract {
         putAll();
         put("kept", 3);
 
-        List<InventoryEntry> held = inventory.held(IDS, NOON);
+        List<InventoryEntry> held = inventory.find(IDS, NOON);
         assertThat(inventory.release(held)).isEqualTo(500);
         assertThat(inventory.release(held)).isZero();
         assertThat(chunks.slots().used()).isEqualTo(1);
@@ -202,10 +202,10 @@ public abstract class InventoryContract {
     @Test
     void accepts_empty_lists() {
         inventory.merge(List.of(), NOON);
-        inventory.checked(List.of(), NOON);
+        inventory.markVerified(List.of(), NOON);
 
         assertThat(inventory.release(List.of())).isZero();
-        assertThat(inventory.held(List.of(), NOON)).isEmpty();
+        assertThat(inventory.find(List.of(), NOON)).isEmpty();
     }
 
     private void putAll() {
@@ -220,7 +220,7 @@ public abstract class InventoryContract {
     }
 
     private int release(List<ChunkId> ids) {
-        return inventory.release(inventory.held(ids, NOON));
+        return inventory.release(inventory.find(ids, NOON));
     }
 
     private static List<IdPrefix> prefixes(int bits, long... values) {

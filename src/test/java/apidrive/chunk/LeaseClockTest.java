@@ -8,11 +8,10 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-
 import apidrive.TestDatabase;
 import apidrive.sql.Database;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 class LeaseClockTest {
     private static final Duration YEAR = Duration.ofDays(365);
@@ -43,7 +42,7 @@ class LeaseClockTest {
         assertThat(after.instant()).isCloseTo(before, within(5, ChronoUnit.SECONDS));
         after.tick();
         assertThat(after.instant()).as("goes on from there").isCloseTo(before, within(5, ChronoUnit.SECONDS));
-        assertThat(after.real(after.instant())).isCloseTo(Instant.now(), within(5, ChronoUnit.SECONDS));
+        assertThat(after.toRealTime(after.instant())).isCloseTo(Instant.now(), within(5, ChronoUnit.SECONDS));
     }
 
     @Test
@@ -53,7 +52,7 @@ class LeaseClockTest {
             moveBack(jump);
             clock.tick();
             assertThat(clock.instant()).isCloseTo(before, within(5, ChronoUnit.SECONDS));
-            assertThat(clock.real(clock.instant())).isCloseTo(Instant.now(), within(5, ChronoUnit.SECONDS));
+            assertThat(clock.toRealTime(clock.instant())).isCloseTo(Instant.now(), within(5, ChronoUnit.SECONDS));
         }
     }
 

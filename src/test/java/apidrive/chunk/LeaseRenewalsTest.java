@@ -20,7 +20,7 @@ class LeaseRenewalsTest {
     private static final Instant LATER = NOON.plus(Duration.ofDays(10));
 
     private final MemoryChunkStore memory = new MemoryChunkStore(100);
-    private final HeldChunkStore store = new HeldChunkStore(memory);
+    private final BlockingChunkStore store = new BlockingChunkStore(memory);
     private final LeaseRenewals renewals = new LeaseRenewals(store, MONTH, () -> LATER);
 
     @Test
@@ -75,16 +75,16 @@ class LeaseRenewalsTest {
         renewals.add(chunk("a").id(), false);
         renewals.add(chunk("b").id(), false);
         renewals.add(chunk("c").id(), true);
-        assertThat(renewals.takeLate(10)).isEmpty();
+        assertThat(renewals.pollLate(10)).isEmpty();
         renewals.step(LATER);
 
-        assertThat(renewals.takeLate(1)).hasSize(1);
-        renewals.forget(chunk("a").id());
-        renewals.forget(chunk("c").id());
-        assertThat(renewals.takeLate(10)).isEmpty();
+        assertThat(renewals.pollLate(1)).hasSize(1);
+        renewals.remove(chunk("a").id());
+        renewals.remove(chunk("c").id());
+        assertThat(renewals.pollLate(10)).isEmpty();
         renewals.addLate(List.of(chunk("a").id(), chunk("c").id()));
-        assertThat(renewals.takeLate(10)).containsExactlyInAnyOrder(chunk("a").id(), chunk("c").id());
-        assertThat(renewals.takeLate(10)).isEmpty();
+        assertThat(renewals.pollLate(10)).containsExactlyInAnyOrder(chunk("a").id(), chunk("c").id());
+        assertThat(renewals.pollLate(10)).isEmpty();
     }
 
     private Instant expiry(String text) {

@@ -51,7 +51,7 @@ public final class MemoryBlockList implements BlockList {
     /** Returns the chunks whose bytes are to be deleted now, each once. */
     public synchronized List<ChunkId> due(Instant now) {
         List<ChunkId> due = rows.values().stream().filter(row -> row.entry().isBlocked() && row.hasBytes()
-                && !row.changedAt().isAfter(now.minus(PostgresBlockList.BYTES_STAY)))
+                && !row.changedAt().isAfter(now.minus(PostgresBlockList.GRACE_PERIOD)))
                 .map(row -> row.entry().id()).toList();
         due.forEach(id -> rows.computeIfPresent(id, (same, row) -> new Row(row.entry(), row.changedAt(), false)));
         return due;

@@ -77,7 +77,7 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
             if (!put.isAlive(term.now())) {
                 return PutResult.refused(CHUNK_NOT_FOUND);
             }
-            if (!put.isOfSameBytes(distinct.get(id))) {
+            if (!put.hasSameBytes(distinct.get(id))) {
                 return PutResult.refused(ID_TAKEN);
             }
             boolean isDeleted = put.without(releases.known(), term.now()).isEmpty();
@@ -139,19 +139,19 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
                         () -> new TreeMap<>(Comparator.comparing(Group::prefix).thenComparing(Group::copies)),
                         Collectors.toList()));
         return groups.entrySet().stream().map(group -> new Summary(group.getKey().prefix(), group.getKey().copies(),
-                group.getValue().size(), group.getValue().stream().mapToLong(MemoryRow::mixed)
+                group.getValue().size(), group.getValue().stream().mapToLong(MemoryRow::hash)
                         .reduce(0, (one, other) -> one ^ other))).toList();
     }
 
     @Override
     public synchronized List<InventoryEntry> list(Collection<IdPrefix> within, ChunkId after, int limit, Instant now) {
         return alive(within, now).filter(row -> row.chunk().id().compareTo(after) > 0)
-                .limit(Math.min(limit, MAX_LIST)).map(MemoryRow::held).toList();
+                .limit(Math.min(limit, MAX_LIST)).map(MemoryRow::inventoryEntry).toList();
     }
 
     @Override
-    public synchronized List<InventoryEntry> held(Collection<ChunkId> ids, Instant now) {
-        return ids.stream().distinct().flatMap(id -> live(id, now).stream()).map(MemoryRow::held).toList();
+    public synchronized List<InventoryEntry> find(Collection<ChunkId> ids, Instant now) {
+        return ids.stream().distinct().flatMap(id -> live(id, now).stream()).map(MemoryRow::inventoryEntry).toList();
     }
 
     @Override
@@ -162,14 +162,14 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
 
     /** Does nothing, because bytes in memory need no scrub. */
     @Override
-    public void checked(Collection<ChunkId> ids, Instant now) {
+    public void markVerified(Collection<ChunkId> ids, Instant now) {
     }
 
     @Override
     public synchronized int release(Collection<InventoryEntry> copies) {
         int before = chunks.size();
         copies.forEach(copy -> chunks.computeIfPresent(copy.id(), (id, row) ->
-                row.held().equals(copy) ? null : row));
+                row.inventoryEntry().equals(copy) ? null : row));
         return before - chunks.size();
     }
 
@@ -213,12 +213,12 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
             }
 
             @Override
-            public Instant silentSince(UUID pin, Instant now) {
+            public Instant markUnreachable(UUID pin, Instant now) {
                 return silentOwners.computeIfAbsent(pin.getMostSignificantBits(), owner -> now);
             }
 
             @Override
-            public void answered(Collection<UUID> owners) {
+            public void markReachable(Collection<UUID> owners) {
                 silentOwners.keySet().removeAll(owners.stream()
                         .map(UUID::getMostSignificantBits).collect(Collectors.toSet()));
             }
@@ -238,7 +238,7 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
     }
 
     /** Stores different bytes under an id, to simulate a collision. */
-    public synchronized void plant(ChunkId id, StoredChunk other) {
+    public synchronized void overwrite(ChunkId id, StoredChunk other) {
         chunks.put(id, new MemoryRow(other.chunk(), other.copies(), Instant.EPOCH, other.leasedUntil(), Set.of()));
     }
 
@@ -263,9 +263,9 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
         if (before == null && chunks.size() >= slots) {
             return PutResult.refused(NO_FREE_SLOT);
         }
-        heals.add(put.owed().stream().map(node -> new HealQueue.Need(id, node, Set.of())).toList(),
-                term.now().plus(Put.OWED_AFTER));
+        heals.add(put.hints().stream().map(node -> new HealQueue.Hint(id, node, Set.of())).toList(),
+                term.now().plus(Put.HINT_DELAY));
         chunks.put(id, before == null ? MemoryRow.of(put, term.now()) : before.with(put));
-        return PutResult.kept(chunks.get(id).leasedUntil());
+        return PutResult.stored(chunks.get(id).leasedUntil());
     }
 }

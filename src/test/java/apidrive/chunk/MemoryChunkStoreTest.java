@@ -21,7 +21,7 @@ class MemoryChunkStoreTest extends ChunkStoreContract {
     }
 
     @Override
-    public void plantClash(Chunk chunk) {
-        store.plant(chunk.id(), new StoredChunk(chunk("other bytes"), 3, NOON.plus(MONTH.lifetime()), false));
+    public void injectCollision(Chunk chunk) {
+        store.overwrite(chunk.id(), new StoredChunk(chunk("other bytes"), 3, NOON.plus(MONTH.lifetime()), false));
     }
 }

@@ -68,7 +68,7 @@ public final class MemoryReleases implements Releases {
     }
 
     @Override
-    public void hasten(Instant now) {
+    public void expedite(Instant now) {
         synchronized (chunks) {
             pending.replaceAll((pin, at) -> at.isAfter(now) ? now : at);
         }
@@ -111,7 +111,7 @@ public final class MemoryReleases implements Releases {
             unknownSince.keySet().removeIf(pin -> pins.contains(pin) && !unknown.contains(pin));
             unknown.forEach(pin -> unknownSince.putIfAbsent(pin, runningTime));
             List<UUID> over = unknown.stream()
-                    .filter(pin -> !unknownSince.get(pin).isAfter(runningTime.minus(UNKNOWN_KEPT))).toList();
+                    .filter(pin -> !unknownSince.get(pin).isAfter(runningTime.minus(UNKNOWN_PIN_RETENTION))).toList();
             schedule(over, now);
             over.forEach(unknownSince::remove);
             return pins.stream().filter(rows::containsKey).collect(Collectors.toSet());
@@ -134,20 +134,20 @@ public final class MemoryReleases implements Releases {
     }
 
     @Override
-    public void sent(Collection<UUID> pins) {
+    public void markSent(Collection<UUID> pins) {
         synchronized (chunks) {
             pins.forEach(pin -> rows.computeIfPresent(pin, (same, row) -> row.sent()));
         }
     }
 
     @Override
-    public int forget(Instant now, int limit) {
+    public int purge(Instant now, int limit) {
         synchronized (chunks) {
             Instant latest = now.plus(PostgresReleases.SEARCH_AGAIN);
             rows.replaceAll((pin, row) -> row.isSettled() || !row.searchAt().isAfter(latest) ? row
                     : new Row(pin, now, now, row.isSent(), false));
             List<UUID> past = rows.values().stream()
-                    .filter(row -> row.isSettled() && !row.releasedAt().isAfter(now.minus(REMEMBERED))).limit(limit)
+                    .filter(row -> row.isSettled() && !row.releasedAt().isAfter(now.minus(RETENTION))).limit(limit)
                     .map(Row::pin).toList();
             past.forEach(rows::remove);
             return past.size();

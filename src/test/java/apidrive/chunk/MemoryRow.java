@@ -17,7 +17,7 @@ record MemoryRow(Chunk chunk, int copies, Instant storedAt, Instant leasedUntil,
         return new StoredChunk(chunk, copies, leasedUntil, !pins.isEmpty());
     }
 
-    InventoryEntry held() {
+    InventoryEntry inventoryEntry() {
         return new InventoryEntry(chunk.id(), copies, leasedUntil, InventoryEntry.checksum(pins));
     }
 
@@ -28,7 +28,7 @@ record MemoryRow(Chunk chunk, int copies, Instant storedAt, Instant leasedUntil,
     /** Returns the row after another put of its chunk. */
     MemoryRow with(Put put) {
         MemoryRow pinned = with(put.pins());
-        return put.adds(copies, leasedUntil) ? pinned.merged(put.copies(), put.leasedUntil()) : pinned;
+        return put.changesRow(copies, leasedUntil) ? pinned.merged(put.copies(), put.leasedUntil()) : pinned;
     }
 
     MemoryRow merged(int moreCopies, Instant until) {
@@ -49,7 +49,7 @@ record MemoryRow(Chunk chunk, int copies, Instant storedAt, Instant leasedUntil,
     }
 
     /** Hashes the id and the pins (the finaliser of MurmurHash3, by Austin Appleby). */
-    long mixed() {
+    long hash() {
         UUID id = chunk.id().uuid();
         long mixed = 31 * InventoryEntry.checksum(pins)
                 + id.getMostSignificantBits() ^ Long.rotateLeft(id.getLeastSignificantBits(), 31);

@@ -37,7 +37,7 @@ class MessageOrderTest {
 
     private final long seed = Long.getLong("seed", System.nanoTime());
     private final Random random = new Random(seed);
-    private final TestDatabase tenant = TestDatabase.opened(NOON);
+    private final TestDatabase tenant = TestDatabase.withPartitions(NOON);
     private final Database database = new Database(tenant.runner());
     private final PostgresChunkStore store = new PostgresChunkStore(database, ALL, MONTH);
     private final Inventory inventory = new PostgresInventory(database);
@@ -51,7 +51,7 @@ class MessageOrderTest {
     @Test
     void any_order_leaves_exactly_the_chunks_of_live_objects() {
         System.out.println("MessageOrderTest -Dseed=" + seed);
-        store.openAhead(NOON);
+        store.createPartitionsAhead(NOON);
         for (int round = 0; round < Rounds.of(3, 20); round++) {
             int number = round;
             List<Chunk> chunks = IntStream.range(0, CHUNKS)
@@ -81,7 +81,7 @@ class MessageOrderTest {
             List<ChunkId> ids = chunks.stream().map(Chunk::id).toList();
             assertThat(inventory.pins(ids, new UUID(0, 0), ALL)).as("round %d of seed %d", round, seed)
                     .isEqualTo(kept);
-            assertThat(inventory.held(ids, NOON)).extracting(InventoryEntry::id)
+            assertThat(inventory.find(ids, NOON)).extracting(InventoryEntry::id)
                     .containsExactlyInAnyOrderElementsOf(kept.keySet());
         }
         assertThat(store.slots().used())

@@ -15,18 +15,18 @@ class OffHeapBudgetTest {
     @Test
     void a_buffer_counts_until_it_is_garbage_collected() {
         OffHeapBudget budget = new OffHeapBudget(1_000);
-        Optional<ByteBuffer> taken = budget.take(600);
+        Optional<ByteBuffer> taken = budget.allocate(600);
         ByteBuffer sent = taken.orElseThrow().asReadOnlyBuffer().slice(100, 10);
         taken = Optional.empty();
         System.gc();
-        assertThat(budget.take(600)).as("while a slice is in use: " + sent).isEmpty();
-        assertThat(budget.take(400)).isPresent();
+        assertThat(budget.allocate(600)).as("while a slice is in use: " + sent).isEmpty();
+        assertThat(budget.allocate(400)).isPresent();
         assertThat(sent.isReadOnly()).isTrue();
 
         sent = null;
         await().atMost(Duration.ofSeconds(20)).until(() -> {
             System.gc();
-            return budget.take(600).isPresent();
+            return budget.allocate(600).isPresent();
         });
     }
 
@@ -43,9 +43,9 @@ class OffHeapBudgetTest {
     static final class Small {
         public static void main(String[] arguments) {
             OffHeapBudget budget = new OffHeapBudget(10 << 20);
-            boolean within = budget.take(1 << 10).isPresent();
-            boolean over = budget.take(2 << 20).isPresent();
-            boolean after = budget.take(1 << 10).isPresent();
+            boolean within = budget.allocate(1 << 10).isPresent();
+            boolean over = budget.allocate(2 << 20).isPresent();
+            boolean after = budget.allocate(1 << 10).isPresent();
             System.exit(within && !over && !after ? 0 : 1);
         }
     }

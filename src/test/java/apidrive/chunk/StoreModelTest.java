@@ -69,7 +69,7 @@ class StoreModelTest {
             DeferredDeletes deferredDeletes = new DeferredDeletes(runner);
             Instant now = NOON;
             for (int step = 0; step < STEPS; step++) {
-                store.openAhead(now);
+                store.createPartitionsAhead(now);
                 steps++;
                 if (random.nextInt(3) == 0) {
                     stepOfPins(inventory, releases, now, "step " + step + " of seed " + seed);
@@ -105,7 +105,7 @@ class StoreModelTest {
                 model.merge(leases, now);
             }
             case 6 -> {
-                List<InventoryEntry> some = model.held(someIds(), now).stream()
+                List<InventoryEntry> some = model.find(someIds(), now).stream()
                         .map(held -> random.nextInt(4) > 0 ? held
                         : new InventoryEntry(held.id(), copies(),
                                 held.leasedUntil().plusMillis(random.nextInt(2)))).toList();
@@ -143,9 +143,9 @@ class StoreModelTest {
                 int limit = 1 + random.nextInt(30);
                 due.forEach(pin -> assertThat(releases.free(pin, limit, now)).as(step)
                         .isEqualTo(model.releases().free(pin, limit, now)));
-                releases.sent(due);
-                model.releases().sent(due);
-                assertThat(releases.forget(now, ALL)).as(step).isEqualTo(model.releases().forget(now, ALL));
+                releases.markSent(due);
+                model.releases().markSent(due);
+                assertThat(releases.purge(now, ALL)).as(step).isEqualTo(model.releases().purge(now, ALL));
             }
         }
         compareLists(inventory, now, step);

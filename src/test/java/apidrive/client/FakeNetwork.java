@@ -65,7 +65,7 @@ public final class FakeNetwork implements AutoCloseable {
             }
         });
         Placement placement = Placement.of(Placement.DEFAULT_BITS, alive);
-        return placement.ranking(placement.part(id)).stream().map(byId::get).toList();
+        return placement.ranking(placement.partition(id)).stream().map(byId::get).toList();
     }
 
     Document info() {

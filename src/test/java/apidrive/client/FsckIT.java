@@ -113,8 +113,8 @@ class FsckIT {
             assertThat(run.out()).contains("found: 0, repaired: 0, unknown: 1; no answer from: ")
                     .doesNotContain("missing");
         }));
-        network.startAgain(2);
-        network.awaitWhole();
+        network.restart(2);
+        network.awaitAllActive();
         lose(2, leaf);
         assertThat(fsck("--repair")).satisfies(run -> {
             assertThat(run.code()).isEqualTo(ExitCode.INCOMPLETE);

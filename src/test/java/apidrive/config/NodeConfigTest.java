@@ -198,7 +198,7 @@ class NodeConfigTest {
                 Map.of("APIDRIVE_JOIN", token, "APIDRIVE_URL", first.toString())))
                 .directory().node())
                 .isEmpty();
-        assertThat(JoinToken.hidden("http://a," + token + ",http://b")).isEqualTo("http://a,apidrive-join-…,http://b");
+        assertThat(JoinToken.redact("http://a," + token + ",http://b")).isEqualTo("http://a,apidrive-join-…,http://b");
         assertThatThrownBy(() -> NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_JOIN", "apidrive-join-AAAA"))))
                 .hasMessageContaining("APIDRIVE_JOIN");
     }

@@ -231,7 +231,7 @@ class DirectoryTest {
         String after = "";
         List<String> order = new ArrayList<>();
         while (after != null) {
-            Listing.Page page = listing.page(file(""), CALLER, new Listing.Question("", after, 7, true));
+            Listing.Page page = listing.page(file(""), CALLER, new Listing.Query("", after, 7, true));
             page.entries().forEach(entry -> {
                 String path = entry.name() + (entry.isFolder() ? "/" : "");
                 order.add(path);

@@ -21,15 +21,14 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import apidrive.TestNetwork;
 import apidrive.admin.AdminCaller;
 import apidrive.wire.BsonSequence;
 import apidrive.wire.Chunk;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs random operations on random nodes and compares the results with a model in memory. Nodes stop and restart
@@ -207,10 +206,10 @@ class NetworkModelIT {
     private void restartNode() {
         if (stoppedNode != NONE) {
             note("restart", "", stoppedNode);
-            network.startAgain(stoppedNode);
+            network.restart(stoppedNode);
             admins.set(stoppedNode, new AdminCaller(network.node(stoppedNode)).signedIn());
             stoppedNode = NONE;
-            network.awaitWhole();
+            network.awaitAllActive();
         }
     }
 

@@ -21,7 +21,7 @@ class AdminLinkIT {
     void a_link_works_once_with_a_running_or_stopped_node() throws Exception {
         String data = folder.resolve("data").toString();
         String before;
-        try (WarProcess node = WarProcess.begin(folder.resolve("first"), "--port", "0", "--data", data)) {
+        try (WarProcess node = WarProcess.start(folder.resolve("first"), "--port", "0", "--data", data)) {
             URI url = node.awaitUrl();
             String loggedToken = node.output().replaceAll("(?s).*/admin/#(\\S+).*", "$1");
             assertThat(signIn(url, loggedToken)).as("the link in the log").isEqualTo(200);
@@ -29,7 +29,7 @@ class AdminLinkIT {
             assertThat(signIn(url, tokenOf(link("--data", data)))).as("made while the node runs").isEqualTo(200);
         }
         before = tokenOf(link("--data", data, "--url", "https://drive.example.org"));
-        try (WarProcess node = WarProcess.begin(folder.resolve("second"), "--port", "0", "--data", data)) {
+        try (WarProcess node = WarProcess.start(folder.resolve("second"), "--port", "0", "--data", data)) {
             URI url = node.awaitUrl();
             assertThat(signIn(url, before)).as("made while the node was stopped").isEqualTo(200);
             assertThat(node.output()).as("no link in the log of a later start").doesNotContain("/admin/#");

@@ -41,14 +41,14 @@ public final class Clients implements AutoCloseable {
      * Counts of the results so far.
      *
      * @param refused  stores that no node accepted
-     * @param denied   retrievals that no node answered
-     * @param mistaken 404 answers for an acknowledged chunk, even if another node then returned it
+     * @param failedReads   retrievals that no node answered
+     * @param falseNotFound 404 answers for an acknowledged chunk, even if another node then returned it
      */
-    public record Tally(long stored, long refused, long read, long denied, long mistaken) {
-        public Tally since(Tally before) {
-            return new Tally(stored - before.stored, refused - before.refused, read - before.read,
-                    denied - before.denied,
-                    mistaken - before.mistaken);
+    public record Counts(long stored, long refused, long read, long failedReads, long falseNotFound) {
+        public Counts since(Counts before) {
+            return new Counts(stored - before.stored, refused - before.refused, read - before.read,
+                    failedReads - before.failedReads,
+                    falseNotFound - before.falseNotFound);
         }
     }
 
@@ -63,8 +63,8 @@ public final class Clients implements AutoCloseable {
     private final Map<Integer, AtomicLong> statuses = new ConcurrentHashMap<>();
     private final AtomicLong refused = new AtomicLong();
     private final AtomicLong read = new AtomicLong();
-    private final AtomicLong denied = new AtomicLong();
-    private final AtomicLong mistaken = new AtomicLong();
+    private final AtomicLong failedReads = new AtomicLong();
+    private final AtomicLong falseNotFound = new AtomicLong();
     private final Queue<String> wrong = new ConcurrentLinkedQueue<>();
     private final ExecutorService executor;
     private final List<Future<?>> running = new ArrayList<>();
@@ -116,8 +116,8 @@ public final class Clients implements AutoCloseable {
         return numbers().stream().map(number -> chunk(number).id().toString()).toList();
     }
 
-    public Tally tally() {
-        return new Tally(acknowledged.size(), refused.get(), read.get(), denied.get(), mistaken.get());
+    public Counts counts() {
+        return new Counts(acknowledged.size(), refused.get(), read.get(), failedReads.get(), falseNotFound.get());
     }
 
     /** How often a store was answered with this status; 0 stands for a connection that broke. */
@@ -213,7 +213,7 @@ public final class Clients implements AutoCloseable {
                 return;
             }
         }
-        denied.incrementAndGet();
+        failedReads.incrementAndGet();
     }
 
     /** The status of the answer, 0 when the connection broke, {@link #WRONG} for wrong bytes. */
@@ -225,7 +225,7 @@ public final class Clients implements AutoCloseable {
                 wrong.add(chunk.id() + " of " + node);
                 return WRONG;
             }
-            mistaken.addAndGet(answer.statusCode() == NOT_FOUND ? 1 : 0);
+            falseNotFound.addAndGet(answer.statusCode() == NOT_FOUND ? 1 : 0);
             return answer.statusCode();
         } catch (IOException e) {
             return BROKEN;

@@ -11,12 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
+import apidrive.Ports;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-
-import apidrive.Ports;
 
 /** A node joins a network with only a join token. */
 @Timeout(240)
@@ -32,10 +31,10 @@ class JoinTokenIT {
         int port = Ports.next();
         String[] first = {"--port", Integer.toString(port), "--url", "http://127.0.0.1:" + port, "--data",
             folder.resolve("first").toString(), "--network-key-file", key.toString()};
-        try (WarProcess one = WarProcess.begin(folder.resolve("first.log"), first)) {
+        try (WarProcess one = WarProcess.start(folder.resolve("first.log"), first)) {
             URI url = one.awaitUrl();
             int next = Ports.next();
-            try (WarProcess other = WarProcess.begin(folder.resolve("other.log"), "--port", Integer.toString(next),
+            try (WarProcess other = WarProcess.start(folder.resolve("other.log"), "--port", Integer.toString(next),
                     "--url",
                     "http://127.0.0.1:" + next, "--data", folder.resolve("other").toString(), "--join",
                     token(first))) {

@@ -44,7 +44,7 @@ class KillIT {
     }
 
     private WarProcess begin(Path data, int round) throws Exception {
-        return WarProcess.begin(folder.resolve("log-" + round), "--port", "0", "--data", data.toString(),
+        return WarProcess.start(folder.resolve("log-" + round), "--port", "0", "--data", data.toString(),
                 "--cache-bytes", "0");
     }
 }

@@ -23,12 +23,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import apidrive.TestDatabase;
 import apidrive.TestNode;
 import apidrive.wire.Format;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The features of {@code serve} that operators of SOS and dtfc expect. */
 class OperatorsIT {
@@ -42,7 +41,7 @@ class OperatorsIT {
     @Test
     void sos_17_joins_servers_from_options_and_an_optional_file() throws Exception {
         try (TestNode one = TestNode.start(OWN_NETWORK); TestNode two = TestNode.start(OWN_NETWORK);
-             TestNode listedInFile = TestNode.start(OWN_NETWORK); TestDatabase database = TestDatabase.opened()) {
+             TestNode listedInFile = TestNode.start(OWN_NETWORK); TestDatabase database = TestDatabase.withPartitions()) {
             Path list = Files.writeString(folder.resolve("sos.conf"), "[default]\n-: " + listedInFile.uri("") + "\n");
             Path settings = Files.writeString(folder.resolve("settings"), "join-file = " + list + "\n");
             int port = freePort();
@@ -68,8 +67,8 @@ class OperatorsIT {
 
     @Test
     void dt_32_needs_no_external_program_even_for_metadata() throws Exception {
-        try (TestDatabase database = TestDatabase.opened();
-             WarProcess node = WarProcess.begin(List.of("/usr/bin/env", "PATH=/nonexistent"), folder.resolve("log"),
+        try (TestDatabase database = TestDatabase.withPartitions();
+             WarProcess node = WarProcess.start(List.of("/usr/bin/env", "PATH=/nonexistent"), folder.resolve("log"),
                      Path.of(System.getProperty("apidrive-test.war")), options(database, List.of("--port", "0")))) {
             URI url = node.awaitUrl();
             byte[] data = "text that a program is to look at".getBytes();
@@ -84,7 +83,7 @@ class OperatorsIT {
     @Test
     void dt_33_logs_each_request_without_ids_or_secrets() throws Exception {
         Path log = folder.resolve("access.log");
-        try (TestDatabase database = TestDatabase.opened();
+        try (TestDatabase database = TestDatabase.withPartitions();
              WarProcess node = begin(database, List.of("--port", "0", "--access-log", log.toString()))) {
             URI url = node.awaitUrl();
             byte[] data = "a note".getBytes();
@@ -112,7 +111,7 @@ class OperatorsIT {
         Path data = folder.resolve("data");
         byte[] file = new byte[5_000_000];
         new Random(5).nextBytes(file);
-        try (WarProcess node = WarProcess.begin(folder.resolve("log"), "--port", "0", "--data", data.toString(),
+        try (WarProcess node = WarProcess.start(folder.resolve("log"), "--port", "0", "--data", data.toString(),
                 "--restore-window", "PT0S")) {
             URI url = node.awaitUrl();
             long before = size(data);
@@ -127,7 +126,7 @@ class OperatorsIT {
     }
 
     private WarProcess begin(TestDatabase database, List<String> more) throws IOException {
-        return WarProcess.begin(folder.resolve("log"), options(database, more));
+        return WarProcess.start(folder.resolve("log"), options(database, more));
     }
 
     private String[] options(TestDatabase database, List<String> more) {

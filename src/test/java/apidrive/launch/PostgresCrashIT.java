@@ -66,7 +66,7 @@ class PostgresCrashIT {
     void restarts_its_embedded_postgres_after_a_kill() throws Exception {
         Path data = folder.resolve("data");
         try (Clients clients = new Clients();
-             WarProcess node = WarProcess.begin(folder.resolve("log"), "--port", "0", "--data", data.toString(),
+             WarProcess node = WarProcess.start(folder.resolve("log"), "--port", "0", "--data", data.toString(),
                      "--cache-bytes", "0")) {
             URI url = node.awaitUrl();
             clients.start(url);
@@ -94,7 +94,7 @@ class PostgresCrashIT {
     }
 
     private WarProcess begin(CrashablePostgres postgres) throws Exception {
-        return WarProcess.begin(folder.resolve("log"), "--port", "0", "--data", folder.resolve("data").toString(),
+        return WarProcess.start(folder.resolve("log"), "--port", "0", "--data", folder.resolve("data").toString(),
                 "--jdbc-url", postgres.jdbcUrl(), "--jdbc-user", CrashablePostgres.RUNNER,
                 "--jdbc-owner", CrashablePostgres.OWNER, "--cache-bytes", "0");
     }

@@ -16,11 +16,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
+import apidrive.Ports;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-
-import apidrive.Ports;
 
 /** Runs {@code serve} from the packaged WAR. */
 class ServeIT {
@@ -32,7 +31,7 @@ class ServeIT {
     @Test
     void reports_all_invalid_settings_and_exits_with_2() throws Exception {
         Path file = Files.writeString(folder.resolve("apidrive.properties"), "slotz = 3\nlifetime = tomorrow\n");
-        try (WarProcess node = WarProcess.begin(folder.resolve("log"), "--config", file.toString(), "--port", "99999",
+        try (WarProcess node = WarProcess.start(folder.resolve("log"), "--config", file.toString(), "--port", "99999",
                 "--slots", "many", "--data", folder.resolve("data").toString())) {
             assertThat(node.awaitExit()).isEqualTo(2);
             assertThat(node.output()).contains("4 errors", "slotz", "APIDRIVE_LIFETIME", "APIDRIVE_PORT", "APIDRIVE_SLOTS")
@@ -43,7 +42,7 @@ class ServeIT {
 
     @Test
     void an_unknown_option_gives_exit_code_2() throws Exception {
-        try (WarProcess node = WarProcess.begin(folder.resolve("log"), "--sloots", "3")) {
+        try (WarProcess node = WarProcess.start(folder.resolve("log"), "--sloots", "3")) {
             assertThat(node.awaitExit()).isEqualTo(2);
             assertThat(node.output()).contains("--sloots", "--slots");
         }
@@ -53,9 +52,9 @@ class ServeIT {
     void refuses_a_second_node_in_the_same_folder() throws Exception {
         String data = folder.resolve("data").toString();
         try (Clients clients = new Clients();
-             WarProcess first = WarProcess.begin(folder.resolve("first"), "--port", "0", "--data", data)) {
+             WarProcess first = WarProcess.start(folder.resolve("first"), "--port", "0", "--data", data)) {
             URI url = first.awaitUrl();
-            try (WarProcess second = WarProcess.begin(folder.resolve("second"), "--port", "0", "--data", data)) {
+            try (WarProcess second = WarProcess.start(folder.resolve("second"), "--port", "0", "--data", data)) {
                 assertThat(second.awaitExit()).isEqualTo(1);
                 assertThat(second.output()).contains("Another node is running on the folder " + data, "APIDRIVE_DATA");
             }
@@ -74,7 +73,7 @@ class ServeIT {
     @Test
     void an_extra_port_serves_only_its_own_protocols() throws Exception {
         int port = Ports.next();
-        try (WarProcess node = WarProcess.begin(folder.resolve("log"), "--port", "0", "--data",
+        try (WarProcess node = WarProcess.start(folder.resolve("log"), "--port", "0", "--data",
                 folder.resolve("data").toString(),
                 "--port-protocols", port + "=sos-blob,")) {
             URI url = node.awaitUrl();
@@ -88,7 +87,7 @@ class ServeIT {
 
     @Test
     void an_unreachable_database_gives_exit_code_1() throws Exception {
-        try (WarProcess node = WarProcess.begin(folder.resolve("log"), "--port", "0", "--data", folder.toString(),
+        try (WarProcess node = WarProcess.start(folder.resolve("log"), "--port", "0", "--data", folder.toString(),
                 "--jdbc-url", "jdbc:postgresql://127.0.0.1:1/none", "--database-wait", "PT0S")) {
             assertThat(node.awaitExit()).isEqualTo(1);
             assertThat(node.output()).contains("The database did not answer within");
@@ -106,7 +105,7 @@ class ServeIT {
             Files.setPosixFilePermissions(war, PosixFilePermissions.fromString("rw-r--r--"));
             Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwxrwxrwx"));
             try (Clients clients = new Clients();
-                 WarProcess node = WarProcess.begin(List.of(SETPRIV.toString(), "--reuid=nobody",
+                 WarProcess node = WarProcess.start(List.of(SETPRIV.toString(), "--reuid=nobody",
                          "--regid=nogroup", "--clear-groups"), home.resolve("log"), war, "--port", "0", "--data",
                          home.resolve("data").toString())) {
                 assertStores(clients, node.awaitUrl());

@@ -30,23 +30,23 @@ public final class WarProcess implements AutoCloseable {
     }
 
     /** Starts {@code serve} with these options. Its output goes to {@code log}, its temporary files next to it. */
-    public static WarProcess begin(Path log, String... options) throws IOException {
-        return begin(List.of(), log, Path.of(System.getProperty("apidrive-test.war")), options);
+    public static WarProcess start(Path log, String... options) throws IOException {
+        return start(List.of(), log, Path.of(System.getProperty("apidrive-test.war")), options);
     }
 
     /** Starts {@code serve} for uploads of hundreds of MiB. Fast digests need the optimizing compiler. */
-    public static WarProcess beginForMuch(Path log, String... options) throws IOException {
-        return begin(List.of(), OPTIMIZED, log, Path.of(System.getProperty("apidrive-test.war")), serve(options));
+    public static WarProcess startOptimized(Path log, String... options) throws IOException {
+        return start(List.of(), OPTIMIZED, log, Path.of(System.getProperty("apidrive-test.war")), serve(options));
     }
 
     /** Starts any command; the first argument is its name. */
     public static WarProcess command(Path log, String... arguments) throws IOException {
-        return begin(List.of(), QUICK, log, Path.of(System.getProperty("apidrive-test.war")), List.of(arguments));
+        return start(List.of(), QUICK, log, Path.of(System.getProperty("apidrive-test.war")), List.of(arguments));
     }
 
     /** Starts {@code serve} through a wrapper program, for example one that changes the user. */
-    public static WarProcess begin(List<String> wrapper, Path log, Path war, String... options) throws IOException {
-        return begin(wrapper, QUICK, log, war, serve(options));
+    public static WarProcess start(List<String> wrapper, Path log, Path war, String... options) throws IOException {
+        return start(wrapper, QUICK, log, war, serve(options));
     }
 
     private static List<String> serve(String... options) {
@@ -55,7 +55,7 @@ public final class WarProcess implements AutoCloseable {
         return arguments;
     }
 
-    private static WarProcess begin(List<String> wrapper, String compilation, Path log, Path war,
+    private static WarProcess start(List<String> wrapper, String compilation, Path log, Path war,
             List<String> arguments) throws IOException {
         List<String> command = new ArrayList<>(wrapper);
         command.addAll(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m",

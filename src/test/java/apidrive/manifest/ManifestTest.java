@@ -17,12 +17,11 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import apidrive.problem.ProblemException;
 import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ManifestTest {
     private static final URI A = URI.create("https://a.example/api/drive/retrieve");
@@ -119,7 +118,7 @@ class ManifestTest {
         assertThat(used() - before).isLessThan(24 << 20);
         assertThat(read.count()).isEqualTo(CHUNKS_OF_10_GB);
         assertThat(read.length()).isEqualTo((long) CHUNKS_OF_10_GB * Chunk.MAX_BYTES);
-        assertThat(read.places()).hasSize(52);
+        assertThat(read.endpoints()).hasSize(52);
     }
 
     @Test

@@ -57,10 +57,10 @@ class PartialFileTest {
             begin(manifest, 3, 1);
 
             try (PartialFile resumed = PartialFile.open(manifest, target)) {
-                assertThat(resumed.heldChunks()).isEqualTo(2);
+                assertThat(resumed.writtenChunks()).isEqualTo(2);
                 assertThat(resumed.has(0)).isFalse();
                 assertThat(resumed.has(1)).isTrue();
-                assertThat(resumed.heldBytes()).isEqualTo(5);
+                assertThat(resumed.writtenBytes()).isEqualTo(5);
                 resumed.write(0, PARTS.get(0));
                 resumed.write(2, PARTS.get(2));
                 resumed.finish(false);
@@ -78,11 +78,11 @@ class PartialFileTest {
         Files.write(journal, new byte[] {0, 0, 0, 3, 0}, StandardOpenOption.APPEND);
 
         try (PartialFile resumed = PartialFile.open(manifest, target)) {
-            assertThat(resumed.heldChunks()).isEqualTo(2);
+            assertThat(resumed.writtenChunks()).isEqualTo(2);
             resumed.write(3, PARTS.get(3));
         }
         try (PartialFile third = PartialFile.open(manifest, target)) {
-            assertThat(third.heldChunks()).isEqualTo(3);
+            assertThat(third.writtenChunks()).isEqualTo(3);
         }
     }
 
@@ -123,7 +123,7 @@ class PartialFileTest {
         try (PartialFile first = PartialFile.open(manifest, target)) {
             assertThatThrownBy(() -> PartialFile.open(manifest, target)).isInstanceOf(IOException.class)
                     .hasMessageContaining("another get");
-            assertThat(first.heldChunks()).isZero();
+            assertThat(first.writtenChunks()).isZero();
         }
     }
 

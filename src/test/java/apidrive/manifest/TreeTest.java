@@ -12,14 +12,13 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import apidrive.problem.ProblemException;
+import apidrive.wire.Chunk;
+import apidrive.wire.Digest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import apidrive.problem.ProblemException;
-import apidrive.wire.Chunk;
-import apidrive.wire.Digest;
 
 /** Uses a tiny tree shape, so that every object size can be tested. */
 class TreeTest {
@@ -107,7 +106,7 @@ class TreeTest {
         assertThat(standard.fanOut()).isEqualTo(2_043);
         assertThat(TreeNode.encodeRoot(standard, standard.capacity(1), DIGESTS, children).length)
                 .isBetween(Chunk.MAX_BYTES - Digest.BYTES, Chunk.MAX_BYTES);
-        assertThat(standard.capacity(TreeShape.MOST_LEVELS)).isGreaterThan(1L << 59);
+        assertThat(standard.capacity(TreeShape.MAX_LEVELS)).isGreaterThan(1L << 59);
         assertThat(standard.rootLevel(standard.capacity(1))).isEqualTo(1);
         assertThat(standard.rootLevel(standard.capacity(1) + 1)).isEqualTo(2);
         assertThatThrownBy(() -> standard.rootLevel(Long.MAX_VALUE)).isInstanceOf(ProblemException.class);

@@ -49,9 +49,9 @@ class PeerRobustnessTest {
             RequestSigner thief = signer(own);
             byte[] body = Format.BSON.write(new Document());
             for (RequestSigner sender : List.of(stranger, thief)) {
-                Map<String, String> fields = sender.seal("/api/peer/delete-object", Optional.of(own.id()),
+                Map<String, String> fields = sender.sign("/api/peer/delete-object", Optional.of(own.id()),
                         sender.time(), RequestSigner.digest(List.of(ByteBuffer.wrap(body))));
-                fields.put(RequestSigner.SENDER, thief.seal("", Optional.empty(), 0, "").get(RequestSigner.SENDER));
+                fields.put(RequestSigner.SENDER, thief.sign("", Optional.empty(), 0, "").get(RequestSigner.SENDER));
                 HttpRequest.Builder call = HttpRequest.newBuilder(node.uri("/api/peer/delete-object"))
                         .POST(BodyPublishers.ofByteArray(body));
                 fields.forEach(call::header);

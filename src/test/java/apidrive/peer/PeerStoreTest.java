@@ -50,8 +50,8 @@ class PeerStoreTest {
     @Test
     void the_sequence_only_grows_and_the_declared_state_is_kept() {
         store.own();
-        store.announced(7);
-        store.announced(3);
+        store.saveSequence(7);
+        store.saveSequence(3);
         store.declare(AnnouncedState.READ_ONLY);
 
         assertThat(store.own().sequence()).isEqualTo(7);
@@ -94,7 +94,7 @@ class PeerStoreTest {
 
     private Map<NodeId, Saved> read(String network) {
         Map<NodeId, Saved> read = new HashMap<>();
-        store.each(network,
+        store.forEach(network,
                 (id, announcement, observed, since) -> read.put(id, new Saved(announcement, observed, since)));
         return read;
     }

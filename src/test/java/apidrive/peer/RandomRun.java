@@ -47,14 +47,14 @@ final class RandomRun {
             network.nodes.get(i).exchangeWith(network.nodes.get(random.nextInt(i + 1)).url());
         }
         network.loss = random.nextInt(3) * 0.1;
-        network.doubled = random.nextInt(3) * 0.1;
+        network.duplication = random.nextInt(3) * 0.1;
         network.longestDelay = Duration.ofMillis(50 + random.nextInt(600));
         for (int i = 0; i < EVENTS; i++) {
             network.run(random.nextDouble() * 8);
             applyRandomEvent(network.nodes.get(random.nextInt(network.nodes.size())));
         }
         network.loss = 0;
-        network.doubled = 0;
+        network.duplication = 0;
         network.longestDelay = Duration.ofMillis(80);
         network.connected = (from, to) -> true;
         network.nodes.forEach(SimNode::resume);
@@ -78,7 +78,7 @@ final class RandomRun {
             case 5 -> node.clockAhead += random.nextLong(-48 * HOUR, 48 * HOUR);
             case 6 -> split();
             case 7 -> network.connected = (from, to) -> true;
-            case 8 -> node.swim.announce(SimNode.profile(node.number).declaring(
+            case 8 -> node.swim.announce(SimNode.profile(node.number).withState(
                     AnnouncedState.values()[random.nextInt(3)]));
             default -> sendFalseRumours(node);
         }
@@ -87,7 +87,7 @@ final class RandomRun {
     private void restart(SimNode node) {
         if (!node.running()) {
             if (random.nextInt(3) == 0) {
-                node.restartForgetful();
+                node.restartWithoutState();
             } else {
                 node.restart();
             }

@@ -39,7 +39,7 @@ public final class SimNetwork {
     /** The share of messages lost, each way. */
     double loss;
     /** The share of requests that come twice. */
-    double doubled;
+    double duplication;
     Duration shortestDelay = Duration.ofMillis(5);
     Duration longestDelay = Duration.ofMillis(80);
     /** Whether a message gets from one to the other at all. */
@@ -56,7 +56,7 @@ public final class SimNetwork {
     }
 
     /** A network of {@code size} nodes that all know each other already. */
-    static SimNetwork settled(int size, long seed, SwimSettings settings) {
+    static SimNetwork converged(int size, long seed, SwimSettings settings) {
         SimNetwork network = new SimNetwork(seed, settings);
         List<Announcement> known = new ArrayList<>();
         for (int i = 0; i < size; i++) {
@@ -99,7 +99,7 @@ public final class SimNetwork {
     }
 
     /** Whether all running nodes see each other as alive, with their newest announcements. */
-    boolean agreed() {
+    boolean isConverged() {
         return nodes.stream().filter(SimNode::running).allMatch(node -> nodes.stream().filter(SimNode::running)
                 .allMatch(node::knows));
     }
@@ -138,7 +138,7 @@ public final class SimNetwork {
         if (to == null) {
             return;
         }
-        int copies = random.nextDouble() < doubled ? 2 : 1;
+        int copies = random.nextDouble() < duplication ? 2 : 1;
         for (int i = 0; i < copies; i++) {
             if (random.nextDouble() >= loss) {
                 after(delay(), () -> arrive(from, to, body, route, call));

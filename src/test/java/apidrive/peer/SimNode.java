@@ -87,7 +87,7 @@ public final class SimNode {
     }
 
     /** Restarts with only its key, as after restoring an old backup. */
-    void restartForgetful() {
+    void restartWithoutState() {
         lastSequence = 0;
         start(List.of());
     }
@@ -183,8 +183,8 @@ public final class SimNode {
             int run = currentRun;
             network.post(this, call.url(), call.body(), call.timeout(), route(call.kind()), answer -> {
                 if (run == currentRun) {
-                    send(answer == null ? swim.failed(call, clock()) : swim.replied(call, answer, clock()));
-                    swim.settle(clock());
+                    send(answer == null ? swim.onFailure(call, clock()) : swim.onReply(call, answer, clock()));
+                    swim.admitPending(clock());
                 }
             });
         }
@@ -193,7 +193,7 @@ public final class SimNode {
     /** Answers a ping that no node of the network sent. */
     void serve(byte[] ping) {
         swim.answer(ping, clock());
-        swim.settle(clock());
+        swim.admitPending(clock());
     }
 
     private static SimNetwork.Route route(Call.Kind kind) {
@@ -206,16 +206,16 @@ public final class SimNode {
         } catch (ProblemException e) {
             answer.accept(null);
         }
-        swim.settle(clock());
+        swim.admitPending(clock());
     }
 
     private void pingRequest(byte[] body, Consumer<byte[]> answer) {
-        Relay relay = swim.help(body, clock());
+        Relay relay = swim.startRelay(body, clock());
         int run = currentRun;
         Consumer<byte[]> outcome = reply -> {
             if (run == currentRun) {
-                answer.accept(swim.helped(relay, Optional.ofNullable(reply), clock()));
-                swim.settle(clock());
+                answer.accept(swim.finishRelay(relay, Optional.ofNullable(reply), clock()));
+                swim.admitPending(clock());
             }
         };
         if (relay.call().isPresent()) {
@@ -224,7 +224,7 @@ public final class SimNode {
         } else {
             outcome.accept(null);
         }
-        swim.settle(clock());
+        swim.admitPending(clock());
     }
 
     private void exchange(int run) {
@@ -242,7 +242,7 @@ public final class SimNode {
                 SimNode::serveExchange, answer -> {
                     if (run == currentRun && answer != null) {
                         try {
-                            conversation.take(answer, clock());
+                            conversation.receive(answer, clock());
                             converse(conversation, url, run);
                         } catch (ProblemException e) {
                             rejections.count(RejectionReason.FOREIGN_NETWORK);

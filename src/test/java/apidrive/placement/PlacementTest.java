@@ -13,15 +13,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import apidrive.wire.ChunkId;
 import apidrive.wire.Digest;
 import apidrive.wire.IdPrefix;
 import apidrive.wire.NodeId;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PlacementTest {
     private static final int CHUNKS = 100_000;
@@ -62,8 +61,8 @@ class PlacementTest {
             Placement after = Placement.of(Placement.DEFAULT_BITS, servers);
             int moved = 0;
             for (int i = 0; i < CHUNKS; i++) {
-                Set<NodeId> previous = new HashSet<>(before.holders(id(i), COPIES));
-                moved += (int) after.holders(id(i), COPIES).stream()
+                Set<NodeId> previous = new HashSet<>(before.replicas(id(i), COPIES));
+                moved += (int) after.replicas(id(i), COPIES).stream()
                         .filter(replica -> !previous.contains(replica)).count();
             }
             assertThat(moved / (double) (CHUNKS * COPIES)).isLessThanOrEqualTo(1.2 / (count + 1));
@@ -76,7 +75,7 @@ class PlacementTest {
         Map<NodeId, String> zones = new HashMap<>();
         servers(9, 3, 7).forEach(server -> zones.put(server.id(), server.zone()));
         for (int i = 0; i < 1_000; i++) {
-            List<String> six = placement.holders(id(i), 6).stream().map(zones::get).toList();
+            List<String> six = placement.replicas(id(i), 6).stream().map(zones::get).toList();
             assertThat(six.subList(0, 3)).doesNotHaveDuplicates();
             assertThat(six.subList(3, 6)).doesNotHaveDuplicates();
         }
@@ -85,7 +84,7 @@ class PlacementTest {
     @Test
     void more_copies_extend_the_same_replica_list() {
         Placement placement = Placement.of(Placement.DEFAULT_BITS, servers(7, 2, 3));
-        assertThat(placement.holders(id(5), 5)).startsWith(placement.holders(id(5), 3).toArray(NodeId[]::new));
+        assertThat(placement.replicas(id(5), 5)).startsWith(placement.replicas(id(5), 3).toArray(NodeId[]::new));
     }
 
     @Test
@@ -105,10 +104,10 @@ class PlacementTest {
         List<Placement.Server> servers = servers(4, 1, 2);
         servers.set(0, new Placement.Server(servers.get(0).id(), "z0", 0));
 
-        assertThat(Placement.of(Placement.DEFAULT_BITS, servers).holders(id(1), COPIES)).hasSize(3)
+        assertThat(Placement.of(Placement.DEFAULT_BITS, servers).replicas(id(1), COPIES)).hasSize(3)
                 .doesNotContain(servers.get(0).id());
-        assertThat(Placement.of(Placement.DEFAULT_BITS, List.of()).holders(id(1), COPIES)).isEmpty();
-        assertThat(Placement.of(Placement.DEFAULT_BITS, servers.subList(1, 2)).holders(id(1), COPIES)).hasSize(1);
+        assertThat(Placement.of(Placement.DEFAULT_BITS, List.of()).replicas(id(1), COPIES)).isEmpty();
+        assertThat(Placement.of(Placement.DEFAULT_BITS, servers.subList(1, 2)).replicas(id(1), COPIES)).hasSize(1);
     }
 
     @Test
@@ -131,7 +130,7 @@ class PlacementTest {
     private static Map<NodeId, Integer> chunkCounts(Placement placement, int chunks) {
         Map<NodeId, Integer> chunkCounts = new HashMap<>();
         for (int i = 0; i < chunks; i++) {
-            placement.holders(id(i), COPIES).forEach(replica -> chunkCounts.merge(replica, 1, Integer::sum));
+            placement.replicas(id(i), COPIES).forEach(replica -> chunkCounts.merge(replica, 1, Integer::sum));
         }
         return chunkCounts;
     }

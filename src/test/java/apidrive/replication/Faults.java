@@ -17,7 +17,7 @@ record Faults(double lost, double answerLost, double twice, double late, double 
     static final Faults NONE = new Faults(0, 0, 0, 0, 0, 0, 0, 0);
 
     /** Draws random probabilities. */
-    static Faults drawn(Timeline timeline) {
+    static Faults draw(Timeline timeline) {
         double severity = timeline.chance(0.2) ? 0 : timeline.random.nextDouble() * 0.12;
         return new Faults(rate(timeline, severity), rate(timeline, severity), rate(timeline, severity),
                 rate(timeline, severity),

@@ -53,14 +53,14 @@ final class GossipView implements View {
     private static final Map<Announcement, Optional<Announcement>> VERIFIED = new HashMap<>();
 
     private final SimulatedNode node;
-    private final Life process;
+    private final NodeProcess process;
     private final World world;
     private final MemberTable table = new MemberTable(HEAL_DELAY, FORGET_AFTER);
     private final Swim swim;
     private final MemberExchange exchange;
     private final ClusterView network;
 
-    GossipView(SimulatedNode node, Life process, World world) {
+    GossipView(SimulatedNode node, NodeProcess process, World world) {
         this.node = node;
         this.process = process;
         this.world = world;
@@ -69,9 +69,9 @@ final class GossipView implements View {
         RejectionCounts refusals = new RejectionCounts();
         LocalMember self = new LocalMember(node.key, NAME, profile(), node.sequence, table,
                 own -> node.sequence = own.sequence());
-        this.swim = new Swim(SETTINGS, self, table, GossipView::checked, refusals,
+        this.swim = new Swim(SETTINGS, self, table, GossipView::verify, refusals,
                 new SplittableRandom(world.timeline.random.nextLong()), () -> LoadReport.NONE, nanos());
-        this.exchange = new MemberExchange(swim, table, GossipView::checked, refusals);
+        this.exchange = new MemberExchange(swim, table, GossipView::verify, refusals);
         this.network = new MemberClusterView(node.id, table, world.bits(), world.isClosed(),
                 () -> swim.self().profile().declared(), () -> false);
     }
@@ -93,7 +93,7 @@ final class GossipView implements View {
     }
 
     @Override
-    public void begin() {
+    public void start() {
         tick();
         join();
         process.later(world.timeline.between(1, SETTINGS.exchange().toMillis()), this::exchange);
@@ -104,7 +104,7 @@ final class GossipView implements View {
      * only peer that it knew was switched off.
      */
     @Override
-    public void look() {
+    public void refresh() {
         SimulatedNode first = world.up().get(0);
         if (first != node) {
             runExchange(exchange.begin(), first.id);
@@ -132,8 +132,8 @@ final class GossipView implements View {
     }
 
     @Override
-    public Collection<NodeId> away() {
-        return network.away();
+    public Collection<NodeId> unreachable() {
+        return network.unreachable();
     }
 
     @Override
@@ -152,8 +152,8 @@ final class GossipView implements View {
     }
 
     @Override
-    public boolean takesChunks() {
-        return network.takesChunks();
+    public boolean acceptsChunks() {
+        return network.acceptsChunks();
     }
 
     @Override
@@ -181,7 +181,7 @@ final class GossipView implements View {
         return URI.create("http://" + node + ".example:8080");
     }
 
-    private static Optional<Announcement> checked(Announcement announcement) {
+    private static Optional<Announcement> verify(Announcement announcement) {
         return VERIFIED.computeIfAbsent(announcement,
                 one -> new SignedAnnouncementPolicy(NAME, url -> true, new RejectionCounts()).admit(one));
     }
@@ -200,8 +200,8 @@ final class GossipView implements View {
     private void send(List<Call> calls) {
         for (Call call : calls) {
             post(call.to(), call.timeout(), (view, answer) -> view.serve(call, answer), answer -> {
-                send(answer == null ? swim.failed(call, nanos()) : swim.replied(call, answer, nanos()));
-                swim.settle(nanos());
+                send(answer == null ? swim.onFailure(call, nanos()) : swim.onReply(call, answer, nanos()));
+                swim.admitPending(nanos());
             });
         }
     }
@@ -210,13 +210,13 @@ final class GossipView implements View {
         if (call.kind() == Call.Kind.PING) {
             answer.accept(swim.answer(call.body(), nanos()));
         } else {
-            Relay relay = swim.help(call.body(), nanos());
-            Consumer<byte[]> outcome = reply -> answer.accept(swim.helped(relay, Optional.ofNullable(reply), nanos()));
+            Relay relay = swim.startRelay(call.body(), nanos());
+            Consumer<byte[]> outcome = reply -> answer.accept(swim.finishRelay(relay, Optional.ofNullable(reply), nanos()));
             relay.call().ifPresentOrElse(ping ->
                     post(ping.to(), ping.timeout(), (view, respond) -> view.serve(ping, respond), outcome),
                     () -> outcome.accept(null));
         }
-        swim.settle(nanos());
+        swim.admitPending(nanos());
     }
 
     /** Joins through a random running node, and retries until a peer is reachable. */
@@ -244,7 +244,7 @@ final class GossipView implements View {
         conversation.request().ifPresent(request -> post(other, EXCHANGE_TIMEOUT,
                 (view, answer) -> answer.accept(view.exchange.answer(request, view.nanos())), answer -> {
                     if (answer != null) {
-                        conversation.take(answer, nanos());
+                        conversation.receive(answer, nanos());
                         runExchange(conversation, other);
                     }
                 }));

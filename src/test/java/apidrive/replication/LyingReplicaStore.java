@@ -34,12 +34,12 @@ final class LyingReplicaStore implements ReplicaStore {
     }
 
     @Override
-    public List<Optional<Problem>> keep(List<Replica> replicas) {
+    public List<Optional<Problem>> store(List<Replica> replicas) {
         return replicas.stream().map(replica -> Optional.<Problem>empty()).toList();
     }
 
     @Override
-    public void made(List<HintAck> copies) {
+    public void acknowledgeHints(List<HintAck> copies) {
     }
 
     @Override
@@ -48,13 +48,13 @@ final class LyingReplicaStore implements ReplicaStore {
         for (ChunkId id : ids) {
             byte[] wrong = new byte[1 + timeline.random.nextInt(20)];
             timeline.random.nextBytes(wrong);
-            found.put(id, Replica.ofKept(Chunk.of(wrong), 8, ABSURD));
+            found.put(id, Replica.ofStored(Chunk.of(wrong), 8, ABSURD));
         }
         return timeline.chance(0.5) ? found : Map.of();
     }
 
     @Override
-    public List<LeaseInfo> held(Collection<ChunkId> ids) {
+    public List<LeaseInfo> leases(Collection<ChunkId> ids) {
         return timeline.chance(0.7) ? ids.stream().map(id -> new LeaseInfo(id, 3, ABSURD)).toList() : List.of();
     }
 

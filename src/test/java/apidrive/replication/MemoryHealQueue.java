@@ -19,20 +19,20 @@ import apidrive.wire.NodeId;
 /** An in-memory heal queue, for simulated nodes and as a model of the real one. */
 public final class MemoryHealQueue implements HealQueue {
     private record Key(ChunkId chunk, NodeId node) {
-        static Key of(Need need) {
+        static Key of(Hint need) {
             return new Key(need.chunk(), need.node());
         }
     }
 
-    private record Row(Need need, int attempts, Instant createdAt, Instant dueAt, String lastError) {
+    private record Row(Hint need, int attempts, Instant createdAt, Instant dueAt, String lastError) {
         int sources() {
-            return Math.min(need.sources().size(), MOST_SOURCES);
+            return Math.min(need.sources().size(), MAX_SOURCES);
         }
 
         Row joined(Set<NodeId> others) {
             Set<NodeId> all = new HashSet<>(need.sources());
             all.addAll(others);
-            return new Row(new Need(need.chunk(), need.node(), Set.copyOf(all)), attempts, createdAt, dueAt,
+            return new Row(new Hint(need.chunk(), need.node(), Set.copyOf(all)), attempts, createdAt, dueAt,
                     lastError);
         }
     }
@@ -57,17 +57,17 @@ public final class MemoryHealQueue implements HealQueue {
     }
 
     @Override
-    public synchronized void add(Collection<Need> needs, Instant now) {
-        for (Need need : needs) {
+    public synchronized void add(Collection<Hint> needs, Instant now) {
+        for (Hint need : needs) {
             Set<NodeId> others = new HashSet<>(need.sources());
             self.ifPresent(others::remove);
-            Row fresh = new Row(new Need(need.chunk(), need.node(), Set.copyOf(others)), 0, now, now, null);
+            Row fresh = new Row(new Hint(need.chunk(), need.node(), Set.copyOf(others)), 0, now, now, null);
             rows.merge(Key.of(need), fresh, (known, other) -> known.joined(others));
         }
     }
 
     @Override
-    public synchronized List<Task> take(Instant now, int limit, Duration claim) {
+    public synchronized List<Task> claim(Instant now, int limit, Duration claim) {
         List<Row> due = rows.values().stream().filter(row -> !row.dueAt().isAfter(now))
                 .sorted(Comparator.comparing(Row::sources).thenComparing(Row::dueAt)).limit(limit).toList();
         List<Task> taken = new ArrayList<>();
@@ -80,19 +80,19 @@ public final class MemoryHealQueue implements HealQueue {
     }
 
     @Override
-    public synchronized void done(Collection<Need> needs) {
+    public synchronized void remove(Collection<Hint> needs) {
         needs.forEach(need -> rows.remove(Key.of(need)));
     }
 
     @Override
-    public synchronized void failed(Collection<Need> needs, String error, Instant dueAt) {
+    public synchronized void retryLater(Collection<Hint> needs, String error, Instant dueAt) {
         String cut = error.substring(0, Math.min(error.length(), MAX_ERROR));
         needs.forEach(need -> rows.computeIfPresent(Key.of(need), (key, row) ->
                 new Row(row.need(), row.attempts(), row.createdAt(), dueAt, cut)));
     }
 
     @Override
-    public synchronized void hasten(Instant latest) {
+    public synchronized void expedite(Instant latest) {
         rows.replaceAll((key, row) -> row.dueAt().isAfter(latest)
                 ? new Row(row.need(), row.attempts(), row.createdAt(), latest, row.lastError()) : row);
     }

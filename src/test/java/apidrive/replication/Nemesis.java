@@ -49,10 +49,10 @@ final class Nemesis {
     }
 
     /** Ends all faults: starts stopped nodes, reconnects the network, and stops clock drift and lying. */
-    void end() {
-        timeline.tell("faults end");
+    void endFaults() {
+        timeline.log("faults end");
         world.faults(Faults.NONE, false);
-        world.mend();
+        world.reconnect();
         for (SimulatedNode node : world.members()) {
             node.isPaused = false;
             node.isLying = false;
@@ -62,16 +62,16 @@ final class Nemesis {
                 node.start();
             }
         }
-        world.up().forEach(node -> node.process.view().look());
-        world.up().forEach(node -> node.process.run(() -> node.process.scrub.ask()));
+        world.up().forEach(node -> node.process.view().refresh());
+        world.up().forEach(node -> node.process.run(() -> node.process.scrub.requestPass()));
     }
 
     /** Switches off the nodes that report that they are drained. */
     void switchOff() {
         for (SimulatedNode node : world.up()) {
             if (node.isDraining && node.process.handoff.drain().isDone() && !node.isLying) {
-                timeline.tell(node + " is drained and switched off");
-                world.oracle.switchedOff(node);
+                timeline.log(node + " is drained and switched off");
+                world.oracle.beforeSwitchOff(node);
                 node.stop();
                 node.isGone = true;
             }
@@ -88,7 +88,7 @@ final class Nemesis {
     private void restart(SimulatedNode node, long durationMillis) {
         timeline.after(durationMillis, () -> {
             if (!node.isUp() && !node.isGone) {
-                timeline.tell(node + " starts");
+                timeline.log(node + " starts");
                 node.start();
             }
         });
@@ -96,8 +96,8 @@ final class Nemesis {
 
     private void loseDisk(SimulatedNode node, long durationMillis) {
         if (!node.isGone) {
-            timeline.tell(node + " loses its disk");
-            world.oracle.losing(node);
+            timeline.log(node + " loses its disk");
+            world.oracle.beforeLoss(node);
             node.stop();
             node.disk = new SimulatedDisk();
             restart(node, durationMillis);
@@ -106,9 +106,9 @@ final class Nemesis {
 
     private void removeNode(SimulatedNode node) {
         if (!node.isGone
-                && world.members().stream().filter(SimulatedNode::offersRoom).anyMatch(other -> other != node)) {
-            timeline.tell(node + " is gone for good");
-            world.oracle.losing(node);
+                && world.members().stream().filter(SimulatedNode::isWritable).anyMatch(other -> other != node)) {
+            timeline.log(node + " is gone for good");
+            world.oracle.beforeLoss(node);
             node.stop();
             node.isGone = true;
         }
@@ -117,15 +117,15 @@ final class Nemesis {
     private void join() {
         if (world.members().size() < 9) {
             SimulatedNode node = world.join();
-            timeline.tell(node + " joins");
+            timeline.log(node + " joins");
             node.start();
         }
     }
 
     private void drain(SimulatedNode node) {
-        if (node.offersRoom()
-                && world.members().stream().filter(SimulatedNode::offersRoom).anyMatch(other -> other != node)) {
-            timeline.tell(node + " starts draining");
+        if (node.isWritable()
+                && world.members().stream().filter(SimulatedNode::isWritable).anyMatch(other -> other != node)) {
+            timeline.log(node + " starts draining");
             node.isDraining = true;
         }
     }
@@ -133,7 +133,7 @@ final class Nemesis {
     private void partition(long durationMillis) {
         List<SimulatedNode> side = world.nodes.stream().filter(node -> timeline.chance(0.5)).toList();
         boolean isOneWay = timeline.chance(0.3);
-        timeline.tell("the network is cut " + (isOneWay ? "one way " : "") + "around " + side);
+        timeline.log("the network is cut " + (isOneWay ? "one way " : "") + "around " + side);
         for (SimulatedNode from : side) {
             world.nodes.stream().filter(to -> !side.contains(to)).forEach(to -> {
                 world.cut(from, to);
@@ -143,14 +143,14 @@ final class Nemesis {
             });
         }
         timeline.after(durationMillis, () -> {
-            timeline.tell("the network is reconnected");
-            world.mend();
+            timeline.log("the network is reconnected");
+            world.reconnect();
         });
     }
 
     private void pause(SimulatedNode node, long durationMillis) {
         if (node.isUp()) {
-            timeline.tell(node + " is paused");
+            timeline.log(node + " is paused");
             node.isPaused = true;
             timeline.after(durationMillis, () -> node.isPaused = false);
         }
@@ -163,19 +163,19 @@ final class Nemesis {
         Duration jump = timeline.chance(0.3) ? Duration.ZERO
                 : Duration.ofMinutes(timeline.between(-5 * 1_440, 5 * 1_440));
         double rate = timeline.chance(0.5) ? node.rate() : 0.95 + timeline.random.nextDouble() * 0.1;
-        timeline.tell("the clock of " + node + " jumps by " + jump + " and runs at " + rate);
+        timeline.log("the clock of " + node + " jumps by " + jump + " and runs at " + rate);
         node.adjust(rate, jump);
         world.oracle.clockAdjusted(jump, rate);
     }
 
     private void fill(SimulatedNode node, long durationMillis) {
-        timeline.tell(node + " is full");
+        timeline.log(node + " is full");
         node.disk.isFull = true;
         timeline.after(durationMillis, () -> node.disk.isFull = false);
     }
 
     private void lie(SimulatedNode node, long durationMillis) {
-        timeline.tell(node + " lies");
+        timeline.log(node + " lies");
         node.isLying = true;
         node.lied = true;
         world.oracle.nodeLies();
@@ -184,10 +184,10 @@ final class Nemesis {
 
     private void damage(SimulatedNode node) {
         if (!node.isGone) {
-            for (InventoryEntry held : node.disk.sound(node.instant())) {
+            for (InventoryEntry held : node.disk.intact(node.instant())) {
                 if (timeline.chance(0.3)) {
-                    timeline.tell(Oracle.name(held.id()) + " is damaged on " + node);
-                    world.oracle.damaging(node, held.id());
+                    timeline.log(Oracle.name(held.id()) + " is damaged on " + node);
+                    world.oracle.beforeDamage(node, held.id());
                     node.disk.damaged.add(held.id());
                 }
             }
@@ -196,7 +196,7 @@ final class Nemesis {
 
     private void backup(SimulatedNode node) {
         if (!node.isGone) {
-            timeline.tell(node + " is backed up");
+            timeline.log(node + " is backed up");
             backups.add(new Backup(node, node.disk.copy()));
         }
     }
@@ -205,11 +205,11 @@ final class Nemesis {
         Optional<Backup> found = backups.stream().filter(backup -> !backup.node().isGone).findFirst();
         if (found.isPresent()) {
             SimulatedNode node = found.get().node();
-            timeline.tell(node + " is restored from its backup");
-            world.oracle.losing(node);
+            timeline.log(node + " is restored from its backup");
+            world.oracle.beforeLoss(node);
             node.stop();
             node.disk = found.get().disk().copy();
-            world.oracle.restored(node);
+            world.oracle.onRestore(node);
             restart(node, durationMillis);
         }
     }
@@ -221,7 +221,7 @@ final class Nemesis {
             return;
         }
         Duration time = Duration.ofMinutes(timeline.between(60, 12 * 1_440));
-        timeline.tell("nothing happens for " + time);
+        timeline.log("nothing happens for " + time);
         world.timeline.sleep(time);
     }
 }

@@ -56,7 +56,7 @@ final class Oracle {
     }
 
     /** When a write began, in {@link Timeline#millis} and in real time, and the sum of forward clock jumps by then. */
-    record Begun(long at, Instant time, Duration gained) {
+    record WriteStart(long at, Instant time, Duration gained) {
     }
 
     private final World world;
@@ -82,8 +82,8 @@ final class Oracle {
     }
 
     /** Returns the start times for a write that begins now. */
-    Begun begun() {
-        return new Begun(world.timeline.millis(), world.timeline.time(), gained);
+    WriteStart writeStart() {
+        return new WriteStart(world.timeline.millis(), world.timeline.time(), gained);
     }
 
     /** The count of each kind of event. */
@@ -97,7 +97,7 @@ final class Oracle {
 
     void fail(String what, Throwable why) {
         if (failure == null) {
-            world.timeline.tell("WRONG: " + what);
+            world.timeline.log("WRONG: " + what);
             failure = what;
             cause = why;
         }
@@ -121,35 +121,35 @@ final class Oracle {
 
     // What users did
 
-    Begun storing(Chunk chunk) {
+    WriteStart onWriteStart(Chunk chunk) {
         ChunkHistory history = history(chunk);
         history.stores++;
-        return begun();
+        return writeStart();
     }
 
     /**
      * Checks invariant 1: an acknowledged chunk is on the disks that the response names. The lease counts from the
      * start of the write, because days may pass and clocks may jump before the response.
      */
-    void acknowledged(Chunk chunk, WriteConcern writeConcern, int promised, WriteResult stored, Begun begun) {
+    void onAcknowledged(Chunk chunk, WriteConcern writeConcern, int promised, WriteResult stored, WriteStart begun) {
         long at = begun.at();
         count("acknowledged");
         ChunkHistory history = history(chunk);
-        long intact = stored.holders().stream().map(world::node)
-                .filter(node -> !node.lied && keeps(node, chunk.id())).count();
-        boolean isExcused = wasLiedTo || history.blocked + CONCURRENT_MILLIS > at || lostSince(stored.holders(), at)
+        long intact = stored.replicas().stream().map(world::node)
+                .filter(node -> !node.lied && hasCopy(node, chunk.id())).count();
+        boolean isExcused = wasLiedTo || history.blocked + CONCURRENT_MILLIS > at || lostSince(stored.replicas(), at)
                 || history.damaged >= at;
-        if (stored.holders().size() < promised || Set.copyOf(stored.holders()).size() != stored.holders().size()) {
-            fail(name(chunk.id()) + " was acknowledged on " + names(stored.holders()) + ", but the quorum is "
+        if (stored.replicas().size() < promised || Set.copyOf(stored.replicas()).size() != stored.replicas().size()) {
+            fail(name(chunk.id()) + " was acknowledged on " + names(stored.replicas()) + ", but the quorum is "
                     + promised);
         }
         // a fallback node has handed its copy off
-        boolean isHandedOff = history.releasedAt >= at && copies(chunk.id()) >= stored.holders().size();
-        if (!isExcused && !isHandedOff && intact < stored.holders().size()) {
-            fail(name(chunk.id()) + " was acknowledged on " + names(stored.holders()) + " but is stored on " + intact
+        boolean isHandedOff = history.releasedAt >= at && copies(chunk.id()) >= stored.replicas().size();
+        if (!isExcused && !isHandedOff && intact < stored.replicas().size()) {
+            fail(name(chunk.id()) + " was acknowledged on " + names(stored.replicas()) + " but is stored on " + intact
                     + " of them");
         }
-        stored.holders().stream().map(world::node).filter(node -> !node.lied && keeps(node, chunk.id()))
+        stored.replicas().stream().map(world::node).filter(node -> !node.lied && hasCopy(node, chunk.id()))
                 .forEach(node -> checkLease(node, chunk.id(), begun));
         if (history.blocked + CONCURRENT_MILLIS > at || isBlockedAnywhere(chunk.id())) {
             history.state = State.NO_GUARANTEE;
@@ -170,9 +170,9 @@ final class Oracle {
         history.gained = begun.gained();
     }
 
-    private void checkLease(SimulatedNode node, ChunkId id, Begun begun) {
+    private void checkLease(SimulatedNode node, ChunkId id, WriteStart begun) {
         Duration left = Duration.between(node.instant(),
-                node.disk.chunks.held(List.of(id), node.instant()).get(0).leasedUntil());
+                node.disk.chunks.find(List.of(id), node.instant()).get(0).leasedUntil());
         Duration gone = Duration.between(begun.time(), world.timeline.time())
                 .plus(clockGain(begun.time(), begun.gained()));
         if (left.plus(gone).plusMillis(CONCURRENT_MILLIS)
@@ -182,7 +182,7 @@ final class Oracle {
     }
 
     /** Records that a chunk is blocked or unblocked. It has no guarantees until it is stored again. */
-    void blocking(Chunk chunk) {
+    void onBlockChange(Chunk chunk) {
         count("blocked or unblocked");
         ChunkHistory history = history(chunk);
         history.blocked = world.timeline.millis();
@@ -190,13 +190,13 @@ final class Oracle {
     }
 
     /** Records a restore from a backup, whose block list may contain chunks that were unblocked since. */
-    void restored(SimulatedNode node) {
+    void onRestore(SimulatedNode node) {
         histories.values().stream().filter(history -> node.disk.blocks.isBlocked(history.chunk.id()))
                 .forEach(history -> history.state = State.NO_GUARANTEE);
     }
 
     /** Checks invariant 2: a read never returns wrong bytes. */
-    void retrieved(Chunk requested, Optional<Chunk> got) {
+    void onRead(Chunk requested, Optional<Chunk> got) {
         count(got.isPresent() ? "retrieved" : "not found");
         if (got.isPresent() && !Arrays.equals(got.get().data(), requested.data())) {
             fail(name(requested.id()) + " was retrieved with other bytes");
@@ -204,7 +204,7 @@ final class Oracle {
     }
 
     /** Records a read or renewal, which extends the lease on at least one node. */
-    void renewed(Chunk chunk) {
+    void onRenewal(Chunk chunk) {
         ChunkHistory history = history(chunk);
         if (history.state == State.LIVE) {
             history.renewedUntil = world.timeline.time().plus(world.lease().lifetime())
@@ -215,35 +215,35 @@ final class Oracle {
     // What happened to disks
 
     /** Records that a node is about to lose its disk. */
-    void losing(SimulatedNode node) {
+    void beforeLoss(SimulatedNode node) {
         count("disks lost");
         node.lostDiskAt = world.timeline.millis();
-        world.pins.losing(node);
+        world.pins.beforeLoss(node);
         for (ChunkId id : histories.keySet()) {
-            losing(node, id);
+            beforeLoss(node, id);
         }
     }
 
     /** The node's copy of the chunk, if it has one, is about to be lost. */
-    void losing(SimulatedNode node, ChunkId id) {
+    void beforeLoss(SimulatedNode node, ChunkId id) {
         ChunkHistory history = histories.get(id);
         if (history.state == State.LIVE) {
             history.credit = Math.max(history.credit, Math.min(history.copies, copies(id)));
             history.renewedUntil = history.until;
-            if (keeps(node, id)) {
+            if (hasCopy(node, id)) {
                 lostCopy(node, history);
             }
         }
     }
 
     /** Records that a node's copy is about to be damaged. The node notices this only when it reads the copy. */
-    void damaging(SimulatedNode node, ChunkId id) {
+    void beforeDamage(SimulatedNode node, ChunkId id) {
         if (world.pins.has(id)) {
-            world.pins.damaging(node, id);
+            world.pins.beforeDamage(node, id);
             return;
         }
         histories.get(id).damaged = world.timeline.millis();
-        losing(node, id);
+        beforeLoss(node, id);
     }
 
     /** Weakens the guarantees, because only the lost copy may have had a longer lease or a higher copy count. */
@@ -252,8 +252,8 @@ final class Oracle {
         Duration left = Duration.ZERO;
         int copies = 1;
         for (SimulatedNode other : world.members()) {
-            if (other != node && keeps(other, id)) {
-                InventoryEntry row = other.disk.chunks.held(List.of(id), other.instant()).get(0);
+            if (other != node && hasCopy(other, id)) {
+                InventoryEntry row = other.disk.chunks.find(List.of(id), other.instant()).get(0);
                 Duration there = Duration.between(other.instant(), row.leasedUntil());
                 left = left.compareTo(there) > 0 ? left : there;
                 copies = Math.max(copies, row.copies());
@@ -264,20 +264,20 @@ final class Oracle {
         history.renewedUntil = history.until;
         history.copies = Math.min(history.copies, copies);
         if (--history.credit <= 0) {
-            world.timeline.tell(name(id) + " may be lost from now on");
+            world.timeline.log(name(id) + " may be lost from now on");
             count("lost with its disks");
             history.state = State.NO_GUARANTEE;
         }
     }
 
     /** Checks invariant 7: a node deletes its copy only if other nodes have all wanted copies. */
-    void released(SimulatedNode node, ChunkId id) {
+    void beforeRelease(SimulatedNode node, ChunkId id) {
         count("released");
         if (world.pins.has(id)) {
-            world.pins.lettingGo(node, id, "released");
+            world.pins.beforeRelease(node, id, "released");
             return;
         }
-        List<InventoryEntry> row = node.disk.chunks.held(List.of(id), node.instant());
+        List<InventoryEntry> row = node.disk.chunks.find(List.of(id), node.instant());
         if (!row.isEmpty()) {
             histories.get(id).releasedAt = world.timeline.millis();
             if (!isOutdated()) {
@@ -288,10 +288,10 @@ final class Oracle {
     }
 
     /** Checks that other nodes have the chunks of a drained node that is switched off. */
-    void switchedOff(SimulatedNode node) {
+    void beforeSwitchOff(SimulatedNode node) {
         count("drained");
-        world.pins.switchedOff(node);
-        for (InventoryEntry held : node.disk.sound(node.instant())) {
+        world.pins.beforeSwitchOff(node);
+        for (InventoryEntry held : node.disk.intact(node.instant())) {
             if (world.pins.has(held.id())) {
                 continue;
             }
@@ -311,8 +311,8 @@ final class Oracle {
     private void lowerGuarantees(SimulatedNode node, InventoryEntry held) {
         ChunkHistory history = histories.get(held.id());
         if (wasLiedTo) {  // perhaps only a lying node learned how many copies are wanted
-            int wanted = world.members().stream().filter(other -> other != node && keeps(other, held.id()))
-                    .mapToInt(other -> other.disk.chunks.held(List.of(held.id()), other.instant()).get(0).copies())
+            int wanted = world.members().stream().filter(other -> other != node && hasCopy(other, held.id()))
+                    .mapToInt(other -> other.disk.chunks.find(List.of(held.id()), other.instant()).get(0).copies())
                     .max().orElse(1);
             history.copies = Math.min(history.copies, wanted);
         }
@@ -324,9 +324,9 @@ final class Oracle {
 
     private void checkOtherCopies(SimulatedNode node, InventoryEntry held, String what) {
         long liars = world.nodes.stream().filter(other -> other.isLying || other.lied).count();
-        int writableNodes = (int) world.members().stream().filter(other -> other.offersRoom() && other != node
+        int writableNodes = (int) world.members().stream().filter(other -> other.isWritable() && other != node
                 && other.joined + CONCURRENT_MILLIS < world.timeline.millis()).count();
-        int others = copies(held.id()) - (keeps(node, held.id()) ? 1 : 0);
+        int others = copies(held.id()) - (hasCopy(node, held.id()) ? 1 : 0);
         ChunkHistory history = histories.get(held.id());
         boolean isJustDamaged = history.damaged + CONCURRENT_MILLIS > world.timeline.millis();
         boolean wasBlocked = history.state != State.LIVE && history.blocked >= 0;
@@ -343,7 +343,7 @@ final class Oracle {
     List<String> unsettled() {
         List<String> problems = new ArrayList<>();
         for (SimulatedNode node : world.members()) {
-            long needs = node.disk.heals.backlog(node.instant()).needs();
+            long needs = node.disk.heals.backlog(node.instant()).hints();
             boolean isRefused = world.pins.hasMissedRelease(node)  // copies that are offered again and again
                     || !world.isClosed() && histories.values().stream().anyMatch(history -> history.blocked >= 0);
             if (needs > 0 && !isRefused) {
@@ -367,7 +367,7 @@ final class Oracle {
         }
         Map<SimulatedNode, InventoryEntry> rows = new HashMap<>();
         for (SimulatedNode node : world.members()) {
-            node.disk.chunks.held(List.of(id), node.instant()).stream().filter(held -> !node.disk.damaged.contains(id))
+            node.disk.chunks.find(List.of(id), node.instant()).stream().filter(held -> !node.disk.damaged.contains(id))
                     .forEach(held -> rows.put(node, held));
         }
         boolean isPromised = isPromised(history);
@@ -384,7 +384,7 @@ final class Oracle {
             problems.add(name(id) + " is wanted " + wanted + " times only, not " + history.copies);
             wanted = history.copies;
         }
-        List<SimulatedNode> replicas = world.placement().holders(id, wanted).stream().map(world::node).toList();
+        List<SimulatedNode> replicas = world.placement().replicas(id, wanted).stream().map(world::node).toList();
         if (isPromised && history.stores == 1 && history.until.equals(history.promised)) {
             Duration least = rows.entrySet().stream().filter(row -> replicas.contains(row.getKey()))
                     .map(row -> Duration.between(row.getKey().instant(), row.getValue().leasedUntil()))
@@ -443,11 +443,11 @@ final class Oracle {
     }
 
     private int copies(ChunkId id) {
-        return (int) world.members().stream().filter(node -> keeps(node, id)).count();
+        return (int) world.members().stream().filter(node -> hasCopy(node, id)).count();
     }
 
-    private static boolean keeps(SimulatedNode node, ChunkId id) {
-        return !node.isGone && node.disk.keeps(id, node.instant());
+    private static boolean hasCopy(SimulatedNode node, ChunkId id) {
+        return !node.isGone && node.disk.hasCopy(id, node.instant());
     }
 
     private boolean lostSince(List<NodeId> replicas, long at) {

@@ -61,22 +61,22 @@ final class PinOracle {
 
     // What clients did
 
-    void storing(UUID pin, SimulatedNode owner, List<Chunk> chunks) {
+    void onWriteStart(UUID pin, SimulatedNode owner, List<Chunk> chunks) {
         histories.put(pin, new ObjectHistory(pin, owner, chunks, world.timeline.millis()));
     }
 
     /** Invariant 1: an acknowledged chunk is on as many disks as the answer says, with its pin. */
-    void acknowledged(UUID pin, Chunk chunk, WriteResult stored) {
+    void onAcknowledged(UUID pin, Chunk chunk, WriteResult stored) {
         ObjectHistory history = histories.get(pin);
         long intact = world.members().stream().filter(node -> node.disk.hasPin(chunk.id(), pin)).count();
-        if (!isExcused(history) && intact < stored.holders().size()) {
+        if (!isExcused(history) && intact < stored.replicas().size()) {
             fail(history, chunk.id(),
-                    "was acknowledged on " + names(stored.holders()) + " and is pinned on " + intact);
+                    "was acknowledged on " + names(stored.replicas()) + " and is pinned on " + intact);
         }
     }
 
     /** Records that all chunks of an object are acknowledged, and that its owner has committed it. */
-    void kept(UUID pin) {
+    void onCommit(UUID pin) {
         ObjectHistory history = histories.get(pin);
         history.isStored = isPinnedElsewhere(null, history);
         if (history.isStored) {
@@ -101,21 +101,21 @@ final class PinOracle {
      * Records that a node is about to lose its disk. If a backup replaces it, objects that were deleted since are
      * there again, unless their pins were released before.
      */
-    void losing(SimulatedNode node) {
+    void beforeLoss(SimulatedNode node) {
         lastDataLossAt = world.timeline.millis();
         histories.values()
                 .forEach(history -> history.isStored &= isPinnedElsewhere(node, history) && !isReleased(history));
     }
 
     /** The node's copy of the chunk is about to be damaged. */
-    void damaging(SimulatedNode node, ChunkId id) {
+    void beforeDamage(SimulatedNode node, ChunkId id) {
         lastDataLossAt = world.timeline.millis();
         histories.values().stream().filter(history -> history.has(id))
                 .forEach(history -> history.isStored &= isPinnedElsewhere(node, history, id));
     }
 
     /** Checks that another node has the chunk with all needed pins, before this node gives up its copy. */
-    void lettingGo(SimulatedNode node, ChunkId id, String what) {
+    void beforeRelease(SimulatedNode node, ChunkId id, String what) {
         boolean isExcused = wasLiedTo || lastDataLossAt + CONCURRENT_MILLIS > world.timeline.millis();
         for (ObjectHistory history : histories.values()) {
             if (isKept(history) && history.has(id) && node.disk.hasPin(id, history.pin)
@@ -129,9 +129,9 @@ final class PinOracle {
     }
 
     /** Checks that other nodes have the pinned chunks of a drained node that is switched off. */
-    void switchedOff(SimulatedNode node) {
+    void beforeSwitchOff(SimulatedNode node) {
         histories.values().stream().flatMap(history -> history.chunks.stream()).map(Chunk::id).distinct().toList()
-                .forEach(id -> lettingGo(node, id, "switched off"));
+                .forEach(id -> beforeRelease(node, id, "switched off"));
     }
 
     // The final state
@@ -183,7 +183,7 @@ final class PinOracle {
             }
         }));
         expected().forEach((chunk, isKept) -> {
-            Set<String> keeping = names(node -> node.disk.keeps(chunk.id(), node.instant()));
+            Set<String> keeping = names(node -> node.disk.hasCopy(chunk.id(), node.instant()));
             if (!isKept && !keeping.isEmpty()) {
                 problems.add(Oracle.name(chunk.id()) + ", which no object contains, is on " + keeping);
             }
@@ -198,10 +198,10 @@ final class PinOracle {
 
     private void lacking(ObjectHistory history, ChunkId id, List<String> problems) {
         List<SimulatedNode> keeping = world.members().stream()
-                .filter(node -> node.disk.keeps(id, node.instant())).toList();
-        int wanted = keeping.stream().flatMap(node -> node.disk.chunks.held(List.of(id), node.instant()).stream())
+                .filter(node -> node.disk.hasCopy(id, node.instant())).toList();
+        int wanted = keeping.stream().flatMap(node -> node.disk.chunks.find(List.of(id), node.instant()).stream())
                 .mapToInt(InventoryEntry::copies).max().orElse(world.copies());
-        List<NodeId> replicas = world.placement().holders(id, wanted);
+        List<NodeId> replicas = world.placement().replicas(id, wanted);
         Set<String> lacking = names(node -> replicas.contains(node.id) && !node.disk.hasPin(id, history.pin));
         if (!lacking.isEmpty()) {
             problems.add(name(history, id) + ", promised, is missing on " + lacking);
@@ -251,7 +251,7 @@ final class PinOracle {
     }
 
     private static String name(ObjectHistory history, ChunkId id) {
-        return Oracle.name(id) + " of " + Owners.name(history.pin);
+        return Oracle.name(id) + " of " + ObjectClients.name(history.pin);
     }
 
     private Set<String> names(Predicate<SimulatedNode> which) {

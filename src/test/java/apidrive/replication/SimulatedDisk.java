@@ -26,7 +26,7 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.IdPrefix;
 
 /** The state that survives a crash: chunks, the block list, released pins, the heal queue and the scrub position. */
-final class SimulatedDisk implements ScrubJob.Bookmark {
+final class SimulatedDisk implements ScrubJob.Cursor {
     private static final int ALL = 10_000;
     private static final ChunkId BEFORE_ALL = new ChunkId(new UUID(0, 0));
 
@@ -35,7 +35,7 @@ final class SimulatedDisk implements ScrubJob.Bookmark {
     final MemoryBlockList blocks;
     final Set<ChunkId> damaged = new TreeSet<>();
     boolean isFull;
-    private Optional<ScrubJob.Place> place = Optional.empty();
+    private Optional<ScrubJob.Position> place = Optional.empty();
 
     SimulatedDisk() {
         this.heals = new MemoryHealQueue();
@@ -57,7 +57,7 @@ final class SimulatedDisk implements ScrubJob.Bookmark {
     }
 
     PutResult put(Put put, Lease.Term term) {
-        boolean isNew = chunks.held(List.of(put.chunk().id()), term.now()).isEmpty();
+        boolean isNew = chunks.find(List.of(put.chunk().id()), term.now()).isEmpty();
         if (isFull && isNew) {
             return new PutResult(null, Optional.of(NO_FREE_SLOT));
         }
@@ -80,12 +80,12 @@ final class SimulatedDisk implements ScrubJob.Bookmark {
 
     /** Deletes the bytes of chunks that were blocked a day ago; their rows stay, as those of damaged chunks. */
     void deleteBlocked(Instant now) {
-        blocks.due(now).stream().filter(id -> !chunks.held(List.of(id), now).isEmpty()).forEach(damaged::add);
+        blocks.due(now).stream().filter(id -> !chunks.find(List.of(id), now).isEmpty()).forEach(damaged::add);
     }
 
     /** Lists the chunks that are neither expired nor damaged. */
-    List<InventoryEntry> sound(Instant now) {
-        return sound(chunks.list(List.of(IdPrefix.ALL), BEFORE_ALL, ALL, now));
+    List<InventoryEntry> intact(Instant now) {
+        return intact(chunks.list(List.of(IdPrefix.ALL), BEFORE_ALL, ALL, now));
     }
 
     /** Summarizes the chunks that are not damaged. */
@@ -94,7 +94,7 @@ final class SimulatedDisk implements ScrubJob.Bookmark {
             return chunks.summaries(within, bits, now, settled);
         }
         MemoryChunkStore sound = chunks.copy(heals);
-        sound.release(sound.held(damaged, now));
+        sound.release(sound.find(damaged, now));
         return sound.summaries(within, bits, now, settled);
     }
 
@@ -112,21 +112,21 @@ final class SimulatedDisk implements ScrubJob.Bookmark {
         return chunks.releases().known().contains(pin);
     }
 
-    boolean keeps(ChunkId id, Instant now) {
-        return !damaged.contains(id) && !chunks.held(List.of(id), now).isEmpty();
+    boolean hasCopy(ChunkId id, Instant now) {
+        return !damaged.contains(id) && !chunks.find(List.of(id), now).isEmpty();
     }
 
-    List<InventoryEntry> sound(List<InventoryEntry> held) {
+    List<InventoryEntry> intact(List<InventoryEntry> held) {
         return damaged.isEmpty() ? held : held.stream().filter(one -> !damaged.contains(one.id())).toList();
     }
 
     @Override
-    public Optional<ScrubJob.Place> read() {
+    public Optional<ScrubJob.Position> read() {
         return place;
     }
 
     @Override
-    public void write(ScrubJob.Place reached) {
+    public void write(ScrubJob.Position reached) {
         place = Optional.of(reached);
     }
 }

@@ -20,7 +20,7 @@ final class SimulatedNode implements InstantSource {
     List<Member> known = List.of();
     long sequence;
     SimulatedDisk disk = new SimulatedDisk();
-    Life process;
+    NodeProcess process;
     boolean isDraining;
     boolean isGone;
     boolean isPaused;
@@ -73,18 +73,18 @@ final class SimulatedNode implements InstantSource {
         return isUp() && !isPaused;
     }
 
-    boolean offersRoom() {
+    boolean isWritable() {
         return !isGone && !isDraining;
     }
 
     void start() {
-        process = new Life(this, world);
-        process.begin();
+        process = new NodeProcess(this, world);
+        process.start();
     }
 
     void stop() {
         if (process != null) {
-            process.end();
+            process.stop();
             process = null;
         }
     }

@@ -21,16 +21,16 @@ final class SimulatedPeers implements ReplicaStores {
     private static final long MAX_DELAY = 60_000;  // milliseconds until a late request is executed
     private static final long MAX_LATENCY = 4_000;
 
-    private final Life caller;
+    private final NodeProcess caller;
     private final World world;
 
-    SimulatedPeers(Life caller, World world) {
+    SimulatedPeers(NodeProcess caller, World world) {
         this.caller = caller;
         this.world = world;
     }
 
     /** A call, and the function with which the receiver answers it. */
-    private record Request(String route, Function<Life, List<ByteBuffer>> answer) {
+    private record Request(String route, Function<NodeProcess, List<ByteBuffer>> answer) {
         @Override
         public String toString() {
             return route;
@@ -40,7 +40,7 @@ final class SimulatedPeers implements ReplicaStores {
     @Override
     public ReplicaStore replicaStore(NodeId node) {
         return new RemoteReplicaStore((route, body, maxBytes) -> {
-            byte[] joined = Parts.joined(body);
+            byte[] joined = Buffers.join(body);
             return post(world.node(node),
                     new Request(route.name(), process -> route.answer(process.replicaStore(), caller.node.id, joined)),
                     maxBytes);
@@ -48,15 +48,15 @@ final class SimulatedPeers implements ReplicaStores {
     }
 
     private byte[] post(SimulatedNode target, Request route, int maxBytes) {
-        caller.check();
+        caller.requireRunning();
         Timeline timeline = world.timeline;
         Faults faults = world.faults();
         if (timeline.chance(faults.crash())) {
-            caller.die();
+            caller.crash();
         }
         if (timeline.chance(faults.slow())) {
             timeline.pass(timeline.between(1, MAX_LATENCY));
-            caller.check();
+            caller.requireRunning();
         }
         if (!world.connects(caller.node, target) || !target.answers() || timeline.chance(faults.lost())) {
             throw unreachable(target);
@@ -82,7 +82,7 @@ final class SimulatedPeers implements ReplicaStores {
         }
         if (timeline.chance(faults.slow())) {
             timeline.pass(timeline.between(1, MAX_LATENCY));
-            caller.check();
+            caller.requireRunning();
         }
         if (answer.length > maxBytes) {
             world.oracle.fail(target + " answered " + route + " with more bytes than it may");
@@ -98,35 +98,35 @@ final class SimulatedPeers implements ReplicaStores {
             try {
                 serve(target, route);
             } catch (ProblemException | Crash e) {
-                world.timeline.tell(target + " did " + route + " late, and failed");
+                world.timeline.log(target + " did " + route + " late, and failed");
             }
         }
     }
 
     /** Returns the response, or null if the receiver crashed. Throws if the receiver refuses the request. */
     private byte[] serve(SimulatedNode target, Request route) {
-        Life serving = target.process;
+        NodeProcess serving = target.process;
         try {
-            byte[] answer = Parts.joined(route.answer().apply(serving));
+            byte[] answer = Buffers.join(route.answer().apply(serving));
             if (world.timeline.chance(world.faults().crash())) {
-                serving.die();
+                serving.crash();
             }
-            return serving.isOver() ? null : answer;
+            return serving.isStopped() ? null : answer;
         } catch (ProblemException e) {
             return refused(serving, e);
         } catch (RuntimeException | Error e) {
-            if (!serving.isOver()) {
+            if (!serving.isStopped()) {
                 world.oracle.fail(target + " answered " + route + " with " + e);
             }
-            if (caller.isOver()) {
+            if (caller.isStopped()) {
                 throw new Crash();
             }
             return null;
         }
     }
 
-    private static byte[] refused(Life serving, ProblemException e) {
-        if (serving.isOver()) {
+    private static byte[] refused(NodeProcess serving, ProblemException e) {
+        if (serving.isStopped()) {
             return null;
         }
         throw e;

@@ -24,31 +24,31 @@ final class SimulatedView implements View {
     private final SimulatedNode self;
     private static final int REFRESH_MILLIS = 30_000;
 
-    private final Life process;
+    private final NodeProcess process;
     private final World world;
     private final Map<NodeId, Long> silentSince = new HashMap<>();
     private final Set<NodeId> reachable = new HashSet<>();
     private Placement placement;
     private int size = 1;
 
-    SimulatedView(SimulatedNode self, Life process, World world) {
+    SimulatedView(SimulatedNode self, NodeProcess process, World world) {
         this.self = self;
         this.process = process;
         this.world = world;
-        look();
+        refresh();
     }
 
     @Override
-    public void begin() {
+    public void start() {
         process.later(world.timeline.between(REFRESH_MILLIS / 10, REFRESH_MILLIS * 2), () -> {
-            look();
-            begin();
+            refresh();
+            start();
         });
     }
 
     /** Updates the view from the real state, with random errors while faults are enabled. */
     @Override
-    public void look() {
+    public void refresh() {
         Timeline timeline = world.timeline;
         List<SimulatedNode> placed = new ArrayList<>();
         int counted = 0;
@@ -62,7 +62,7 @@ final class SimulatedView implements View {
                 silentSince.putIfAbsent(node.id, timeline.millis());
                 reachable.remove(node.id);
             }
-            if (node.offersRoom()) {
+            if (node.isWritable()) {
                 counted++;
                 if (answers || timeline.millis() - silentSince.get(node.id) <= HEAL_DELAY_MILLIS) {
                     placed.add(node);
@@ -97,7 +97,7 @@ final class SimulatedView implements View {
     }
 
     @Override
-    public Collection<NodeId> away() {
+    public Collection<NodeId> unreachable() {
         return List.of();  // no simulated class uses this
     }
 
@@ -118,8 +118,8 @@ final class SimulatedView implements View {
     }
 
     @Override
-    public boolean takesChunks() {
-        return self.offersRoom();
+    public boolean acceptsChunks() {
+        return self.isWritable();
     }
 
     @Override

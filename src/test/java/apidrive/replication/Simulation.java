@@ -32,17 +32,17 @@ final class Simulation {
     private final long seed;
     private final World world;
     private final Timeline timeline;
-    private final Users users;
+    private final ChunkClients users;
     private final Nemesis nemesis;
-    private final Owners owners;
+    private final ObjectClients owners;
 
     private Simulation(long seed, boolean hasObjects, Consumer<String> trace) {
         this.seed = seed;
         this.world = new World(seed, hasObjects, trace);
         this.timeline = world.timeline;
-        this.users = new Users(world);
+        this.users = new ChunkClients(world);
         this.nemesis = new Nemesis(world);
-        this.owners = new Owners(world);
+        this.owners = new ObjectClients(world);
     }
 
     /** Runs a simulation, with objects if the seed is odd. {@code trace} receives the events, and may be null. */
@@ -63,7 +63,7 @@ final class Simulation {
 
     private Outcome run() {
         world.nodes.forEach(SimulatedNode::start);
-        world.faults(Faults.drawn(timeline), timeline.chance(0.8));
+        world.faults(Faults.draw(timeline), timeline.chance(0.8));
         long end = timeline.between(MIN_MILLIS, MAX_MILLIS);
         scheduleRandomly(MAX_REQUESTS, end, users::act);
         scheduleRandomly(MAX_FAULTS, end, nemesis::act);
@@ -78,13 +78,13 @@ final class Simulation {
     }
 
     private Outcome quiet() {
-        nemesis.end();
+        nemesis.endFaults();
         long took = settle(() -> {
             nemesis.switchOff();
             return Stream.concat(world.oracle.unsettled().stream(), world.pins.unsettled().stream()).toList();
         });
         timeline.run(timeline.millis() + CHECK_MILLIS);
-        users.look(world.oracle.expected());
+        users.verifyReads(world.oracle.expected());
         if (world.hasObjects()) {
             passMonths();
         }
@@ -99,7 +99,7 @@ final class Simulation {
         }
         settle(() -> Stream.concat(world.pins.unsettled().stream(), world.pins.unreleased().stream()).toList());
         timeline.run(timeline.millis() + CHECK_MILLIS);
-        users.look(world.pins.expected());
+        users.verifyReads(world.pins.expected());
     }
 
     /** Advances time until {@code check} finds no problems; returns the milliseconds that this took. */

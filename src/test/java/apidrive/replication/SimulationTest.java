@@ -46,7 +46,7 @@ class SimulationTest {
         long first = Long.getLong("apidrive-test.seed", 618_033);
         System.out.println("simulated networks from seed " + first);
         List<String> failures = new ArrayList<>();
-        Simulate.Tally tally = Simulate.run(RUNS, first, outcome -> failures.add(Simulate.described(outcome)),
+        Simulate.Tally tally = Simulate.run(RUNS, first, outcome -> failures.add(Simulate.describe(outcome)),
                 System.out::println);
 
         assertThat(failures).as("replay each with apidrive.replication.Simulate replay SEED")
@@ -60,7 +60,7 @@ class SimulationTest {
     void invariants_hold_for_seeds_that_once_failed() {
         assertThat(Stream.concat(LongStream.of(ONCE_FAILED).mapToObj(seed -> Simulation.run(seed, false, null)),
                 LongStream.of(ONCE_FAILED_WITH_OBJECTS).mapToObj(seed -> Simulation.run(seed, true, null)))
-                .filter(outcome -> outcome.failure().isPresent()).map(Simulate::described)).isEmpty();
+                .filter(outcome -> outcome.failure().isPresent()).map(Simulate::describe)).isEmpty();
     }
 
     @Test

@@ -19,7 +19,7 @@ import apidrive.wire.NodeId;
 public final class SmallNetwork implements ClusterView {
     public static final NodeId SELF = node(9);
 
-    public final Set<NodeId> away = new TreeSet<>();
+    public final Set<NodeId> unreachable = new TreeSet<>();
     public final Map<NodeId, Double> loads = new HashMap<>();
     public int size = 5;
     public boolean isClosed = true;
@@ -43,7 +43,7 @@ public final class SmallNetwork implements ClusterView {
 
     /** The servers in placement order, which is the same for all chunks. */
     public List<NodeId> ranking() {
-        return placement.ranking(placement.part(ChunkId.LOWEST));
+        return placement.ranking(placement.partition(ChunkId.LOWEST));
     }
 
     @Override
@@ -58,7 +58,7 @@ public final class SmallNetwork implements ClusterView {
 
     @Override
     public boolean isReachable(NodeId node) {
-        return !away.contains(node);
+        return !unreachable.contains(node);
     }
 
     @Override
@@ -67,7 +67,7 @@ public final class SmallNetwork implements ClusterView {
     }
 
     @Override
-    public Collection<NodeId> away() {
+    public Collection<NodeId> unreachable() {
         return ranking().stream().filter(node -> !isReachable(node)).toList();
     }
 
@@ -87,7 +87,7 @@ public final class SmallNetwork implements ClusterView {
     }
 
     @Override
-    public boolean takesChunks() {
+    public boolean acceptsChunks() {
         return false;
     }
 

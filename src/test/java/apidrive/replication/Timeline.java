@@ -87,7 +87,7 @@ final class Timeline {
         return min + (long) (random.nextDouble() * (max - min));
     }
 
-    void tell(String event) {
+    void log(String event) {
         hash = hash * 31 + event.hashCode();
         if (trace != null) {
             trace.accept(String.format("%,11d ms  %s", now, event));

@@ -5,8 +5,8 @@ import apidrive.replication.replica.ClusterView;
 /** A simulated node's view of its peers. */
 interface View extends ClusterView {
     /** Starts the periodic updates. */
-    void begin();
+    void start();
 
     /** Updates the view now, as far as possible. Called when the faults end. */
-    void look();
+    void refresh();
 }

@@ -60,7 +60,7 @@ final class World {
         for (int i = 0; i < size; i++) {
             join();
         }
-        timeline.tell((isGossiping ? "gossip, " : "") + size + " nodes in " + zones + " zones, " + (1 << bits)
+        timeline.log((isGossiping ? "gossip, " : "") + size + " nodes in " + zones + " zones, " + (1 << bits)
                 + " partitions, " + (isClosed ? "closed" : "open"));
     }
 
@@ -81,7 +81,7 @@ final class World {
 
     /** The node that may release the pin; empty if the pin was garbled on its way. */
     Optional<SimulatedNode> owner(UUID pin) {
-        return nodes.stream().filter(node -> PinId.isOf(pin, node.id)).findFirst();
+        return nodes.stream().filter(node -> PinId.isOwnedBy(pin, node.id)).findFirst();
     }
 
     /** The nodes that have not left permanently, whether up or down. */
@@ -101,7 +101,7 @@ final class World {
 
     /** Returns the correct placement, which the nodes may not know yet. */
     Placement placement() {
-        return placement(members().stream().filter(SimulatedNode::offersRoom).toList());
+        return placement(members().stream().filter(SimulatedNode::isWritable).toList());
     }
 
     /** Whether messages get through in this direction. */
@@ -113,12 +113,12 @@ final class World {
         cut.add(new Link(from, to));
     }
 
-    void mend() {
+    void reconnect() {
         cut.clear();
     }
 
     void crash(SimulatedNode node) {
-        timeline.tell(node + " crashes");
+        timeline.log(node + " crashes");
         node.stop();
     }
 

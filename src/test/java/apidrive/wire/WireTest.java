@@ -10,11 +10,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 
+import apidrive.problem.ProblemException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import apidrive.problem.ProblemException;
 
 /** Bodies match those of the original API Drive byte for byte. */
 class WireTest {
@@ -77,7 +76,7 @@ class WireTest {
     void a_bson_id_has_an_alternate_in_rfc_order() {
         DriveRequest request = Format.BSON.readRequest(
                 hex("1E000000 054964 00 10000000 04 4D3158B36FD2473E86481D8B3D0E3987 00"));
-        assertThat(request.otherReading()).contains(ID);
+        assertThat(request.alternateId()).contains(ID);
     }
 
     @Test

@@ -20,15 +20,15 @@ public final class AdminLink {
     }
 
     /** Creates a link when no administrator is signed in: at the first start, or on the command line. */
-    public static String make(Database database, URI url, String creator, InstantSource clock) {
-        return make(database, url, creator, new Audit.Actor(creator, null), clock.instant().plus(LIFETIME));
+    public static String create(Database database, URI url, String creator, InstantSource clock) {
+        return create(database, url, creator, new Audit.Actor(creator, null), clock.instant().plus(LIFETIME));
     }
 
-    static String make(Database database, URI url, String name, Audit.Actor actor, Instant endsAt) {
+    static String create(Database database, URI url, String name, Audit.Actor actor, Instant endsAt) {
         Credential.Draft link = new Credential.Draft(Optional.empty(), Credential.Kind.LINK, name, true,
                 Optional.of(endsAt));
         return database.inTransaction(connection -> {
-            Audit.done(connection, actor, "make-link", link.name());
+            Audit.recordSuccess(connection, actor, "make-link", link.name());
             return url + "/admin/#" + Credentials.create(connection, link).text();
         });
     }

@@ -73,7 +73,7 @@ public final class SessionResource {
         if (identity.account().isPresent()) {
             return Response.temporaryRedirect(URI.create("../drive/session")).build();
         }
-        identity.session().ifPresent(id -> sessions.end(Optional.empty(), id, AdminAuthFilter.actor(request)));
+        identity.session().ifPresent(id -> sessions.signOut(Optional.empty(), id, AdminAuthFilter.actor(request)));
         return Response.noContent()
                 .header(HttpHeaders.SET_COOKIE, authenticator.cookie(request, AuthHeaders.SESSION, "", "/")).build();
     }

@@ -64,7 +64,7 @@ public final class TokenResource {
     @POST
     @Path("tokens")
     @Consumes(Format.JSON_TYPE)
-    public Document make(Document body, @Context HttpServletRequest request) {
+    public Document create(Document body, @Context HttpServletRequest request) {
         Fields fields = new Fields(body);
         String kind = fields.text("Kind").orElse(TOKEN);
         if (!kind.equals(TOKEN) && !kind.equals(WRITER)) {
@@ -76,7 +76,7 @@ public final class TokenResource {
                         MALFORMED.because("Token must be a token of another node, and Kind must be writer")))
                 .orElseGet(TokenText::random);
         database.inTransaction(connection -> {
-            Audit.done(connection, AdminAuthFilter.actor(request), "make-" + kind, draft.name());
+            Audit.recordSuccess(connection, AdminAuthFilter.actor(request), "make-" + kind, draft.name());
             return Credentials.insert(connection, token, draft);
         });
         return new Document().with("Name", draft.name()).with("Token", token.text());
@@ -97,7 +97,7 @@ public final class TokenResource {
         String name = new Fields(body).required("Name").strip();
         Instant end = clock.instant().plus(AdminLink.LIFETIME);
         return new Document().with("Name", name)
-                .with("Url", AdminLink.make(database, url, name, AdminAuthFilter.actor(request), end))
+                .with("Url", AdminLink.create(database, url, name, AdminAuthFilter.actor(request), end))
                 .with("ExpiresAt", end);
     }
 }

@@ -84,7 +84,7 @@ public final class AccountResource {
         int versions = fields.number("MaxVersions", 1, SpaceSettings.MAX_VERSIONS).map(Long::intValue)
                 .orElse(old.maxVersions());
         Optional<Integer> copies = fields.has("Copies")
-                ? fields.number("Copies", 1, DriveRequest.MOST_COPIES).map(Long::intValue) : old.copies();
+                ? fields.number("Copies", 1, DriveRequest.MAX_COPIES).map(Long::intValue) : old.copies();
         boolean isCompressed = fields.flag("IsCompressed").orElse(old.isCompressed());
         spaces.configure(name, new SpaceSettings(versions, copies, isCompressed),
                 authenticator.requireCaller(request));
@@ -148,7 +148,7 @@ public final class AccountResource {
     @Path("sessions/{id}")
     public void endSession(@PathParam("id") String id, @Context HttpServletRequest request) {
         Identity identity = signedIn(request);
-        if (!sessions.end(identity.account(), Fields.id(id), authenticator.actor(identity, request))) {
+        if (!sessions.signOut(identity.account(), Fields.id(id), authenticator.actor(identity, request))) {
             throw NOT_FOUND.because("you have no session " + id);
         }
     }

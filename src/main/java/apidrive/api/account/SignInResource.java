@@ -76,7 +76,7 @@ public final class SignInResource {
             return Response.temporaryRedirect(URI.create("../admin/session")).build();
         }
         Audit.Actor actor = authenticator.actor(identity, request);
-        identity.session().ifPresent(id -> sessions.end(identity.account(), id, actor));
+        identity.session().ifPresent(id -> sessions.signOut(identity.account(), id, actor));
         identity.token().ifPresent(id -> credentials.revoke(identity.account(), id, actor));
         return Response.noContent().header(HttpHeaders.SET_COOKIE, cookie(request, "")).build();
     }

@@ -69,7 +69,7 @@ public final class AuthHeaders {
 
     /** Returns what a page must send with a session's cookie to change something. Other sites cannot know it. */
     public static String csrfToken(String cookie) {
-        return Secret.derived(cookie, "csrf");
+        return Secret.derive(cookie, "csrf");
     }
 
     /** Whether a browser sent the request for a page of another origin (RFC 6454 §7). */

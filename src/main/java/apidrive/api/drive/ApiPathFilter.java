@@ -24,7 +24,7 @@ public final class ApiPathFilter extends HttpFilter {
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         String path = RequestPath.of(request);
-        String normalized = normalized(path);
+        String normalized = normalize(path);
         if (path.equals(normalized)) {
             chain.doFilter(request, response);
         } else {
@@ -32,7 +32,7 @@ public final class ApiPathFilter extends HttpFilter {
         }
     }
 
-    private static String normalized(String path) {
+    private static String normalize(String path) {
         if (!API.matcher(path).matches()) {
             return path;
         }

@@ -57,7 +57,7 @@ import org.slf4j.LoggerFactory;
 @Produces(Format.BSON_TYPE)
 public final class BatchResource {
     /** Items in one request: 256 MiB of full chunks. */
-    static final int MOST = 4_096;
+    static final int MAX_ITEMS = 4_096;
     private static final Logger LOG = LoggerFactory.getLogger(BatchResource.class);
     private static final int MAX_STORE_BYTES = 1 << 20;  // a slightly oversized chunk does not fail the batch
     private static final int MAX_ID_BYTES = 1_024;
@@ -143,7 +143,7 @@ public final class BatchResource {
 
     private Document result(ChunkId id, WriteResult stored, Throwable thrown) {
         return thrown == null ? ChunkDocuments.stored(stored.info())
-                .with("Holders", ReplicaHeader.texts(chunks, stored)) : failed(id, thrown);
+                .with("Holders", ReplicaHeader.urls(chunks, stored)) : failed(id, thrown);
     }
 
     private static Document failed(ChunkId id, Throwable thrown) {
@@ -152,7 +152,7 @@ public final class BatchResource {
         if (cause instanceof ProblemException failure) {
             return ChunkDocuments.failed(id, failure);
         }
-        if (SqlFailure.within(cause).filter(SqlFailure::isOutage).isPresent()) {
+        if (SqlFailure.findIn(cause).filter(SqlFailure::isOutage).isPresent()) {
             return ChunkDocuments.failed(id, NOT_READY.because("the database cannot be used now"));
         }
         LOG.error("A chunk of a batch failed.", cause);
@@ -214,8 +214,8 @@ public final class BatchResource {
     }
 
     private static void requireBelowLimit(int count) {
-        if (count == MOST) {
-            throw TOO_LARGE.because("a batch has at most " + MOST + " items");
+        if (count == MAX_ITEMS) {
+            throw TOO_LARGE.because("a batch has at most " + MAX_ITEMS + " items");
         }
     }
 

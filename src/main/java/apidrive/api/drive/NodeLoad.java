@@ -17,6 +17,6 @@ public final class NodeLoad {
 
     /** Returns the highest utilisation among the request threads and the two queues, from 0 (idle) to 1 (full). */
     public double score() {
-        return Math.max(chunks.pressure(), Math.min(1, Math.max(0, requestMetrics.underWay() - 1) / (double) FULL));
+        return Math.max(chunks.pressure(), Math.min(1, Math.max(0, requestMetrics.inFlight() - 1) / (double) FULL));
     }
 }

@@ -53,7 +53,7 @@ public final class NodeResource {
     @GET
     @Path("load")
     public Document load() {
-        return new Document().with("InFlight", requestMetrics.underWay()).with("Queue", chunks.waiting())
+        return new Document().with("InFlight", requestMetrics.inFlight()).with("Queue", chunks.waiting())
                 .with("StoreMs", latencies("apidrive.store")).with("RetrieveMs", latencies("apidrive.retrieve"))
                 .with("Score", load.score());
     }

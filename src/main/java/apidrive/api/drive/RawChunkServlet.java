@@ -49,12 +49,12 @@ public final class RawChunkServlet extends ApiServlet {
     }
 
     @Override
-    public Optional<String> below() {
+    public Optional<String> subPath() {
         return Optional.of("/{id}");
     }
 
     @Override
-    public Set<String> verbs(String path, String rest) {
+    public Set<String> methods(String path, String rest) {
         if (rest == null) {
             return Set.of("PUT", "POST");
         }
@@ -74,7 +74,7 @@ public final class RawChunkServlet extends ApiServlet {
         StoredChunk stored = chunks.retrieve(id(request));
         Chunk chunk = stored.chunk();
         String tag = tag(chunk.digest().toString());
-        if (Conditions.areUnmet(request, tag)) {
+        if (Conditions.isNotModified(request, tag)) {
             return withHeaders(304, tag);
         }
         String ifRange = request.getHeader("If-Range");
@@ -92,10 +92,10 @@ public final class RawChunkServlet extends ApiServlet {
     private Answer head(HttpServletRequest request) {
         ChunkId id = id(request);
         boolean isHere = parameter(request, "here").filter("true"::equals).isPresent();
-        ChunkInfo info = (isHere ? chunks.infoHere(id) : chunks.info(id))
+        ChunkInfo info = (isHere ? chunks.localInfo(id) : chunks.info(id))
                 .orElseThrow(() -> ChunkProblems.of(CHUNK_NOT_FOUND, id));
         String tag = tag(info.digest().toString());
-        Answer answer = Conditions.areUnmet(request, tag) ? withHeaders(304, tag)
+        Answer answer = Conditions.isNotModified(request, tag) ? withHeaders(304, tag)
                 : withHeaders(200, tag).with("Content-Type", OCTETS).with("Content-Length", info.size());
         return info.leasedUntil().map(until -> answer.with("Lease-Expires", until)).orElse(answer);
     }
@@ -110,12 +110,12 @@ public final class RawChunkServlet extends ApiServlet {
         if (mustBeNew && chunks.info(wanted.get()).isPresent()) {
             throw PRECONDITION_FAILED.because("chunk " + wanted.get() + " already exists");
         }
-        Chunk chunk = Chunk.of(Bodies.read(request.getInputStream(), Bodies.declared(request), Chunk.MAX_BYTES));
+        Chunk chunk = Chunk.of(Bodies.read(request.getInputStream(), Bodies.contentLength(request), Chunk.MAX_BYTES));
         if (wanted.isPresent() && !chunk.id().equals(wanted.get())) {
             throw DIGEST_MISMATCH.because("these bytes have the id " + chunk.id() + ", not " + wanted.get());
         }
         admit(request);
-        return ReplicaHeader.name(chunks, chunks.store(chunk, writeConcern(request)),
+        return ReplicaHeader.storeAnswer(chunks, chunks.store(chunk, writeConcern(request)),
                 ContentNegotiation.type(request));
     }
 

@@ -18,12 +18,12 @@ final class ReplicaHeader {
     /**
      * Returns the answer to a store. The replicas go in a header, because the original body has no member for them.
      */
-    static Answer name(ReplicatedChunks chunks, WriteResult stored, String mediaType) {
+    static Answer storeAnswer(ReplicatedChunks chunks, WriteResult stored, String mediaType) {
         return Answer.of(ChunkDocuments.stored(stored.info()), mediaType)
-                .with(FIELD, String.join(", ", texts(chunks, stored)));
+                .with(FIELD, String.join(", ", urls(chunks, stored)));
     }
 
-    static List<String> texts(ReplicatedChunks chunks, WriteResult stored) {
+    static List<String> urls(ReplicatedChunks chunks, WriteResult stored) {
         return chunks.urls(stored).stream().map(URI::toString).toList();
     }
 }

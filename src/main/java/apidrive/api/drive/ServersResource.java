@@ -148,8 +148,8 @@ public final class ServersResource {
         boolean isSelf = member.id().equals(membership.id());
         Optional<LoadReport> vitals = isSelf
                 ? Optional.of(new LoadReport(chunks.slots().used(), (float) load.score(),
-                        membership.vitals().lacking()))
-                : member.vitals();
+                        membership.loadReport().lacking()))
+                : member.loadReport();
         long total = member.profile().slots();
         Long used = vitals.map(LoadReport::slotsUsed).orElse(null);
         Long heard = isSelf ? Long.valueOf(0) : member.heard().map(Duration::toSeconds).orElse(null);

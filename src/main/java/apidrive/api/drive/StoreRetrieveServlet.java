@@ -30,7 +30,7 @@ public final class StoreRetrieveServlet extends ApiServlet {
     private static final String STORE = "/api/drive/store";
     private static final String RETRIEVE = "/api/drive/retrieve";
     /** A full chunk as a JSON array takes four characters for each byte; doubled for whitespace and other members. */
-    static final int MOST_BYTES = 512 * 1024;
+    static final int MAX_BYTES = 512 * 1024;
 
     private final transient ReplicatedChunks chunks;
 
@@ -45,12 +45,12 @@ public final class StoreRetrieveServlet extends ApiServlet {
     }
 
     @Override
-    public Optional<String> below() {
+    public Optional<String> subPath() {
         return Optional.empty();
     }
 
     @Override
-    public Set<String> verbs(String path, String rest) {
+    public Set<String> methods(String path, String rest) {
         return Set.of("POST");
     }
 
@@ -63,18 +63,18 @@ public final class StoreRetrieveServlet extends ApiServlet {
         }
         Chunk chunk = Chunk.of(body.requireData());
         admit(request);
-        return ReplicaHeader.name(chunks, chunks.store(chunk, chunks.writeConcern(body.copies(), body.ack())),
+        return ReplicaHeader.storeAnswer(chunks, chunks.store(chunk, chunks.writeConcern(body.copies(), body.ack())),
                 ContentNegotiation.type(request));
     }
 
     private StoredChunk retrieve(DriveRequest body) {
         return chunks.find(body.requireId())
-                .or(() -> body.otherReading().flatMap(chunks::find))
+                .or(() -> body.alternateId().flatMap(chunks::find))
                 .orElseGet(() -> chunks.retrieve(body.id()));
     }
 
     private static Answer retrieved(StoredChunk stored, String mediaType) {
-        return stored.direct().filter(direct -> mediaType.equals(Format.BSON_TYPE))
+        return stored.offHeap().filter(direct -> mediaType.equals(Format.BSON_TYPE))
                 .map(direct -> Answer.of(HttpServletResponse.SC_OK).body(mediaType + Answer.CHARSET, direct.bson()))
                 .orElseGet(() -> Answer.of(ChunkDocuments.retrieved(stored.chunk().data()), mediaType));
     }
@@ -86,6 +86,6 @@ public final class StoreRetrieveServlet extends ApiServlet {
         }
         Format format = Optional.ofNullable(type).flatMap(Format::ofMediaType).orElseThrow(
                 () -> ProblemAnswers.wrongType(request));
-        return format.readRequest(Bodies.read(request.getInputStream(), Bodies.declared(request), MOST_BYTES));
+        return format.readRequest(Bodies.read(request.getInputStream(), Bodies.contentLength(request), MAX_BYTES));
     }
 }

@@ -29,7 +29,7 @@ final class AttachmentStub {
     }
 
     /** Describes a file together with the metadata in it, for which dtfc defines no format. */
-    static Answer facts(DtfcFile file, Map<String, Object> facts) {
+    static Answer withMetadata(DtfcFile file, Map<String, Object> facts) {
         Document metadata = new Document();
         facts.forEach(metadata::with);
         return answer(Format.JSON_TYPE, describe(new Document(), file, file.mediaType()).with("metadata", metadata));

@@ -26,16 +26,16 @@ public final class DownloadHandler {
     }
 
     /** Returns the answer to a GET or HEAD; empty if {@code hereOnly} and a chunk is not on this node. */
-    Optional<Answer> give(DtfcFile file, boolean hereOnly, HttpServletRequest request) {
+    Optional<Answer> download(DtfcFile file, boolean hereOnly, HttpServletRequest request) {
         Optional<OpenObject> object = hereOnly ? localObjects.find(file.object())
                 : Optional.of(reader.open(file.object(), file.sha512()));
         Optional<String> name = Optional.of(file.fileName()).filter(text -> !text.isEmpty());
-        return object.map(open -> responder.of(open, file.shown(), file.storedAt(),
+        return object.map(open -> responder.of(open, file.downloadLabel(), file.storedAt(),
                 Map.of("Content-Disposition", Disposition.of(true, name)), request));
     }
 
     /** Returns the metadata in the file; empty if it cannot be read. Throws what a retrieval throws. */
-    Optional<Map<String, Object>> facts(DtfcFile file) throws IOException {
+    Optional<Map<String, Object>> metadata(DtfcFile file) throws IOException {
         return media.of(reader.open(file.object()), file.fileName());
     }
 }

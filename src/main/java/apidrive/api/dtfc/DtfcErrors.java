@@ -27,7 +27,7 @@ final class DtfcErrors {
     }
 
     static Answer of(int status) {
-        return worded(Answer.of(status), text(status));
+        return withText(Answer.of(status), text(status));
     }
 
     /**
@@ -36,11 +36,11 @@ final class DtfcErrors {
      */
     static Answer of(Throwable thrown, HttpServletRequest request) {
         Answer answer = thrown instanceof IOException ? Answer.of(500) : ProblemAnswers.of(thrown, request);
-        return answer.status() == BUSY ? worded(answer, text(BUSY)).with("Retry-After", TWO_MINUTES)
-                : worded(answer, text(answer.status()));
+        return answer.status() == BUSY ? withText(answer, text(BUSY)).with("Retry-After", TWO_MINUTES)
+                : withText(answer, text(answer.status()));
     }
 
-    static Answer worded(Answer answer, String text) {
+    static Answer withText(Answer answer, String text) {
         return answer.with("X-Content-Type-Options", "nosniff").body(TYPE, text.getBytes(StandardCharsets.UTF_8));
     }
 

@@ -23,7 +23,7 @@ record DtfcFile(String fileName, StoredObject object, Instant storedAt) {
     }
 
     /** Returns the media type without a file name. */
-    Label shown() {
+    Label downloadLabel() {
         return Label.of(mediaType(), null);
     }
 }

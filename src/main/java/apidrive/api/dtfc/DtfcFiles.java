@@ -59,7 +59,7 @@ public final class DtfcFiles {
         return tombstone.isPresent() ? Optional.empty()
                 : files.find(path(sha512), caller).map(DtfcFiles::content)
                 .or(() -> reader.openByHash(sha512).map(open ->
-                        new DtfcFile(FileNames.plain(open.object().label().fileName().orElse("")), open.object(),
+                        new DtfcFile(FileNames.sanitize(open.object().label().fileName().orElse("")), open.object(),
                                 Instant.EPOCH)));
     }
 
@@ -69,14 +69,14 @@ public final class DtfcFiles {
     }
 
     /** Returns the hashes that have a tombstone. */
-    Set<String> marked(Collection<String> sha512s) {
-        return tombstones.among(sha512s);
+    Set<String> withTombstone(Collection<String> sha512s) {
+        return tombstones.findAll(sha512s);
     }
 
     /** Returns the bytes that were last stored under a file name. Throws FORBIDDEN if they are forbidden. */
-    Optional<DtfcFile> named(String fileName, Caller caller) {
-        String plain = FileNames.plain(fileName);
-        return plain.isEmpty() ? Optional.empty() : tombstones.named(plain).flatMap(sha512 -> find(sha512, caller))
+    Optional<DtfcFile> findByName(String fileName, Caller caller) {
+        String plain = FileNames.sanitize(fileName);
+        return plain.isEmpty() ? Optional.empty() : tombstones.findByName(plain).flatMap(sha512 -> find(sha512, caller))
                 .map(found -> new DtfcFile(plain, found.object(), found.storedAt()));
     }
 
@@ -90,7 +90,7 @@ public final class DtfcFiles {
             return path(object.digests().sha512());
         }, caller, Precondition.NONE, upload);
         DtfcFile content = content(written.version());
-        tombstones.stored(content.sha512(), content.fileName());
+        tombstones.recordStore(content.sha512(), content.fileName());
         return content;
     }
 
@@ -100,7 +100,7 @@ public final class DtfcFiles {
     Optional<DtfcFile> delete(String sha512, Caller caller) {
         Optional<DtfcFile> content = find(sha512, caller);
         content.ifPresent(found -> {
-            tombstones.deleted(sha512);
+            tombstones.recordDelete(sha512);
             delete(sha512, caller, Precondition.NONE);
         });
         return content;
@@ -108,7 +108,7 @@ public final class DtfcFiles {
 
     /** Returns a page of the files that clients of dtfc stored, sorted by their hashes. */
     Listing.Page page(String after, int limit, Caller caller) {
-        return listing.page(ALL, caller, new Listing.Question("", after, limit, false));
+        return listing.page(ALL, caller, new Listing.Query("", after, limit, false));
     }
 
     /**
@@ -122,7 +122,7 @@ public final class DtfcFiles {
             }
         });
         if (isDeleted) {
-            tombstones.deleted(sha512);
+            tombstones.recordDelete(sha512);
         }
         return isDeleted;
     }

@@ -35,7 +35,7 @@ record DtfcPath(String first, Optional<String> option) {
     }
 
     /** Whether the client wants only what this node has itself. Like dtfc, this searches the option for the word. */
-    boolean isHereOnly() {
+    boolean isLocalOnly() {
         return option.filter(text -> text.contains("nopeerload")).isPresent();
     }
 }

@@ -86,20 +86,20 @@ public final class DtfcProtocol implements Protocol {
     private Answer answer(DtfcMethod method, String path, HttpServletRequest request) {
         boolean isRead = method == DtfcMethod.GET || method == DtfcMethod.HEAD;
         if (isRead && path.equals(HEALTH)) {
-            return isReady.getAsBoolean() ? DtfcErrors.worded(Answer.of(200), "All systems go.") : DtfcErrors.of(503);
+            return isReady.getAsBoolean() ? DtfcErrors.withText(Answer.of(200), "All systems go.") : DtfcErrors.of(503);
         }
         if (method == DtfcMethod.PUT && path.equals(REFRESH)) {
             peerFetch.refresh();
             return Answer.of(200).with("Content-Length", 0);
         }
         Optional<DtfcPath> target = DtfcPath.of(path);
-        boolean mayRedirect = method == DtfcMethod.GET && target.filter(DtfcPath::isHereOnly).isEmpty();
+        boolean mayRedirect = method == DtfcMethod.GET && target.filter(DtfcPath::isLocalOnly).isEmpty();
         Optional<Answer> toHttps = mayRedirect ? redirect.of(request) : Optional.empty();
         if (toHttps.isPresent() || target.isEmpty()) {
             return toHttps.orElseGet(DtfcErrors::notFound);
         }
         if (switches.off().contains(method)) {
-            return DtfcErrors.worded(Answer.of(403), method.refusal());
+            return DtfcErrors.withText(Answer.of(403), method.refusal());
         }
         return dispatchWithinLimit(method, target.get(), request);
     }
@@ -114,14 +114,14 @@ public final class DtfcProtocol implements Protocol {
         } catch (IOException | RuntimeException | Error e) {
             answer = DtfcErrors.of(e, request);
         }
-        return answer.afterwards(() -> transfers.leave(client));
+        return answer.onComplete(() -> transfers.leave(client));
     }
 
     private Answer dispatch(DtfcMethod method, DtfcPath target, HttpServletRequest request) throws IOException {
         return switch (method) {
             case PUT -> target.option().isEmpty() ? AttachmentStub.of(uploads.store(target.first(), request))
                     : DtfcErrors.notFound();
-            case GET -> read(target, request, hash -> target.isHereOnly() ? Optional.empty()
+            case GET -> read(target, request, hash -> target.isLocalOnly() ? Optional.empty()
                     : peerFetch.load(hash, request));
             case HEAD -> read(target, request, hash -> Optional.empty());
             case DELETE -> delete(target, request);
@@ -132,7 +132,7 @@ public final class DtfcProtocol implements Protocol {
     private Answer read(DtfcPath target, HttpServletRequest request, Function<String, Optional<DtfcFile>> fallback)
             throws IOException {
         if (target.sha512().isEmpty()) {
-            Optional<DtfcFile> named = target.has(LOOK_UP) ? files.named(target.first(), uploads.caller(request))
+            Optional<DtfcFile> named = target.has(LOOK_UP) ? files.findByName(target.first(), uploads.caller(request))
                     : Optional.empty();
             return named.map(AttachmentStub::of).orElseGet(DtfcErrors::notFound);
         }
@@ -142,10 +142,10 @@ public final class DtfcProtocol implements Protocol {
             return DtfcErrors.notFound();
         }
         if (target.has(METADATA)) {
-            return downloads.facts(found.get()).map(facts -> AttachmentStub.facts(found.get(), facts))
+            return downloads.metadata(found.get()).map(facts -> AttachmentStub.withMetadata(found.get(), facts))
                     .orElseGet(() -> DtfcErrors.of(422));
         }
-        return downloads.give(found.get(), target.isHereOnly(), request).orElseGet(DtfcErrors::notFound);
+        return downloads.download(found.get(), target.isLocalOnly(), request).orElseGet(DtfcErrors::notFound);
     }
 
     private Answer delete(DtfcPath target, HttpServletRequest request) {

@@ -27,7 +27,7 @@ final class FileNames {
     }
 
     /** Returns the file name as dtfc writes it; empty if no character is left. */
-    static String plain(String name) {
+    static String sanitize(String name) {
         String text = name.substring(name.lastIndexOf('/') + 1).toLowerCase(Locale.ROOT).replace("..", "").strip();
         for (Map.Entry<String, String> letter : LETTERS.entrySet()) {
             text = text.replace(letter.getKey(), letter.getValue());
@@ -38,7 +38,7 @@ final class FileNames {
 
     /** Returns the media type for a file name; empty if its extension is unknown. */
     static Optional<String> type(String name) {
-        String plain = plain(name);
+        String plain = sanitize(name);
         String own = TYPES.get(plain.substring(plain.lastIndexOf('.') + 1));
         if (own != null) {
             return Optional.of(own);

@@ -70,7 +70,7 @@ final class MediaMetadata {
         ChunkId root = object.object().id();
         Optional<Map<String, Object>> metadata = cache.getIfPresent(root);
         if (metadata == null) {
-            TransferLimit.Place permit = probeLimit.take();
+            TransferLimit.Permit permit = probeLimit.acquire();
             try (permit) {
                 metadata = probe(object, fileName);
             }
@@ -80,12 +80,12 @@ final class MediaMetadata {
     }
 
     /** Returns the name prefix of this process's temporary folders. */
-    static String folders() {
+    static String folderPrefix() {
         return "apidrive-media-" + ProcessHandle.current().pid() + "-";
     }
 
     private static Optional<Map<String, Object>> probe(OpenObject object, String fileName) throws IOException {
-        Path folder = Files.createTempDirectory(folders());
+        Path folder = Files.createTempDirectory(folderPrefix());
         try {
             Path file = folder.resolve("file");
             copy(object, file);
@@ -113,7 +113,7 @@ final class MediaMetadata {
     }
 
     private static void write(OpenObject object, long from, long to, OutputStream out) throws IOException {
-        try (OpenObject.Passage passage = object.passage(from, to)) {
+        try (OpenObject.RangeReader passage = object.openRange(from, to)) {
             passage.writeTo(out);
         }
     }

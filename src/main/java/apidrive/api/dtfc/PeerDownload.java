@@ -16,12 +16,12 @@ final class PeerDownload extends InputStream {
     private static final int MAX_RESUMES = 3;
 
     /** Requests the rest of the file from {@code offset} on; empty if the server does not have it any more. */
-    interface Rest {
+    interface Resumer {
         Optional<PeerReader.Reply> from(long offset) throws IOException;
     }
 
-    private final Rest rest;
-    private final PeerReader.Patience timeouts;
+    private final Resumer rest;
+    private final PeerReader.Timeouts timeouts;
     private final String peer;
     private final long length;
     private final Optional<String> fileName;
@@ -31,7 +31,7 @@ final class PeerDownload extends InputStream {
     private long received;
     private int resumes;
 
-    PeerDownload(PeerReader.Reply reply, Rest rest, PeerReader.Patience timeouts, String peer) throws IOException {
+    PeerDownload(PeerReader.Reply reply, Resumer rest, PeerReader.Timeouts timeouts, String peer) throws IOException {
         this.reply = reply;
         this.body = reply.answer().getEntity().getContent();
         this.length = reply.answer().getEntity().getContentLength();
@@ -94,7 +94,7 @@ final class PeerDownload extends InputStream {
     /** Throws if the average speed is too low. */
     private void requireMinRate() throws TooSlowException {
         double seconds = (System.nanoTime() - startNanos - timeouts.grace().toNanos()) / 1e9;
-        if (seconds > 0 && received < seconds * timeouts.leastRate()) {
+        if (seconds > 0 && received < seconds * timeouts.minRate()) {
             throw new TooSlowException(peer + " sent only " + received + " bytes in "
                     + Math.round(seconds + timeouts.grace().toSeconds()) + " s");
         }

@@ -103,7 +103,7 @@ public final class PeerFetch {
             return Optional.empty();
         }
         try (PeerDownload download = found.get()) {
-            DtfcFile content = uploads.keep(sha512, download, request);
+            DtfcFile content = uploads.storeDownload(sha512, download, request);
             LOG.info("content loaded sha512={} from={} bytes={}", sha512, peer, content.object().size());
             return Optional.of(content);
         } catch (ProblemException e) {

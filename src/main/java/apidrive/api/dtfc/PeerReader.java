@@ -37,12 +37,12 @@ public final class PeerReader implements AutoCloseable {
     /**
      * The time limits.
      *
-     * @param silence   for a connection, for the header of the answer, and between parts of the body
+     * @param idle   for a connection, for the header of the answer, and between parts of the body
      * @param grace     time before {@code leastRate} applies
-     * @param leastRate bytes a second
+     * @param minRate bytes a second
      */
-    public record Patience(Duration silence, Duration grace, long leastRate) {
-        public static final Patience USUAL = new Patience(Duration.ofSeconds(10), Duration.ofSeconds(30), 64L << 10);
+    public record Timeouts(Duration idle, Duration grace, long minRate) {
+        public static final Timeouts DEFAULT = new Timeouts(Duration.ofSeconds(10), Duration.ofSeconds(30), 64L << 10);
     }
 
     /** The answer of a server, whose body has a known length. Closing it cancels the rest of the body. */
@@ -54,16 +54,16 @@ public final class PeerReader implements AutoCloseable {
     }
 
     private final PeerAddress addresses;
-    private final Patience timeouts;
+    private final Timeouts timeouts;
     private final long maxBytes;
     private final CloseableHttpClient http;
 
     /** {@code maxBytes} is the largest size of a file in bytes. */
-    public PeerReader(PeerAddress addresses, Patience timeouts, long maxBytes) {
+    public PeerReader(PeerAddress addresses, Timeouts timeouts, long maxBytes) {
         this.addresses = addresses;
         this.timeouts = timeouts;
         this.maxBytes = maxBytes;
-        Timeout silence = Timeout.of(timeouts.silence());
+        Timeout silence = Timeout.of(timeouts.idle());
         this.http = HttpClients.custom().setUserAgent(AGENT).disableRedirectHandling().disableAutomaticRetries()
                 .disableCookieManagement()
                 .disableContentCompression().disableAuthCaching()
@@ -102,7 +102,7 @@ public final class PeerReader implements AutoCloseable {
             get.setHeader("Range", "bytes=" + from + "-");
         }
         ClassicHttpResponse answer;
-        try (DelayedAction timeout = new DelayedAction(timeouts.silence(), get::cancel)) {
+        try (DelayedAction timeout = new DelayedAction(timeouts.idle(), get::cancel)) {
             answer = http.executeOpen(HttpHost.create(get.getUri()), get, null);
         } catch (java.net.URISyntaxException e) {
             throw new IOException(e);

@@ -22,7 +22,7 @@ import apidrive.directory.right.Caller;
  */
 public final class Purge {
     /** The maximum number of files that one call deletes. */
-    public static final int MOST = 100_000;
+    public static final int MAX_DELETES = 100_000;
     private static final int PAGE = 1_000;
     private static final int SHOWN = 100;
 
@@ -51,8 +51,8 @@ public final class Purge {
      * sorted, and IOException if the connection breaks.
      */
     public Outcome run(InputStream list, Duration age, int limit, Caller administrator) throws IOException {
-        if (limit < 0 || limit > MOST) {
-            throw MALFORMED.because("at most " + MOST + " files are deleted at once");
+        if (limit < 0 || limit > MAX_DELETES) {
+            throw MALFORMED.because("at most " + MAX_DELETES + " files are deleted at once");
         }
         Instant before = clock.instant().minus(age);
         HashLines tracked = new HashLines(new BufferedInputStream(list));
@@ -72,7 +72,7 @@ public final class Purge {
                     old.add(name);
                 }
             }
-            old.removeAll(files.marked(old));
+            old.removeAll(files.withTombstone(old));
             untracked += old.size();
             old.stream().limit(Math.max(limit, SHOWN) - found.size()).forEach(found::add);
             after = page.next();

@@ -42,14 +42,14 @@ public final class Tombstones {
     }
 
     /** Returns the hashes that have a tombstone. */
-    Set<String> among(Collection<String> sha512s) {
+    Set<String> findAll(Collection<String> sha512s) {
         byte[][] hashes = sha512s.stream().map(Tombstones::bytes).toArray(byte[][]::new);
         return database.autocommit(connection -> Set.copyOf(Sql.rows(connection, AMONG, row -> row.getString(1),
                 connection.createArrayOf("bytea", hashes))));
     }
 
     /** Notes that a client deleted the bytes, and removes their file names. */
-    void deleted(String sha512) {
+    void recordDelete(String sha512) {
         database.inTransaction(connection -> {
             Sql.run(connection, SET, bytes(sha512), Tombstone.DELETED.status());
             return Sql.run(connection, DELETE_NAMES, bytes(sha512));
@@ -65,7 +65,7 @@ public final class Tombstones {
      * Notes that bytes were stored, so they no longer count as deleted. {@code fileName} is written as dtfc writes it;
      * empty if there is none.
      */
-    void stored(String sha512, String fileName) {
+    void recordStore(String sha512, String fileName) {
         database.inTransaction(connection -> {
             Sql.run(connection, REMOVE, bytes(sha512), true);
             return fileName.isEmpty() ? 0 : Sql.run(connection, SET_NAME, fileName, bytes(sha512));
@@ -73,7 +73,7 @@ public final class Tombstones {
     }
 
     /** Returns the SHA-512 of the bytes that were last stored under a file name, as dtfc writes it. */
-    Optional<String> named(String fileName) {
+    Optional<String> findByName(String fileName) {
         return database.autocommit(connection ->
                 Sql.first(connection, FIND_NAME, row -> HexFormat.of().formatHex(row.getBytes(1)), fileName));
     }

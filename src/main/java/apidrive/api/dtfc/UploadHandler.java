@@ -46,7 +46,7 @@ public final class UploadHandler {
         }
         Label label = Label.of(FileNames.type(fileName).orElse(request.getContentType()), fileName);
         writer.requireAllowed(request.getContentLengthLong(), StorePreconditions.NONE);
-        rateLimit.foresee(request, ObjectWriter.chunks(Math.max(0, request.getContentLengthLong())));
+        rateLimit.requireRemaining(request, ObjectWriter.chunks(Math.max(0, request.getContentLengthLong())));
         return write(request.getInputStream(), StorePreconditions.NONE, label, label.fileName().orElseThrow(),
                 request);
     }
@@ -55,7 +55,7 @@ public final class UploadHandler {
      * Stores a download from a dtfc server if it has this SHA-512. It counts against the quota of {@code request}.
      * Throws DIGEST_MISMATCH, and what {@link #store} throws.
      */
-    DtfcFile keep(String sha512, PeerDownload download, HttpServletRequest request) throws IOException {
+    DtfcFile storeDownload(String sha512, PeerDownload download, HttpServletRequest request) throws IOException {
         String fileName = download.fileName().orElse(sha512);
         Label label = Label.of(FileNames.type(fileName).orElse(null), fileName);
         return write(download, StorePreconditions.ofSha512(sha512), label, fileName, request);
@@ -63,7 +63,7 @@ public final class UploadHandler {
 
     private DtfcFile write(InputStream in, StorePreconditions condition, Label label, String fileName,
             HttpServletRequest request) throws IOException {
-        String plain = FileNames.plain(fileName);
+        String plain = FileNames.sanitize(fileName);
         WriteConcern writeConcern = chunks.writeConcern(rules.of(plain, label.plainType()), null);
         return files.put(caller(request), new Files.Upload(in, -1, label, Map.of(DtfcFiles.FILE_NAME, plain),
                 condition, writeConcern, () -> rateLimit.admit(request)));

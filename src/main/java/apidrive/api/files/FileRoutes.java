@@ -47,13 +47,13 @@ public abstract class FileRoutes extends ApiServlet {
     }
 
     @Override
-    public final Set<String> verbs(String path, String rest) {
+    public final Set<String> methods(String path, String rest) {
         return rest == null ? Set.of() : Set.of("GET", "HEAD", "PUT", "POST", "DELETE");
     }
 
     /** Answers with a page of a folder. */
     final Answer list(FileRequest request, Caller caller) {
-        Listing.Page page = parts.listing().page(request.path(), caller, new Listing.Question(request.text("prefix"),
+        Listing.Page page = parts.listing().page(request.path(), caller, new Listing.Query(request.text("prefix"),
                 request.text("after"), request.limit(), request.isSet("recursive")));
         return request.answer(new Document()
                 .with("Entries", page.entries().stream().map(FileDocuments::entry).toList())

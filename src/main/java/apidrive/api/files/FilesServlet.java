@@ -46,7 +46,7 @@ public final class FilesServlet extends FileRoutes {
     }
 
     @Override
-    public Optional<String> below() {
+    public Optional<String> subPath() {
         return Optional.of("/{space}/{path}");
     }
 

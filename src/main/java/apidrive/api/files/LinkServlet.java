@@ -49,7 +49,7 @@ public final class LinkServlet extends FileRoutes {
     }
 
     @Override
-    public Optional<String> below() {
+    public Optional<String> subPath() {
         return Optional.of("/{secret}/{path}");
     }
 

@@ -92,7 +92,7 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
     public Optional<Identity> find(HttpServletRequest request) {
         HttpUriRequestBase sent = prepare(request, "GET", "/api/drive/session");
         copyFields(request, sent, List.of("Authorization", "Cookie"));
-        TransferLimit.Place place = places.take();
+        TransferLimit.Permit place = places.acquire();
         try (place; ClassicHttpResponse answer = http.executeOpen(null, sent, null)) {
             if (List.of(Problem.UNAUTHENTICATED.status(), Problem.LOCKED_OUT.status()).contains(answer.getCode())) {
                 return Optional.empty();
@@ -118,9 +118,9 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
             sent.removeHeaders("Origin");  // the other node would compare it with its own host
         }
         addBody(request, sent);
-        TransferLimit.Place place = places.take();
+        TransferLimit.Permit place = places.acquire();
         try {
-            return answer(request, http.executeOpen(null, sent, null)).afterwards(() -> {
+            return answer(request, http.executeOpen(null, sent, null)).onComplete(() -> {
                 place.close();
                 sent.cancel();  // closes the connection if the client did not read the whole answer
             });

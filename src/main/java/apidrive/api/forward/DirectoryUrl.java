@@ -41,7 +41,7 @@ public final class DirectoryUrl implements Supplier<URI> {
 
     /** Returns the node with the configured URL. If there is none any more, returns the node that had it last. */
     private Optional<NodeId> find() {
-        Optional<NodeId> found = Stream.concat(network.reachable().stream(), network.away().stream())
+        Optional<NodeId> found = Stream.concat(network.reachable().stream(), network.unreachable().stream())
                 .filter(one -> network.url(one).filter(configured::equals).isPresent()).findFirst();
         if (found.isPresent()) {
             database.autocommit(connection -> Sql.run(connection, SAVE, found.get().uuid()));

@@ -72,7 +72,7 @@ record CacheRoutes(LocalFiles local, RemoteFiles remote, FileCache cache, Shard 
 
     /** Reads a file once, which puts its chunks into the node's cache of chunks. */
     private static void loadIntoMemory(Files.Open file) throws IOException {
-        try (OpenObject.Passage all = file.object().passage(0, file.version().object().size())) {
+        try (OpenObject.RangeReader all = file.object().openRange(0, file.version().object().size())) {
             all.writeTo(OutputStream.nullOutputStream());
         }
     }

@@ -62,7 +62,7 @@ final class ReadRoutes {
     }
 
     private Answer readRemote(QueryString file, HifadhiRequest request) {
-        TransferLimit.Place place = remoteReads.take();
+        TransferLimit.Permit place = remoteReads.acquire();
         try (place) {
             Instance owner = shard.find(file.instance())
                     .orElseThrow(() -> new HifadhiError(shard.isAlone() ? 500 : 404, "Instance Not In Shard"));
@@ -97,6 +97,6 @@ final class ReadRoutes {
     /** A stream has no disposition, unless a browser could run scripts in it. */
     private static Answer asStream(QueryString file, Answer answer) {
         String type = file.label().plainType();
-        return ContentHeaders.isShown(type) || type.equals(Label.OCTETS) ? answer.without(DISPOSITION) : answer;
+        return ContentHeaders.isSafeInline(type) || type.equals(Label.OCTETS) ? answer.without(DISPOSITION) : answer;
     }
 }

@@ -97,8 +97,8 @@ final class RemoteFiles {
         OwnerDownload download = downloadForClient(owner, file, request);
         try {
             Answer answer = download.passOn(request.http(), file.label());
-            TransferLimit.Place place = downloads.take();
-            return answer.afterwards(() -> {
+            TransferLimit.Permit place = downloads.acquire();
+            return answer.onComplete(() -> {
                 place.close();
                 download.close();
             });

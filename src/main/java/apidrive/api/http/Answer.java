@@ -89,7 +89,7 @@ public final class Answer {
     }
 
     /** Sets an action that runs after {@link #write} succeeds or fails. The caller must then write the answer. */
-    public Answer afterwards(Runnable onComplete) {
+    public Answer onComplete(Runnable onComplete) {
         this.onComplete = onComplete;
         return this;
     }

@@ -25,12 +25,12 @@ public abstract class ApiServlet extends HttpServlet {
     public abstract Set<String> paths();
 
     /** Returns the template of the sub-paths, for example {@code /{id}}; empty if there are none. */
-    public abstract Optional<String> below();
+    public abstract Optional<String> subPath();
 
     /**
      * Returns the HTTP methods for {@code path} and its sub-path {@code rest} (or null); empty for an unknown route.
      */
-    public abstract Set<String> verbs(String path, String rest);
+    public abstract Set<String> methods(String path, String rest);
 
     /** Handles a request with an allowed method. An exception becomes a problem document. */
     protected abstract Answer answer(HttpServletRequest request) throws IOException;
@@ -48,8 +48,8 @@ public abstract class ApiServlet extends HttpServlet {
     private Answer dispatch(HttpServletRequest request) {
         Answer answer;
         try {
-            ContentNegotiation.settle(request);
-            Set<String> allowed = verbs(request.getServletPath(), request.getPathInfo());
+            ContentNegotiation.negotiate(request);
+            Set<String> allowed = methods(request.getServletPath(), request.getPathInfo());
             if (allowed.isEmpty()) {
                 throw ProblemAnswers.noRoute(request);
             }
@@ -58,7 +58,7 @@ public abstract class ApiServlet extends HttpServlet {
             } else if (request.getMethod().equals("OPTIONS")) {
                 answer = Answer.of(HttpServletResponse.SC_NO_CONTENT).with("Allow", list(allowed) + ", OPTIONS");
             } else {
-                throw ProblemAnswers.wrongVerb(request, list(allowed));
+                throw ProblemAnswers.wrongMethod(request, list(allowed));
             }
         } catch (Exception | Error e) {
             RequestDrainer.drain(request);

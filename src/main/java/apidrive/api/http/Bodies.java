@@ -20,7 +20,7 @@ public final class Bodies {
     }
 
     /** The Content-Length of a request, -1 when it is unknown. */
-    public static int declared(HttpServletRequest request) {
+    public static int contentLength(HttpServletRequest request) {
         return (int) Math.min(Integer.MAX_VALUE, request.getContentLengthLong());
     }
 

@@ -25,7 +25,7 @@ public final class Conditions {
      *
      * @param tag the strong entity tag, in its quotes
      */
-    public static boolean areUnmet(HttpServletRequest request, String tag) {
+    public static boolean isNotModified(HttpServletRequest request, String tag) {
         if (request.getHeader("If-Match") != null && !matches(request.getHeaders("If-Match"), tag, false)) {
             throw PRECONDITION_FAILED.because("the tag is " + tag);
         }
@@ -38,7 +38,7 @@ public final class Conditions {
      *
      * @param changed the time of the last modification
      */
-    public static boolean areUnmet(HttpServletRequest request, String tag, Instant changed) {
+    public static boolean isNotModified(HttpServletRequest request, String tag, Instant changed) {
         Optional<Instant> unmodified = HttpDate.field(request, "If-Unmodified-Since");
         if (request.getHeader("If-Match") == null
                 && unmodified.filter(second -> HttpDate.isAfter(changed, second)).isPresent()) {
@@ -47,7 +47,7 @@ public final class Conditions {
         Optional<Instant> modifiedSince = HttpDate.field(request, "If-Modified-Since");
         boolean isUnchanged = request.getHeader("If-None-Match") == null
                 && modifiedSince.filter(second -> !HttpDate.isAfter(changed, second)).isPresent();
-        return areUnmet(request, tag) || isUnchanged;
+        return isNotModified(request, tag) || isUnchanged;
     }
 
     /**
@@ -74,7 +74,7 @@ public final class Conditions {
     }
 
     /** Whether the Range header applies: {@code If-Range} is missing, or matches the tag or date. */
-    public static boolean isRangeMeant(HttpServletRequest request, String tag, Instant changed) {
+    public static boolean rangeApplies(HttpServletRequest request, String tag, Instant changed) {
         String field = request.getHeader("If-Range");
         return field == null || field.strip().equals(tag) || field.strip().equals(HttpDate.of(changed));
     }

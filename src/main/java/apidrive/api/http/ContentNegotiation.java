@@ -42,7 +42,7 @@ public final class ContentNegotiation implements ContainerRequestFilter {
      * Chooses the format for a request that bypasses JAX-RS. Reads the Content-Type header directly, because Jetty's
      * getContentType() fails if the charset is unknown.
      */
-    public static void settle(HttpServletRequest request) {
+    public static void negotiate(HttpServletRequest request) {
         request.setAttribute(CHOICE, choose(request.getHeader(HttpHeaders.ACCEPT),
                 request.getHeader(HttpHeaders.CONTENT_TYPE)));
     }

@@ -49,9 +49,9 @@ public final class ProblemAnswers {
             failure.headers().forEach(answer::with);
             return answer;
         }
-        Optional<SqlFailure> outage = SqlFailure.within(thrown).filter(SqlFailure::isOutage);
+        Optional<SqlFailure> outage = SqlFailure.findIn(thrown).filter(SqlFailure::isOutage);
         if (outage.isPresent()) {
-            if (!Outage.logged(thrown)) {
+            if (!Outage.logIfOutage(thrown)) {
                 LOG.warn("request refused: {}", outage.get().getMessage());
             }
             return answer(NOT_READY, "the database cannot be used now", Optional.of(OUTAGE_RETRY), request);
@@ -70,7 +70,7 @@ public final class ProblemAnswers {
 
     /** Answers a request that a filter refuses, before a route has read its body. */
     public static Answer refusal(RuntimeException thrown, HttpServletRequest request) {
-        ContentNegotiation.settle(request);
+        ContentNegotiation.negotiate(request);
         RequestDrainer.drain(request);
         return of(thrown, request);
     }
@@ -81,7 +81,7 @@ public final class ProblemAnswers {
     }
 
     /** {@code allowed} lists the HTTP methods of the route, separated by commas. */
-    static ProblemException wrongVerb(HttpServletRequest request, String allowed) {
+    static ProblemException wrongMethod(HttpServletRequest request, String allowed) {
         return METHOD_NOT_ALLOWED.because("The requested resource does not support http method '"
                 + request.getMethod() + "'.").with("Allow", allowed);
     }

@@ -37,7 +37,7 @@ public final class ProblemMapper implements ExceptionMapper<Throwable> {
             return ProblemAnswers.noRoute(request);
         }
         if (refusal instanceof NotAllowedException) {
-            return ProblemAnswers.wrongVerb(request, allowed(refusal));
+            return ProblemAnswers.wrongMethod(request, allowed(refusal));
         }
         if (refusal instanceof NotSupportedException) {
             return ProblemAnswers.wrongType(request);

@@ -20,24 +20,24 @@ import org.glassfish.jersey.server.monitoring.RequestEventListener;
 
 /** Counts active requests, and times them by method and status. */
 public final class RequestMetrics implements ApplicationEventListener {
-    private final AtomicInteger underWay = new AtomicInteger();
+    private final AtomicInteger inFlight = new AtomicInteger();
     private final Map<String, Timer> timers = new ConcurrentHashMap<>();
     private final MeterRegistry metrics;
 
     public RequestMetrics(MeterRegistry metrics) {
         this.metrics = metrics;
-        Gauge.builder("apidrive.http.requests.active", underWay, AtomicInteger::get)
+        Gauge.builder("apidrive.http.requests.active", inFlight, AtomicInteger::get)
                 .description("Requests in progress").register(metrics);
     }
 
     /** Requests whose answer has not been written yet. */
-    public int underWay() {
-        return underWay.get();
+    public int inFlight() {
+        return inFlight.get();
     }
 
-    /** Starts timing a request; call {@link Exchange#end} after it is answered. */
+    /** Starts timing a request; call {@link Exchange#finish} after it is answered. */
     public Exchange begin(String method) {
-        underWay.incrementAndGet();
+        inFlight.incrementAndGet();
         return new Exchange(methodTag(method), System.nanoTime());
     }
 
@@ -55,7 +55,7 @@ public final class RequestMetrics implements ApplicationEventListener {
         Exchange exchange = begin(start.getContainerRequest().getMethod());
         return event -> {
             if (event.getType() == RequestEvent.Type.FINISHED) {
-                exchange.end(event.getContainerResponse() == null ? 500 : event.getContainerResponse().getStatus());
+                exchange.finish(event.getContainerResponse() == null ? 500 : event.getContainerResponse().getStatus());
             }
         };
     }
@@ -78,8 +78,8 @@ public final class RequestMetrics implements ApplicationEventListener {
             this.startNanos = startNanos;
         }
 
-        public void end(int status) {
-            underWay.decrementAndGet();
+        public void finish(int status) {
+            inFlight.decrementAndGet();
             timers.computeIfAbsent(method + status, key -> Timer.builder("apidrive.http.requests")
                     .description("Requests answered, and how long they took").tag("method", method)
                     .tag("status", Integer.toString(status)).register(metrics))
@@ -97,7 +97,7 @@ public final class RequestMetrics implements ApplicationEventListener {
             status = answer.status();
             answer.write(response);
         } finally {
-            exchange.end(status);
+            exchange.finish(status);
         }
     }
 }

@@ -32,17 +32,17 @@ public final class StoreRateLimit implements ContainerResponseFilter {
 
     /** Counts one chunk against the client's quota, or throws RATE_LIMITED. */
     public void admit(HttpServletRequest request) {
-        take(request, 1).ifPresent(Allowance::require);
+        consume(request, 1).ifPresent(Allowance::require);
     }
 
     /** Throws RATE_LIMITED if the client's remaining quota is less than {@code chunks}; consumes none of it. */
-    public void foresee(HttpServletRequest request, long chunks) {
-        take(request, 0).filter(left -> left.remaining() < chunks).ifPresent(left ->
+    public void requireRemaining(HttpServletRequest request, long chunks) {
+        consume(request, 0).filter(left -> left.remaining() < chunks).ifPresent(left ->
                 new Allowance(false, left.limit(), left.remaining(), left.period(), left.reset()).require());
     }
 
-    private Optional<Allowance> take(HttpServletRequest request, int chunks) {
-        Optional<Allowance> allowance = quota.take(ClientAddressResolver.client(addresses, request), chunks);
+    private Optional<Allowance> consume(HttpServletRequest request, int chunks) {
+        Optional<Allowance> allowance = quota.tryAcquire(ClientAddressResolver.client(addresses, request), chunks);
         allowance.ifPresent(left -> request.setAttribute(ALLOWANCE, left));
         return allowance;
     }

@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 /** The Range field of a request (RFC 9110 §14). */
 public final class ByteRanges {
     /** Ranges in one answer. With more, the whole object is sent, which is cheaper than seeking. */
-    static final int MOST = 16;
+    static final int MAX_RANGES = 16;
     /** Ranges at most this many bytes apart are merged: about the size of a part's header. */
-    static final long NEAR = 128;
+    static final long MERGE_GAP = 128;
     private static final Pattern UNIT = Pattern.compile("bytes[ \\t]*=(.*)", Pattern.CASE_INSENSITIVE);
     private static final Pattern SPEC = Pattern.compile("(\\d{0,18})[ \\t]*-[ \\t]*(\\d{0,18})");
 
@@ -65,8 +65,8 @@ public final class ByteRanges {
             throw RANGE_NOT_SATISFIABLE.because("the object has " + size + " bytes")
                     .with("Content-Range", "bytes */" + size);
         }
-        List<Span> merged = merged(spans);
-        return merged.size() > MOST ? List.of() : merged;
+        List<Span> merged = merge(spans);
+        return merged.size() > MAX_RANGES ? List.of() : merged;
     }
 
     /** Returns null for an invalid range, and for a suffix of an empty object; the whole object is sent then. */
@@ -83,11 +83,11 @@ public final class ByteRanges {
         return to < from ? null : new Span(from, Math.min(to, size - 1));
     }
 
-    private static List<Span> merged(List<Span> spans) {
+    private static List<Span> merge(List<Span> spans) {
         List<Span> merged = new ArrayList<>();
         for (Span span : spans.stream().sorted(Comparator.comparingLong(Span::first)).toList()) {
             Span before = merged.isEmpty() ? null : merged.get(merged.size() - 1);
-            if (before != null && span.first() - before.last() <= NEAR) {
+            if (before != null && span.first() - before.last() <= MERGE_GAP) {
                 merged.set(merged.size() - 1, new Span(before.first(), Math.max(before.last(), span.last())));
             } else {
                 merged.add(span);

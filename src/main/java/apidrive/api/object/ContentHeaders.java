@@ -26,7 +26,7 @@ public final class ContentHeaders {
 
     /** Returns the headers. {@code isDownload} forces a download; {@code name} overrides the file name. */
     public static Map<String, String> fields(Label label, boolean isDownload, Optional<String> name) {
-        boolean isAttachment = isDownload || !isShown(label.plainType());
+        boolean isAttachment = isDownload || !isSafeInline(label.plainType());
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put(HttpHeaders.CONTENT_TYPE, label.mediaType());
         fields.put("X-Content-Type-Options", "nosniff");
@@ -38,7 +38,7 @@ public final class ContentHeaders {
     }
 
     /** Whether a browser can safely show this media type, which has no parameters. */
-    public static boolean isShown(String type) {
+    public static boolean isSafeInline(String type) {
         return INLINE_TYPES.contains(type) || INLINE_PREFIXES.stream().anyMatch(type::startsWith)
                 && !type.endsWith(SCRIPTABLE);
     }

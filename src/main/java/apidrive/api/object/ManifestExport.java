@@ -16,14 +16,14 @@ final class ManifestExport implements StreamingOutput {
     private final String name;
     private final OpenObject object;
     private final URI retrieve;
-    private final TransferLimit.Place permit;
+    private final TransferLimit.Permit permit;
     private final HttpServletRequest request;
 
     /**
      * {@code base} is the URL of a server that serves the chunks. The answer to {@code request} is aborted if the tree
      * cannot be read completely.
      */
-    ManifestExport(String name, OpenObject object, String base, TransferLimit.Place permit,
+    ManifestExport(String name, OpenObject object, String base, TransferLimit.Permit permit,
             HttpServletRequest request) {
         this.name = name;
         this.object = object;

@@ -28,7 +28,7 @@ public final class MetadataHeaders {
         for (String field : Collections.list(request.getHeaderNames())) {
             String lower = field.toLowerCase(Locale.ROOT);
             if (lower.startsWith(META) && lower.length() > META.length()) {
-                metadata.put(lower.substring(META.length()), decoded(request.getHeader(field)));
+                metadata.put(lower.substring(META.length()), decode(request.getHeader(field)));
             }
         }
         return metadata;
@@ -39,13 +39,13 @@ public final class MetadataHeaders {
         Map<String, String> fields = new HashMap<>();
         metadata.forEach((name, value) -> {
             if (name.matches("[!#$%&'*+.^_`|~0-9a-z-]+")) {  // other protocols allow names that no header can have
-                fields.put(META + name, encoded(value));
+                fields.put(META + name, encode(value));
             }
         });
         return fields;
     }
 
-    private static String decoded(String value) {
+    private static String decode(String value) {
         try {
             String decoded = URLDecoder.decode(value.replace("+", "%2B"), StandardCharsets.UTF_8);
             if (decoded.indexOf('\0') >= 0) {
@@ -58,7 +58,7 @@ public final class MetadataHeaders {
     }
 
     /** Percent-encodes the percent sign and everything outside printable ASCII. */
-    private static String encoded(String value) {
+    private static String encode(String value) {
         StringBuilder encoded = new StringBuilder();
         for (int point : value.codePoints().toArray()) {
             String character = Character.toString(point);

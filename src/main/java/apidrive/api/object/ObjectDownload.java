@@ -71,7 +71,7 @@ public final class ObjectDownload {
 
     /** Returns the body of an object's manifest. It counts as a download until it is written. Throws BUSY. */
     ManifestExport manifest(String name, OpenObject object, String base, HttpServletRequest request) {
-        return new ManifestExport(name, object, base, downloadLimit.take(), request);
+        return new ManifestExport(name, object, base, downloadLimit.acquire(), request);
     }
 
     static EntityTag tag(StoredObject object) {

@@ -167,10 +167,10 @@ public final class ObjectResource {
             throws IOException {
         StoreRequest request = StoreRequest.of(httpRequest, name);
         writer.requireAllowed(request.length(), request.condition());
-        rateLimit.foresee(httpRequest, ObjectWriter.chunks(Math.max(0, request.length())));
+        rateLimit.requireRemaining(httpRequest, ObjectWriter.chunks(Math.max(0, request.length())));
         NewUploader client = NewUploader.of(httpRequest, authenticator);
         ObjectPins.Stored stored = writer.write(body, request.condition(), request.label(), writeConcern,
-                () -> rateLimit.admit(httpRequest), pins.keeper(lifetime, client.uploader()));
+                () -> rateLimit.admit(httpRequest), pins.committer(lifetime, client.uploader()));
         StoredObject object = stored.object();
         return Response.status(Response.Status.CREATED)
                 .entity(ObjectDocument.of(object).with("EndsAt", stored.endsAt().orElse(null)))

@@ -32,12 +32,12 @@ public final class ObjectResponder {
     public Answer of(OpenObject object, Label label, Instant changed, Map<String, String> fields,
             HttpServletRequest request) {
         String tag = tag(object.object());
-        if (Conditions.areUnmet(request, tag, changed)) {
+        if (Conditions.isNotModified(request, tag, changed)) {
             return withValidators(Answer.of(304), tag, changed);
         }
         boolean isHead = request.getMethod().equals("HEAD");
         RangeResponse ranges = isHead ? null
-                : RangeResponse.of(object, request, Conditions.isRangeMeant(request, tag, changed), downloadLimit);
+                : RangeResponse.of(object, request, Conditions.rangeApplies(request, tag, changed), downloadLimit);
         Answer answer = withValidators(Answer.of(isHead ? 200 : ranges.status()), tag, changed)
                 .with("Accept-Ranges", "bytes");
         ContentHeaders.fields(label, false, Optional.empty()).forEach(answer::with);

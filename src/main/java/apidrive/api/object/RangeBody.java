@@ -17,16 +17,16 @@ import jakarta.servlet.http.HttpServletRequest;
 final class RangeBody {
     private final OpenObject object;
     private final List<ByteRanges.Span> spans;
-    private final TransferLimit.Place permit;
+    private final TransferLimit.Permit permit;
     private final HttpServletRequest request;
     private final String boundary = UUID.randomUUID().toString();
-    private final OpenObject.Passage first;
+    private final OpenObject.RangeReader first;
 
     /**
      * Waits for the first bytes, and throws if they cannot be read. {@code permit} is released after the last byte.
      * The answer to {@code request} is aborted if later bytes are missing.
      */
-    RangeBody(OpenObject object, List<ByteRanges.Span> spans, TransferLimit.Place permit, HttpServletRequest request) {
+    RangeBody(OpenObject object, List<ByteRanges.Span> spans, TransferLimit.Permit permit, HttpServletRequest request) {
         this.object = object;
         this.spans = spans;
         this.permit = permit;
@@ -53,7 +53,7 @@ final class RangeBody {
             try (permit) {
                 for (ByteRanges.Span span : spans) {
                     out.write(partHeader(span));
-                    try (OpenObject.Passage passage = span == spans.get(0) ? first : passage(span)) {
+                    try (OpenObject.RangeReader passage = span == spans.get(0) ? first : passage(span)) {
                         passage.writeTo(out);
                     }
                 }
@@ -64,8 +64,8 @@ final class RangeBody {
         });
     }
 
-    private OpenObject.Passage passage(ByteRanges.Span span) {
-        return object.passage(span.first(), span.last() + 1);
+    private OpenObject.RangeReader passage(ByteRanges.Span span) {
+        return object.openRange(span.first(), span.last() + 1);
     }
 
     private byte[] partHeader(ByteRanges.Span span) {

@@ -31,7 +31,7 @@ final class RangeResponse {
         long size = object.object().size();
         List<ByteRanges.Span> spans = rangeApplies ? ByteRanges.parse(request.getHeader("Range"), size) : List.of();
         List<ByteRanges.Span> sent = spans.isEmpty() ? List.of(new ByteRanges.Span(0, size - 1)) : spans;
-        TransferLimit.Place permit = downloadLimit.take();
+        TransferLimit.Permit permit = downloadLimit.acquire();
         try {
             return new RangeResponse(size, spans, new RangeBody(object, sent, permit, request));
         } catch (RuntimeException | Error e) {

@@ -87,7 +87,7 @@ public final class UploadResource {
         if (!isValid) {
             throw MALFORMED.because("an upload needs either " + LENGTH + " or " + DEFER + ": 1");
         }
-        rateLimit.foresee(request, ObjectWriter.chunks(Math.min(uploads.most(), length.orElse(0))));
+        rateLimit.requireRemaining(request, ObjectWriter.chunks(Math.min(uploads.maxBytes(), length.orElse(0))));
         String metadata = Optional.ofNullable(request.getHeader(METADATA)).orElse("");
         NewUploader client = NewUploader.of(request, authenticator);
         String id = uploads.create(length, UploadMetadata.label(metadata), metadata,
@@ -146,7 +146,7 @@ public final class UploadResource {
 
     private Response capabilities() {
         return Response.noContent().header(TusFilter.VERSIONS, TusFilter.VERSION).header("Tus-Extension", EXTENSIONS)
-                .header("Tus-Max-Size", uploads.most())
+                .header("Tus-Max-Size", uploads.maxBytes())
                 .header("Tus-Checksum-Algorithm", String.join(",", Checksum.NAMES)).build();
     }
 

@@ -56,12 +56,12 @@ public final class PeerServlet extends ApiServlet {
     }
 
     @Override
-    public Optional<String> below() {
+    public Optional<String> subPath() {
         return Optional.empty();
     }
 
     @Override
-    public Set<String> verbs(String path, String rest) {
+    public Set<String> methods(String path, String rest) {
         return Set.of("POST");
     }
 
@@ -72,11 +72,11 @@ public final class PeerServlet extends ApiServlet {
         });
         PeerRoute route = routes.get(request.getServletPath());
         byte[] body;
-        RequestSigner.Opened call;
+        RequestSigner.VerifiedCall call;
         try {
             check(route, signer.sender(request::getHeader), request.getHeader(RequestSigner.RECEIVER) != null);
-            call = signer.open(route.path(), request::getHeader);
-            body = Bodies.read(request.getInputStream(), Bodies.declared(request), route.mostBytes());
+            call = signer.verify(route.path(), request::getHeader);
+            body = Bodies.read(request.getInputStream(), Bodies.contentLength(request), route.maxBytes());
             call.check(body);
         } catch (ProblemException refused) {
             if (refused.problem() == Problem.OTHER_PARTITIONS) {

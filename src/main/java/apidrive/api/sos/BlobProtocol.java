@@ -60,17 +60,17 @@ public final class BlobProtocol extends SosProtocol {
         try {
             return stored(blobs.put(Optional.of(id), request));
         } catch (IOException | RuntimeException e) {
-            return unstored(e, request);
+            return storeError(e, request);
         }
     }
 
     @Override
     public Answer refusal(RuntimeException cause, HttpServletRequest request) {
-        return request.getMethod().equals("POST") ? unstored(cause, request) : super.refusal(cause, request);
+        return request.getMethod().equals("POST") ? storeError(cause, request) : super.refusal(cause, request);
     }
 
-    private static Answer unstored(Exception thrown, HttpServletRequest request) {
-        return SosAnswers.unstored(thrown, request, isClientError(thrown) ? thrown.getMessage() + "\n" : WRITE_FAILED);
+    private static Answer storeError(Exception thrown, HttpServletRequest request) {
+        return SosAnswers.storeError(thrown, request, isClientError(thrown) ? thrown.getMessage() + "\n" : WRITE_FAILED);
     }
 
     /** Whether the request is wrong, so that the answer gives the reason. */
@@ -84,9 +84,9 @@ public final class BlobProtocol extends SosProtocol {
         try {
             Answer answer = blobs.get(id, request)
                     .orElseGet(() -> isHead ? Answer.of(404) : SosAnswers.of(404, MISSING));
-            return isHead ? last(answer) : answer;
+            return isHead ? withConnectionClose(answer) : answer;
         } catch (RuntimeException e) {
-            return SosAnswers.unread(e, request);
+            return SosAnswers.readError(e, request);
         }
     }
 
@@ -96,7 +96,7 @@ public final class BlobProtocol extends SosProtocol {
             return Answer.of(200).with("Content-Type", SosAnswers.TYPE).with("X-Content-Type-Options", "nosniff")
                     .body(out -> AbortedResponseFilter.guard(request, "list of blobs", () -> ids.writeTo(out)));
         } catch (RuntimeException e) {
-            return SosAnswers.unread(e, request);
+            return SosAnswers.readError(e, request);
         }
     }
 }

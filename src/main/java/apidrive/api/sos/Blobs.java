@@ -43,7 +43,7 @@ public final class Blobs {
     private static final Pattern SHA1 = Pattern.compile("[0-9a-f]{40}");
 
     /** The services that write and read blobs. */
-    public record Parts(Files files, Directory directory, Listing listing, ObjectWriter writer, ObjectReader reader,
+    public record Services(Files files, Directory directory, Listing listing, ObjectWriter writer, ObjectReader reader,
             ObjectResponder responder, ReplicatedChunks chunks, ClientAddresses addresses) {
     }
 
@@ -51,7 +51,7 @@ public final class Blobs {
     record Stored(String id, long size) {
     }
 
-    private final Parts services;
+    private final Services services;
     private final TransferLimit downloadLimit;
     private final StoreRateLimit rateLimit;
     private final boolean isStrict;
@@ -60,7 +60,7 @@ public final class Blobs {
      * {@code downloadLimit} limits how many downloads run at the same time. If {@code isStrict}, an id that looks like
      * a SHA-1 must be the SHA-1 of the bytes.
      */
-    public Blobs(Parts services, TransferLimit downloadLimit, StoreRateLimit rateLimit, boolean isStrict) {
+    public Blobs(Services services, TransferLimit downloadLimit, StoreRateLimit rateLimit, boolean isStrict) {
         this.services = services;
         this.downloadLimit = downloadLimit;
         this.rateLimit = rateLimit;
@@ -80,7 +80,7 @@ public final class Blobs {
         StorePreconditions condition = id.filter(this::mustMatchSha1).map(StorePreconditions::ofSha1)
                 .orElse(StorePreconditions.NONE);
         services.writer().requireAllowed(request.getContentLengthLong(), condition);
-        rateLimit.foresee(request, ObjectWriter.chunks(Math.max(0, request.getContentLengthLong())));
+        rateLimit.requireRemaining(request, ObjectWriter.chunks(Math.max(0, request.getContentLengthLong())));
         WrittenVersion written = services.files()
                 .put(object -> path(id.orElse(object.digests().sha1())), caller(request), Precondition.NONE,
                 new Files.Upload(request.getInputStream(), request.getContentLengthLong(), Metadata.label(metadata),
@@ -125,8 +125,8 @@ public final class Blobs {
     IdList list(HttpServletRequest request) {
         Caller caller = caller(request);
         return new IdList(after ->
-                services.listing().page(ALL, caller, new Listing.Question("", after, IdList.PAGE, false)),
-                downloadLimit.take());
+                services.listing().page(ALL, caller, new Listing.Query("", after, IdList.PAGE, false)),
+                downloadLimit.acquire());
     }
 
     private Caller caller(HttpServletRequest request) {

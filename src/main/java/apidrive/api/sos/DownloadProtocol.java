@@ -31,9 +31,9 @@ public final class DownloadProtocol extends SosProtocol {
             Optional<Answer> found = Blobs.isId(id) ? blobs.get(id, request) : Optional.empty();
             boolean shouldClose = found.isEmpty() || request.getMethod().equals("HEAD");
             Answer answer = found.orElseGet(() -> Answer.of(404));
-            return shouldClose ? last(answer) : answer;
+            return shouldClose ? withConnectionClose(answer) : answer;
         } catch (RuntimeException e) {
-            return SosAnswers.unread(e, request);
+            return SosAnswers.readError(e, request);
         }
     }
 

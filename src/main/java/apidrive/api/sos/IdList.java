@@ -15,14 +15,14 @@ final class IdList {
     static final int PAGE = 1_000;
 
     private final Function<String, Listing.Page> pages;
-    private final TransferLimit.Place permit;
+    private final TransferLimit.Permit permit;
     private final Listing.Page first;
 
     /**
      * Reads the first page, so that a failure still gets an error status. {@code pages} returns the page after an id;
      * {@code permit} is closed after the last page.
      */
-    IdList(Function<String, Listing.Page> pages, TransferLimit.Place permit) {
+    IdList(Function<String, Listing.Page> pages, TransferLimit.Permit permit) {
         this.pages = pages;
         this.permit = permit;
         try {

@@ -28,7 +28,7 @@ final class Metadata {
      * Limit for all names and values: half of what servlet containers allow for the header of an answer, which has
      * other fields, too.
      */
-    static final int MOST_BYTES = 4_096;
+    static final int MAX_BYTES = 4_096;
     /** A field name in lower case. */
     private static final Pattern NAME = Pattern.compile("x-[!#$%&'*+.^_`|~0-9a-z-]+");
 
@@ -65,12 +65,12 @@ final class Metadata {
         int bytes = 0;
         for (String name : Collections.list(request.getHeaderNames())) {
             String value = text(request.getHeader(name));
-            if (isKept(name) && metadata.putIfAbsent(canonical(name), value) == null) {
+            if (isMetadata(name) && metadata.putIfAbsent(canonical(name), value) == null) {
                 bytes += (name + value).getBytes(StandardCharsets.UTF_8).length;
             }
         }
-        if (bytes > MOST_BYTES) {
-            throw TOO_LARGE.because("the fields that begin with X- have more than " + MOST_BYTES + " bytes");
+        if (bytes > MAX_BYTES) {
+            throw TOO_LARGE.because("the fields that begin with X- have more than " + MAX_BYTES + " bytes");
         }
         return metadata;
     }
@@ -79,7 +79,7 @@ final class Metadata {
     static Map<String, String> fields(Map<String, String> metadata) {
         Map<String, String> fields = new LinkedHashMap<>();
         metadata.forEach((name, value) -> {
-            if (isKept(name)) {
+            if (isMetadata(name)) {
                 fields.put(name, new String(value.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));
             }
         });
@@ -112,7 +112,7 @@ final class Metadata {
      * Whether the field belongs to the metadata. In the lists, a name that ends in a hyphen stands for all names that
      * begin with it.
      */
-    static boolean isKept(String name) {
+    static boolean isMetadata(String name) {
         String lower = name.toLowerCase(Locale.ROOT);
         return NAME.matcher(lower).matches() && IGNORED.stream().flatMap(List::stream)
                 .noneMatch(ignored -> ignored.endsWith("-") ? lower.startsWith(ignored) : lower.equals(ignored));

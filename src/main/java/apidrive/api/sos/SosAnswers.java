@@ -21,13 +21,13 @@ final class SosAnswers {
     }
 
     /** Answers a store that failed, with the status of its problem and {@code text}, the text of SOS. */
-    static Answer unstored(Exception thrown, HttpServletRequest request, String text) {
+    static Answer storeError(Exception thrown, HttpServletRequest request, String text) {
         return thrown instanceof IOException ? of(500, UNREADABLE)
                 : withText(ProblemAnswers.of(thrown, request), text);
     }
 
     /** Answers a read that failed, with the status and detail of its problem, because SOS has no text for it. */
-    static Answer unread(RuntimeException thrown, HttpServletRequest request) {
+    static Answer readError(RuntimeException thrown, HttpServletRequest request) {
         return withText(ProblemAnswers.of(thrown, request),
                 (thrown instanceof ProblemException failure ? failure.detail() : "not available now") + "\n");
     }

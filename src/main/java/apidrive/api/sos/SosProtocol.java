@@ -45,7 +45,7 @@ abstract class SosProtocol implements Protocol {
 
     @Override
     public Answer refusal(RuntimeException cause, HttpServletRequest request) {
-        return SosAnswers.unread(cause, request);
+        return SosAnswers.readError(cause, request);
     }
 
     /** Returns the path segment after {@code root}; empty for other paths. */
@@ -60,7 +60,7 @@ abstract class SosProtocol implements Protocol {
     }
 
     /** Closes the connection after the answer, as SOS does after each HEAD and if nothing is found. */
-    static Answer last(Answer answer) {
+    static Answer withConnectionClose(Answer answer) {
         return answer.with("Connection", "close");
     }
 }

@@ -29,14 +29,14 @@ public final class UploadProtocol extends SosProtocol {
 
     @Override
     public Answer refusal(RuntimeException cause, HttpServletRequest request) {
-        return SosAnswers.unstored(cause, request, FAILED);
+        return SosAnswers.storeError(cause, request, FAILED);
     }
 
     private Answer upload(HttpServletRequest request) {
         try {
             return BlobProtocol.stored(blobs.put(Optional.empty(), request));
         } catch (IOException | RuntimeException e) {
-            return SosAnswers.unstored(e, request, FAILED);
+            return SosAnswers.storeError(e, request, FAILED);
         }
     }
 }

@@ -57,7 +57,7 @@ public final class PageFilter extends HttpFilter {
     }
 
     /** Whether the request is for the API, or for a page, which may be unknown: a browser gets a page that says so. */
-    public static boolean isOurs(HttpServletRequest request) {
+    public static boolean isNative(HttpServletRequest request) {
         String path = RequestPath.of(request);
         return path.startsWith(DRIVE) || path.startsWith(LINKS)
                 || PAGES.contains(path) || folders().contains('/' + first(path))

@@ -89,13 +89,13 @@ final class ChunkInserter {
      * Inserts those of the chunks that are new, counts them, and records which nodes lack them. Other transactions may
      * add chunks meanwhile.
      */
-    Inserted insertBesideOthers(Collection<PreparedPut> batch) throws SQLException {
+    Inserted insertConcurrently(Collection<PreparedPut> batch) throws SQLException {
         List<ChunkId> inserted = new ArrayList<>();
-        boolean hasHints = batch.stream().anyMatch(prepared -> !prepared.put().owed().isEmpty());
+        boolean hasHints = batch.stream().anyMatch(prepared -> !prepared.put().hints().isEmpty());
         List<Object> values = new ArrayList<>(List.of(SlotCounter.LOCK));
         values.addAll(rows(batch));
         if (hasHints) {
-            values.addAll(owed(batch));
+            values.addAll(hintValues(batch));
         }
         values.add(Columns.uuids(connection, batch.stream().map(PreparedPut::id).toList()));
         try (PreparedStatement statement = connection.prepareStatement(hasHints ? INSERT_WITH_HINTS
@@ -131,9 +131,9 @@ final class ChunkInserter {
     }
 
     /** Stores hints for the nodes that lack the chunks, unless the hints exist already. */
-    void owe(Collection<PreparedPut> batch) throws SQLException {
+    void insertHints(Collection<PreparedPut> batch) throws SQLException {
         if (!batch.isEmpty()) {
-            Sql.run(connection, INSERT_HINTS + UNLESS_KNOWN, owed(batch).toArray());
+            Sql.run(connection, INSERT_HINTS + UNLESS_KNOWN, hintValues(batch).toArray());
         }
     }
 
@@ -164,10 +164,10 @@ final class ChunkInserter {
     }
 
     /** The values of {@link #INSERT_HINTS}. */
-    private List<Object> owed(Collection<PreparedPut> batch) throws SQLException {
-        List<ChunkId> chunks = batch.stream().flatMap(one -> one.put().owed().stream().map(node -> one.id())).toList();
-        Object[] nodes = batch.stream().flatMap(one -> one.put().owed().stream()).map(NodeId::uuid).toArray();
-        return List.of(term.now(), term.now().plus(Put.OWED_AFTER), Columns.uuids(connection, chunks),
+    private List<Object> hintValues(Collection<PreparedPut> batch) throws SQLException {
+        List<ChunkId> chunks = batch.stream().flatMap(one -> one.put().hints().stream().map(node -> one.id())).toList();
+        Object[] nodes = batch.stream().flatMap(one -> one.put().hints().stream()).map(NodeId::uuid).toArray();
+        return List.of(term.now(), term.now().plus(Put.HINT_DELAY), Columns.uuids(connection, chunks),
                 connection.createArrayOf("uuid", nodes));
     }
 }

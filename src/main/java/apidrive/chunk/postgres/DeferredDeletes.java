@@ -15,12 +15,12 @@ import apidrive.wire.ChunkId;
 
 /**
  * The bytes of chunks whose rows were deleted. Their slots are free; a job deletes the bytes in batches, or a store
- * does if the same chunk comes again. There are about {@link #MOST} of them at most: after that, the transaction that
+ * does if the same chunk comes again. There are about {@link #MAX_QUEUED} of them at most: after that, the transaction that
  * deletes the rows deletes the bytes as well.
  */
 public final class DeferredDeletes {
     /** Number of chunks, up to 2 GiB. */
-    public static final int MOST = 32_768;
+    public static final int MAX_QUEUED = 32_768;
 
     private static final String COUNT =
             "SELECT count(*) FROM (SELECT FROM apidrive.deferred_delete LIMIT ?) AS bounded";
@@ -50,14 +50,14 @@ public final class DeferredDeletes {
 
     /** Deletes the bytes of at most {@code limit} chunks; returns how many. */
     public int delete(int limit) {
-        return database.inTransactionByIndex(connection -> take(connection, DEQUEUE, limit));
+        return database.inTransactionByIndex(connection -> deleteQueued(connection, DEQUEUE, limit));
     }
 
     /**
      * Queues the bytes of chunks whose rows this transaction deletes. If the queue is full, deletes the bytes at once.
      */
-    static void leave(Connection connection, List<DeferredDelete> deleted) throws SQLException {
-        if (count(connection) + deleted.size() > MOST) {
+    static void enqueue(Connection connection, List<DeferredDelete> deleted) throws SQLException {
+        if (count(connection) + deleted.size() > MAX_QUEUED) {
             deleteBytes(connection, deleted);
             return;
         }
@@ -67,14 +67,14 @@ public final class DeferredDeletes {
 
     /** Deletes old bytes of chunks that this transaction stores again. */
     static void clear(Connection connection, Collection<ChunkId> ids) throws SQLException {
-        take(connection, DEQUEUE_BY_ID, Columns.uuids(connection, ids));
+        deleteQueued(connection, DEQUEUE_BY_ID, Columns.uuids(connection, ids));
     }
 
     private static int count(Connection connection) throws SQLException {
-        return Sql.first(connection, COUNT, row -> row.getInt(1), MOST).orElseThrow();
+        return Sql.first(connection, COUNT, row -> row.getInt(1), MAX_QUEUED).orElseThrow();
     }
 
-    private static int take(Connection connection, String sql, Object which) throws SQLException {
+    private static int deleteQueued(Connection connection, String sql, Object which) throws SQLException {
         List<DeferredDelete> batch = Sql.rows(connection, sql,
                 row -> new DeferredDelete(Columns.id(row, 1), row.getInt(2)), which);
         deleteBytes(connection, batch);
@@ -88,7 +88,7 @@ public final class DeferredDeletes {
         Set<ChunkId> left = batch.stream().map(DeferredDelete::id).collect(Collectors.toCollection(TreeSet::new));
         for (Map.Entry<Integer, Set<ChunkId>> partition : byPartition.entrySet()) {
             String table = ExpiryPartitions.table(partition.getKey());
-            if (isThere(connection, table)) {
+            if (exists(connection, table)) {
                 left.removeAll(deleteBytes(connection, partition.getValue(), table));
             }
         }
@@ -97,7 +97,7 @@ public final class DeferredDeletes {
         }
     }
 
-    private static boolean isThere(Connection connection, String table) throws SQLException {
+    private static boolean exists(Connection connection, String table) throws SQLException {
         return Sql.first(connection, EXISTS, row -> row.getBoolean(1), table).orElseThrow();
     }
 

@@ -32,15 +32,15 @@ final class ExpiryPartitions {
     private static final String CREATE = "SELECT apidrive.create_expiry_partition(?, ?)";
 
     /** A partition: the bytes of leases that end in [{@code starts}, {@code ends}). */
-    record ExpiryPartition(int number, Instant starts, Instant ends) {
-        boolean holds(Instant leasedUntil) {
+    record Partition(int number, Instant starts, Instant ends) {
+        boolean contains(Instant leasedUntil) {
             return !leasedUntil.isBefore(starts) && leasedUntil.isBefore(ends);
         }
     }
 
     private final Database database;
     private final Lease lease;
-    private volatile List<ExpiryPartition> cached = List.of();
+    private volatile List<Partition> cached = List.of();
 
     ExpiryPartitions(Database database, Lease lease) {
         this.database = database;
@@ -58,54 +58,54 @@ final class ExpiryPartitions {
     }
 
     /** Returns the expiry partition for a lease that ends at this time; empty if there is none. */
-    Optional<ExpiryPartition> at(Instant leasedUntil) {
-        Optional<ExpiryPartition> found = find(leasedUntil);
-        return found.isPresent() ? found : find(leasedUntil, refreshed());
+    Optional<Partition> at(Instant leasedUntil) {
+        Optional<Partition> found = find(leasedUntil);
+        return found.isPresent() ? found : find(leasedUntil, reload());
     }
 
     /** Returns the expiry partitions that ended at or before {@code now}, the oldest first. */
-    List<ExpiryPartition> due(Instant now) {
-        return refreshed().stream().filter(partition -> !partition.ends().isAfter(now)).toList();
+    List<Partition> expired(Instant now) {
+        return reload().stream().filter(partition -> !partition.ends().isAfter(now)).toList();
     }
 
     /**
      * Creates expiry partitions for leases that begin soon after {@code now}. If a transaction such as a dump uses the
      * table, it creates none; a later call does, and the existing ones last until then.
      */
-    void openAhead(Instant now) {
+    void createAhead(Instant now) {
         Instant wanted = now.plus(lease.lifetime()).plus(length().multipliedBy(AHEAD));
-        List<ExpiryPartition> partitions = refreshed();
+        List<Partition> partitions = reload();
         try {
-            for (Instant from = covered(partitions, now); from.isBefore(wanted); from = covered(partitions, now)) {
-                open(from, before(partitions, from, from.plus(length())));
-                partitions = refreshed();
+            for (Instant from = coveredUntil(partitions, now); from.isBefore(wanted); from = coveredUntil(partitions, now)) {
+                create(from, endOfGap(partitions, from, from.plus(length())));
+                partitions = reload();
             }
         } catch (SqlFailure failure) {
             if (!failure.is(SqlFailure.LOCK_NOT_AVAILABLE)) {
                 throw failure;
             }
             LOG.info("postponed creating expiry partitions: chunk_data is locked created_until={}",
-                    covered(partitions, now));
+                    coveredUntil(partitions, now));
         }
     }
 
     /** Returns the expiry partition like {@link #at}, but only from the cached list. */
-    Optional<ExpiryPartition> find(Instant leasedUntil) {
+    Optional<Partition> find(Instant leasedUntil) {
         return find(leasedUntil, cached);
     }
 
-    private static Optional<ExpiryPartition> find(Instant leasedUntil, List<ExpiryPartition> partitions) {
-        return partitions.stream().filter(partition -> partition.holds(leasedUntil)).findFirst();
+    private static Optional<Partition> find(Instant leasedUntil, List<Partition> partitions) {
+        return partitions.stream().filter(partition -> partition.contains(leasedUntil)).findFirst();
     }
 
     /**
      * Returns the time up to which partitions exist without a gap; the start of the current one if it is missing. Gaps
      * in the past do not count: a partition there would expire at once, and be dropped and created endlessly.
      */
-    private Instant covered(List<ExpiryPartition> partitions, Instant now) {
+    private Instant coveredUntil(List<Partition> partitions, Instant now) {
         long length = length().toMillis();
         Instant covered = Instant.ofEpochMilli(Math.floorDiv(now.toEpochMilli(), length) * length);
-        for (ExpiryPartition partition : partitions) {
+        for (Partition partition : partitions) {
             boolean adjoins = !partition.starts().isAfter(covered) || !partition.starts().isAfter(now);
             if (adjoins && partition.ends().isAfter(covered)) {
                 covered = partition.ends();
@@ -118,22 +118,22 @@ final class ExpiryPartitions {
      * Returns the end of a new partition: {@code until}, or the start of an existing partition before that. Such a
      * partition was created when the length was different.
      */
-    private static Instant before(List<ExpiryPartition> partitions, Instant from, Instant until) {
-        return partitions.stream().map(ExpiryPartition::starts)
+    private static Instant endOfGap(List<Partition> partitions, Instant from, Instant until) {
+        return partitions.stream().map(Partition::starts)
                 .filter(starts -> starts.isAfter(from) && starts.isBefore(until))
                 .min(Instant::compareTo).orElse(until);
     }
 
-    private void open(Instant starts, Instant ends) {
+    private void create(Instant starts, Instant ends) {
         database.inTransaction(connection -> {
             Sql.run(connection, SHORT_LOCKS);
             return Sql.run(connection, CREATE, starts, ends);
         });
     }
 
-    private List<ExpiryPartition> refreshed() {
-        List<ExpiryPartition> fresh = database.autocommit(connection -> Sql.rows(connection, LIST,
-                row -> new ExpiryPartition(row.getInt(1), Instants.instant(row, 2), Instants.instant(row, 3))));
+    private List<Partition> reload() {
+        List<Partition> fresh = database.autocommit(connection -> Sql.rows(connection, LIST,
+                row -> new Partition(row.getInt(1), Instants.instant(row, 2), Instants.instant(row, 3))));
         cached = fresh;
         return fresh;
     }

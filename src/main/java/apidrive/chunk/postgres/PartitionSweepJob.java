@@ -54,13 +54,13 @@ public final class PartitionSweepJob implements Job {
 
     @Override
     public Optional<Progress> progress() {
-        return Optional.ofNullable(progress).filter(reached -> reached.all() > 0);
+        return Optional.ofNullable(progress).filter(reached -> reached.total() > 0);
     }
 
     private Progress count(Instant now) {
         countedAt = now;
         long left = store.due(now);
-        long all = progress == null ? left : Math.max(left, progress.all());
+        long all = progress == null ? left : Math.max(left, progress.total());
         return new Progress(all - left, all, "chunks");
     }
 }

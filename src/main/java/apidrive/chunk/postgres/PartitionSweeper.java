@@ -85,13 +85,13 @@ final class PartitionSweeper {
      * table in use, and for the same one again only after a step that could do nothing.
      */
     boolean step(Instant now) {
-        partitions.openAhead(now);
+        partitions.createAhead(now);
         SqlFailure first = null;
         boolean hasWaited = false;
-        for (ExpiryPartitions.ExpiryPartition partition : partitions.due(now)) {
+        for (ExpiryPartitions.Partition partition : partitions.expired(now)) {
             boolean mayWait = !hasWaited && !timedOut.contains(partition.number());
             try {
-                if (database.inTransaction(connection -> work(connection, partition, now, mayWait))) {
+                if (database.inTransaction(connection -> sweep(connection, partition, now, mayWait))) {
                     return true;
                 }
             } catch (SqlFailure failure) {
@@ -116,9 +116,9 @@ final class PartitionSweeper {
      * Deletes or moves one batch of this expiry partition. Returns false if another process does this or has done it,
      * or a row is locked.
      */
-    private boolean work(Connection connection, ExpiryPartitions.ExpiryPartition partition, Instant now,
+    private boolean sweep(Connection connection, ExpiryPartitions.Partition partition, Instant now,
             boolean mayWait) throws SQLException {
-        if (!is(connection, TRY_LOCK, LOCK) || !is(connection, EXISTS, partition.number())) {
+        if (!queryBoolean(connection, TRY_LOCK, LOCK) || !queryBoolean(connection, EXISTS, partition.number())) {
             return false;
         }
         long deleted = deleteExpired(connection, partition, now);
@@ -126,7 +126,7 @@ final class PartitionSweeper {
             LOG.debug("chunks expired expiry_partition={} count={}", partition.number(), deleted);
             return true;
         }
-        int moved = carry(connection, partition, now);
+        int moved = moveLiveChunks(connection, partition, now);
         if (moved > 0) {
             LOG.debug("chunks moved expiry_partition={} count={}", partition.number(), moved);
             return true;
@@ -134,12 +134,12 @@ final class PartitionSweeper {
         return drop(connection, partition, mayWait);
     }
 
-    private static boolean is(Connection connection, String sql, Object value) throws SQLException {
+    private static boolean queryBoolean(Connection connection, String sql, Object value) throws SQLException {
         return Sql.first(connection, sql, row -> row.getBoolean(1), value).orElseThrow();
     }
 
     /** Deletes expired chunks and frees their slots; returns how many. */
-    private static long deleteExpired(Connection connection, ExpiryPartitions.ExpiryPartition partition, Instant now)
+    private static long deleteExpired(Connection connection, ExpiryPartitions.Partition partition, Instant now)
             throws SQLException {
         Count gone = Sql.first(connection, DELETE_EXPIRED, row -> new Count(row.getLong(1), row.getLong(2)),
                 partition.number(), now, DELETE_BATCH).orElseThrow();
@@ -156,13 +156,13 @@ final class PartitionSweeper {
         return !expired.isEmpty() && !PostgresInventory.delete(connection, expired).isEmpty();
     }
 
-    private int carry(Connection connection, ExpiryPartitions.ExpiryPartition partition, Instant now)
+    private int moveLiveChunks(Connection connection, ExpiryPartitions.Partition partition, Instant now)
             throws SQLException {
-        Optional<ExpiryPartitions.ExpiryPartition> target = target(connection, partition, now);
+        Optional<ExpiryPartitions.Partition> target = target(connection, partition, now);
         if (target.isEmpty()) {
             return 0;
         }
-        ExpiryPartitions.ExpiryPartition to = target.get();
+        ExpiryPartitions.Partition to = target.get();
         boolean isPinned = to.number() == ExpiryPartitions.PINNED;
         Instant from = to.starts().isAfter(now) ? to.starts() : now;
         String sql = MOVE.formatted(ExpiryPartitions.table(to.number()), ExpiryPartitions.table(partition.number()));
@@ -174,20 +174,20 @@ final class PartitionSweeper {
      * Returns the partition for one of the chunks that are still kept; empty if there is none, or if its expiry
      * partition does not exist yet.
      */
-    private Optional<ExpiryPartitions.ExpiryPartition> target(Connection connection,
-            ExpiryPartitions.ExpiryPartition partition, Instant now) throws SQLException {
+    private Optional<ExpiryPartitions.Partition> target(Connection connection,
+            ExpiryPartitions.Partition partition, Instant now) throws SQLException {
         return Sql.first(connection, ANY_LIVE, row -> row.getBoolean(1)
-                ? Optional.of(new ExpiryPartitions.ExpiryPartition(ExpiryPartitions.PINNED, now, now))
+                ? Optional.of(new ExpiryPartitions.Partition(ExpiryPartitions.PINNED, now, now))
                 : partitions.find(Instants.instant(row, 2)),
                 partition.number(), now).orElse(Optional.empty());
     }
 
-    private static boolean drop(Connection connection, ExpiryPartitions.ExpiryPartition partition, boolean mayWait)
+    private static boolean drop(Connection connection, ExpiryPartitions.Partition partition, boolean mayWait)
             throws SQLException {
         Sql.run(connection, mayWait ? LONG_LOCKS : SHORT_LOCKS);
         Sql.run(connection, LOCK_PARTITION.formatted(ExpiryPartitions.table(partition.number())));
         Sql.run(connection, SHORT_LOCKS);
-        boolean isDropped = is(connection, DROP, partition.number());
+        boolean isDropped = queryBoolean(connection, DROP, partition.number());
         if (isDropped) {
             LOG.info("expiry partition dropped number={} ended_at={}", partition.number(), partition.ends());
         }

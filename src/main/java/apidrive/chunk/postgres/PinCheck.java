@@ -49,7 +49,7 @@ public final class PinCheck implements Check {
     }
 
     @Override
-    public Page look(String after) {
+    public Page check(String after) {
         ChunkId from = after.isEmpty() ? ChunkId.LOWEST
                 : ChunkId.parse(after).orElseThrow(() -> MALFORMED.because("'" + after + "' is not a chunk's id"));
         List<Row> rows = database.inTransactionByIndex(connection -> Sql.rows(connection, CHECK,

@@ -25,7 +25,7 @@ import apidrive.wire.ChunkId;
  * again after the chunk was unblocked repairs every object that contains it.
  */
 public final class PostgresBlockList implements BlockList, Job {
-    public static final Duration BYTES_STAY = Duration.ofDays(1);
+    public static final Duration GRACE_PERIOD = Duration.ofDays(1);
     private static final Duration INTERVAL = Duration.ofSeconds(10);
     private static final int BATCH = 64;  // chunks per transaction: 4 MiB of dead rows
 
@@ -123,7 +123,7 @@ public final class PostgresBlockList implements BlockList, Job {
 
     /** Returns the number of chunks; their rows stay, marked as damaged. */
     private static int delete(Connection connection, Instant now) throws SQLException {
-        List<ChunkId> due = Columns.ids(connection, DUE, now.minus(BYTES_STAY), BATCH);
+        List<ChunkId> due = Columns.ids(connection, DUE, now.minus(GRACE_PERIOD), BATCH);
         if (!due.isEmpty()) {
             PinRows.lock(connection, due);
             Sql.run(connection, MARK, now, Columns.uuids(connection, due));

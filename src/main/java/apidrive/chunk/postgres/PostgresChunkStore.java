@@ -59,14 +59,14 @@ public final class PostgresChunkStore implements ChunkStore {
     @Override
     public List<PutResult> put(List<Put> puts, Lease.Term term) {
         Map<ChunkId, PreparedPut> batch = new TreeMap<>();  // ascending, which avoids deadlocks
-        Put.distinct(puts, term).forEach((id, put) -> batch.put(id, arrival(put)));
+        Put.distinct(puts, term).forEach((id, put) -> batch.put(id, prepare(put)));
         Function<Put, PutResult> results = batch.isEmpty() ? put -> null : store(batch, term);
         return puts.stream().map(put -> {
             if (!put.isAlive(term.now())) {
                 return PutResult.refused(CHUNK_NOT_FOUND);
             }
             Put merged = batch.get(put.chunk().id()).put();
-            return put.isOfSameBytes(merged) ? results.apply(put) : PutResult.refused(ID_TAKEN);
+            return put.hasSameBytes(merged) ? results.apply(put) : PutResult.refused(ID_TAKEN);
         }).toList();
     }
 
@@ -114,8 +114,8 @@ public final class PostgresChunkStore implements ChunkStore {
     }
 
     /** Creates the partitions that stores need. A node calls this before it serves requests. */
-    public void openAhead(Instant now) {
-        partitions.openAhead(now);
+    public void createPartitionsAhead(Instant now) {
+        partitions.createAhead(now);
     }
 
     /** Whether there is a partition for chunks that are stored at {@code term}. */
@@ -133,12 +133,12 @@ public final class PostgresChunkStore implements ChunkStore {
             return Optional.<Function<Put, PutResult>>empty();
         }).orElseGet(() -> database.inTransaction(connection -> {
             PutTransaction transaction = new PutTransaction(connection, term, slotCounter);
-            transaction.putAlone(batch);
+            transaction.putExclusively(batch);
             return transaction::result;
         }));
     }
 
-    private PreparedPut arrival(Put put) {
+    private PreparedPut prepare(Put put) {
         if (!put.pins().isEmpty()) {
             return new PreparedPut(put, ExpiryPartitions.PINNED);
         }

@@ -80,7 +80,7 @@ public final class PostgresInventory implements Inventory {
     }
 
     @Override
-    public List<InventoryEntry> held(Collection<ChunkId> ids, Instant now) {
+    public List<InventoryEntry> find(Collection<ChunkId> ids, Instant now) {
         return database.autocommit(connection ->
                 Sql.rows(connection, FIND, PostgresInventory::entry, Columns.uuids(connection, ids), now));
     }
@@ -88,13 +88,13 @@ public final class PostgresInventory implements Inventory {
     @Override
     public void merge(Collection<InventoryEntry> leases, Instant now) {
         database.inTransaction(connection -> {
-            LeaseRows.mergeHeld(connection, leases, now);
+            LeaseRows.mergeEntries(connection, leases, now);
             return null;
         });
     }
 
     @Override
-    public void checked(Collection<ChunkId> ids, Instant now) {
+    public void markVerified(Collection<ChunkId> ids, Instant now) {
         database.inTransaction(connection -> Sql.run(connection, MARK_VERIFIED, Columns.uuids(connection, ids), now));
     }
 
@@ -186,7 +186,7 @@ public final class PostgresInventory implements Inventory {
             size.addAndGet(row.getInt(3));
         }, Columns.uuids(connection, ids));
         if (!gone.isEmpty()) {
-            DeferredDeletes.leave(connection, gone);
+            DeferredDeletes.enqueue(connection, gone);
             SlotCounter.free(connection, gone.size(), size.get());
         }
         return gone.stream().map(DeferredDeletes.DeferredDelete::id).collect(Collectors.toSet());

@@ -51,7 +51,7 @@ public final class PostgresPins implements PinOwners {
     }
 
     @Override
-    public Instant silentSince(UUID pin, Instant now) {
+    public Instant markUnreachable(UUID pin, Instant now) {
         return database.inTransaction(connection -> {
             Sql.run(connection, MARK_UNREACHABLE, owner(pin), now);
             return Sql.first(connection, UNREACHABLE_SINCE, row -> Instants.instant(row, 1), owner(pin)).orElse(now);
@@ -59,7 +59,7 @@ public final class PostgresPins implements PinOwners {
     }
 
     @Override
-    public void answered(Collection<UUID> owners) {
+    public void markReachable(Collection<UUID> owners) {
         database.autocommit(connection -> Sql.run(connection, MARK_REACHABLE,
                 connection.createArrayOf("uuid", owners.stream().map(PostgresPins::owner).toArray())));
     }

@@ -108,7 +108,7 @@ public final class PostgresReleases implements Releases {
     }
 
     @Override
-    public void hasten(Instant now) {
+    public void expedite(Instant now) {
         database.inTransaction(connection -> Sql.run(connection, EXPEDITE, now, now));
     }
 
@@ -142,7 +142,7 @@ public final class PostgresReleases implements Releases {
             Sql.run(connection, DELETE_UNKNOWN, pins(connection, needed));
             Sql.run(connection, INSERT_UNKNOWN, runningTime, pins(connection, unknown));
             schedule(connection, rows(connection, UNKNOWN_FOR_LONG, pins(connection, unknown),
-                    runningTime.minus(UNKNOWN_KEPT)), now);
+                    runningTime.minus(UNKNOWN_PIN_RETENTION)), now);
             return released;
         });
     }
@@ -158,15 +158,15 @@ public final class PostgresReleases implements Releases {
     }
 
     @Override
-    public void sent(Collection<UUID> pins) {
+    public void markSent(Collection<UUID> pins) {
         database.inTransaction(connection -> Sql.run(connection, SENT, pins(connection, pins)));
     }
 
     @Override
-    public int forget(Instant now, int limit) {
+    public int purge(Instant now, int limit) {
         return database.inTransactionByIndex(connection -> {
             Sql.run(connection, SET_BACK, now, now, now.plus(SEARCH_AGAIN));
-            return Sql.run(connection, PURGE, now.minus(REMEMBERED), limit);
+            return Sql.run(connection, PURGE, now.minus(RETENTION), limit);
         });
     }
 
@@ -175,7 +175,7 @@ public final class PostgresReleases implements Releases {
         return database.inTransactionByIndex(connection -> {
             List<ChunkId> chunks = Columns.ids(connection, CHUNKS, pin, limit);
             if (chunks.size() < limit) {
-                searched(connection, pin, now);
+                markSearched(connection, pin, now);
             }
             return new Freed(chunks.isEmpty() ? Set.of() : free(connection, pin, chunks), chunks.size() == limit);
         });
@@ -193,7 +193,7 @@ public final class PostgresReleases implements Releases {
         return free.isEmpty() ? free : PostgresInventory.delete(connection, free);
     }
 
-    private static void searched(Connection connection, UUID pin, Instant now) throws SQLException {
+    private static void markSearched(Connection connection, UUID pin, Instant now) throws SQLException {
         Sql.run(connection, SEARCHED, now.minus(SEARCH_SOON), (double) SEARCH_SOON.toSeconds(),
                 (double) SEARCH_AGAIN.toSeconds(), now.minus(SEARCH_AGAIN), pin);
     }

@@ -47,7 +47,7 @@ final class PutTransaction {
     private static final String DELETE_BYTES = "DELETE FROM apidrive.chunk_data WHERE id = ?";
 
     /** The row of a chunk that is stored again. */
-    private record Known(Digest digest, int copies, Instant leasedUntil, boolean isDamaged, int size) {
+    private record ExistingRow(Digest digest, int copies, Instant leasedUntil, boolean isDamaged, int size) {
     }
 
     private final Connection connection;
@@ -71,24 +71,24 @@ final class PutTransaction {
     boolean put(Map<ChunkId, PreparedPut> requested) throws SQLException {
         Map<ChunkId, PreparedPut> batch = new TreeMap<>(unreleased(requested));
         while (!batch.isEmpty()) {
-            ChunkInserter.Inserted fresh = inserter.insertBesideOthers(batch.values());
-            if (!fresh.isCounted() || !slotCounter.hasRoomBeside(fresh.used())) {
+            ChunkInserter.Inserted fresh = inserter.insertConcurrently(batch.values());
+            if (!fresh.isCounted() || !slotCounter.allowsConcurrentInserts(fresh.used())) {
                 return false;
             }
             store(fresh.ids(), batch);
             batch.keySet().removeAll(fresh.ids());
-            storeKnown(batch);
-            owe(batch.values().stream().filter(prepared -> results.containsKey(prepared.id())));
+            updateExisting(batch);
+            insertHints(batch.values().stream().filter(prepared -> results.containsKey(prepared.id())));
             batch.keySet().removeAll(results.keySet());  // those left were deleted meanwhile, and are inserted again
         }
         return true;
     }
 
     /** Stores chunks like {@link #put}, but while no other transaction adds any, so that the last slot can be used. */
-    void putAlone(Map<ChunkId, PreparedPut> requested) throws SQLException {
+    void putExclusively(Map<ChunkId, PreparedPut> requested) throws SQLException {
         Map<ChunkId, PreparedPut> batch = unreleased(requested);
-        SlotCounter.Permit permit = slotCounter.enterAlone(connection);
-        Set<ChunkId> known = known(batch.keySet()).keySet();
+        SlotCounter.Permit permit = slotCounter.acquireExclusive(connection);
+        Set<ChunkId> known = selectExisting(batch.keySet()).keySet();
         List<PreparedPut> fresh = new ArrayList<>();
         for (PreparedPut prepared : batch.values()) {
             if (known.contains(prepared.id())) {
@@ -108,11 +108,11 @@ final class PutTransaction {
         }
         Map<ChunkId, PreparedPut> others = new TreeMap<>(batch);
         others.keySet().retainAll(known);
-        storeKnown(others);
+        updateExisting(others);
         if (!results.keySet().containsAll(known)) {
             throw new SQLException("a chunk was deleted while it was stored again", SqlFailure.SERIALIZATION_FAILURE);
         }
-        owe(batch.values().stream());
+        insertHints(batch.values().stream());
     }
 
     /** Returns the result of a put, which may have been merged with others of the same chunk. */
@@ -139,42 +139,42 @@ final class PutTransaction {
         inserter.insertBytes(some);
         PinRows.insert(connection, pins(some));
         ObjectTable.save(connection, objects(some));
-        some.forEach(prepared -> results.put(prepared.id(), PutResult.kept(prepared.put().leasedUntil())));
+        some.forEach(prepared -> results.put(prepared.id(), PutResult.stored(prepared.put().leasedUntil())));
     }
 
     /** Updates known chunks. A chunk that was deleted meanwhile gets no result. */
-    private void storeKnown(Map<ChunkId, PreparedPut> batch) throws SQLException {
+    private void updateExisting(Map<ChunkId, PreparedPut> batch) throws SQLException {
         if (batch.isEmpty()) {
             return;
         }
-        Map<ChunkId, Known> known = known(batch.keySet());
+        Map<ChunkId, ExistingRow> known = selectExisting(batch.keySet());
         List<PreparedPut> adding = new ArrayList<>();
-        for (Map.Entry<ChunkId, Known> entry : known.entrySet()) {
+        for (Map.Entry<ChunkId, ExistingRow> entry : known.entrySet()) {
             PreparedPut prepared = batch.get(entry.getKey());
-            Known row = entry.getValue();
+            ExistingRow row = entry.getValue();
             if (row.isDamaged()) {  // the digest may be what is damaged
                 repair(prepared, row);
                 adding.add(prepared);
             } else if (!row.digest().equals(prepared.chunk().digest())) {
                 results.put(prepared.id(), PutResult.refused(ID_TAKEN));
-            } else if (prepared.put().adds(row.copies(), row.leasedUntil())) {
+            } else if (prepared.put().changesRow(row.copies(), row.leasedUntil())) {
                 adding.add(prepared);
             } else {
-                results.put(prepared.id(), PutResult.kept(row.leasedUntil()));
+                results.put(prepared.id(), PutResult.stored(row.leasedUntil()));
             }
         }
         merge(adding);
         Set<ChunkId> left = new HashSet<>(known.keySet());
         left.removeAll(results.keySet());
         if (!left.isEmpty()) {  // another put added the same meanwhile
-            known(left).forEach((id, row) -> results.put(id, PutResult.kept(row.leasedUntil())));
+            selectExisting(left).forEach((id, row) -> results.put(id, PutResult.stored(row.leasedUntil())));
         }
     }
 
     private void merge(List<PreparedPut> adding) throws SQLException {
         if (!adding.isEmpty()) {
             LeaseRows.merge(connection, adding.stream().map(PreparedPut::put).toList(), Instant.EPOCH)
-                    .forEach((id, until) -> results.put(id, PutResult.kept(until)));
+                    .forEach((id, until) -> results.put(id, PutResult.stored(until)));
             List<PreparedPut> known = adding.stream().filter(prepared -> results.containsKey(prepared.id())).toList();
             PinRows.add(connection, pins(known));
             ObjectTable.save(connection, objects(known));
@@ -191,22 +191,22 @@ final class PutTransaction {
                 .flatMap(one -> one.put().object().stream()).toList();
     }
 
-    private Map<ChunkId, Known> known(Collection<ChunkId> ids) throws SQLException {
-        Map<ChunkId, Known> known = new TreeMap<>();
+    private Map<ChunkId, ExistingRow> selectExisting(Collection<ChunkId> ids) throws SQLException {
+        Map<ChunkId, ExistingRow> known = new TreeMap<>();
         Sql.each(connection, SELECT_ALL,
-                row -> known.put(Columns.id(row, 1), new Known(Digest.ofBytes(row.getBytes(2)),
+                row -> known.put(Columns.id(row, 1), new ExistingRow(Digest.ofBytes(row.getBytes(2)),
                 row.getInt(3), Instants.instant(row, 4), row.getBoolean(5), row.getInt(6))),
                 Columns.uuids(connection, ids));
         return known;
     }
 
     /** Records which nodes lack a copy of the stored chunks. */
-    private void owe(Stream<PreparedPut> batch) throws SQLException {
-        inserter.owe(batch.filter(one -> !one.put().owed().isEmpty()
+    private void insertHints(Stream<PreparedPut> batch) throws SQLException {
+        inserter.insertHints(batch.filter(one -> !one.put().hints().isEmpty()
                 && results.get(one.id()).refusal().isEmpty()).toList());
     }
 
-    private void repair(PreparedPut prepared, Known row) throws SQLException {
+    private void repair(PreparedPut prepared, ExistingRow row) throws SQLException {
         Sql.run(connection, REPAIR, prepared.expiryPartition(), prepared.chunk().digest().bytes(),
                 prepared.chunk().size(),
                 prepared.id().uuid());

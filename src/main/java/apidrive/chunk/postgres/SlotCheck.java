@@ -36,7 +36,7 @@ public final class SlotCheck implements Check {
     }
 
     @Override
-    public Page look(String after) {
+    public Page check(String after) {
         Count count = database.autocommit(SlotCheck::count);
         List<Finding> findings = count.isEqual() ? List.of() : List.of(new Finding(Finding.Kind.SLOTS_UNEQUAL, "slots",
                 count.used() + " slots with " + count.usedBytes() + " bytes are counted, " + count.chunks()
@@ -47,7 +47,7 @@ public final class SlotCheck implements Check {
 
     private void repair() {
         database.inTransaction(connection -> {
-            SlotCounter.lockAlone(connection);
+            SlotCounter.lockExclusively(connection);
             Count count = count(connection);
             SlotCounter.free(connection, count.used() - count.chunks(), count.usedBytes() - count.bytes());
             return null;

@@ -49,13 +49,13 @@ final class SlotCounter {
      * Whether a transaction that holds the shared lock may commit after it added at most MAX_PUT chunks. {@code used}
      * is the sum that it read afterwards. Closer to the limit, only one transaction at a time may add chunks.
      */
-    boolean hasRoomBeside(long used) {
+    boolean allowsConcurrentInserts(long used) {
         return used + MARGIN <= total;
     }
 
     /** Waits for every other transaction that adds chunks. Returns the permission to use all free slots. */
-    Permit enterAlone(Connection connection) throws SQLException {
-        lockAlone(connection);
+    Permit acquireExclusive(Connection connection) throws SQLException {
+        lockExclusively(connection);
         return new Permit(claim(connection), Math.max(0, total - used(connection)));
     }
 
@@ -87,7 +87,7 @@ final class SlotCounter {
     }
 
     /** Waits for every other transaction that adds, and keeps new ones out until this one ends. */
-    static void lockAlone(Connection connection) throws SQLException {
+    static void lockExclusively(Connection connection) throws SQLException {
         Sql.run(connection, LOCK_EXCLUSIVE, LOCK);
     }
 }

@@ -83,7 +83,7 @@ public final class NetworkView {
 
     /** Returns the replicas of the chunk in order of preference, followed by their substitutes. */
     public List<ServerUrl> ranking(ChunkId id) {
-        return placement.ranking(placement.part(id)).stream().map(urls::get).filter(Objects::nonNull).toList();
+        return placement.ranking(placement.partition(id)).stream().map(urls::get).filter(Objects::nonNull).toList();
     }
 
     public boolean lists(ServerUrl server) {

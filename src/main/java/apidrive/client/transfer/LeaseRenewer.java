@@ -50,7 +50,7 @@ public final class LeaseRenewer {
         this.transfer = transfer;
         this.progress = progress;
         this.fallback = new NetworkFallback(http, manifest, extraServers, this::server);
-        for (URI place : manifest.places()) {
+        for (URI place : manifest.endpoints()) {
             Optional<ServerUrl> url = ServerUrl.ofRetrieve(place);
             Server server = url.map(this::server)
                     .orElseGet(() -> new Server(place.toString(), transfer.patience(), progress::printNote));
@@ -69,7 +69,7 @@ public final class LeaseRenewer {
         for (int place = 0; place < servers.size(); place++) {
             int current = place;
             int[] orders = IntStream.range(0, manifest.count())
-                    .filter(order -> IntStream.of(manifest.placesOf(order)).anyMatch(one -> one == current)).toArray();
+                    .filter(order -> IntStream.of(manifest.endpointsOf(order)).anyMatch(one -> one == current)).toArray();
             for (int from = 0; from < orders.length; from += BATCH_SIZE) {
                 int[] batch = IntStream.of(orders).skip(from).limit(BATCH_SIZE).toArray();
                 if (!renewBatch(place, batch, permits)) {
@@ -128,7 +128,7 @@ public final class LeaseRenewer {
 
     /** Renews a batch and waits for the answer. Returns false if the server has no renew route. */
     private boolean renewBatch(int place, int[] orders, Semaphore permits) throws InterruptedException {
-        Optional<ServerUrl> url = ServerUrl.ofRetrieve(manifest.places().get(place));
+        Optional<ServerUrl> url = ServerUrl.ofRetrieve(manifest.endpoints().get(place));
         if (url.isEmpty()) {
             return false;
         }
@@ -162,7 +162,7 @@ public final class LeaseRenewer {
     }
 
     private Candidates only(int place) {
-        return Candidates.leastBusyOf(List.of(new Candidate(servers.get(place), place, manifest.places().get(place))));
+        return Candidates.leastBusyOf(List.of(new Candidate(servers.get(place), place, manifest.endpoints().get(place))));
     }
 
     private synchronized void recordResult(int order, Document result) {

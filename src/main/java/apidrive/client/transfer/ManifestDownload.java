@@ -41,7 +41,7 @@ public final class ManifestDownload {
         this.progress = progress;
         this.fallback = new NetworkFallback(http, manifest, extraServers,
                 url -> new Server(url.toString(), transfer.patience(), progress::printNote));
-        for (URI place : manifest.places()) {
+        for (URI place : manifest.endpoints()) {
             Optional<ServerUrl> url = ServerUrl.ofRetrieve(place);
             Server server = new Server(url.map(ServerUrl::toString).orElse(place.toString()), transfer.patience(),
                     progress::printNote);
@@ -80,8 +80,8 @@ public final class ManifestDownload {
 
     private Candidates candidates(int order) {
         List<Candidate> all = new ArrayList<>();
-        for (int place : manifest.placesOf(order)) {
-            all.add(new Candidate(servers.get(place), place, manifest.places().get(place)));
+        for (int place : manifest.endpointsOf(order)) {
+            all.add(new Candidate(servers.get(place), place, manifest.endpoints().get(place)));
         }
         return Candidates.leastBusyOf(all);
     }

@@ -60,7 +60,7 @@ final class NetworkFallback {
     synchronized CompletableFuture<Optional<NetworkView>> network() {
         if (network == null) {
             List<ServerUrl> known = new ArrayList<>();
-            manifest.places().forEach(place -> ServerUrl.ofRetrieve(place).ifPresent(known::add));
+            manifest.endpoints().forEach(place -> ServerUrl.ofRetrieve(place).ifPresent(known::add));
             Collections.shuffle(known);
             Set<ServerUrl> seeds = new LinkedHashSet<>(extraServers);
             known.stream().limit(MAX_DISCOVERY_SERVERS).forEach(seeds::add);

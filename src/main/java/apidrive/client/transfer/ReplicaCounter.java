@@ -65,7 +65,7 @@ public final class ReplicaCounter {
         this.fallback = new NetworkFallback(http, manifest, extraServers,
                 url -> new Server(url.toString(), transfer.patience(), progress::printNote));
         this.live = new byte[manifest.count()];
-        manifest.places().forEach(this::place);
+        manifest.endpoints().forEach(this::place);
     }
 
     /** Counts the copies that the manifest lists, then searches the network until each chunk has {@code wanted}. */

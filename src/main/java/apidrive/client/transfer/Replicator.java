@@ -148,7 +148,7 @@ public final class Replicator {
 
     private List<ServerUrl> named(List<ServerUrl> extraServers) {
         Set<ServerUrl> named = new LinkedHashSet<>();
-        manifest.places().forEach(place -> ServerUrl.ofRetrieve(place).ifPresent(named::add));
+        manifest.endpoints().forEach(place -> ServerUrl.ofRetrieve(place).ifPresent(named::add));
         named.addAll(extraServers);
         return List.copyOf(named);
     }

@@ -123,7 +123,7 @@ public final class Accounts {
                         draft.isGroup(), draft.isAdministrator());
         Spaces.create(connection, name, id.orElseThrow(() -> NAME_TAKEN.because("the name '" + name + "' is in use")));
         setEmail(connection, id.get(), draft.email());
-        Audit.done(connection, actor, draft.isGroup() ? "create-group" : "create-account",
+        Audit.recordSuccess(connection, actor, draft.isGroup() ? "create-group" : "create-account",
                 name + (draft.isAdministrator() ? " administrator" : ""));
         return lock(connection, name);
     }
@@ -143,11 +143,11 @@ public final class Accounts {
             Sql.run(connection, UPDATE, Account.label(update.displayName().orElse(account.displayName())),
                     isAdministrator, isDisabled, account.id());
             if (isDisabled) {
-                Sessions.endAll(connection, account.id());
+                Sessions.signOutAll(connection, account.id());
                 Shares.deleteAnonymous(connection, account.id());
             }
             Shares.deleteUnauthorized(connection, account.id());
-            Audit.done(connection, actor, "change-account",
+            Audit.recordSuccess(connection, actor, "change-account",
                     account.name() + " administrator=" + isAdministrator + " disabled=" + isDisabled);
             return null;
         });
@@ -164,7 +164,7 @@ public final class Accounts {
             if (account.hasPassword()) {
                 Passwords.deleteLinks(connection, account.id());
             }
-            Audit.done(connection, actor, "change-email", account.name());
+            Audit.recordSuccess(connection, actor, "change-email", account.name());
             return null;
         });
     }
@@ -184,7 +184,7 @@ public final class Accounts {
             Account account = find(connection, BY_NAME, name);
             Spaces.delete(connection, account.name());
             Shares.deleteAllOf(connection, account.id());
-            Audit.done(connection, actor, "delete-account", account.name());
+            Audit.recordSuccess(connection, actor, "delete-account", account.name());
             return Sql.run(connection, DELETE, account.id());
         });
     }
@@ -202,7 +202,7 @@ public final class Accounts {
             }
             Sql.run(connection, isMember ? ADD_MEMBER : REMOVE_MEMBER, member.id(), group.id());
             Shares.deleteUnauthorized(connection, member.id());
-            Audit.done(connection, actor, isMember ? "add-member" : "remove-member",
+            Audit.recordSuccess(connection, actor, isMember ? "add-member" : "remove-member",
                     group.name() + " " + member.name());
             return null;
         });

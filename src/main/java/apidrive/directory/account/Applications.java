@@ -53,7 +53,7 @@ public final class Applications {
             if (Sql.rows(connection, OF_OWNER, row -> true, owner).size() >= MAX_PER_ACCOUNT) {
                 throw FORBIDDEN.because("you have " + MAX_PER_ACCOUNT + " applications; delete some");
             }
-            Audit.done(connection, actor, "create-application", application.name());
+            Audit.recordSuccess(connection, actor, "create-application", application.name());
             return Sql.run(connection, INSERT, application.id(), owner, application.name(),
                     application.hash().orElse(null), application.redirectUris().toArray(String[]::new));
         });
@@ -62,7 +62,7 @@ public final class Applications {
     /** Saves the name and the redirect URIs. */
     public void update(Application application, Audit.Actor actor) {
         database.inTransaction(connection -> {
-            Audit.done(connection, actor, "change-application", application.name());
+            Audit.recordSuccess(connection, actor, "change-application", application.name());
             return Sql.run(connection, UPDATE, application.name(), application.redirectUris().toArray(String[]::new),
                     application.id());
         });
@@ -71,7 +71,7 @@ public final class Applications {
     /** Deletes an application and all its grants. */
     public void delete(Application application, Audit.Actor actor) {
         database.inTransaction(connection -> {
-            Audit.done(connection, actor, "delete-application", application.name());
+            Audit.recordSuccess(connection, actor, "delete-application", application.name());
             return Sql.run(connection, DELETE, application.id());
         });
     }

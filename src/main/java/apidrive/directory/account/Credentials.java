@@ -68,7 +68,7 @@ public final class Credentials {
         }
         return database.inTransaction(connection -> {
             Sessions.lock(connection, session);
-            Audit.done(connection, actor, "make-" + draft.kind().text(), draft.name());
+            Audit.recordSuccess(connection, actor, "make-" + draft.kind().text(), draft.name());
             return create(connection, draft);
         });
     }
@@ -96,18 +96,18 @@ public final class Credentials {
     /** Deletes a credential of this account, or of the node, and ends its sessions. Throws NOT_FOUND. */
     public void revoke(Optional<UUID> account, UUID id, Audit.Actor actor) {
         database.inTransaction(connection -> {
-            Audit.done(connection, actor, "revoke-token",
+            Audit.recordSuccess(connection, actor, "revoke-token",
                     delete(connection, account, id).orElseThrow(() -> NOT_FOUND.because("there is no token " + id)));
             return null;
         });
     }
 
     /** Deletes a link; returns false if another request has used it meanwhile. */
-    static boolean useUp(Connection connection, Credential link) throws SQLException {
+    static boolean consume(Connection connection, Credential link) throws SQLException {
         return delete(connection, link.identity().account(), link.id()).isPresent();
     }
 
-    void deleteEnded() {
+    void deleteExpired() {
         database.autocommit(connection -> Sql.run(connection, DELETE_ENDED));
     }
 

@@ -69,7 +69,7 @@ public final class Passwords {
         String name = new Accounts(database).findByEmail(typedName).map(Account::name)
                 .or(() -> Account.parseEmail(typedName)).or(() -> Account.parseName(typedName)).orElse("");
         return check(name, password, device.client()).flatMap(stored -> database.inTransaction(connection -> {
-            Audit.done(connection, new Audit.Actor(name, device.client()), "sign-in", "by password");
+            Audit.recordSuccess(connection, new Audit.Actor(name, device.client()), "sign-in", "by password");
             return Sessions.open(connection, name, stored.account(), stored.id(), device);
         })).orElseThrow(() -> UNAUTHENTICATED.because("the name or the password is wrong"));
     }
@@ -124,7 +124,7 @@ public final class Passwords {
             Sessions.lock(connection, identity.session().orElseThrow());
             UUID id = insert(connection, account, hash);
             Sql.run(connection, MOVE_SESSION, id, identity.session().orElseThrow());
-            Audit.done(connection, new Audit.Actor(account.name(), client), "change-password", account.name());
+            Audit.recordSuccess(connection, new Audit.Actor(account.name(), client), "change-password", account.name());
             return Sql.run(connection, DELETE_OLD, account.id(), id);
         });
     }
@@ -138,7 +138,7 @@ public final class Passwords {
             }
             Instant end = clock.instant().plus(account.hasPassword() ? RESET_LIFETIME : INVITATION_LIFETIME);
             deleteLinks(connection, account.id());
-            Audit.done(connection, actor, "make-password-link", account.name());
+            Audit.recordSuccess(connection, actor, "make-password-link", account.name());
             return new Link(Credentials.create(connection, new Credential.Draft(Optional.of(account.id()),
                     Credential.Kind.LINK, account.name(), false, Optional.of(end))), end);
         });
@@ -161,14 +161,14 @@ public final class Passwords {
         String hash = hash(password);
         return database.inTransaction(connection -> {
             Account account = Accounts.lock(connection, link.identity().name());
-            if (account.isDisabled() || !Credentials.useUp(connection, link)) {
+            if (account.isDisabled() || !Credentials.consume(connection, link)) {
                 throw linkEnded();
             }
             // Deleting the password ends its sessions, and waits for tokens that they are creating.
             // The next statement deletes those too.
             Sql.run(connection, DELETE_OLD, account.id(), link.id());
             Sql.run(connection, DELETE_ALL, account.id());
-            Audit.done(connection, new Audit.Actor(account.name(), device.client()), "set-password", account.name());
+            Audit.recordSuccess(connection, new Audit.Actor(account.name(), device.client()), "set-password", account.name());
             return open(connection, account, hash, device);
         });
     }

@@ -31,8 +31,8 @@ public final class SessionExpiry implements Job {
 
     @Override
     public Duration step(Instant now) {
-        new Credentials(database).deleteEnded();
-        new Sessions(database).deleteEnded();
+        new Credentials(database).deleteExpired();
+        new Sessions(database).deleteExpired();
         throttle.deleteOld(now);
         return INTERVAL;
     }

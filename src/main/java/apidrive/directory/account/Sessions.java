@@ -88,10 +88,10 @@ public final class Sessions {
                 .filter(found -> found.identity().account().isEmpty() && found.identity().isAdministrator())
                 .flatMap(found -> database.inTransaction(connection -> {
                     boolean isLink = found.kind() == Credential.Kind.LINK;
-                    if (isLink && !Credentials.useUp(connection, found)) {
+                    if (isLink && !Credentials.consume(connection, found)) {
                         return Optional.empty();
                     }
-                    Audit.done(connection, new Audit.Actor(found.name(), device.client()), "sign-in",
+                    Audit.recordSuccess(connection, new Audit.Actor(found.name(), device.client()), "sign-in",
                             "by " + found.kind().text());
                     return open(connection, found.name(), null, isLink ? null : found.id(), device);
                 }));
@@ -155,11 +155,11 @@ public final class Sessions {
     }
 
     /** Ends a session of this account, or one without an account. Returns false if there is no such session. */
-    public boolean end(Optional<UUID> account, UUID id, Audit.Actor actor) {
+    public boolean signOut(Optional<UUID> account, UUID id, Audit.Actor actor) {
         return database.inTransaction(connection -> {
             boolean isEnded = Sql.run(connection, DELETE, id, account.orElse(null)) == 1;
             if (isEnded) {
-                Audit.done(connection, actor, "sign-out", actor.name());
+                Audit.recordSuccess(connection, actor, "sign-out", actor.name());
             }
             return isEnded;
         });
@@ -172,11 +172,11 @@ public final class Sessions {
         }
     }
 
-    static void endAll(Connection connection, UUID account) throws SQLException {
+    static void signOutAll(Connection connection, UUID account) throws SQLException {
         Sql.run(connection, DELETE_ALL, account);
     }
 
-    void deleteEnded() {
+    void deleteExpired() {
         database.autocommit(connection -> Sql.run(connection, DELETE_ENDED));
     }
 

@@ -88,7 +88,7 @@ public final class DumpJob implements Job {
                 Label label = new Label("application/octet-stream", Optional.empty());
                 try (InputStream in = Files.newInputStream(file)) {
                     ObjectPins.Stored dump = writer.write(in, StorePreconditions.NONE, label, writeConcern, () -> { },
-                            pins.keeper(Optional.of(LIFETIME), Uploader.unknown()));
+                            pins.committer(Optional.of(LIFETIME), Uploader.unknown()));
                     list.add(dump.object().id(), url, now);
                     stored.add(dump.pin());
                 }

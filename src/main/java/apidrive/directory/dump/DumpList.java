@@ -70,7 +70,7 @@ public final class DumpList implements PeerRoute {
     }
 
     /** Asks a node, which need not know the caller, for the dumps that it remembers, the newest first. */
-    public static List<Stored> ask(PeerClient client, URI node) {
+    public static List<Stored> fetch(PeerClient client, URI node) {
         byte[] answer = client.call(node, PATH, Format.BSON.write(new Document()), TIMEOUT, MAX_BYTES);
         return Format.BSON.readDocument(answer).get("Dumps", List.class).orElse(List.of()).stream()
                 .map(dump -> Stored.of((Document) dump)).toList();
@@ -79,7 +79,7 @@ public final class DumpList implements PeerRoute {
     /** Asks a peer whether it has heard of a directory that was restored in place of this node. */
     public boolean knowsSuccessor(NodeId peer) {
         long own = epoch();
-        return ask(client, network.url(peer).orElseThrow()).stream()
+        return fetch(client, network.url(peer).orElseThrow()).stream()
                 .anyMatch(dump -> dump.node().equals(network.self().uuid()) && dump.epoch() > own);
     }
 
@@ -118,7 +118,7 @@ public final class DumpList implements PeerRoute {
     }
 
     @Override
-    public int mostBytes() {
+    public int maxBytes() {
         return MAX_BYTES;
     }
 

@@ -43,21 +43,21 @@ public final class TreeCheck implements Check {
     }
 
     @Override
-    public Page look(String after) {
+    public Page check(String after) {
         TreeCursor cursor = TreeCursor.parse(after);
         TreeScan scan = new TreeScan(reader, PAGE, TIME_LIMIT);
         boolean isEnd = false;
         while (!isEnd && scan.hasRoom()) {
-            List<PinnedObjects.Kept> some = objects.after(cursor.after(), OBJECTS);
+            List<PinnedObjects.PinnedObject> some = objects.after(cursor.after(), OBJECTS);
             isEnd = some.size() < OBJECTS;
-            for (PinnedObjects.Kept object : some) {
+            for (PinnedObjects.PinnedObject object : some) {
                 if (!scan.hasRoom()) {
                     isEnd = false;
                     break;
                 }
                 cursor = scan.add(object, cursor);
             }
-            isEnd &= cursor.isWhole();
+            isEnd &= cursor.isBetweenObjects();
         }
         return page(scan, isEnd ? Optional.empty() : Optional.of(cursor.text()));
     }
@@ -65,12 +65,12 @@ public final class TreeCheck implements Check {
     private Page page(TreeScan scan, Optional<String> next) {
         Set<ChunkId> all = new HashSet<>();
         scan.byObject().values().forEach(some -> all.addAll(some.keySet()));
-        ReplicaLocator.Answer locations = locator.of(all);
+        ReplicaLocator.Locations locations = locator.locate(all);
         Instant now = clock.instant();
         List<Finding> findings = new ArrayList<>();
         long unknown = scan.unknown();
-        for (Map.Entry<PinnedObjects.Kept, Map<ChunkId, String>> one : scan.byObject().entrySet()) {
-            TreeFindings.Doubts some = treeFindings.of(one.getKey(), one.getValue(), scan.broken(), locations, now);
+        for (Map.Entry<PinnedObjects.PinnedObject, Map<ChunkId, String>> one : scan.byObject().entrySet()) {
+            TreeFindings.Result some = treeFindings.check(one.getKey(), one.getValue(), scan.broken(), locations, now);
             unknown += some.unknown();
             if (!some.findings().isEmpty()) {
                 String name = objects.name(one.getKey().pin());
@@ -79,6 +79,6 @@ public final class TreeCheck implements Check {
                 }
             }
         }
-        return new Page(scan.checked(), unknown, findings, next, locations.silent());
+        return new Page(scan.checked(), unknown, findings, next, locations.unreachable());
     }
 }

@@ -21,7 +21,7 @@ record TreeCursor(long leaf, Optional<ChunkId> root, UUID after) {
     private static final UUID LOWEST = new UUID(0, 0);
 
     /** Returns the cursor after the object with this pin. */
-    static TreeCursor behind(UUID pin) {
+    static TreeCursor afterObject(UUID pin) {
         return new TreeCursor(0, Optional.empty(), pin);
     }
 
@@ -42,7 +42,7 @@ record TreeCursor(long leaf, Optional<ChunkId> root, UUID after) {
     }
 
     /** Whether no object has been checked in part. */
-    boolean isWhole() {
+    boolean isBetweenObjects() {
         return root.isEmpty();
     }
 

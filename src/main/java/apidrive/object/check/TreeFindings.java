@@ -34,7 +34,7 @@ public final class TreeFindings {
      *
      * @param unknown number of chunks that may be missing: a node that may have them does not answer
      */
-    record Doubts(List<Finding> findings, long unknown) {
+    record Result(List<Finding> findings, long unknown) {
     }
 
     private final ReplicatedChunks chunks;
@@ -51,8 +51,8 @@ public final class TreeFindings {
      * Checks the chunks of one object. {@code positions} describes their positions in the tree; {@code broken} are
      * chunks that are not valid in their position.
      */
-    Doubts of(PinnedObjects.Kept object, Map<ChunkId, String> positions, Set<ChunkId> broken,
-            ReplicaLocator.Answer locations,
+    Result check(PinnedObjects.PinnedObject object, Map<ChunkId, String> positions, Set<ChunkId> broken,
+            ReplicaLocator.Locations locations,
             Instant now) {
         boolean isSettled = object.storedAt().isBefore(now.minus(SETTLE_TIME));
         Set<ChunkId> unpinned = isSettled ? pins.lacking(object.pin(), positions.keySet()) : Set.of();
@@ -61,10 +61,10 @@ public final class TreeFindings {
         for (Map.Entry<ChunkId, String> entry : positions.entrySet()) {
             ChunkId id = entry.getKey();
             String position = entry.getValue();
-            Set<NodeId> present = locations.keepers().get(id);
+            Set<NodeId> present = locations.present().get(id);
             Set<NodeId> lacking = locations.lacking().get(id);
             if (present.isEmpty()) {
-                Optional<Boolean> exists = locations.silent().isEmpty() ? isThere(id) : Optional.empty();
+                Optional<Boolean> exists = locations.unreachable().isEmpty() ? exists(id) : Optional.empty();
                 unknown += exists.isEmpty() ? 1 : 0;
                 exists.filter(found -> !found).ifPresent(gone -> findings.add(finding(Finding.Kind.CHUNK_MISSING, id,
                         position + " is missing on all servers", null)));
@@ -74,18 +74,18 @@ public final class TreeFindings {
             if (isSettled && !lacking.isEmpty()) {
                 findings.add(finding(Finding.Kind.COPIES_MISSING, id,
                         position + " is missing on " + lacking.size() + " of its servers",
-                        repairs.canMake(lacking, present) ? () -> repairs.make(id, lacking, present) : null));
+                        repairs.canRepair(lacking, present) ? () -> repairs.request(id, lacking, present) : null));
             }
             if (unpinned.contains(id)) {
                 findings.add(finding(Finding.Kind.PIN_MISSING, id, position + " has lost its pin here",
                         () -> pin(id, object.pin())));
             }
         }
-        return new Doubts(findings, unknown);
+        return new Result(findings, unknown);
     }
 
     /** Whether any server has an undamaged copy of the chunk; empty if that is unknown. */
-    private Optional<Boolean> isThere(ChunkId id) {
+    private Optional<Boolean> exists(ChunkId id) {
         try {
             return Optional.of(chunks.info(id).isPresent());
         } catch (ProblemException e) {

@@ -28,7 +28,7 @@ final class TreeScan {
     private final int maxChunks;
     private final long limitNanos;
     private final long startNanos = System.nanoTime();
-    private final Map<PinnedObjects.Kept, Map<ChunkId, String>> byObject = new LinkedHashMap<>();
+    private final Map<PinnedObjects.PinnedObject, Map<ChunkId, String>> byObject = new LinkedHashMap<>();
     private final Set<ChunkId> broken = new HashSet<>();
     private long checked;
     private long unknown;
@@ -46,7 +46,7 @@ final class TreeScan {
     }
 
     /** The chunks of each object, and the place of each chunk in the tree, in words. */
-    Map<PinnedObjects.Kept, Map<ChunkId, String>> byObject() {
+    Map<PinnedObjects.PinnedObject, Map<ChunkId, String>> byObject() {
         return byObject;
     }
 
@@ -65,8 +65,8 @@ final class TreeScan {
     }
 
     /** Adds chunks of the object, beginning at {@code cursor}, until the scan is full. Returns the new cursor. */
-    TreeCursor add(PinnedObjects.Kept pinned, TreeCursor cursor) {
-        TreeCursor end = TreeCursor.behind(pinned.pin());
+    TreeCursor add(PinnedObjects.PinnedObject pinned, TreeCursor cursor) {
+        TreeCursor end = TreeCursor.afterObject(pinned.pin());
         long first = cursor.leafOf(pinned.root());
         add(pinned, pinned.root(), "the root");
         last = pinned.root();
@@ -82,7 +82,7 @@ final class TreeScan {
     }
 
     /** Returns the number of the leaf at which the next call continues. */
-    private long add(PinnedObjects.Kept pinned, OpenObject object, long first, long count) {
+    private long add(PinnedObjects.PinnedObject pinned, OpenObject object, long first, long count) {
         long leaf = first;
         Iterator<TreeWalk.Leaf> walk = null;
         while (leaf < count && (leaf == first || hasRoom())) {
@@ -104,7 +104,7 @@ final class TreeScan {
         return leaf;
     }
 
-    private void add(PinnedObjects.Kept pinned, ChunkId chunk, String position) {
+    private void add(PinnedObjects.PinnedObject pinned, ChunkId chunk, String position) {
         checked++;
         byObject.computeIfAbsent(pinned, one -> new LinkedHashMap<>()).putIfAbsent(chunk, position);
     }

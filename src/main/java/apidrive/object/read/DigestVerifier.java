@@ -21,7 +21,7 @@ final class DigestVerifier {
 
     /** Verifies that {@code bytes} bytes have the hash {@code expected}; {@code onVerified} runs if they do. */
     DigestVerifier(long bytes, String expected, Runnable onVerified) {
-        this.digest = ObjectHasher.made(switch (expected.length()) {
+        this.digest = ObjectHasher.newDigest(switch (expected.length()) {
             case SHA1_DIGITS -> "SHA-1";
             case SHA256_DIGITS -> "SHA-256";
             default -> "SHA-512";
@@ -32,7 +32,7 @@ final class DigestVerifier {
     }
 
     /** Adds the next leaf. Throws DIGEST_MISMATCH at the last one if the hash is different. */
-    void take(byte[] leaf) {
+    void update(byte[] leaf) {
         digest.update(leaf);
         left -= leaf.length;
         if (left == 0) {

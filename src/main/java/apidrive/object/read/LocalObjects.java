@@ -40,7 +40,7 @@ public final class LocalObjects {
     public Optional<OpenObject> find(StoredObject stored) {
         try {
             OpenObject object = reader.open(stored, stored.digests().sha512());
-            return isHeld(object.leaves()) ? Optional.of(object) : Optional.empty();
+            return areAllLocal(object.leaves()) ? Optional.of(object) : Optional.empty();
         } catch (ProblemException e) {
             if (LACKING.contains(e.problem())) {
                 return Optional.empty();
@@ -49,13 +49,13 @@ public final class LocalObjects {
         }
     }
 
-    private boolean isHeld(Iterator<Leaf> leaves) {
+    private boolean areAllLocal(Iterator<Leaf> leaves) {
         while (leaves.hasNext()) {
             Set<ChunkId> page = new HashSet<>();
             while (page.size() < PAGE && leaves.hasNext()) {
                 page.add(ChunkId.of(leaves.next().digest()));
             }
-            if (inventory.held(page, clock.instant()).size() < page.size()) {
+            if (inventory.find(page, clock.instant()).size() < page.size()) {
                 return false;
             }
         }

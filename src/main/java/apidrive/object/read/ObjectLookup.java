@@ -37,17 +37,17 @@ public final class ObjectLookup {
      * Finds an object like {@link #find(String)}, but in an open network only on this node: others may give false
      * answers.
      */
-    public Optional<StoredObject> findForSure(String hash) {
+    public Optional<StoredObject> findTrusted(String hash) {
         return peers.areTrusted() ? find(hash) : table.find(hash);
     }
 
     /** Finds an object by its root. Throws what {@link ObjectPeers#find} throws. */
     public Optional<StoredObject> find(ChunkId root) {
-        return findHere(root).or(() -> peers.find(root.toString()));
+        return findLocal(root).or(() -> peers.find(root.toString()));
     }
 
     /** Finds an object by its root, if this node has the root. */
-    Optional<StoredObject> findHere(ChunkId root) {
+    Optional<StoredObject> findLocal(ChunkId root) {
         return Optional.ofNullable(table.find(List.of(root)).get(root));
     }
 }

@@ -73,7 +73,7 @@ public final class ObjectReader {
      * Opens an object like {@link #open(StoredObject)}, and verifies this hash of its bytes like {@link #openByHash}.
      */
     public OpenObject open(StoredObject object, String hash) {
-        return verified.proving(open(object), hash);
+        return verified.withVerification(open(object), hash);
     }
 
     /**
@@ -105,7 +105,7 @@ public final class ObjectReader {
         if (!stored.object().root().equals(plain.root())) {  // the id is only half of the hash
             throw OBJECT_NOT_FOUND.because("the stored object differs from the requested one");
         }
-        return stored.decoded(encoding, plain);
+        return stored.withEncoding(encoding, plain);
     }
 
     private OpenObject open(ChunkId id, Function<TreeNode, Label> label) {
@@ -125,7 +125,7 @@ public final class ObjectReader {
      * Returns the media type and file name that a client gave; {@link Label#NONE} if no node that answers knows them.
      */
     private Label label(ChunkId id) {
-        return lookup.findHere(id).map(StoredObject::label).orElseGet(() -> labels.get(id, root -> {
+        return lookup.findLocal(id).map(StoredObject::label).orElseGet(() -> labels.get(id, root -> {
             try {
                 return lookup.find(root).map(StoredObject::label).orElse(Label.NONE);
             } catch (ProblemException e) {
@@ -137,6 +137,6 @@ public final class ObjectReader {
     /** Returns the bytes of a node of a tree. Throws the errors of a retrieval. */
     public static byte[] node(ChunkSource chunks, Digest digest) {
         ChunkId id = ChunkId.of(digest);
-        return new RetryingReader(chunks, () -> true).of(List.of(id)).get(id).data();
+        return new RetryingReader(chunks, () -> true).read(List.of(id)).get(id).data();
     }
 }

@@ -24,17 +24,17 @@ import apidrive.wire.Digest;
 /** An object whose root chunk was read: its description, and its bytes. */
 public final class OpenObject {
     /** A range of the object's bytes that is being read. */
-    public static final class Passage implements AutoCloseable {
+    public static final class RangeReader implements AutoCloseable {
         private final ReadAhead leaves;
         private final Supplier<byte[]> blocks;  // returns null after the last
 
-        private Passage(ReadAhead leaves, Supplier<byte[]> blocks) {
+        private RangeReader(ReadAhead leaves, Supplier<byte[]> blocks) {
             this.leaves = leaves;
             this.blocks = blocks;
         }
 
         /** Waits for the first bytes. Throws if they cannot be read. */
-        public Passage await() {
+        public RangeReader await() {
             leaves.await();
             return this;
         }
@@ -52,8 +52,8 @@ public final class OpenObject {
         }
 
         /** Returns a range with other bytes, which {@code decoded} computes from those of this one. */
-        public Passage decodedAs(Supplier<byte[]> decoded) {
-            return new Passage(leaves, decoded);
+        public RangeReader decodedAs(Supplier<byte[]> decoded) {
+            return new RangeReader(leaves, decoded);
         }
 
         @Override
@@ -94,31 +94,31 @@ public final class OpenObject {
      * SHA-256 or SHA-512, the reader gets DIGEST_MISMATCH instead of the last leaf. {@code onVerified} runs each time
      * they have it.
      */
-    OpenObject proving(String hash, Runnable onVerified) {
+    OpenObject withVerification(String hash, Runnable onVerified) {
         return new OpenObject(chunks, object, root, nodes, readAhead, executor,
-                () -> new DigestVerifier(root.bytes(), hash, onVerified)::take, encoding);
+                () -> new DigestVerifier(root.bytes(), hash, onVerified)::update, encoding);
     }
 
     /** Returns the plain bytes of this encrypted object. {@code plain} has their hashes and label. */
-    private OpenObject decrypted(ContentKey key, StoredObject plain) {
-        return decoded(new ContentEncoding(key, false), plain);
+    private OpenObject withKey(ContentKey key, StoredObject plain) {
+        return withEncoding(new ContentEncoding(key, false), plain);
     }
 
     /** Returns the plain bytes of this private object. {@code plain} has their size, hashes and label. */
-    OpenObject decoded(ContentEncoding encoding, StoredObject plain) {
+    OpenObject withEncoding(ContentEncoding encoding, StoredObject plain) {
         return new OpenObject(chunks, plain, root, nodes, readAhead, executor, verifiers, Optional.of(encoding));
     }
 
     /** Reads this encrypted object once, to compute the hashes of its plain bytes. */
     public OpenObject decryptAndHash(ContentKey key, Consumer<byte[]> observer) {
         ObjectHasher hash = new ObjectHasher();
-        try (Passage all = decrypted(key, object).passage(0, object.size())) {
+        try (RangeReader all = withKey(key, object).openRange(0, object.size())) {
             for (byte[] data = all.blocks.get(); data != null; data = all.blocks.get()) {
                 observer.accept(data);
                 hash.update(data);
             }
         }
-        return decrypted(key, new StoredObject(object.root(), object.size(), hash.digests(), object.label()));
+        return withKey(key, new StoredObject(object.root(), object.size(), hash.digests(), object.label()));
     }
 
     public StoredObject object() {
@@ -128,15 +128,15 @@ public final class OpenObject {
     /**
      * Begins to read the bytes from {@code from}, inclusive, to {@code to}, exclusive. The caller closes the result.
      */
-    public Passage passage(long from, long to) {
+    public RangeReader openRange(long from, long to) {
         if (encoding.filter(ContentEncoding::isCompressed).isPresent()) {
             StoredObject compressed = new StoredObject(object.root(), root.bytes(), root.digests(), object.label());
-            return BlockCompression.read(decrypted(encoding.get().key(), compressed), object.size(), from, to);
+            return BlockCompression.read(withKey(encoding.get().key(), compressed), object.size(), from, to);
         }
         boolean isAll = from == 0 && to == root.bytes();
         Consumer<byte[]> verifier = isAll ? verifiers.get() : leaf -> { };
         ReadAhead leaves = new ReadAhead(chunks, leaves(from, to), readAhead, executor);
-        return new Passage(leaves, () -> {
+        return new RangeReader(leaves, () -> {
             ReadAhead.Fetched next = leaves.next();
             if (next == null) {
                 return null;

@@ -59,9 +59,9 @@ public final class ReadAhead implements AutoCloseable {
         fill();
         if (ready.isEmpty() && !groups.isEmpty()) {
             Group group = groups.remove();
-            Map<ChunkId, Chunk> chunks = fetched(group.fetching());
+            Map<ChunkId, Chunk> chunks = join(group.fetching());
             fill();
-            group.leaves().forEach(leaf -> ready.add(new Fetched(leaf, checked(leaf, chunks).data())));
+            group.leaves().forEach(leaf -> ready.add(new Fetched(leaf, verify(leaf, chunks).data())));
         }
     }
 
@@ -83,7 +83,7 @@ public final class ReadAhead implements AutoCloseable {
             while (group.size() < groupSize && leaves.hasNext()) {
                 group.add(leaves.next());
             }
-            FutureTask<Map<ChunkId, Chunk>> fetching = new FutureTask<>(() -> reader.of(ids(group)));
+            FutureTask<Map<ChunkId, Chunk>> fetching = new FutureTask<>(() -> reader.read(ids(group)));
             if (!groups.isEmpty()) {
                 executor.execute(fetching);  // the reader's thread fetches the first
             }
@@ -96,7 +96,7 @@ public final class ReadAhead implements AutoCloseable {
         return group.stream().map(leaf -> ChunkId.of(leaf.digest())).toList();
     }
 
-    private static Chunk checked(Leaf leaf, Map<ChunkId, Chunk> chunks) {
+    private static Chunk verify(Leaf leaf, Map<ChunkId, Chunk> chunks) {
         ChunkId id = ChunkId.of(leaf.digest());
         Chunk chunk = chunks.get(id);
         if (chunk == null || chunk.size() != leaf.size() || !chunk.digest().equals(leaf.digest())) {
@@ -105,7 +105,7 @@ public final class ReadAhead implements AutoCloseable {
         return chunk;
     }
 
-    private static Map<ChunkId, Chunk> fetched(FutureTask<Map<ChunkId, Chunk>> fetching) {
+    private static Map<ChunkId, Chunk> join(FutureTask<Map<ChunkId, Chunk>> fetching) {
         fetching.run();  // on this thread, unless another has begun
         try {
             return fetching.get();

@@ -38,7 +38,7 @@ final class RetryingReader {
      * Returns the chunks, at most {@link apidrive.chunk.ChunkStore#MAX_GET}. Throws if one of them cannot be
      * retrieved.
      */
-    Map<ChunkId, Chunk> of(Collection<ChunkId> ids) {
+    Map<ChunkId, Chunk> read(Collection<ChunkId> ids) {
         Map<ChunkId, Chunk> found = new HashMap<>();
         long start = System.nanoTime();
         long pause = FIRST_PAUSE.toMillis();

@@ -15,9 +15,9 @@ final class VerifiedDigests {
             .executor(Runnable::run).build();
 
     /** Returns the object; unless this is done already, the next read of all its bytes verifies the hash. */
-    OpenObject proving(OpenObject object, String hash) {
+    OpenObject withVerification(OpenObject object, String hash) {
         Key key = new Key(object.object().id(), hash);
         return verified.getIfPresent(key) != null ? object
-                : object.proving(hash, () -> verified.put(key, Boolean.TRUE));
+                : object.withVerification(hash, () -> verified.put(key, Boolean.TRUE));
     }
 }

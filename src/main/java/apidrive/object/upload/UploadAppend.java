@@ -39,12 +39,12 @@ public final class UploadAppend {
      * How long a request locks an upload without extending the lock; longer than a container waits for a silent
      * client.
      */
-    static final Duration HOLD = Duration.ofMinutes(1);
+    static final Duration LOCK_TIME = Duration.ofMinutes(1);
     private static final long CHECKPOINT_BYTES = 16 << 20;  // lost at most when the node crashes
     private static final Duration CHECKPOINT_INTERVAL = Duration.ofSeconds(10);
 
     /** Reads stored leaves again, at most {@code readAhead} at a time. */
-    public record Reading(ReplicatedChunks chunks, int readAhead, Executor executor) {
+    public record LeafSource(ReplicatedChunks chunks, int readAhead, Executor executor) {
     }
 
     private final UploadTable table;
@@ -53,7 +53,7 @@ public final class UploadAppend {
     private final long maxBytes;
     private final ChunkUploader uploader;
     private final Cache<Digest, ObjectHasher> hashes;
-    private final Reading leafSource;
+    private final LeafSource leafSource;
     private final InstantSource clock;
     private final UnaryOperator<Instant> expiry;
     private Instant savedAt;
@@ -62,7 +62,7 @@ public final class UploadAppend {
     /** {@code expiry} returns when an upload expires that receives no more bytes after the given time. */
     UploadAppend(UploadTable table, UploadTable.Claim claim, OptionalLong length, long maxBytes,
             ChunkUploader uploader,
-            Cache<Digest, ObjectHasher> hashes, Reading leafSource, InstantSource clock,
+            Cache<Digest, ObjectHasher> hashes, LeafSource leafSource, InstantSource clock,
             UnaryOperator<Instant> expiry) {
         this.table = table;
         this.claim = claim;
@@ -80,37 +80,37 @@ public final class UploadAppend {
     Upload run(InputStream in, Optional<Checksum> checksum, Optional<ContentKey> key) throws IOException {
         UnaryOperator<InputStream> stored = plain ->
                 key.map(one -> one.encrypt(plain, claim.row().upload().received())).orElse(plain);
-        ObjectHasher hash = hashed();
+        ObjectHasher hash = restoreHash();
         hashes.put(claim.id(), hash.copy());
         ObjectChunker chunker = new ObjectChunker(uploader, hash, claim.row().state());
         if (checksum.isPresent()) {
             MessageDigest digest = checksum.get().digest();
-            take(chunker, hash, stored.apply(new DigestInputStream(in, digest)), false);
+            receive(chunker, hash, stored.apply(new DigestInputStream(in, digest)), false);
             checksum.get().require(digest);
         } else {
             try {
-                take(chunker, hash, stored.apply(in), true);
+                receive(chunker, hash, stored.apply(in), true);
             } catch (IOException broken) {
                 save(chunker, hash);
                 throw broken;
             }
         }
-        return length.isPresent() && chunker.bytes() == length.getAsLong() ? finished(chunker) : save(chunker, hash);
+        return length.isPresent() && chunker.bytes() == length.getAsLong() ? finish(chunker) : save(chunker, hash);
     }
 
     /** Stores the bytes that the client sends. Throws TOO_LARGE if they go beyond the end of the object. */
-    private void take(ObjectChunker chunker, ObjectHasher hash, InputStream in, boolean savesProgress)
+    private void receive(ObjectChunker chunker, ObjectHasher hash, InputStream in, boolean savesProgress)
             throws IOException {
         long end = length.orElse(maxBytes);
         boolean isAtEnd = false;
         while (!isAtEnd && chunker.bytes() < end) {
             long wanted = Math.min(Chunk.MAX_BYTES, end - chunker.bytes());
-            isAtEnd = chunker.take(in, wanted) < wanted;
+            isAtEnd = chunker.readFrom(in, wanted) < wanted;
             if (isDue(chunker.bytes())) {
                 if (savesProgress) {
                     save(chunker, hash);
                 } else {
-                    hold(chunker.bytes());
+                    extendLock(chunker.bytes());
                 }
             }
         }
@@ -127,20 +127,20 @@ public final class UploadAppend {
     private Upload save(ObjectChunker chunker, ObjectHasher hash) {
         ObjectChunker.State state = chunker.state();
         Upload upload = upload(chunker.bytes());
-        table.save(claim, upload, state, clock.instant().plus(HOLD));
+        table.save(claim, upload, state, clock.instant().plus(LOCK_TIME));
         hashes.put(claim.id(), hash.copy());
         savedAt = clock.instant();
         savedBytes = chunker.bytes();
         return upload;
     }
 
-    private void hold(long bytes) {
-        table.hold(claim, clock.instant().plus(HOLD));
+    private void extendLock(long bytes) {
+        table.extendLock(claim, clock.instant().plus(LOCK_TIME));
         savedAt = clock.instant();
         savedBytes = bytes;
     }
 
-    private Upload finished(ObjectChunker chunker) {
+    private Upload finish(ObjectChunker chunker) {
         StoredObject object = chunker.finish(claim.row().label(), digests -> { });
         Upload before = upload(object.size());
         Upload upload = new Upload(before.received(), before.length(), before.metadata(), before.expiresAt(),
@@ -156,7 +156,7 @@ public final class UploadAppend {
     }
 
     /** Returns the hash of all full leaves so far. Reads leaves again that another process received. */
-    private ObjectHasher hashed() throws IOException {
+    private ObjectHasher restoreHash() throws IOException {
         ObjectChunker.State state = claim.row().state();
         long bytes = claim.row().upload().received() - state.tail().length;
         ObjectHasher hash = Optional.ofNullable(hashes.getIfPresent(claim.id()))
@@ -165,14 +165,14 @@ public final class UploadAppend {
         if (hash.bytes() == bytes) {
             return hash;
         }
-        try (ReadAhead leaves = new ReadAhead(leafSource.chunks()::retrieve, stored(state, hash.bytes(), bytes),
+        try (ReadAhead leaves = new ReadAhead(leafSource.chunks()::retrieve, storedLeaves(state, hash.bytes(), bytes),
                 leafSource.readAhead(),
                 leafSource.executor())) {
             for (ReadAhead.Fetched next = leaves.next(); next != null; next = leaves.next()) {
                 hash.update(next.data());
                 if (isDue(savedBytes)) {
                     hashes.put(claim.id(), hash.copy());
-                    hold(savedBytes);
+                    extendLock(savedBytes);
                 }
             }
         }
@@ -180,7 +180,7 @@ public final class UploadAppend {
     }
 
     /** Returns the leaves of an unfinished tree, beginning at byte {@code from}. */
-    private Iterator<TreeWalk.Leaf> stored(ObjectChunker.State state, long from, long to) {
+    private Iterator<TreeWalk.Leaf> storedLeaves(ObjectChunker.State state, long from, long to) {
         Map<Digest, byte[]> last = new HashMap<>();
         TreeBuilder tree = new TreeBuilder(TreeShape.STANDARD, node -> last.put(Digest.of(node), node), state.tree());
         TreeNode root = TreeNode.decodeRoot(TreeShape.STANDARD, tree.root(new ObjectHasher().digests()));

@@ -53,7 +53,7 @@ public final class UploadMetadata {
         for (String pair : (field == null ? "" : field).split(",")) {
             if (!pair.isBlank()) {
                 String[] parts = pair.strip().split(" +", 2);
-                values.put(parts[0], parts.length < 2 ? "" : decoded(parts[1]));
+                values.put(parts[0], parts.length < 2 ? "" : decode(parts[1]));
             }
         }
         return values;
@@ -63,7 +63,7 @@ public final class UploadMetadata {
         return names.stream().map(values::get).filter(Objects::nonNull).findFirst().orElse(null);
     }
 
-    private static String decoded(String base64) {
+    private static String decode(String base64) {
         try {
             return new String(Base64.getDecoder().decode(base64.strip()), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {

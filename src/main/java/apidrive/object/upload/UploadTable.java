@@ -123,19 +123,19 @@ final class UploadTable {
     }
 
     /** Extends the lock. Throws UPLOAD_LOCKED if another request has locked the upload, or it was deleted. */
-    void hold(Claim claim, Instant until) {
+    void extendLock(Claim claim, Instant until) {
         require(database.autocommit(connection ->
                 Sql.run(connection, EXTEND_LOCK, until, claim.id().bytes(), claim.writer())));
     }
 
-    /** Saves the bytes received so far, and extends the lock. Throws like {@link #hold}. */
+    /** Saves the bytes received so far, and extends the lock. Throws like {@link #extendLock}. */
     void save(Claim claim, Upload upload, ObjectChunker.State state, Instant until) {
         require(database.autocommit(connection -> Sql.run(connection, SAVE, nullable(upload.length()),
                 upload.received(), state.tree(), state.tail(), upload.expiresAt(), until, claim.id().bytes(),
                 claim.writer())));
     }
 
-    /** Completes the upload, and records the object with its pin, in one transaction. Throws like {@link #hold}. */
+    /** Completes the upload, and records the object with its pin, in one transaction. Throws like {@link #extendLock}. */
     void finish(Claim claim, Upload upload, StoredObject object, Instant now) {
         database.inTransaction(connection -> {
             require(Sql.run(connection, FINISH, nullable(upload.length()), upload.received(), object.id().uuid(),
@@ -162,7 +162,7 @@ final class UploadTable {
     }
 
     /**
-     * Deletes the upload that a request has locked, and its chunks if it is not complete. Throws like {@link #hold}.
+     * Deletes the upload that a request has locked, and its chunks if it is not complete. Throws like {@link #extendLock}.
      */
     void delete(Claim claim, Instant now) {
         require(delete(now, DELETE_OWN, claim.id().bytes(), claim.writer()));

@@ -53,7 +53,7 @@ public final class Uploads {
     private final UploadTable table;
     private final ReplicatedChunks chunks;
     private final NodeId self;
-    private final UploadAppend.Reading leafSource;
+    private final UploadAppend.LeafSource leafSource;
     private final InstantSource clock;
     private final TransferLimit bulkhead;
     private final long maxBytes;
@@ -66,7 +66,7 @@ public final class Uploads {
      * {@code bulkhead} limits how many requests run at the same time; an object has at most {@code maxBytes} bytes. An
      * upload expires when it has received nothing for {@code lifetime}.
      */
-    public Uploads(Database database, ReplicatedChunks chunks, NodeId self, UploadAppend.Reading leafSource,
+    public Uploads(Database database, ReplicatedChunks chunks, NodeId self, UploadAppend.LeafSource leafSource,
             InstantSource clock,
             TransferLimit bulkhead, long maxBytes, Duration lifetime) {
         this.table = new UploadTable(database);
@@ -129,13 +129,13 @@ public final class Uploads {
             Runnable admission) throws IOException {
         requireSize(length.orElse(0));
         Digest id = key(secret);
-        TransferLimit.Place permit = bulkhead.take();
+        TransferLimit.Permit permit = bulkhead.acquire();
         try (permit) {
             Instant now = clock.instant();
-            UploadTable.Claim claim = table.claim(id, offset, now, now.plus(UploadAppend.HOLD));
+            UploadTable.Claim claim = table.claim(id, offset, now, now.plus(UploadAppend.LOCK_TIME));
             try {
                 Upload before = claim.row().upload();
-                OptionalLong total = agreed(before.length(), length);
+                OptionalLong total = resolveLength(before.length(), length);
                 requireRoom(offset, total, declared);
                 if (before.root().isPresent()) {
                     return before;
@@ -165,7 +165,7 @@ public final class Uploads {
     }
 
     /** The largest size of an object in bytes. */
-    public long most() {
+    public long maxBytes() {
         return maxBytes;
     }
 
@@ -190,7 +190,7 @@ public final class Uploads {
         }
     }
 
-    private static OptionalLong agreed(OptionalLong known, OptionalLong declared) {
+    private static OptionalLong resolveLength(OptionalLong known, OptionalLong declared) {
         if (known.isPresent() && declared.isPresent() && known.getAsLong() != declared.getAsLong()) {
             throw MALFORMED.because("an earlier request said that the object has " + known.getAsLong() + " bytes");
         }

@@ -63,15 +63,15 @@ public final class ChunkUploader {
     void put(Chunk chunk, Optional<StoredObject> object) {
         admission.run();
         if (inFlight.size() == MAX_IN_FLIGHT) {
-            settle(inFlight.remove());
+            await(inFlight.remove());
         }
-        inFlight.add(submitted(chunk, object));
+        inFlight.add(submit(chunk, object));
     }
 
     /** Returns when all chunks are durable on as many servers as the client asked for. */
     void drain() {
         while (!inFlight.isEmpty()) {
-            settle(inFlight.remove());
+            await(inFlight.remove());
         }
     }
 
@@ -89,23 +89,23 @@ public final class ChunkUploader {
         }
     }
 
-    private PendingChunk submitted(Chunk chunk, Optional<StoredObject> object) {
+    private PendingChunk submit(Chunk chunk, Optional<StoredObject> object) {
         long start = System.nanoTime();
         while (true) {
             try {
                 return new PendingChunk(chunk, object, chunks.submit(chunk, writeConcern, Optional.of(pin), object));
             } catch (ProblemException refused) {
-                requirePatience(refused, start);
+                requireRetryable(refused, start);
                 if (inFlight.isEmpty()) {
                     pause();
                 } else {
-                    settle(inFlight.remove());
+                    await(inFlight.remove());
                 }
             }
         }
     }
 
-    private void settle(PendingChunk pending) {
+    private void await(PendingChunk pending) {
         long start = System.nanoTime();
         PendingChunk attempt = pending;
         while (true) {
@@ -118,9 +118,9 @@ public final class ChunkUploader {
                     throw e.getCause() instanceof RuntimeException failure ? failure
                             : new IllegalStateException(e.getCause());
                 }
-                requirePatience(refused, start);
+                requireRetryable(refused, start);
                 pause();
-                attempt = submitted(pending.chunk(), pending.object());
+                attempt = submit(pending.chunk(), pending.object());
             } catch (TimeoutException e) {
                 throw BUSY.because("a chunk was not committed in time", RETRY, e);
             } catch (InterruptedException e) {
@@ -130,7 +130,7 @@ public final class ChunkUploader {
     }
 
     /** Throws the refusal, unless it is temporary and {@link #RETRY_PERIOD} has not passed yet. */
-    private void requirePatience(ProblemException refused, long start) {
+    private void requireRetryable(ProblemException refused, long start) {
         Problem problem = refused.problem();
         boolean hasLostServers = hasStoredAny && problem == TOO_FEW_SERVERS;
         boolean isTemporary = problem == BUSY || problem == NOT_READY || hasLostServers;

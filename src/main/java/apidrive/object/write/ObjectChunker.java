@@ -51,7 +51,7 @@ public final class ObjectChunker {
      * Reads at most {@code max} bytes, and returns how many there were. After an IOException, the bytes before it
      * count.
      */
-    public long take(InputStream in, long max) throws IOException {
+    public long readFrom(InputStream in, long max) throws IOException {
         long total = 0;
         while (total < max) {
             int read = in.read(leaf, filled, (int) Math.min(leaf.length - filled, max - total));

@@ -14,13 +14,13 @@ public interface ObjectCommitter<T> {
      * Records the object, durably. If it throws a refusal ({@link apidrive.problem.Problem#isRefusal}), it has
      * recorded nothing; after other failures that is not known.
      */
-    T keep(StoredObject object, UUID pin);
+    T commit(StoredObject object, UUID pin);
 
     /** Releases a pin that no object needs. */
     void release(UUID pin);
 
     /**
-     * Releases the pin after a failure, unless {@link #keep} may have recorded the object: then nodes ask for the pin
+     * Releases the pin after a failure, unless {@link #commit} may have recorded the object: then nodes ask for the pin
      * later ({@link apidrive.replication.release.PinCollectorJob}).
      */
     default void releaseAfter(Throwable failure, UUID pin, boolean isRecording) {

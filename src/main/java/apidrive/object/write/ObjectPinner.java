@@ -38,7 +38,7 @@ public final class ObjectPinner {
      * Pins all chunks of the object, and has {@code committer} record it. Throws OBJECT_NOT_FOUND if a chunk is
      * missing, CHUNK_AWAY if that is not certain, TOO_LARGE, and what {@code committer} throws.
      */
-    public <T> T claim(OpenObject object, Label label, ObjectCommitter<T> committer) {
+    public <T> T pinAndCommit(OpenObject object, Label label, ObjectCommitter<T> committer) {
         if (object.object().size() > maxBytes) {
             throw TOO_LARGE.because("an object has at most " + maxBytes + " bytes here");
         }
@@ -57,7 +57,7 @@ public final class ObjectPinner {
             pin(page, pin);
             isRecording = true;
             StoredObject found = object.object();
-            return committer.keep(new StoredObject(found.root(), found.size(), found.digests(), label), pin);
+            return committer.commit(new StoredObject(found.root(), found.size(), found.digests(), label), pin);
         } catch (RuntimeException | Error e) {
             committer.releaseAfter(e, pin, isRecording);
             throw e;

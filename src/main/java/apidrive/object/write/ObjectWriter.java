@@ -33,7 +33,7 @@ import apidrive.wire.Digest;
 /** Stores objects of any size from streams. Thread-safe. */
 public final class ObjectWriter {
     /**
-     * Less than {@link apidrive.chunk.Releases#UNKNOWN_KEPT}, after which nodes release the pin of an unfinished
+     * Less than {@link apidrive.chunk.Releases#UNKNOWN_PIN_RETENTION}, after which nodes release the pin of an unfinished
      * upload.
      */
     private static final Duration MAX_DURATION = Duration.ofDays(20);
@@ -98,7 +98,7 @@ public final class ObjectWriter {
             throw OBJECT_NOT_FOUND.because("these chunks were not stored as an object or a file");
         }
         ContentKey.requireMatch(key, stored.object());
-        TransferLimit.Place permit = bulkhead.take();
+        TransferLimit.Permit permit = bulkhead.acquire();
         try (permit) {
             OpenObject plain = key.map(one -> stored.decryptAndHash(one, observer)).orElse(stored);
             require(plain.object().digests(), condition);
@@ -108,7 +108,7 @@ public final class ObjectWriter {
 
     private <T> T write(InputStream in, WriteConcern writeConcern, Runnable admission, ObjectCommitter<T> committer,
             Function<ObjectChunker, StoredObject> finish) throws IOException {
-        TransferLimit.Place permit = bulkhead.take();
+        TransferLimit.Permit permit = bulkhead.acquire();
         try (permit) {
             UUID pin = committer.newPin();
             return write(in, new ChunkUploader(chunks, writeConcern, admission, pin), pin, committer, finish);
@@ -121,7 +121,7 @@ public final class ObjectWriter {
         boolean isRecording = false;
         try {
             ObjectChunker chunker = new ObjectChunker(uploader, new ObjectHasher(), ObjectChunker.State.EMPTY);
-            chunker.take(in, maxBytes);
+            chunker.readFrom(in, maxBytes);
             if (chunker.bytes() == maxBytes && in.read() >= 0) {
                 throw tooLarge();
             }
@@ -130,7 +130,7 @@ public final class ObjectWriter {
                 throw TOO_LARGE.because("an upload takes at most " + MAX_DURATION.toDays() + " days in one request");
             }
             isRecording = true;
-            return committer.keep(object, pin);
+            return committer.commit(object, pin);
         } catch (IOException | RuntimeException | Error e) {
             uploader.abandon();  // otherwise the pin would be released before all chunks have it
             committer.releaseAfter(e, pin, isRecording);
@@ -148,7 +148,7 @@ public final class ObjectWriter {
         if (declared > maxBytes) {
             throw tooLarge();
         }
-        condition.not().forEach(this::requireNew);
+        condition.noneMatch().forEach(this::requireNew);
         if (condition.onlyNew()) {
             condition.expected().ifPresent(this::requireNew);
         }
@@ -171,13 +171,13 @@ public final class ObjectWriter {
         condition.sha512().filter(expected -> !expected.equals(digests.sha512())).ifPresent(expected -> {
             throw DIGEST_MISMATCH.because("these bytes have the SHA-512 " + digests.sha512() + ", not " + expected);
         });
-        if (condition.onlyNew() || condition.not().contains(sha256)) {
+        if (condition.onlyNew() || condition.noneMatch().contains(sha256)) {
             requireNew(sha256);
         }
     }
 
     private void requireNew(Digest sha256) {
-        lookup.findForSure(sha256.toString()).map(StoredObject::id).filter(object -> chunks.info(object).isPresent())
+        lookup.findTrusted(sha256.toString()).map(StoredObject::id).filter(object -> chunks.info(object).isPresent())
                 .ifPresent(existing -> {
             throw PRECONDITION_FAILED.because("the network has these bytes already, as object " + existing)
                     .with("ETag", '"' + sha256.toString() + '"');

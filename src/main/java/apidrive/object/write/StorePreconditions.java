@@ -12,10 +12,10 @@ import apidrive.wire.Digest;
  * @param sha1     SHA-1 of the bytes, in lower-case hexadecimal digits; empty for any bytes
  * @param sha512   SHA-512 of the bytes, in the same form
  * @param onlyNew  whether the object is refused if the network has these bytes already
- * @param not      SHA-256s: if the network has an object with one of them already, the new object is refused
+ * @param noneMatch      SHA-256s: if the network has an object with one of them already, the new object is refused
  */
 public record StorePreconditions(Optional<Digest> expected, Optional<String> sha1, Optional<String> sha512,
-        boolean onlyNew, List<Digest> not) {
+        boolean onlyNew, List<Digest> noneMatch) {
     public static final StorePreconditions NONE = new StorePreconditions(Optional.empty(), Optional.empty(),
             Optional.empty(), false, List.of());
 

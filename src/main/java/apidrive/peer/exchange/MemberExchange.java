@@ -82,7 +82,7 @@ public final class MemberExchange {
      */
     public byte[] answer(byte[] request, long nanos) {
         try {
-            Unpacker in = opened(request);
+            Unpacker in = unpacker(request);
             return switch (in.get8()) {
                 case GREET -> answerGreet(in, nanos);
                 case SPLIT -> answerSplit(in);
@@ -111,13 +111,13 @@ public final class MemberExchange {
          * Processes the answer to the last request. May block on DNS. Throws MALFORMED, or FORBIDDEN if the peer's
          * announcement is rejected.
          */
-        void take(byte[] answer, long nanos);
+        void receive(byte[] answer, long nanos);
 
         /** The peer's announcement; empty before the first answer. */
         Optional<Announcement> partner();
     }
 
-    static Unpacker opened(byte[] body) {
+    static Unpacker unpacker(byte[] body) {
         Unpacker in = Unpacker.bounded(body, MAX_BYTES);
         if (in.get8() != FORMAT) {
             throw MALFORMED.because("the exchange does not have format " + FORMAT);
@@ -125,7 +125,7 @@ public final class MemberExchange {
         return in;
     }
 
-    static Packer begun(int kind) {
+    static Packer newRequest(int kind) {
         return new Packer().put8(FORMAT).put8(kind);
     }
 
@@ -144,7 +144,7 @@ public final class MemberExchange {
     }
 
     /** Reads and admits the peer's announcement; throws FORBIDDEN if it is rejected. */
-    Announcement met(Unpacker in, long nanos) {
+    Announcement admitPeer(Unpacker in, long nanos) {
         Announcement other = Announcement.of(in.getBytes(Announcement.MAX_BYTES));
         if (other.sequence() > table.sequence(other.id())) {
             Announcement admitted = policy.admit(other)
@@ -167,7 +167,7 @@ public final class MemberExchange {
     }
 
     private byte[] answerGreet(Unpacker in, long nanos) {
-        met(in, nanos);
+        admitPeer(in, nanos);
         in.getCount();
         long[] digests = table.digests();
         Packer out = new Packer().put8(FORMAT).putBytes(swim.self().packed()).putCount(table.size());

@@ -56,8 +56,8 @@ final class MemberListComparison implements MemberExchange.Conversation {
         this.exchange = exchange;
         this.swim = swim;
         this.table = table;
-        this.random = new SplittableRandom(swim.draw());
-        this.request = MemberExchange.begun(MemberExchange.GREET).putBytes(swim.self().packed()).putCount(table.size())
+        this.random = new SplittableRandom(swim.nextSeed());
+        this.request = MemberExchange.newRequest(MemberExchange.GREET).putBytes(swim.self().packed()).putCount(table.size())
                 .put64(MemberDigests.root(table.digests())).toBytes();
     }
 
@@ -72,9 +72,9 @@ final class MemberListComparison implements MemberExchange.Conversation {
     }
 
     @Override
-    public void take(byte[] answer, long nanos) {
+    public void receive(byte[] answer, long nanos) {
         request = null;
-        Unpacker in = MemberExchange.opened(answer);
+        Unpacker in = MemberExchange.unpacker(answer);
         switch (requestKind) {
             case MemberExchange.GREET -> onGreetAnswer(in, nanos);
             case MemberExchange.SPLIT -> onSplitAnswer(in);
@@ -85,7 +85,7 @@ final class MemberListComparison implements MemberExchange.Conversation {
     }
 
     private void onGreetAnswer(Unpacker in, long nanos) {
-        partner = exchange.met(in, nanos);
+        partner = exchange.admitPeer(in, nanos);
         long members = in.getCount();
         if (in.get8() == 0) {
             return;
@@ -121,7 +121,7 @@ final class MemberListComparison implements MemberExchange.Conversation {
         int count = Math.min(MemberExchange.MAX_SPLIT, differing.size());
         splitting = differing.subList(0, count);
         differing = differing.subList(count, differing.size());
-        Packer out = MemberExchange.begun(requestKind).putCount(splitting.size());
+        Packer out = MemberExchange.newRequest(requestKind).putCount(splitting.size());
         splitting.forEach(range -> out.put8(range.prefix()));
         request = out.toBytes();
     }
@@ -160,7 +160,7 @@ final class MemberListComparison implements MemberExchange.Conversation {
         }
         sentIds = new HashSet<>();
         rows.forEach(row -> sentIds.add(row.id()));
-        Packer out = MemberExchange.begun(requestKind).putCount(bytes).putCount(count).putRaw(prefixes.toBytes());
+        Packer out = MemberExchange.newRequest(requestKind).putCount(bytes).putCount(count).putRaw(prefixes.toBytes());
         MemberExchange.pack(rows, out);
         request = count == 0 ? null : out.toBytes();
         return ranges.subList(count, ranges.size());
@@ -181,7 +181,7 @@ final class MemberListComparison implements MemberExchange.Conversation {
         }
         if (!entries.isEmpty()) {
             requestKind = MemberExchange.GIVE;
-            Packer out = MemberExchange.begun(requestKind);
+            Packer out = MemberExchange.newRequest(requestKind);
             MemberPageCodec.pack(MemberPageCodec.fitting(entries), out);
             request = out.toBytes();
         } else {
@@ -191,7 +191,7 @@ final class MemberListComparison implements MemberExchange.Conversation {
 
     private void requestPage() {
         requestKind = MemberExchange.PAGE;
-        request = MemberExchange.begun(requestKind).putId(pageAfter).toBytes();
+        request = MemberExchange.newRequest(requestKind).putId(pageAfter).toBytes();
     }
 
     private void onPageAnswer(Unpacker in, long nanos) {

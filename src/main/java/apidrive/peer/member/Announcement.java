@@ -60,7 +60,7 @@ public final class Announcement {
     }
 
     /** Wraps, without copying, bytes that {@link #of} has already checked. */
-    static Announcement known(byte[] packed, NodeId id) {
+    static Announcement wrap(byte[] packed, NodeId id) {
         return new Announcement(packed, id);
     }
 

@@ -116,7 +116,7 @@ public final class MemberTable {
      * Whether the load report of each reachable peer arrived at least {@code delay} after the last death in the
      * placement.
      */
-    public synchronized boolean isToldSinceDeath(Duration delay) {
+    public synchronized boolean allReportedSinceDeath(Duration delay) {
         OptionalInt death = deadInPlacement().map(columns::since).max();
         return death.isEmpty()
                 || occupiedSlots().filter(slot -> columns.isReachable(slot) && columns.hasLoadReport(slot))
@@ -144,7 +144,7 @@ public final class MemberTable {
     }
 
     /** Forgets a dead or departed member that a peer has forgotten, unless it is still in the placement. */
-    public synchronized void forgetToo(NodeId id) {
+    public synchronized void forgetIfUnplaced(NodeId id) {
         int slot = index.find(id);
         if (slot != NONE && !columns.isPlaced(slot)) {
             forget(id);
@@ -157,7 +157,7 @@ public final class MemberTable {
     }
 
     /** Stores an announcement and marks its node alive; returns false if it is not newer or the table is full. */
-    public synchronized boolean announced(Announcement announcement) {
+    public synchronized boolean putAlive(Announcement announcement) {
         boolean stored = put(announcement, ObservedState.ALIVE, Duration.ZERO);
         if (stored) {
             columns.heard(index.find(announcement.id()), now);
@@ -202,7 +202,7 @@ public final class MemberTable {
     }
 
     /** Records a direct answer from the node, with its load report. */
-    public synchronized void told(NodeId id, LoadReport loadReport) {
+    public synchronized void recordLoad(NodeId id, LoadReport loadReport) {
         int slot = index.find(id);
         if (slot != NONE) {
             columns.heard(slot, now);
@@ -351,7 +351,7 @@ public final class MemberTable {
     }
 
     private Announcement announcement(int slot) {
-        return Announcement.known(columns.packed(slot), index.id(slot));
+        return Announcement.wrap(columns.packed(slot), index.id(slot));
     }
 
     private Duration age(int then) {

@@ -38,7 +38,7 @@ public final class Neighbourhood {
 
     /** Considers one server for the sample. */
     public void offer(NodeId id, String serverZone) {
-        Candidate candidate = new Candidate(id, serverZone, mixed(mixed(id.high() ^ seed) ^ id.low()));
+        Candidate candidate = new Candidate(id, serverZone, mix(mix(id.high() ^ seed) ^ id.low()));
         if (serverZone.equals(zone)) {
             addBounded(inside, candidate, maxInside);
         } else {
@@ -64,7 +64,7 @@ public final class Neighbourhood {
     }
 
     /** Spreads bits evenly (the finaliser of SplitMix64: Steele, Lea and Flood 2014). */
-    private static long mixed(long value) {
+    private static long mix(long value) {
         long mixed = (value ^ value >>> 30) * 0xBF58476D1CE4E5B9L;
         mixed = (mixed ^ mixed >>> 27) * 0x94D049BB133111EBL;
         return mixed ^ mixed >>> 31;

@@ -44,7 +44,7 @@ public record Profile(URI url, String zone, String group, long slots, long weigh
     }
 
     /** Returns a copy with another state. */
-    public Profile declaring(AnnouncedState state) {
+    public Profile withState(AnnouncedState state) {
         return new Profile(url, zone, group, slots, weight, preferred, state, version);
     }
 

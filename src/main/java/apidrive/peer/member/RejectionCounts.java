@@ -13,7 +13,7 @@ public final class RejectionCounts {
     private static final Logger LOG = LoggerFactory.getLogger(RejectionCounts.class);
 
     private final Map<RejectionReason, LongAdder> counts = new EnumMap<>(RejectionReason.class);
-    private volatile String misfit;
+    private volatile String mismatch;
 
     public RejectionCounts() {
         for (RejectionReason reason : RejectionReason.values()) {
@@ -28,20 +28,20 @@ public final class RejectionCounts {
     /** Counts a rejection caused by a mismatch between nodes, and reports {@code message} to administrators. */
     public void count(RejectionReason reason, String message) {
         count(reason);
-        tell(message);
+        reportMismatch(message);
     }
 
     /** Records why this node and another cannot work together, and logs it unless it repeats the last message. */
-    public void tell(String message) {
-        if (!message.equals(misfit)) {
+    public void reportMismatch(String message) {
+        if (!message.equals(mismatch)) {
             LOG.warn("{}", message);
-            misfit = message;
+            mismatch = message;
         }
     }
 
     /** The last reported mismatch; empty if there was none since the start. */
-    public Optional<String> misfit() {
-        return Optional.ofNullable(misfit);
+    public Optional<String> mismatch() {
+        return Optional.ofNullable(mismatch);
     }
 
     public long of(RejectionReason reason) {

@@ -6,7 +6,7 @@ import java.time.Duration;
 import apidrive.wire.NodeId;
 
 /**
- * A request to send for {@link Swim}. Pass its outcome once to {@link Swim#replied} or {@link Swim#failed}.
+ * A request to send for {@link Swim}. Pass its outcome once to {@link Swim#onReply} or {@link Swim#onFailure}.
  *
  * @param kind which route it goes to
  * @param to the intended receiver; the answer names the node that really answered
@@ -20,7 +20,7 @@ public record Call(Kind kind, NodeId to, URI url, byte[] body, Duration timeout,
     public enum Kind {
         /** Answered by {@link Swim#answer}. */
         PING,
-        /** Answered by {@link Swim#help} and {@link Swim#helped}. */
+        /** Answered by {@link Swim#startRelay} and {@link Swim#finishRelay}. */
         PING_REQUEST
     }
 }

@@ -24,7 +24,7 @@ import apidrive.wire.NodeId;
  * {@link Swim} holds the lock.
  */
 final class Gossip {
-    /** Limits both the announcements waiting for {@link Swim#settle} and the queue of priority probes. */
+    /** Limits both the announcements waiting for {@link Swim#admitPending} and the queue of priority probes. */
     private static final int MAX_WAITING = 1_024;
 
     private final SwimSettings settings;
@@ -84,7 +84,7 @@ final class Gossip {
             if (table.reachable(id)) {
                 probeSoon(id, true);
             } else if (theirs == ObservedState.FORGOTTEN) {
-                table.forgetToo(id);
+                table.forgetIfUnplaced(id);
             }
         }
     }
@@ -94,7 +94,7 @@ final class Gossip {
         NodeId id = announcement.id();
         if (id.equals(self.id())) {
             reconcileSelf(announcement);
-        } else if (table.announced(announcement)) {
+        } else if (table.putAlive(announcement)) {
             suspicions.remove(id);
             if (spread) {
                 rumours.add(new Rumour.Announced(announcement));
@@ -188,7 +188,7 @@ final class Gossip {
     List<Rumour> news(List<Rumour> first) {
         int bytes = first.stream().mapToInt(MessageCodec::size).sum();
         List<Rumour> news = new ArrayList<>(first);
-        news.addAll(rumours.take(settings.rumourBytes() - bytes,
+        news.addAll(rumours.select(settings.rumourBytes() - bytes,
                 settings.retransmissions() * (Integer.SIZE - Integer.numberOfLeadingZeros(table.reachable()))));
         return news;
     }
@@ -209,9 +209,9 @@ final class Gossip {
         Suspicion suspicion = suspicions.get(id);
         if (suspicion == null) {
             table.observe(id, ObservedState.SUSPECT);
-            long shortest = (long) (settings.suspicion() * Math.max(1, Math.log10(table.reachable()))
+            long shortest = (long) (settings.suspicionMultiplier() * Math.max(1, Math.log10(table.reachable()))
                     * settings.period().toNanos());
-            suspicions.put(id, new Suspicion(by, now, shortest, settings.patience() * shortest,
+            suspicions.put(id, new Suspicion(by, now, shortest, settings.maxSuspicionMultiplier() * shortest,
                     Math.min(settings.confirmations(), table.reachable() - 2)));
         } else if (!table.reachable(by) || !suspicion.confirm(by)) {
             return;
@@ -244,7 +244,7 @@ final class Gossip {
         if (newer.sequence() > self.sequence()) {
             if (newer.profile().equals(self.announcement().profile())) {
                 self.adopt(newer);
-                table.announced(newer);
+                table.putAlive(newer);
             } else {
                 self.supersede(self.announcement().profile(), newer.sequence());
                 announceSelf();
@@ -254,7 +254,7 @@ final class Gossip {
 
     private void announceSelf() {
         isRefutationPending = false;
-        if (table.announced(self.announcement())) {
+        if (table.putAlive(self.announcement())) {
             rumours.add(new Rumour.Announced(self.announcement()));
         }
     }

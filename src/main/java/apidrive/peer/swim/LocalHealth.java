@@ -14,7 +14,7 @@ final class LocalHealth {
     }
 
     /** Lengthens an interval according to the score. */
-    long stretched(long nanos) {
+    long scale(long nanos) {
         return nanos * (score + 1);
     }
 

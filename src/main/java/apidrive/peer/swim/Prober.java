@@ -78,7 +78,7 @@ final class Prober {
         }
     }
 
-    List<Call> failed(Call call, long now) {
+    List<Call> onFailure(Call call, long now) {
         return probe != null && probe.owns(call) && call.kind() == Call.Kind.PING && probe.needsHelp()
                 ? askHelpers(now) : List.of();
     }
@@ -128,7 +128,7 @@ final class Prober {
     }
 
     private List<Call> startProbe(long now) {
-        long period = health.stretched(settings.period().toNanos());
+        long period = health.scale(settings.period().toNanos());
         nextProbeAt = now + period;
         Optional<Gossip.PriorityProbe> priority = lastWasRegular ? gossip.pollPriorityProbe() : Optional.empty();
         lastWasRegular = priority.isEmpty();
@@ -140,7 +140,7 @@ final class Prober {
         Member member = target.get();
         List<Rumour> first = priority.map(Gossip.PriorityProbe::first).orElseGet(() -> gossip.warning(member.id()));
         Call ping = ping(member, first, Duration.ofNanos(period));
-        probe = new Probe(member.id(), member.sequence(), now + health.stretched(settings.timeout().toNanos()));
+        probe = new Probe(member.id(), member.sequence(), now + health.scale(settings.timeout().toNanos()));
         probe.onSent(ping);
         return List.of(ping);
     }

@@ -38,7 +38,7 @@ final class Rumours {
     }
 
     /** Selects up to {@code maxBytes} of rumours for a message. A rumour is dropped after {@code limit} sends. */
-    List<Rumour> take(int maxBytes, int limit) {
+    List<Rumour> select(int maxBytes, int limit) {
         List<Entry> selected = new ArrayList<>();
         int bytes = 0;
         for (Entry entry : bySends) {

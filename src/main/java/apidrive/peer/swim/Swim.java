@@ -26,7 +26,7 @@ import apidrive.wire.NodeId;
  * Detects failed nodes and spreads membership changes: SWIM with Lifeguard. The caller passes in the time, sends the
  * returned calls and reports their outcomes. {@code nanos} must always come from the same monotonic clock, such as
  * {@code System.nanoTime()}. A gap longer than a period counts as a pause of this process and makes no peer suspect.
- * Thread-safe; only {@link #settle} blocks.
+ * Thread-safe; only {@link #admitPending} blocks.
  */
 public final class Swim {
     private final LocalMember self;
@@ -90,14 +90,14 @@ public final class Swim {
     }
 
     /** Handles a call's answer with status 200. A malformed body or one from the wrong node counts as a failure. */
-    public synchronized List<Call> replied(Call call, byte[] body, long nanos) {
+    public synchronized List<Call> onReply(Call call, byte[] body, long nanos) {
         long now = advance(nanos);
         Optional<Message> answer = tryDecode(body);
         answer.ifPresent(message -> gossip.receive(message.rumours(), now));
         if (answer.isPresent() && answer.get() instanceof Message.Ack ack
                 && (call.kind() == Call.Kind.PING_REQUEST || ack.from().equals(call.to()))) {
             if (call.kind() == Call.Kind.PING) {
-                table.told(ack.from(), ack.loadReport());
+                table.recordLoad(ack.from(), ack.loadReport());
             }
             prober.onAck(call, ack.from());
             return List.of();
@@ -106,12 +106,12 @@ public final class Swim {
             prober.onNack(call);
             return List.of();
         }
-        return prober.failed(call, now);
+        return prober.onFailure(call, now);
     }
 
     /** Handles a call that was refused, timed out, or answered with a status other than 200. */
-    public synchronized List<Call> failed(Call call, long nanos) {
-        return prober.failed(call, advance(nanos));
+    public synchronized List<Call> onFailure(Call call, long nanos) {
+        return prober.onFailure(call, advance(nanos));
     }
 
     /** The answer to a ping. Throws MALFORMED, or NOT_FOUND when the ping is meant for another node. */
@@ -134,8 +134,8 @@ public final class Swim {
         return MessageCodec.encode(new Message.Ack(self.id(), self.sequence(), loadReport.get(), gossip.news(first)));
     }
 
-    /** Starts relaying a ping-request. Send the relay's call, if any, and pass its outcome to {@link #helped}. */
-    public synchronized Relay help(byte[] pingRequest, long nanos) {
+    /** Starts relaying a ping-request. Send the relay's call, if any, and pass its outcome to {@link #finishRelay}. */
+    public synchronized Relay startRelay(byte[] pingRequest, long nanos) {
         long now = advance(nanos);
         if (!(decodeOrThrow(pingRequest) instanceof Message.PingRequest request)) {
             throw malformed();
@@ -149,13 +149,13 @@ public final class Swim {
      * nack this node probes the target out of turn, so that several nodes independently confirm a crash within two
      * periods.
      */
-    public synchronized byte[] helped(Relay relay, Optional<byte[]> reply, long nanos) {
+    public synchronized byte[] finishRelay(Relay relay, Optional<byte[]> reply, long nanos) {
         long now = advance(nanos);
         Optional<Message> answer = reply.flatMap(this::tryDecode);
         answer.ifPresent(message -> gossip.receive(message.rumours(), now));
         List<Rumour> news = gossip.news(gossip.warning(relay.requester()));
         if (answer.isPresent() && answer.get() instanceof Message.Ack ack && ack.from().equals(relay.target())) {
-            table.told(ack.from(), ack.loadReport());
+            table.recordLoad(ack.from(), ack.loadReport());
             return MessageCodec.encode(new Message.Ack(ack.from(), ack.sequence(), ack.loadReport(), news));
         }
         gossip.probeSoon(relay.target(), false);
@@ -164,9 +164,9 @@ public final class Swim {
 
     /**
      * Admits pending announcements after checking their signatures and addresses. May block on DNS; returns at once if
-     * none are pending. Call it after {@link #answer}, {@link #replied} and {@link #helped}.
+     * none are pending. Call it after {@link #answer}, {@link #onReply} and {@link #finishRelay}.
      */
-    public void settle(long nanos) {
+    public void admitPending(long nanos) {
         for (Announcement announcement : drainWaiting()) {
             policy.admit(announcement).ifPresent(admitted -> accept(admitted, nanos));
         }
@@ -195,7 +195,7 @@ public final class Swim {
     }
 
     /** A seed drawn from this node's random generator. */
-    public synchronized long draw() {
+    public synchronized long nextSeed() {
         return random.nextLong();
     }
 

@@ -54,7 +54,7 @@ public final class PeerAddress {
      */
     public URI parse(String text) {
         URI url = normalise(text);
-        String host = bare(url.getHost());
+        String host = stripBrackets(url.getHost());
         Optional<InetAddress> literal = AddressRange.address(host);
         if (literal.isPresent()) {
             check(host, literal.get());
@@ -70,7 +70,7 @@ public final class PeerAddress {
      */
     public InetAddress[] resolve(String host) {
         try {
-            InetAddress[] addresses = resolver.resolve(bare(host));
+            InetAddress[] addresses = resolver.resolve(stripBrackets(host));
             for (InetAddress address : addresses) {
                 check(host, address);
             }
@@ -117,7 +117,7 @@ public final class PeerAddress {
     }
 
     /** Strips the brackets that a URI puts around an IPv6 address. */
-    static String bare(String host) {
+    static String stripBrackets(String host) {
         return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
     }
 

@@ -165,9 +165,9 @@ public final class PeerClient implements AutoCloseable {
         PeerMetrics.Call measurement = metrics.begin(path, body);
         answer.whenComplete((bytes, failure) -> {
             timeoutTask.cancel(false);
-            measurement.end(bytes, failure);
+            measurement.finish(bytes, failure);
         });
-        resolve(PeerAddress.bare(peer.getHost())).whenComplete((known, failure) -> {
+        resolve(PeerAddress.stripBrackets(peer.getHost())).whenComplete((known, failure) -> {
             if (failure != null) {
                 answer.completeExceptionally(translate(peer, failure));
             } else if (!answer.isDone()) {
@@ -184,7 +184,7 @@ public final class PeerClient implements AutoCloseable {
     public boolean mayCall(URI url) {
         try {
             addresses.parse(url.toString());
-            resolve(PeerAddress.bare(url.getHost())).get();
+            resolve(PeerAddress.stripBrackets(url.getHost())).get();
             return true;
         } catch (PeerFailure refused) {
             return false;
@@ -196,7 +196,7 @@ public final class PeerClient implements AutoCloseable {
         }
     }
 
-    public RequestSigner envelope() {
+    public RequestSigner signer() {
         return signer;
     }
 
@@ -254,7 +254,7 @@ public final class PeerClient implements AutoCloseable {
     private void exchange(Request request, boolean isFirstAttempt) {
         URI peer = request.peer();
         CompletableFuture<byte[]> answer = request.answer();
-        HttpHost host = new HttpHost(peer.getScheme(), PeerAddress.bare(peer.getHost()), peer.getPort());
+        HttpHost host = new HttpHost(peer.getScheme(), PeerAddress.stripBrackets(peer.getHost()), peer.getPort());
         Future<?> lease = client.lease(host, new ForwardingCallback<>(peer, answer) {
             @Override
             public void completed(AsyncClientEndpoint connection) {
@@ -263,14 +263,14 @@ public final class PeerClient implements AutoCloseable {
                         connection.releaseAndDiscard();
                     }
                 });
-                Map<String, String> fields = signer.seal(request.path(), request.node(),
+                Map<String, String> fields = signer.sign(request.path(), request.node(),
                         signer.time() + clockOffsets.get(peer, unknown -> 0L), request.digest());
                 BasicHttpRequest head = new BasicHttpRequest("POST", host, peer.getRawPath() + request.path());
                 fields.forEach(head::addHeader);
                 head.addHeader("Accept", Format.JSON_TYPE);
                 connection.execute(new BasicRequestProducer(head, new BufferProducer(request.body())),
                         new BoundedAnswer(request.maxBytes()),
-                        received(request, isFirstAttempt, fields.get(RequestSigner.PROOF), connection));
+                        answerCallback(request, isFirstAttempt, fields.get(RequestSigner.PROOF), connection));
             }
         });
         answer.whenComplete((bytes, failure) -> {
@@ -281,7 +281,7 @@ public final class PeerClient implements AutoCloseable {
     }
 
     /** Handles the answer. Releases the connection first, so that the caller's next call can reuse it. */
-    private FutureCallback<BoundedAnswer.Received> received(Request request, boolean isFirstAttempt, String proof,
+    private FutureCallback<BoundedAnswer.Received> answerCallback(Request request, boolean isFirstAttempt, String proof,
             AsyncClientEndpoint connection) {
         return new ForwardingCallback<>(request.peer(), request.answer()) {
             @Override
@@ -289,7 +289,7 @@ public final class PeerClient implements AutoCloseable {
                 connection.releaseAndReuse();
                 try {
                     OptionalLong time = received.isSuccess() ? OptionalLong.empty()
-                            : signer.timeOfRefusal(proof, received::field);
+                            : signer.retryTime(proof, received::field);
                     if (isFirstAttempt && time.isPresent()) {
                         clockOffsets.put(request.peer(), time.getAsLong() - signer.time());
                         exchange(request, false);
@@ -307,7 +307,7 @@ public final class PeerClient implements AutoCloseable {
         if (!received.isSuccess()) {
             throw refusal(request, received);
         }
-        if (!signer.isProven(proof, received.body(), received.field(RequestSigner.PROOF))) {
+        if (!signer.isAuthentic(proof, received.body(), received.field(RequestSigner.PROOF))) {
             throw new PeerFailure(PeerFailure.Kind.NOT_A_PEER,
                     request.peer() + " does not prove that it knows the network's key", null);
         }

@@ -59,7 +59,7 @@ final class PeerMetrics {
         }
 
         /** Records the outcome; either {@code answer} or {@code failure} is null. */
-        void end(byte[] answer, Throwable failure) {
+        void finish(byte[] answer, Throwable failure) {
             if (answer != null) {
                 bytes(route, "received").increment(answer.length);
             }

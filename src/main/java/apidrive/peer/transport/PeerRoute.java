@@ -15,7 +15,7 @@ public interface PeerRoute {
     String path();
 
     /** The longest body that is read; a longer one is refused with TOO_LARGE. */
-    int mostBytes();
+    int maxBytes();
 
     /** Whether the sender must already be a member, and must name this node as the receiver. */
     default boolean isForMembers() {
@@ -31,7 +31,7 @@ public interface PeerRoute {
     List<ByteBuffer> handle(NodeId sender, byte[] body);
 
     /** A route implemented by a function. */
-    record Of(String path, int mostBytes, boolean isForMembers, BiFunction<NodeId, byte[], List<ByteBuffer>> answer)
+    record Of(String path, int maxBytes, boolean isForMembers, BiFunction<NodeId, byte[], List<ByteBuffer>> answer)
             implements PeerRoute {
         @Override
         public List<ByteBuffer> handle(NodeId sender, byte[] body) {

@@ -32,7 +32,7 @@ final class ReplayGuard {
     }
 
     /** A time that {@link #isNew} accepts: now, or 30 s after the start if that is later. */
-    long taken() {
+    long acceptedTime() {
         return Math.max(time(), earliest);
     }
 

@@ -61,7 +61,7 @@ public final class RequestSigner {
     private static final Pattern BASE64 = Pattern.compile("[\\w-]{22,86}");
 
     /** A call whose headers are verified; {@code proof} is its signature, to which the answer is tied. */
-    public record Opened(NodeId sender, String proof, String digest) {
+    public record VerifiedCall(NodeId sender, String proof, String digest) {
         /** Throws MALFORMED when this is not the body that was signed. */
         public void check(byte[] body) {
             if (!areEqual(digest, RequestSigner.digest(List.of(ByteBuffer.wrap(body))))) {
@@ -120,7 +120,7 @@ public final class RequestSigner {
         return replayGuard.time();
     }
 
-    /** The SHA-256 of a body, for {@link #seal}. The buffers are not modified. */
+    /** The SHA-256 of a body, for {@link #sign}. The buffers are not modified. */
     public static String digest(List<ByteBuffer> body) {
         try {
             MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
@@ -138,7 +138,7 @@ public final class RequestSigner {
      * @param receiver empty when the peer's id is not known
      * @param time     of the receiver's clock
      */
-    public Map<String, String> seal(String path, Optional<NodeId> receiver, long time, String digest) {
+    public Map<String, String> sign(String path, Optional<NodeId> receiver, long time, String digest) {
         byte[] nonce = new byte[NONCE_BYTES];
         random.nextBytes(nonce);
         Map<String, String> fields = new LinkedHashMap<>();
@@ -149,12 +149,12 @@ public final class RequestSigner {
         fields.put(TIME, Long.toString(time));
         fields.put(NONCE, text(nonce));
         fields.put(DIGEST, digest);
-        fields.put(PROOF, text(self.sign(signed(path, fields::get))));
+        fields.put(PROOF, text(self.sign(bytesToSign(path, fields::get))));
         return fields;
     }
 
     /**
-     * Returns the claimed sender after cheap checks; {@link #open} verifies the claim. Throws FOREIGN_NETWORK,
+     * Returns the claimed sender after cheap checks; {@link #verify} verifies the claim. Throws FOREIGN_NETWORK,
      * OTHER_PARTITIONS, WRONG_RECEIVER or MALFORMED. {@code field} returns a header's value, or null if it is missing.
      */
     public NodeId sender(UnaryOperator<String> field) {
@@ -186,8 +186,8 @@ public final class RequestSigner {
      * Verifies the headers of a call that passed {@link #sender}. Throws WRONG_NETWORK_KEY, or REPEATED_CALL if it is
      * or may be a replay.
      */
-    public Opened open(String path, UnaryOperator<String> field) {
-        byte[] bytesToSign = signed(path, field);
+    public VerifiedCall verify(String path, UnaryOperator<String> field) {
+        byte[] bytesToSign = bytesToSign(path, field);
         byte[] sender = bytes(field.apply(SENDER), NodeKey.PUBLIC_BYTES);
         String proof = field.apply(PROOF);
         if (!NodeKey.verify(sender, bytesToSign, bytes(proof, NodeKey.SIGNATURE_BYTES))) {
@@ -196,12 +196,12 @@ public final class RequestSigner {
                     : "the call is not signed by its sender for this open network");
         }
         if (!replayGuard.isNew(Long.parseLong(field.apply(TIME)), ByteBuffer.wrap(bytesToSign).getLong())) {
-            String time = Long.toString(replayGuard.taken());
+            String time = Long.toString(replayGuard.acceptedTime());
             throw REPEATED_CALL.because(
                     "the call was answered before, or its time does not match the receiver's clock")
                     .with(TIME, time).with(PROOF, text(mac(List.of(), CLOCK, proof, time)));
         }
-        return new Opened(NodeId.of(sender), proof, field.apply(DIGEST));
+        return new VerifiedCall(NodeId.of(sender), proof, field.apply(DIGEST));
     }
 
     /** The {@link #PROOF} header for the answer to a call; empty in an open network. */
@@ -210,21 +210,21 @@ public final class RequestSigner {
     }
 
     /** Whether the answer to a call proves knowledge of the shared key; always true in an open network. */
-    boolean isProven(String callProof, byte[] answer, String proof) {
+    boolean isAuthentic(String callProof, byte[] answer, String proof) {
         return answerProof(callProof, List.of(ByteBuffer.wrap(answer)))
                 .map(expected -> proof != null && areEqual(proof, expected))
                 .orElse(true);
     }
 
     /** The time to retry with, if these headers are an authentic REPEATED_CALL refusal; otherwise empty. */
-    OptionalLong timeOfRefusal(String callProof, UnaryOperator<String> field) {
+    OptionalLong retryTime(String callProof, UnaryOperator<String> field) {
         String time = field.apply(TIME);
         String proof = field.apply(PROOF);
         return matches(MILLIS, time) && proof != null && areEqual(proof, text(mac(List.of(), CLOCK, callProof, time)))
                 ? OptionalLong.of(Long.parseLong(time)) : OptionalLong.empty();
     }
 
-    private byte[] signed(String path, UnaryOperator<String> field) {
+    private byte[] bytesToSign(String path, UnaryOperator<String> field) {
         String receiver = field.apply(RECEIVER);
         return mac(List.of(), CALL, network, path, field.apply(SENDER), receiver == null ? NONE : receiver,
                 field.apply(TIME), field.apply(NONCE), field.apply(DIGEST));

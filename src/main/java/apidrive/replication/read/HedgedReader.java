@@ -35,7 +35,7 @@ public final class HedgedReader {
      * How long a node has for its answer before the next one is asked as well: longer than a healthy node takes at
      * half of its highest load.
      */
-    public static final Duration HEDGE = Duration.ofMillis(200);
+    public static final Duration HEDGE_DELAY = Duration.ofMillis(200);
     private static final int MAX_CANDIDATES = 32;  // servers that are asked for one chunk
     private static final Duration RETRY = Duration.ofSeconds(5);
 
@@ -49,7 +49,7 @@ public final class HedgedReader {
 
     /**
      * {@code copies} is the default number of copies of a chunk. {@code executor} starts calls to peers;
-     * {@code hedgeTimer} runs a task after {@link #HEDGE}.
+     * {@code hedgeTimer} runs a task after {@link #HEDGE_DELAY}.
      */
     public HedgedReader(ClusterView network, ReplicaStores peers, int copies, Executor executor, Executor hedgeTimer,
             RandomGenerator random) {
@@ -77,7 +77,7 @@ public final class HedgedReader {
     }
 
     /** Fetches a chunk like {@link #fetch(ChunkId)}, without renewing its lease. */
-    public CompletableFuture<Optional<Replica>> look(ChunkId id) {
+    public CompletableFuture<Optional<Replica>> peek(ChunkId id) {
         CompletableFuture<Optional<Replica>> result = new CompletableFuture<>();
         new Search(id, candidates(id), false, result).next();
         return result;
@@ -98,22 +98,22 @@ public final class HedgedReader {
                 byNode.computeIfAbsent(candidates.get(0), node -> new ArrayList<>()).add(id);
             }
         }
-        byNode.forEach((node, wanted) -> LocalReplicaStore.parts(wanted, ReplicaStore.MAX_CHUNKS).forEach(batch -> {
-            CompletableFuture<Map<ChunkId, Replica>> call = ask(node, batch, true).exceptionally(failed -> Map.of());
+        byNode.forEach((node, wanted) -> LocalReplicaStore.batches(wanted, ReplicaStore.MAX_CHUNKS).forEach(batch -> {
+            CompletableFuture<Map<ChunkId, Replica>> call = fetchFrom(node, batch, true).exceptionally(failed -> Map.of());
             batch.forEach(id -> results.put(id, call.thenCompose(replicas -> replicas.containsKey(id)
                     ? CompletableFuture.completedFuture(Optional.of(replicas.get(id))) : fetch(id))));
         }));
         return results;
     }
 
-    private CompletableFuture<Map<ChunkId, Replica>> ask(NodeId node, List<ChunkId> ids, boolean forClient) {
-        return CompletableFuture.supplyAsync(() -> peers.replicaStore(node).ask(ids, forClient), executor)
+    private CompletableFuture<Map<ChunkId, Replica>> fetchFrom(NodeId node, List<ChunkId> ids, boolean forClient) {
+        return CompletableFuture.supplyAsync(() -> peers.replicaStore(node).fetchAsync(ids, forClient), executor)
                 .thenCompose(Function.identity());
     }
 
     /** Returns the nodes to ask, beginning with the replicas. */
     private List<NodeId> candidates(ChunkId id) {
-        List<NodeId> ranking = network.placement().ranking(network.placement().part(id));
+        List<NodeId> ranking = network.placement().ranking(network.placement().partition(id));
         List<NodeId> nodes = new ArrayList<>(ranking.subList(0, Math.min(copies, ranking.size())));
         nodes.removeIf(node -> node.equals(network.self()) || !network.isReachable(node));
         if (nodes.size() > 1) {
@@ -185,7 +185,7 @@ public final class HedgedReader {
                 }
                 if (requested == candidates.size()) {
                     if (answered == requested) {
-                        end();
+                        finish();
                     }
                     return;
                 }
@@ -193,7 +193,7 @@ public final class HedgedReader {
                 turn = requested;
             }
             hedgeTimer.execute(() -> hedge(turn));
-            ask(node, List.of(id), forClient).whenComplete(this::arrived);
+            fetchFrom(node, List.of(id), forClient).whenComplete(this::onAnswer);
         }
 
         /** Asks the next candidate as well if the last one has not answered yet. */
@@ -207,7 +207,7 @@ public final class HedgedReader {
             }
         }
 
-        private void arrived(Map<ChunkId, Replica> found, Throwable thrown) {
+        private void onAnswer(Map<ChunkId, Replica> found, Throwable thrown) {
             if (thrown == null && found.containsKey(id)) {
                 result.complete(Optional.of(found.get(id)));
                 return;
@@ -223,8 +223,8 @@ public final class HedgedReader {
             }
         }
 
-        private void end() {
-            List<NodeId> nodes = network.placement().holders(id, copies);
+        private void finish() {
+            List<NodeId> nodes = network.placement().replicas(id, copies);
             long unreachable = failed + nodes.stream().filter(node -> !network.isReachable(node)).count();
             if (unreachable == 0 && !isCutOff()) {
                 result.complete(Optional.empty());

@@ -27,11 +27,11 @@ public final class ReplicaLocator {
     /**
      * The answers of the nodes.
      *
-     * @param keepers for each chunk, the nodes that have it; may be empty
+     * @param present for each chunk, the nodes that have it; may be empty
      * @param lacking for each chunk that a node has, the nodes that should have it too, and answered that they do not
-     * @param silent  servers that did not answer, although they may have some of the chunks
+     * @param unreachable  servers that did not answer, although they may have some of the chunks
      */
-    public record Answer(Map<ChunkId, Set<NodeId>> keepers, Map<ChunkId, Set<NodeId>> lacking, Set<NodeId> silent) {
+    public record Locations(Map<ChunkId, Set<NodeId>> present, Map<ChunkId, Set<NodeId>> lacking, Set<NodeId> unreachable) {
     }
 
     private static final int MAX_COPIES = 8;  // the most that a client can ask for
@@ -50,14 +50,14 @@ public final class ReplicaLocator {
     }
 
     /** Returns which nodes have each of at most {@link ReplicaStore#MAX_IDS} chunks. */
-    public Answer of(Collection<ChunkId> ids) {
+    public Locations locate(Collection<ChunkId> ids) {
         Map<NodeId, List<ChunkId>> idsByNode = new HashMap<>();
         Map<ChunkId, Set<NodeId>> present = new HashMap<>();
         Set<NodeId> unreachable = new HashSet<>();
         for (ChunkId id : new HashSet<>(ids)) {
             present.put(id, new HashSet<>());
             for (NodeId node
-                    : network.placement().ranking(network.placement().part(id)).stream().limit(MAX_COPIES).toList()) {
+                    : network.placement().ranking(network.placement().partition(id)).stream().limit(MAX_COPIES).toList()) {
                 idsByNode.computeIfAbsent(node, one -> new ArrayList<>()).add(id);
             }
         }
@@ -65,7 +65,7 @@ public final class ReplicaLocator {
         Map<NodeId, CompletableFuture<List<LeaseInfo>>> calls = new HashMap<>();
         idsByNode.forEach((node, batch) -> {
             if (node.equals(network.self()) || network.isReachable(node)) {
-                calls.put(node, CompletableFuture.supplyAsync(() -> replicaStore(node).held(batch), executor));
+                calls.put(node, CompletableFuture.supplyAsync(() -> replicaStore(node).leases(batch), executor));
             } else {
                 unreachable.add(node);
             }
@@ -82,12 +82,12 @@ public final class ReplicaLocator {
         });
         Map<ChunkId, Set<NodeId>> lacking = new HashMap<>();
         present.forEach((id, nodes) -> {
-            Set<NodeId> others = new HashSet<>(network.placement().holders(id, wanted.getOrDefault(id, 0)));
+            Set<NodeId> others = new HashSet<>(network.placement().replicas(id, wanted.getOrDefault(id, 0)));
             others.removeAll(nodes);
             others.removeAll(unreachable);
             lacking.put(id, others);
         });
-        return new Answer(present, lacking, unreachable);
+        return new Locations(present, lacking, unreachable);
     }
 
     private ReplicaStore replicaStore(NodeId node) {

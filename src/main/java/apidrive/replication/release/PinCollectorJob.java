@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class PinCollectorJob implements Job {
     public static final Duration INTERVAL = Duration.ofDays(30);
-    static final Duration SILENT_KEPT = Duration.ofDays(60);
+    static final Duration UNREACHABLE_RETENTION = Duration.ofDays(60);
     private static final Logger LOG = LoggerFactory.getLogger(PinCollectorJob.class);
     private static final Duration PAUSE = Duration.ofSeconds(1);  // between pages of some thousand pins
     static final Duration IDLE = Duration.ofSeconds(10);
@@ -48,7 +48,7 @@ public final class PinCollectorJob implements Job {
     private int failures;  // in a row, of the page after {@code after}
 
     /**
-     * {@code hasMissedRelease} is called once a round: {@link apidrive.replication.repair.HealJob#takeMissedRelease}.
+     * {@code hasMissedRelease} is called once a round: {@link apidrive.replication.repair.HealJob#pollMissedRelease}.
      */
     public PinCollectorJob(ClusterView network, ReplicaStores peers, PinOwners pins, PinReleaseJob releaseJob,
             BooleanSupplier hasMissedRelease) {
@@ -74,7 +74,7 @@ public final class PinCollectorJob implements Job {
     public Duration step(Instant now) {
         List<UUID> next = pins.after(after, 1);
         if (next.isEmpty()) {
-            pins.answered(network.reachable().stream().map(NodeId::uuid).toList());
+            pins.markReachable(network.reachable().stream().map(NodeId::uuid).toList());
             after = PinSender.FIRST;
             if (hasMissedRelease.getAsBoolean()) {
                 checkedAt.clear();
@@ -105,7 +105,7 @@ public final class PinCollectorJob implements Job {
                 .filter(pin -> pin.getMostSignificantBits() == owner).toList();
         List<UUID> batch = page.subList(0, Math.min(page.size(), ReplicaStore.MAX_IDS));
         try {
-            releaseJob.obey(node.isPresent() ? released(node.get(), batch) : batch);
+            releaseJob.applyReleases(node.isPresent() ? released(node.get(), batch) : batch);
         } catch (ProblemException e) {
             LOG.debug("server {} did not say which of its pins are released: {}", node, e.problem().title());
             failures = (failures + 1) % MAX_ATTEMPTS;
@@ -125,7 +125,7 @@ public final class PinCollectorJob implements Job {
     }
 
     private boolean canCollect(UUID pin, Optional<NodeId> owner, Instant now) {
-        return owner.isPresent() || isSilentForLong(pin, now);
+        return owner.isPresent() || isAbandoned(pin, now);
     }
 
     private boolean isDue(long owner, Instant now) {
@@ -138,7 +138,7 @@ public final class PinCollectorJob implements Job {
                 .filter(node -> node.high() == owner).findFirst();
     }
 
-    private boolean isSilentForLong(UUID pin, Instant now) {
-        return !now.isBefore(pins.silentSince(pin, now).plus(SILENT_KEPT)) && !network.isClosed();
+    private boolean isAbandoned(UUID pin, Instant now) {
+        return !now.isBefore(pins.markUnreachable(pin, now).plus(UNREACHABLE_RETENTION)) && !network.isClosed();
     }
 }

@@ -16,7 +16,7 @@ public final class PinId {
         return new UUID(owner.high(), UUID.randomUUID().getLeastSignificantBits());
     }
 
-    public static boolean isOf(UUID pin, NodeId owner) {
+    public static boolean isOwnedBy(UUID pin, NodeId owner) {
         return pin.getMostSignificantBits() == owner.high();
     }
 

@@ -79,13 +79,13 @@ public final class PinReleaseJob implements Job {
     }
 
     /** Deletes the chunks of pins that other nodes have released: {@link ReplicaStore#release}. */
-    public void obey(Collection<UUID> pins) {
+    public void applyReleases(Collection<UUID> pins) {
         releases.add(pins, clock.instant());
     }
 
     /** Returns those of these pins that this node has released: {@link ReplicaStore#released}. */
     public Set<UUID> released(Collection<UUID> pins) {
-        return releases.released(pins.stream().filter(pin -> PinId.isOf(pin, network.self())).toList(),
+        return releases.released(pins.stream().filter(pin -> PinId.isOwnedBy(pin, network.self())).toList(),
                 clock.instant(),
                 runningTime.instant());
     }
@@ -114,13 +114,13 @@ public final class PinReleaseJob implements Job {
             slotsCheckedAt = now;
             boolean needsSlots = isFull.getAsBoolean() && !now.isBefore(startingUntil);
             if (needsSlots || network.isDraining()) {
-                releases.hasten(now);
+                releases.expedite(now);
             }
         }
         releases.releaseDue(now, ReplicaStore.MAX_IDS);
         send(now);
         boolean hasMore = free(now);
-        if (!now.isBefore(purgedAt.plus(PURGE_INTERVAL)) && releases.forget(now, PURGE_BATCH) < PURGE_BATCH) {
+        if (!now.isBefore(purgedAt.plus(PURGE_INTERVAL)) && releases.purge(now, PURGE_BATCH) < PURGE_BATCH) {
             purgedAt = now;
         }
         return hasMore ? PAUSE : IDLE;
@@ -133,7 +133,7 @@ public final class PinReleaseJob implements Job {
         for (UUID pin : due) {
             Releases.Freed freed = releases.free(pin, BATCH, now);
             onDeleted.accept(freed.chunks());
-            hasMore |= freed.isMore();
+            hasMore |= freed.hasMore();
         }
         return hasMore;
     }
@@ -144,15 +144,15 @@ public final class PinReleaseJob implements Job {
         if (unsent.isEmpty()) {
             return;
         }
-        if (isSentToAll(unsent) || ++failures == MAX_ATTEMPTS) {
-            releases.sent(unsent);
+        if (sendToAll(unsent) || ++failures == MAX_ATTEMPTS) {
+            releases.markSent(unsent);
             failures = 0;
         } else {
             sendAgainAt = now.plus(SEND_RETRY);
         }
     }
 
-    private boolean isSentToAll(List<UUID> pins) {
+    private boolean sendToAll(List<UUID> pins) {
         CompletableFuture<?>[] calls = network.reachable().stream().filter(node -> !node.equals(network.self()))
                 .map(node -> CompletableFuture.runAsync(() -> peers.replicaStore(node).release(pins), executor))
                 .toArray(CompletableFuture[]::new);

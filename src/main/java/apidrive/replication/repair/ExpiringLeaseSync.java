@@ -39,15 +39,15 @@ final class ExpiringLeaseSync {
      * Sends as many leases as fit into one call. If a node fails, it gets them next time; if it does not answer at
      * all, it gets them from other nodes later.
      */
-    void tell(Instant now) {
-        List<ChunkId> ids = local.takeRenewedLate(ReplicaStore.MAX_IDS);
+    void send(Instant now) {
+        List<ChunkId> ids = local.pollLateRenewals(ReplicaStore.MAX_IDS);
         if (ids.isEmpty()) {
             return;
         }
         Map<NodeId, List<LeaseInfo>> byReplica = new HashMap<>();
-        for (InventoryEntry entry : local.inventory().held(ids, now)) {
+        for (InventoryEntry entry : local.inventory().find(ids, now)) {
             LeaseInfo lease = LeaseInfo.of(entry, now);
-            network.placement().holders(entry.id(), entry.copies()).stream()
+            network.placement().replicas(entry.id(), entry.copies()).stream()
                     .filter(replica -> !replica.equals(network.self()) && network.isReachable(replica))
                     .forEach(replica -> byReplica.computeIfAbsent(replica, node -> new ArrayList<>()).add(lease));
         }
@@ -56,7 +56,7 @@ final class ExpiringLeaseSync {
                 peers.replicaStore(replica).renew(leases);
             } catch (ProblemException e) {
                 LOG.debug("late leases not sent yet server={} cause={}", replica, e.detail());
-                local.renewedLate(leases.stream().map(LeaseInfo::id).toList());
+                local.addLateRenewals(leases.stream().map(LeaseInfo::id).toList());
             }
         });
     }

@@ -107,7 +107,7 @@ public final class HandoffJob implements Job {
         List<InventoryEntry> page = misplaced.isEmpty() ? List.of() : inventory.list(misplaced, after, PAGE, now);
         if (!page.isEmpty()) {
             after = page.get(page.size() - 1).id();
-            look(page.stream().filter(this::isStray).toList(), now);
+            handOff(page.stream().filter(this::isMisplaced).toList(), now);
         }
         if (page.size() == PAGE) {
             return Duration.ZERO;
@@ -140,24 +140,24 @@ public final class HandoffJob implements Job {
         misplaced = List.copyOf(partitions);
     }
 
-    private boolean isStray(InventoryEntry entry) {
-        int rank = placement.rank(placement.part(entry.id()), network.self());
+    private boolean isMisplaced(InventoryEntry entry) {
+        int rank = placement.rank(placement.partition(entry.id()), network.self());
         boolean isReplica = rank >= 0 && rank < entry.copies();
         return !isReplica && !local.blocks().isBlocked(entry.id());
     }
 
-    private void look(List<InventoryEntry> misplaced, Instant now) {
+    private void handOff(List<InventoryEntry> misplaced, Instant now) {
         Map<NodeId, List<InventoryEntry>> byReplica = new HashMap<>();
-        misplaced.forEach(entry -> placement.holders(entry.id(), entry.copies())
+        misplaced.forEach(entry -> placement.replicas(entry.id(), entry.copies())
                 .forEach(replica -> byReplica.computeIfAbsent(replica, node -> new ArrayList<>()).add(entry)));
         Map<ChunkId, Integer> confirmed = new HashMap<>();
-        List<HealQueue.Need> hints = new ArrayList<>();
+        List<HealQueue.Hint> hints = new ArrayList<>();
         byReplica.forEach((replica, chunks) -> confirmedBy(replica, chunks, now).ifPresentOrElse(
                 remote -> chunks.forEach(entry -> {
                     if (remote.contains(entry.id())) {
                         confirmed.merge(entry.id(), 1, Integer::sum);
                     } else {
-                        hints.add(new HealQueue.Need(entry.id(), replica, Set.of(network.self())));
+                        hints.add(new HealQueue.Hint(entry.id(), replica, Set.of(network.self())));
                     }
                 }), () -> LOG.debug("handoff waits for server {}", replica)));
         if (!hints.isEmpty()) {
@@ -165,7 +165,7 @@ public final class HandoffJob implements Job {
         }
         List<InventoryEntry> released = new ArrayList<>();
         for (InventoryEntry entry : misplaced) {
-            int replicas = placement.holders(entry.id(), entry.copies()).size();
+            int replicas = placement.replicas(entry.id(), entry.copies()).size();
             boolean isConfirmedByAll = replicas > 0 && confirmed.getOrDefault(entry.id(), 0) == replicas;
             // Unreachable nodes may have the other copies.
             boolean isSafe = isConfirmedByAll && replicas >= Math.min(entry.copies(), network.size());
@@ -191,7 +191,7 @@ public final class HandoffJob implements Job {
         try {
             ReplicaStore replicaStore = peers.replicaStore(replica);
             Map<ChunkId, LeaseInfo> remote = new HashMap<>();
-            replicaStore.held(chunks.stream().map(InventoryEntry::id).toList())
+            replicaStore.leases(chunks.stream().map(InventoryEntry::id).toList())
                     .forEach(leased -> remote.put(leased.id(), leased));
             Set<ChunkId> complete = new HashSet<>(remote.keySet());
             complete.removeAll(pins.update(replicaStore, chunks, remote, Duration.ZERO, now));

@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import apidrive.batch.Throttle;
 import apidrive.chunk.InventoryEntry;
 import apidrive.chunk.Lease;
 import apidrive.chunk.LocalChunks;
@@ -71,14 +72,14 @@ public final class HealJob implements Job {
     private static final Set<Problem> NOT_NEEDED = Set.of(CHUNK_BLOCKED, OBJECT_DELETED, CHUNK_NOT_FOUND);
 
     /** A copy that is being stored here, and its size. */
-    private record Keeping(CompletableFuture<PutResult> result, int bytes) {
+    private record PendingCopy(CompletableFuture<PutResult> result, int bytes) {
     }
 
     private final ClusterView network;
     private final ReplicaStores peers;
     private final LocalChunks local;
     private final HealQueue queue;
-    private final RepairThrottle throttle;
+    private final Throttle throttle;
     private final PinSender pins;
     private final Lease lease;
     private final AtomicLong healed = new AtomicLong();
@@ -88,7 +89,7 @@ public final class HealJob implements Job {
     private Instant last = Instant.MAX;
 
     public HealJob(ClusterView network, ReplicaStores peers, LocalChunks local, HealQueue queue, Lease lease,
-            RepairThrottle throttle) {
+            Throttle throttle) {
         this.network = network;
         this.peers = peers;
         this.local = local;
@@ -114,7 +115,7 @@ public final class HealJob implements Job {
     }
 
     /** Returns the recent rate in copies per second. */
-    public double pace(Instant now) {
+    public double rate(Instant now) {
         return rate.perSecond(now);
     }
 
@@ -127,25 +128,25 @@ public final class HealJob implements Job {
      * Whether another node has refused a copy since the last call because its object is deleted. This node has then
      * missed the release, and such chunks would prevent a drain from ending.
      */
-    public boolean takeMissedRelease() {
+    public boolean pollMissedRelease() {
         return hasMissedRelease.getAndSet(false);
     }
 
     @Override
     public Duration step(Instant now) {
-        Duration pause = throttle.wait(now);
+        Duration pause = throttle.delay(now);
         if (!pause.isZero()) {
             return pause;
         }
         if (now.isBefore(last)) {
-            queue.hasten(now.plus(MAX_PAUSE));
+            queue.expedite(now.plus(MAX_PAUSE));
         }
         last = now;
         int batch = (int) Math.max(ReplicaStore.MAX_CHUNKS,
                 Math.min(MAX_BATCH, throttle.rate() / BATCHES_PER_SECOND / Chunk.MAX_BYTES));
-        List<HealQueue.Task> tasks = queue.take(now, batch, CLAIM);
+        List<HealQueue.Task> tasks = queue.claim(now, batch, CLAIM);
         Map<NodeId, List<HealQueue.Task>> byNode = new LinkedHashMap<>();
-        tasks.forEach(task -> byNode.computeIfAbsent(task.need().node(), node -> new ArrayList<>()).add(task));
+        tasks.forEach(task -> byNode.computeIfAbsent(task.hint().node(), node -> new ArrayList<>()).add(task));
         byNode.forEach((node, some) -> {
             if (node.equals(network.self())) {
                 pull(some, now);
@@ -157,52 +158,52 @@ public final class HealJob implements Job {
     }
 
     private void pull(List<HealQueue.Task> tasks, Instant now) {
-        Set<ChunkId> stored = local.inventory().held(chunks(tasks), now).stream().map(InventoryEntry::id)
+        Set<ChunkId> stored = local.inventory().find(chunks(tasks), now).stream().map(InventoryEntry::id)
                 .collect(Collectors.toSet());
-        done(tasks.stream().filter(task -> stored.contains(task.need().chunk())).toList());
+        complete(tasks.stream().filter(task -> stored.contains(task.hint().chunk())).toList());
         Map<NodeId, List<HealQueue.Task>> bySource = new LinkedHashMap<>();
         for (HealQueue.Task task : tasks) {
-            if (!stored.contains(task.need().chunk())) {
+            if (!stored.contains(task.hint().chunk())) {
                 Optional<NodeId> source = source(task);
                 if (candidates(task).isEmpty()) {
                     giveUp(task);
                 } else if (source.isPresent()) {
                     bySource.computeIfAbsent(source.get(), node -> new ArrayList<>()).add(task);
                 } else {
-                    failed(List.of(task), "no server that may have it answers", now);
+                    retryLater(List.of(task), "no server that may have it answers", now);
                 }
             }
         }
-        Map<HealQueue.Task, Keeping> pending = new LinkedHashMap<>();
-        bySource.forEach((source, some) -> LocalReplicaStore.parts(some, ReplicaStore.MAX_CHUNKS)
+        Map<HealQueue.Task, PendingCopy> pending = new LinkedHashMap<>();
+        bySource.forEach((source, some) -> LocalReplicaStore.batches(some, ReplicaStore.MAX_CHUNKS)
                 .forEach(group -> attempt(group, now, () -> pending.putAll(pull(source, group, now)))));
         List<HealQueue.Task> settled = new ArrayList<>();
         pending.forEach((task, copy) -> attempt(List.of(task), now, () -> {
-            if (isSettled(task, Futures.join(copy.result()).refusal(), copy.bytes(), now)) {
+            if (recordResult(task, Futures.join(copy.result()).refusal(), copy.bytes(), now)) {
                 settled.add(task);
             }
         }));
-        done(settled);
+        complete(settled);
     }
 
     /** Fetches chunks from a node, and begins to store them; returns those that it got. */
-    private Map<HealQueue.Task, Keeping> pull(NodeId source, List<HealQueue.Task> tasks, Instant now) {
+    private Map<HealQueue.Task, PendingCopy> pull(NodeId source, List<HealQueue.Task> tasks, Instant now) {
         ReplicaStore replicaStore = peers.replicaStore(source);
         Map<ChunkId, Replica> fetched = replicaStore.fetch(chunks(tasks), false);
-        List<HealQueue.Task> found = tasks.stream().filter(task -> fetched.containsKey(task.need().chunk())).toList();
-        tasks.stream().filter(task -> !fetched.containsKey(task.need().chunk()))
+        List<HealQueue.Task> found = tasks.stream().filter(task -> fetched.containsKey(task.hint().chunk())).toList();
+        tasks.stream().filter(task -> !fetched.containsKey(task.hint().chunk()))
                 .forEach(task -> giveUpOrAskAnother(task, source, now));
-        List<Put> puts = found.stream().map(task -> fetched.get(task.need().chunk()).put(lease, now)).toList();
-        Iterator<CompletableFuture<PutResult>> stored = local.keep(puts).iterator();
-        Map<HealQueue.Task, Keeping> pending = new LinkedHashMap<>();
+        List<Put> puts = found.stream().map(task -> fetched.get(task.hint().chunk()).toPut(lease, now)).toList();
+        Iterator<CompletableFuture<PutResult>> stored = local.store(puts).iterator();
+        Map<HealQueue.Task, PendingCopy> pending = new LinkedHashMap<>();
         found.forEach(task -> {
-            Replica replica = fetched.get(task.need().chunk());
+            Replica replica = fetched.get(task.hint().chunk());
             CompletableFuture<PutResult> result = stored.next();
-            if (replica.pins().size() == Replica.MOST_PINS) {
+            if (replica.pins().size() == Replica.MAX_PINS) {
                 Futures.join(result);
                 pullPins(replicaStore, replica.chunk().id());
             }
-            pending.put(task, new Keeping(result, replica.chunk().size()));
+            pending.put(task, new PendingCopy(result, replica.chunk().size()));
         });
         return pending;
     }
@@ -224,12 +225,12 @@ public final class HealJob implements Job {
         if (task.attempts() >= candidates(task).size() && candidates(task).stream().allMatch(network::isReachable)) {
             giveUp(task);
         } else {
-            failed(List.of(task), "server " + source + " does not have it any more", now);
+            retryLater(List.of(task), "server " + source + " does not have it any more", now);
         }
     }
 
     private void giveUp(HealQueue.Task task) {
-        done(List.of(task));
+        complete(List.of(task));
         LOG.info("A chunk was not healed because no server has it any more.");
     }
 
@@ -237,8 +238,8 @@ public final class HealJob implements Job {
         Placement placement = network.placement();
         List<HealQueue.Task> needed = new ArrayList<>();
         for (HealQueue.Task task : tasks) {
-            if (placement.rank(placement.part(task.need().chunk()), node) < 0) {
-                done(List.of(task));  // it should not have the chunk any more; its successor fetches it
+            if (placement.rank(placement.partition(task.hint().chunk()), node) < 0) {
+                complete(List.of(task));  // it should not have the chunk any more; its successor fetches it
             } else {
                 needed.add(task);
             }
@@ -247,55 +248,55 @@ public final class HealJob implements Job {
             return;
         }
         if (!network.isReachable(node)) {
-            failed(needed, "server " + node + " does not answer", now);
+            retryLater(needed, "server " + node + " does not answer", now);
             return;
         }
-        LocalReplicaStore.parts(needed, ReplicaStore.MAX_CHUNKS)
+        LocalReplicaStore.batches(needed, ReplicaStore.MAX_CHUNKS)
                 .forEach(group -> attempt(group, now, () -> send(node, group, now)));
     }
 
     private void send(NodeId node, List<HealQueue.Task> tasks, Instant now) {
         ReplicaStore replicaStore = peers.replicaStore(node);
         Map<ChunkId, LeaseInfo> remote = new HashMap<>();
-        replicaStore.held(chunks(tasks)).forEach(entry -> remote.put(entry.id(), entry));
+        replicaStore.leases(chunks(tasks)).forEach(entry -> remote.put(entry.id(), entry));
         Set<ChunkId> incomplete = remote.isEmpty() ? Set.of()
-                : pins.update(replicaStore, local.inventory().held(remote.keySet(), now), remote, LEASE_TOLERANCE,
+                : pins.update(replicaStore, local.inventory().find(remote.keySet(), now), remote, LEASE_TOLERANCE,
                         now);
         List<ChunkId> lacking = chunks(tasks).stream().filter(id -> !remote.containsKey(id)).toList();
         Map<ChunkId, Replica> replicas = LocalReplicaStore.withPins(LocalReplicaStore.read(lacking, local, now),
                 local);
-        List<HealQueue.Task> sent = tasks.stream().filter(task -> replicas.containsKey(task.need().chunk())).toList();
-        done(tasks.stream().filter(task -> !replicas.containsKey(task.need().chunk())  // there already, or gone here
-                && !incomplete.contains(task.need().chunk())).toList());
+        List<HealQueue.Task> sent = tasks.stream().filter(task -> replicas.containsKey(task.hint().chunk())).toList();
+        complete(tasks.stream().filter(task -> !replicas.containsKey(task.hint().chunk())  // there already, or gone here
+                && !incomplete.contains(task.hint().chunk())).toList());
         if (!sent.isEmpty()) {
-            List<Optional<Problem>> answers = replicaStore.keep(sent.stream()
-                    .map(task -> replicas.get(task.need().chunk())).toList());
+            List<Optional<Problem>> answers = replicaStore.store(sent.stream()
+                    .map(task -> replicas.get(task.hint().chunk())).toList());
             List<HealQueue.Task> settled = IntStream.range(0, sent.size())
-                    .filter(i -> isSettled(sent.get(i), answers.get(i),
-                    replicas.get(sent.get(i).need().chunk()).chunk().size(), now)).mapToObj(sent::get).toList();
+                    .filter(i -> recordResult(sent.get(i), answers.get(i),
+                    replicas.get(sent.get(i).hint().chunk()).chunk().size(), now)).mapToObj(sent::get).toList();
             pins.send(replicaStore, chunks(settled).stream()
-                    .filter(id -> replicas.get(id).pins().size() == Replica.MOST_PINS).toList());
-            done(settled);
+                    .filter(id -> replicas.get(id).pins().size() == Replica.MAX_PINS).toList());
+            complete(settled);
         }
     }
 
     /** Whether the task is done: the copy is made, or not needed any more. Otherwise schedules the next attempt. */
-    private boolean isSettled(HealQueue.Task task, Optional<Problem> refusal, int bytes, Instant now) {
-        throttle.spend(bytes, now);
+    private boolean recordResult(HealQueue.Task task, Optional<Problem> refusal, int bytes, Instant now) {
+        throttle.consume(bytes, now);
         if (refusal.isEmpty()) {
             healed.incrementAndGet();
             healedBytes.addAndGet(bytes);
             rate.add(1, now);
-            LOG.debug("chunk healed on={}", task.need().node());
+            LOG.debug("chunk healed on={}", task.hint().node());
             return true;
         }
-        if (refusal.get() == OBJECT_DELETED && !task.need().node().equals(network.self())) {
+        if (refusal.get() == OBJECT_DELETED && !task.hint().node().equals(network.self())) {
             hasMissedRelease.set(true);
         }
         if (NOT_NEEDED.contains(refusal.get())) {
             return true;
         }
-        failed(List.of(task), refusal.get().title(), now);
+        retryLater(List.of(task), refusal.get().title(), now);
         return false;
     }
 
@@ -304,7 +305,7 @@ public final class HealJob implements Job {
         try {
             call.run();
         } catch (ProblemException e) {
-            failed(tasks, e.detail(), now);
+            retryLater(tasks, e.detail(), now);
         }
     }
 
@@ -316,24 +317,24 @@ public final class HealJob implements Job {
     }
 
     private List<NodeId> candidates(HealQueue.Task task) {
-        Set<NodeId> candidates = new LinkedHashSet<>(new TreeSet<>(task.need().sources()));
+        Set<NodeId> candidates = new LinkedHashSet<>(new TreeSet<>(task.hint().sources()));
         Placement placement = network.placement();
-        candidates.addAll(placement.ranking(placement.part(task.need().chunk())));
+        candidates.addAll(placement.ranking(placement.partition(task.hint().chunk())));
         candidates.removeIf(node -> node.equals(network.self()) || network.url(node).isEmpty());
         return List.copyOf(candidates);
     }
 
-    private void done(Collection<HealQueue.Task> tasks) {
+    private void complete(Collection<HealQueue.Task> tasks) {
         if (!tasks.isEmpty()) {
-            queue.done(tasks.stream().map(HealQueue.Task::need).toList());
+            queue.remove(tasks.stream().map(HealQueue.Task::hint).toList());
         }
     }
 
-    private void failed(List<HealQueue.Task> tasks, String error, Instant now) {
-        Map<Integer, List<HealQueue.Need>> byAttempts = new HashMap<>();
+    private void retryLater(List<HealQueue.Task> tasks, String error, Instant now) {
+        Map<Integer, List<HealQueue.Hint>> byAttempts = new HashMap<>();
         tasks.forEach(task ->
-                byAttempts.computeIfAbsent(task.attempts(), attempts -> new ArrayList<>()).add(task.need()));
-        byAttempts.forEach((attempts, hints) -> queue.failed(hints, error, now.plus(pause(attempts))));
+                byAttempts.computeIfAbsent(task.attempts(), attempts -> new ArrayList<>()).add(task.hint()));
+        byAttempts.forEach((attempts, hints) -> queue.retryLater(hints, error, now.plus(pause(attempts))));
     }
 
     private static Duration pause(int attempts) {
@@ -342,6 +343,6 @@ public final class HealJob implements Job {
     }
 
     private static List<ChunkId> chunks(List<HealQueue.Task> tasks) {
-        return tasks.stream().map(task -> task.need().chunk()).distinct().toList();
+        return tasks.stream().map(task -> task.hint().chunk()).distinct().toList();
     }
 }

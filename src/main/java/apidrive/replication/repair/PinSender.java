@@ -40,7 +40,7 @@ public final class PinSender {
             Instant now) {
         List<LeaseInfo> both = chunks.stream().filter(entry -> remote.containsKey(entry.id()))
                 .map(entry -> LeaseInfo.of(entry, now)).toList();
-        List<LeaseInfo> more = both.stream().filter(mine -> mine.isMore(remote.get(mine.id()), tolerance)).toList();
+        List<LeaseInfo> more = both.stream().filter(mine -> mine.exceeds(remote.get(mine.id()), tolerance)).toList();
         if (!more.isEmpty()) {
             replicaStore.renew(more);
         }
@@ -54,7 +54,7 @@ public final class PinSender {
     /** Returns the chunks that the peer has with all pins that are not released. Throws ProblemException. */
     Set<ChunkId> send(ReplicaStore replicaStore, Collection<ChunkId> ids) {
         Set<ChunkId> complete = new HashSet<>(ids);
-        for (List<ChunkId> batch : LocalReplicaStore.parts(ids, CHUNKS)) {
+        for (List<ChunkId> batch : LocalReplicaStore.batches(ids, CHUNKS)) {
             Map<ChunkId, Set<UUID>> first = local.inventory().pins(batch, FIRST, PINS);
             Set<ChunkId> remote = replicaStore.pin(first);
             first.forEach((id, pins) -> {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.DoubleSupplier;
 
+import apidrive.batch.Throttle;
 import apidrive.chunk.Lease;
 import apidrive.chunk.LocalChunks;
 import apidrive.job.Job;
@@ -18,7 +19,7 @@ public final class RepairJobs {
     private static final Duration BACKLOG_TTL = Duration.ofSeconds(2);
 
     private final HealQueue queue;
-    private final RepairThrottle throttle;
+    private final Throttle throttle;
     private final SyncJob sync;
     private final HealJob heal;
     private final HandoffJob handoff;
@@ -32,9 +33,9 @@ public final class RepairJobs {
      */
     public RepairJobs(ClusterView network, ReplicaStores peers, LocalChunks local, HealQueue queue, Lease lease,
             ScrubJob.Reader reader,
-            ScrubJob.Bookmark cursor, double bytesPerSecond, DoubleSupplier latencyMillis) {
+            ScrubJob.Cursor cursor, double bytesPerSecond, DoubleSupplier latencyMillis) {
         this.queue = queue;
-        this.throttle = new RepairThrottle(bytesPerSecond, latencyMillis);
+        this.throttle = new Throttle(bytesPerSecond, latencyMillis);
         this.sync = new SyncJob(network, peers, local, queue, lease, new Random());
         this.heal = new HealJob(network, peers, local, queue, lease, throttle);
         this.handoff = new HandoffJob(network, peers, local, queue);
@@ -55,7 +56,7 @@ public final class RepairJobs {
         return backlog;
     }
 
-    public RepairThrottle budget() {
+    public Throttle throttle() {
         return throttle;
     }
 

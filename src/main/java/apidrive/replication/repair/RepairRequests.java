@@ -28,15 +28,15 @@ public final class RepairRequests {
     }
 
     /** Whether this node can make a missing copy of a chunk that {@code present} have. */
-    public boolean canMake(Set<NodeId> lacking, Set<NodeId> present) {
+    public boolean canRepair(Set<NodeId> lacking, Set<NodeId> present) {
         return lacking.contains(network.self()) || present.contains(network.self());
     }
 
     /** Adds the copies that this node can make to the heal queue. Throws NOT_READY if it cannot make all of them. */
-    public void make(ChunkId id, Set<NodeId> lacking, Set<NodeId> present) {
+    public void request(ChunkId id, Set<NodeId> lacking, Set<NodeId> present) {
         boolean isLocal = present.contains(network.self());
-        Collection<HealQueue.Need> hints = lacking.stream().filter(node -> isLocal || node.equals(network.self()))
-                .map(node -> new HealQueue.Need(id, node, present)).toList();
+        Collection<HealQueue.Hint> hints = lacking.stream().filter(node -> isLocal || node.equals(network.self()))
+                .map(node -> new HealQueue.Hint(id, node, present)).toList();
         queue.add(hints, clock.instant());
         if (hints.size() < lacking.size()) {
             List<NodeId> others = lacking.stream().filter(node -> !node.equals(network.self())).sorted().toList();

@@ -9,7 +9,7 @@ import apidrive.sql.Sql;
 import apidrive.wire.ChunkId;
 
 /** Saves the position of a scrub in {@code scrub_cursor}. */
-public final class ScrubCursor implements ScrubJob.Bookmark {
+public final class ScrubCursor implements ScrubJob.Cursor {
     private static final String SELECT = "SELECT after, began FROM apidrive.scrub_cursor";
     private static final String UPSERT = """
             INSERT INTO apidrive.scrub_cursor (after, began) VALUES (?, ?)
@@ -22,13 +22,13 @@ public final class ScrubCursor implements ScrubJob.Bookmark {
     }
 
     @Override
-    public Optional<ScrubJob.Place> read() {
+    public Optional<ScrubJob.Position> read() {
         return database.autocommit(connection -> Sql.first(connection, SELECT,
-                row -> new ScrubJob.Place(new ChunkId(row.getObject(1, UUID.class)), Instants.instant(row, 2))));
+                row -> new ScrubJob.Position(new ChunkId(row.getObject(1, UUID.class)), Instants.instant(row, 2))));
     }
 
     @Override
-    public void write(ScrubJob.Place position) {
+    public void write(ScrubJob.Position position) {
         database.autocommit(connection -> Sql.run(connection, UPSERT, position.after().uuid(), position.began()));
     }
 }

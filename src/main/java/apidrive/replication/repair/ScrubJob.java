@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
+import apidrive.batch.Throttle;
 import apidrive.chunk.ChunkStore;
 import apidrive.chunk.GetResult;
 import apidrive.chunk.InventoryEntry;
@@ -33,15 +34,15 @@ public final class ScrubJob implements Job {
     private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
     /** The position of a pass: the last chunk that was read, and when the pass began. */
-    public record Place(ChunkId after, Instant began) {
+    public record Position(ChunkId after, Instant began) {
     }
 
     /** Saves the position, so that a pass continues after a restart. */
-    public interface Bookmark {
+    public interface Cursor {
         /** Returns the saved position; empty before the first pass. */
-        Optional<Place> read();
+        Optional<Position> read();
 
-        void write(Place position);
+        void write(Position position);
     }
 
     /** Reads chunks from the database without a cache, and marks damaged ones, like {@link ChunkStore#get}. */
@@ -53,15 +54,15 @@ public final class ScrubJob implements Job {
     private final LocalChunks local;
     private final Reader reader;
     private final HealQueue queue;
-    private final RepairThrottle throttle;
-    private final Bookmark cursor;
+    private final Throttle throttle;
+    private final Cursor cursor;
     private final AtomicLong checked = new AtomicLong();
     private final AtomicLong damaged = new AtomicLong();
     private volatile boolean isRequested;
     private volatile Optional<Progress> progress = Optional.empty();
 
-    public ScrubJob(ClusterView network, LocalChunks local, Reader reader, HealQueue queue, RepairThrottle throttle,
-            Bookmark cursor) {
+    public ScrubJob(ClusterView network, LocalChunks local, Reader reader, HealQueue queue, Throttle throttle,
+            Cursor cursor) {
         this.network = network;
         this.local = local;
         this.reader = reader;
@@ -81,9 +82,9 @@ public final class ScrubJob implements Job {
     }
 
     /** Begins a new pass now, as fast as the throttle allows. */
-    public void ask() {
+    public void requestPass() {
         isRequested = true;
-        cursor.write(new Place(ChunkId.LOWEST, Instant.EPOCH));
+        cursor.write(new Position(ChunkId.LOWEST, Instant.EPOCH));
     }
 
     /** Returns how many chunks were checked since the start. */
@@ -103,21 +104,21 @@ public final class ScrubJob implements Job {
 
     @Override
     public Duration step(Instant now) {
-        Duration pause = throttle.wait(now);
+        Duration pause = throttle.delay(now);
         if (!pause.isZero()) {
             return pause;
         }
-        Place position = cursor.read().filter(saved -> !saved.began().isAfter(now))
-                .orElse(new Place(ChunkId.LOWEST, now));
+        Position position = cursor.read().filter(saved -> !saved.began().isAfter(now))
+                .orElse(new Position(ChunkId.LOWEST, now));
         if (position.began().equals(Instant.EPOCH)) {
-            position = new Place(ChunkId.LOWEST, now);
+            position = new Position(ChunkId.LOWEST, now);
         }
         List<InventoryEntry> page = local.inventory().list(List.of(IdPrefix.ALL), position.after(), BATCH, now);
         if (page.isEmpty()) {
-            return finished(position, now);
+            return finishPass(position, now);
         }
         check(page.stream().map(InventoryEntry::id).toList(), now);
-        Place reached = new Place(page.get(page.size() - 1).id(), position.began());
+        Position reached = new Position(page.get(page.size() - 1).id(), position.began());
         cursor.write(reached);
         return pace(reached, now);
     }
@@ -126,10 +127,10 @@ public final class ScrubJob implements Job {
         Map<ChunkId, GetResult> read = reader.read(ids, now);
         List<ChunkId> intact = ids.stream()
                 .filter(id -> read.containsKey(id) && read.get(id).refusal().isEmpty()).toList();
-        List<HealQueue.Need> broken = ids.stream()
+        List<HealQueue.Hint> broken = ids.stream()
                 .filter(id -> read.containsKey(id) && read.get(id).refusal().isPresent())
-                .map(id -> new HealQueue.Need(id, network.self(), Set.of())).toList();
-        local.inventory().checked(intact, now);
+                .map(id -> new HealQueue.Hint(id, network.self(), Set.of())).toList();
+        local.inventory().markVerified(intact, now);
         if (!broken.isEmpty()) {
             queue.add(broken, now);
             LOG.error("The scrub found damaged chunks count={}; the view apidrive_view.chunks shows them by "
@@ -138,16 +139,16 @@ public final class ScrubJob implements Job {
         }
         checked.addAndGet(ids.size());
         damaged.addAndGet(broken.size());
-        throttle.spend(intact.stream().mapToLong(id -> read.get(id).stored().chunk().size()).sum(), now);
+        throttle.consume(intact.stream().mapToLong(id -> read.get(id).stored().chunk().size()).sum(), now);
     }
 
-    private Duration finished(Place position, Instant now) {
+    private Duration finishPass(Position position, Instant now) {
         isRequested = false;
         progress = Optional.empty();
         Instant next = position.began().plus(PASS);
         if (!now.isBefore(next)) {
             LOG.info("scrub begins a new pass, the last began at {}", position.began());
-            cursor.write(new Place(ChunkId.LOWEST, now));
+            cursor.write(new Position(ChunkId.LOWEST, now));
             return Duration.ZERO;
         }
         return MAX_WAIT;
@@ -157,7 +158,7 @@ public final class ScrubJob implements Job {
      * Returns how long to wait. Ids are spread evenly, so the last id shows how far the pass is, and the time shows
      * how far it should be.
      */
-    private Duration pace(Place reached, Instant now) {
+    private Duration pace(Position reached, Instant now) {
         double fraction = (reached.after().uuid().getMostSignificantBits() >>> 1) / (double) Long.MAX_VALUE;
         progress = Optional.of(new Progress(Math.round(fraction * 100), 100, "hundredths"));
         if (isRequested) {

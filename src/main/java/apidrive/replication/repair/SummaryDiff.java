@@ -40,13 +40,13 @@ final class SummaryDiff {
         Map<IdPrefix, List<Summary>> theirs = byPrefix(remote);
         List<IdPrefix> different = new ArrayList<>();
         for (IdPrefix prefix : new TreeSet<>(theirs.keySet())) {
-            int rank = orNowhere(myRank.applyAsInt(prefix));
-            int shared = Math.max(rank, orNowhere(peersRank.applyAsInt(prefix)));
+            int rank = orUnranked(myRank.applyAsInt(prefix));
+            int shared = Math.max(rank, orUnranked(peersRank.applyAsInt(prefix)));
             if (rank >= Put.MAX_COPIES) {
                 continue;
             }
             Sum localSum = sum(mine.getOrDefault(prefix, List.of()), shared);
-            if (isAnyFor(theirs.get(prefix), rank, shared) || !sum(theirs.get(prefix), shared).equals(localSum)) {
+            if (hasMisplacedChunks(theirs.get(prefix), rank, shared) || !sum(theirs.get(prefix), shared).equals(localSum)) {
                 different.add(prefix);
             }
         }
@@ -54,7 +54,7 @@ final class SummaryDiff {
     }
 
     /** Whether the peer has chunks that belong on this node and not on the peer. */
-    private static boolean isAnyFor(List<Summary> theirs, int rank, int shared) {
+    private static boolean hasMisplacedChunks(List<Summary> theirs, int rank, int shared) {
         return theirs.stream().anyMatch(summary -> summary.copies() > rank && summary.copies() <= shared);
     }
 
@@ -73,7 +73,7 @@ final class SummaryDiff {
         return byPrefix;
     }
 
-    private static int orNowhere(int rank) {
+    private static int orUnranked(int rank) {
         return rank < 0 ? UNRANKED : rank;
     }
 }

@@ -49,7 +49,7 @@ public final class SyncJob implements Job {
     private static final Duration INTERVAL = Duration.ofMinutes(10);  // between rounds, for every PEERS peers
     private static final int PEERS = 30;
     /** Time until a second round after a change of the placement, for chunks that were too new for the first. */
-    public static final Duration AGAIN = LocalReplicaStore.SETTLING.plusSeconds(5);
+    public static final Duration SECOND_ROUND_DELAY = LocalReplicaStore.SETTLE_TIME.plusSeconds(5);
     private static final Duration IDLE = Duration.ofSeconds(1);
     /**
      * A partition that differs is divided into 2^6 smaller ones: then few ids have to be compared, and few summaries
@@ -70,7 +70,7 @@ public final class SyncJob implements Job {
     private final ExpiringLeaseSync expiringLeases;
     private final PinSender pins;
     private final Deque<NodeId> remainingPeers = new ArrayDeque<>();
-    private final Map<NodeId, Compared> comparisons = new HashMap<>();
+    private final Map<NodeId, Comparison> comparisons = new HashMap<>();
     private Placement placement;
     private volatile Placement settled;  // of the last round that ended
     private List<Summary> localSummaries = List.of();
@@ -87,7 +87,7 @@ public final class SyncJob implements Job {
      * @param different the partitions in which one of the two lacked a chunk that both should have
      * @param error     why the comparison failed; empty if it succeeded
      */
-    public record Compared(Instant at, Set<IdPrefix> different, Optional<String> error) {
+    public record Comparison(Instant at, Set<IdPrefix> different, Optional<String> error) {
     }
 
     public SyncJob(ClusterView network, ReplicaStores peers, LocalChunks local, HealQueue queue, Lease lease,
@@ -114,7 +114,7 @@ public final class SyncJob implements Job {
     }
 
     /** Begins a new round with the next step. */
-    public void ask() {
+    public void requestRound() {
         isRequested = true;
     }
 
@@ -127,7 +127,7 @@ public final class SyncJob implements Job {
     }
 
     /** Returns the result of the last comparison with each peer that answered then or does now. */
-    public synchronized Map<NodeId, Compared> comparisons() {
+    public synchronized Map<NodeId, Comparison> comparisons() {
         return Map.copyOf(comparisons);
     }
 
@@ -139,17 +139,17 @@ public final class SyncJob implements Job {
 
     @Override
     public Duration step(Instant now) {
-        expiringLeases.tell(now);
+        expiringLeases.send(now);
         Optional<NodeId> peer = next(now);
         if (peer.isEmpty()) {
             return IDLE;
         }
-        Compared comparison;
+        Comparison comparison;
         try {
-            comparison = new Compared(now, Set.copyOf(compare(peer.get(), now)), Optional.empty());
+            comparison = new Comparison(now, Set.copyOf(compare(peer.get(), now)), Optional.empty());
         } catch (ProblemException e) {
             LOG.info("sync failed peer={} cause={}", peer.get(), e.detail());
-            comparison = new Compared(now, Set.of(), Optional.of(e.detail()));
+            comparison = new Comparison(now, Set.of(), Optional.of(e.detail()));
         }
         synchronized (this) {
             comparisons.put(peer.get(), comparison);
@@ -172,12 +172,12 @@ public final class SyncJob implements Job {
             remainingPeers.addAll(order);
             peersInRound = order.size();
             Duration interval = INTERVAL.multipliedBy(1 + order.size() / PEERS);
-            due = now.plus(isChanged ? AGAIN : interval);
+            due = now.plus(isChanged ? SECOND_ROUND_DELAY : interval);
             round = round == 0 ? now.getEpochSecond() / interval.toSeconds() : round + 1;
             roundsOfLeases = Math.max(1, LEASE_SYNC_INTERVAL.dividedBy(interval));
             localSummaries = order.isEmpty() ? List.of()
                     : inventory.summaries(List.of(IdPrefix.ALL), placement.bits(), now,
-                            now.minus(LocalReplicaStore.SETTLING));
+                            now.minus(LocalReplicaStore.SETTLE_TIME));
         }
         Optional<NodeId> peer = Optional.ofNullable(remainingPeers.poll());
         settled = peer.isEmpty() ? placement : settled;
@@ -209,10 +209,10 @@ public final class SyncJob implements Job {
                 listed.add(prefix);
             }
         }
-        look(replicaStore, peer, listed, now);
-        for (List<IdPrefix> partitions : LocalReplicaStore.parts(narrowed, PARTITIONS_PER_CALL)) {
-            Instant settled = now.minus(LocalReplicaStore.SETTLING);
-            look(replicaStore, peer, difference(inventory.summaries(partitions, bits + FINER_BITS, now, settled),
+        compareIds(replicaStore, peer, listed, now);
+        for (List<IdPrefix> partitions : LocalReplicaStore.batches(narrowed, PARTITIONS_PER_CALL)) {
+            Instant settled = now.minus(LocalReplicaStore.SETTLE_TIME);
+            compareIds(replicaStore, peer, difference(inventory.summaries(partitions, bits + FINER_BITS, now, settled),
                     replicaStore.summaries(partitions, bits + FINER_BITS), peer), now);
         }
         Set<IdPrefix> all = new HashSet<>(different);
@@ -230,7 +230,7 @@ public final class SyncJob implements Job {
     }
 
     /** Compares ids and leases within these prefixes of one length, a page at a time. */
-    private void look(ReplicaStore replicaStore, NodeId peer, Collection<IdPrefix> within, Instant now) {
+    private void compareIds(ReplicaStore replicaStore, NodeId peer, Collection<IdPrefix> within, Instant now) {
         if (within.isEmpty()) {
             return;
         }
@@ -240,27 +240,27 @@ public final class SyncJob implements Job {
             page = replicaStore.list(within, after);
             if (!page.isEmpty()) {
                 after = page.get(page.size() - 1).id();
-                take(replicaStore, peer, page, local.now());
+                reconcile(replicaStore, peer, page, local.now());
             }
         } while (page.size() == ReplicaStore.MAX_IDS);
     }
 
-    private void take(ReplicaStore replicaStore, NodeId peer, List<LeaseInfo> theirs, Instant now) {
+    private void reconcile(ReplicaStore replicaStore, NodeId peer, List<LeaseInfo> theirs, Instant now) {
         Map<ChunkId, InventoryEntry> mine = new HashMap<>();
-        inventory.held(theirs.stream().map(LeaseInfo::id).toList(), now).forEach(entry -> mine.put(entry.id(), entry));
-        List<HealQueue.Need> missing = new ArrayList<>();
+        inventory.find(theirs.stream().map(LeaseInfo::id).toList(), now).forEach(entry -> mine.put(entry.id(), entry));
+        List<HealQueue.Hint> missing = new ArrayList<>();
         List<InventoryEntry> later = new ArrayList<>();
         List<ChunkId> pinned = new ArrayList<>();
         for (LeaseInfo remote : theirs) {
             InventoryEntry localEntry = mine.get(remote.id());
             if (localEntry == null) {
-                if (isMine(remote) && !local.blocks().isBlocked(remote.id())) {
-                    missing.add(new HealQueue.Need(remote.id(), network.self(), Set.of(peer)));
+                if (belongsHere(remote) && !local.blocks().isBlocked(remote.id())) {
+                    missing.add(new HealQueue.Hint(remote.id(), network.self(), Set.of(peer)));
                 }
                 continue;
             }
             if (isLater(remote, localEntry, now) || remote.copies() > localEntry.copies()) {
-                later.add(new InventoryEntry(remote.id(), remote.copies(), lease.end(now, remote.left())));
+                later.add(new InventoryEntry(remote.id(), remote.copies(), lease.end(now, remote.remaining())));
             }
             if (LeaseInfo.of(localEntry, now).hasOtherPins(remote)) {
                 pinned.add(remote.id());
@@ -276,7 +276,7 @@ public final class SyncJob implements Job {
     }
 
     private boolean isLater(LeaseInfo remote, InventoryEntry localEntry, Instant now) {
-        return lease.end(now, remote.left()).isAfter(localEntry.leasedUntil().plus(lease.step()));
+        return lease.end(now, remote.remaining()).isAfter(localEntry.leasedUntil().plus(lease.step()));
     }
 
     /** Adds the peer's block list to this node's. */
@@ -289,7 +289,7 @@ public final class SyncJob implements Job {
         }
     }
 
-    private boolean isMine(LeaseInfo remote) {
+    private boolean belongsHere(LeaseInfo remote) {
         int rank = rank(IdPrefix.of(remote.id(), placement.bits()), network.self());
         return rank >= 0 && rank < remote.copies();
     }

@@ -22,7 +22,7 @@ public interface ClusterView {
     Collection<NodeId> reachable();
 
     /** Returns the other nodes that do not answer but may come back, in no order. */
-    Collection<NodeId> away();
+    Collection<NodeId> unreachable();
 
     /** Returns the number of nodes that store chunks, including this one and those that do not answer; at least 1. */
     int size();
@@ -34,7 +34,7 @@ public interface ClusterView {
     double load(NodeId node);
 
     /** Whether this node stores new chunks: it is neither draining nor read-only. */
-    boolean takesChunks();
+    boolean acceptsChunks();
 
     /** Whether this node is draining: others must get its chunks before it is switched off. */
     boolean isDraining();

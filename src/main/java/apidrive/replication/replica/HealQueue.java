@@ -15,7 +15,7 @@ import apidrive.wire.NodeId;
  */
 public interface HealQueue {
     /** Tasks with more sources than this are not ordered by their number. */
-    int MOST_SOURCES = 8;
+    int MAX_SOURCES = 8;
     /** Longest error that is stored, in characters. */
     int MAX_ERROR = 200;
 
@@ -24,44 +24,44 @@ public interface HealQueue {
      *
      * @param sources other nodes known to have the chunk; may be empty
      */
-    record Need(ChunkId chunk, NodeId node, Set<NodeId> sources) {
+    record Hint(ChunkId chunk, NodeId node, Set<NodeId> sources) {
     }
 
     /** A missing copy to be made now; {@code attempts} is 1 for the first attempt. */
-    record Task(Need need, int attempts) {
+    record Task(Hint hint, int attempts) {
     }
 
     /**
      * The size of the queue.
      *
      * @param chunks  number of chunks that lack copies
-     * @param needs   number of missing copies
+     * @param hints   number of missing copies
      * @param failing number of these that an attempt failed to make
      * @param oldest  age of the oldest one; zero if there is none
      */
-    record Backlog(long chunks, long needs, long failing, Duration oldest) {
+    record Backlog(long chunks, long hints, long failing, Duration oldest) {
     }
 
     /** Adds missing copies, which are due at once. If one is known already, only its sources are added. */
-    void add(Collection<Need> hints, Instant now);
+    void add(Collection<Hint> hints, Instant now);
 
     /**
      * Claims at most {@code limit} tasks that are due, those with the fewest known sources first, then those that have
-     * been due longest. They are due again after {@code claim}, unless {@link #done} or {@link #failed} is called.
+     * been due longest. They are due again after {@code claim}, unless {@link #remove} or {@link #retryLater} is called.
      */
-    List<Task> take(Instant now, int limit, Duration claim);
+    List<Task> claim(Instant now, int limit, Duration claim);
 
     /** Removes copies that were made or are not needed any more. */
-    void done(Collection<Need> hints);
+    void remove(Collection<Hint> hints);
 
     /**
      * Records that these copies could not be made. They are due again at {@code dueAt}. {@code error} is cut at {@link
      * #MAX_ERROR} characters.
      */
-    void failed(Collection<Need> hints, String error, Instant dueAt);
+    void retryLater(Collection<Hint> hints, String error, Instant dueAt);
 
     /** Sets later due times to {@code latest}, because the clock was set back. */
-    void hasten(Instant latest);
+    void expedite(Instant latest);
 
     Backlog backlog(Instant now);
 }

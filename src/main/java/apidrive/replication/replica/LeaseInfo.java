@@ -10,10 +10,10 @@ import apidrive.wire.ChunkId;
  * The lease, copies and pins of a chunk, as a node reports them to its peers.
  *
  * @param copies copies that the network should have
- * @param left   remaining time of its lease; zero if it has none
+ * @param remaining   remaining time of its lease; zero if it has none
  * @param pins   checksum of its pins; see {@link InventoryEntry#pins}
  */
-public record LeaseInfo(ChunkId id, int copies, Duration left, long pins) {
+public record LeaseInfo(ChunkId id, int copies, Duration remaining, long pins) {
     /** A chunk without pins. */
     public LeaseInfo(ChunkId id, int copies, Duration left) {
         this(id, copies, left, 0);
@@ -27,8 +27,8 @@ public record LeaseInfo(ChunkId id, int copies, Duration left, long pins) {
     /**
      * Whether this has more wanted copies than the other, or a lease that is longer by more than {@code tolerance}.
      */
-    public boolean isMore(LeaseInfo other, Duration tolerance) {
-        return copies > other.copies() || left.compareTo(other.left().plus(tolerance)) > 0;
+    public boolean exceeds(LeaseInfo other, Duration tolerance) {
+        return copies > other.copies() || remaining.compareTo(other.remaining().plus(tolerance)) > 0;
     }
 
     /** Whether the pins differ. */

@@ -33,7 +33,7 @@ import apidrive.wire.IdPrefix;
 /** Serves the chunks of this node to its peers. Times are sent as durations, because clocks differ. */
 public final class LocalReplicaStore implements ReplicaStore {
     /** Copies of newer chunks may still be on their way to other nodes, so summaries leave these chunks out. */
-    public static final Duration SETTLING = Duration.ofSeconds(10);
+    public static final Duration SETTLE_TIME = Duration.ofSeconds(10);
 
     private final LocalChunks local;
     private final ClusterView network;
@@ -54,12 +54,12 @@ public final class LocalReplicaStore implements ReplicaStore {
     }
 
     @Override
-    public List<Optional<Problem>> keep(List<Replica> replicas) {
-        if (!network.takesChunks()) {  // some nodes do not know this yet; they send to others
+    public List<Optional<Problem>> store(List<Replica> replicas) {
+        if (!network.acceptsChunks()) {  // some nodes do not know this yet; they send to others
             return replicas.stream().map(replica -> Optional.of(Problem.NO_FREE_SLOT)).toList();
         }
         Instant now = clock.instant();
-        return local.keep(replicas.stream().map(replica -> replica.put(lease, now)).toList())
+        return local.store(replicas.stream().map(replica -> replica.toPut(lease, now)).toList())
                 .stream().map(Futures::join).map(PutResult::refusal).toList();
     }
 
@@ -73,15 +73,15 @@ public final class LocalReplicaStore implements ReplicaStore {
         Lease.Term term = lease.from(now);
         Duration below = Duration.between(now, term.renewBelow());
         List<Replica> due = found.values().stream()
-                .filter(replica -> !replica.left().isZero() && replica.left().compareTo(below) < 0).toList();
+                .filter(replica -> !replica.remaining().isZero() && replica.remaining().compareTo(below) < 0).toList();
         if (!due.isEmpty()) {
             local.merge(due.stream()
                     .map(replica -> new InventoryEntry(replica.chunk().id(), replica.copies(),
                             term.until())).toList());
-            local.renewedLate(due.stream().filter(replica -> lease.isLate(replica.left()))
+            local.addLateRenewals(due.stream().filter(replica -> lease.isLate(replica.remaining()))
                     .map(replica -> replica.chunk().id()).toList());
             due.forEach(replica -> found.put(replica.chunk().id(),
-                    Replica.ofKept(replica.chunk(), replica.copies(), lease.lifetime())));
+                    Replica.ofStored(replica.chunk(), replica.copies(), lease.lifetime())));
         }
         return found;
     }
@@ -89,11 +89,11 @@ public final class LocalReplicaStore implements ReplicaStore {
     /** Returns the undamaged ones of these chunks that this node has, without their pins. */
     public static Map<ChunkId, Replica> read(Collection<ChunkId> ids, LocalChunks local, Instant now) {
         Map<ChunkId, Replica> found = new HashMap<>();
-        parts(ids, ChunkStore.MAX_GET).forEach(batch -> local.copies(batch).forEach((id, read) -> {
+        batches(ids, ChunkStore.MAX_GET).forEach(batch -> local.copies(batch).forEach((id, read) -> {
             if (read.refusal().isEmpty()) {
                 StoredChunk stored = read.stored();
                 Duration left = Duration.between(now, stored.leasedUntil());
-                found.put(id, Replica.ofKept(stored.chunk(), stored.copies(),
+                found.put(id, Replica.ofStored(stored.chunk(), stored.copies(),
                         left.isNegative() ? Duration.ZERO : left));
             }
         }));
@@ -103,21 +103,21 @@ public final class LocalReplicaStore implements ReplicaStore {
     /** Adds the pins that the chunks have here, and the objects whose roots they are. */
     public static Map<ChunkId, Replica> withPins(Map<ChunkId, Replica> found, LocalChunks local) {
         Map<ChunkId, StoredObject> objects = local.inventory().objects(found.keySet());
-        local.inventory().pins(found.keySet(), PinSender.FIRST, Replica.MOST_PINS).forEach((id, pins) -> found
+        local.inventory().pins(found.keySet(), PinSender.FIRST, Replica.MAX_PINS).forEach((id, pins) -> found
                 .computeIfPresent(id, (same, replica) -> replica.with(pins, Optional.ofNullable(objects.get(id)))));
         return found;
     }
 
     @Override
-    public List<LeaseInfo> held(Collection<ChunkId> ids) {
+    public List<LeaseInfo> leases(Collection<ChunkId> ids) {
         Instant now = clock.instant();
-        return leased(local.inventory().held(ids, now).stream().filter(this::isHolder).toList(), now);
+        return toLeases(local.inventory().find(ids, now).stream().filter(this::isReplica).toList(), now);
     }
 
     /** Whether this node should have the chunk. Only then may other nodes rely on its copy. */
-    private boolean isHolder(InventoryEntry stored) {
+    private boolean isReplica(InventoryEntry stored) {
         Placement placement = network.placement();
-        int rank = placement.rank(placement.part(stored.id()), network.self());
+        int rank = placement.rank(placement.partition(stored.id()), network.self());
         boolean isRanked = rank >= 0 && rank < stored.copies();
         return isRanked && !network.isDraining() && !local.blocks().isBlocked(stored.id());
     }
@@ -125,13 +125,13 @@ public final class LocalReplicaStore implements ReplicaStore {
     @Override
     public List<Summary> summaries(Collection<IdPrefix> within, int bits) {
         Instant now = clock.instant();
-        return local.inventory().summaries(within, bits, now, now.minus(SETTLING));
+        return local.inventory().summaries(within, bits, now, now.minus(SETTLE_TIME));
     }
 
     @Override
     public List<LeaseInfo> list(Collection<IdPrefix> within, ChunkId after) {
         Instant now = clock.instant();
-        return leased(local.inventory().list(within, after, MAX_IDS, now), now);
+        return toLeases(local.inventory().list(within, after, MAX_IDS, now), now);
     }
 
     @Override
@@ -139,7 +139,7 @@ public final class LocalReplicaStore implements ReplicaStore {
         Instant now = clock.instant();
         local.merge(leases.stream()
                 .map(remote -> new InventoryEntry(remote.id(), remote.copies(),
-                        lease.end(now, remote.left()))).toList());
+                        lease.end(now, remote.remaining()))).toList());
     }
 
     @Override
@@ -167,7 +167,7 @@ public final class LocalReplicaStore implements ReplicaStore {
 
     @Override
     public void release(List<UUID> pins) {
-        releases.obey(pins);
+        releases.applyReleases(pins);
     }
 
     @Override
@@ -177,13 +177,13 @@ public final class LocalReplicaStore implements ReplicaStore {
 
     /** Ignores copies of this node, which finds out itself what it lacks. */
     @Override
-    public void made(List<HintAck> copies) {
-        queue.done(copies.stream().filter(copy -> !copy.node().equals(network.self()))
-                .map(copy -> new HealQueue.Need(copy.id(), copy.node(), Set.of())).toList());
+    public void acknowledgeHints(List<HintAck> copies) {
+        queue.remove(copies.stream().filter(copy -> !copy.node().equals(network.self()))
+                .map(copy -> new HealQueue.Hint(copy.id(), copy.node(), Set.of())).toList());
     }
 
     /** Splits the items into lists of at most {@code max}, in order. */
-    public static <T> List<List<T>> parts(Collection<T> all, int max) {
+    public static <T> List<List<T>> batches(Collection<T> all, int max) {
         List<T> list = List.copyOf(all);
         List<List<T>> batches = new ArrayList<>();
         for (int from = 0; from < list.size(); from += max) {
@@ -192,7 +192,7 @@ public final class LocalReplicaStore implements ReplicaStore {
         return batches;
     }
 
-    private static List<LeaseInfo> leased(List<InventoryEntry> stored, Instant now) {
+    private static List<LeaseInfo> toLeases(List<InventoryEntry> stored, Instant now) {
         return stored.stream().map(one -> LeaseInfo.of(one, now)).toList();
     }
 }

@@ -26,8 +26,8 @@ import apidrive.wire.NodeId;
  */
 public final class MemberClusterView implements ClusterView {
     /** Values computed from one revision of the table, and the URLs that were requested since. */
-    private record View(long version, long revision, long madeNanos, Placement placement, Set<NodeId> reachable,
-            Set<NodeId> away, int size,
+    private record View(long version, long revision, long createdNanos, Placement placement, Set<NodeId> reachable,
+            Set<NodeId> unreachable, int size,
             Map<NodeId, Optional<URI>> urls) {
         private View(long version, long revision, Placement placement, Set<NodeId> reachable, Set<NodeId> away,
                 int size) {
@@ -38,11 +38,11 @@ public final class MemberClusterView implements ClusterView {
          * Whether the view can still be used. In a large network it may be a second old, because something always
          * changes there.
          */
-        private boolean isGood(long currentRevision) {
+        private boolean isFresh(long currentRevision) {
             if (revision == currentRevision) {
                 return true;
             }
-            return reachable.size() > LARGE_NETWORK && System.nanoTime() - madeNanos < MAX_STALE_NANOS;
+            return reachable.size() > LARGE_NETWORK && System.nanoTime() - createdNanos < MAX_STALE_NANOS;
         }
     }
 
@@ -91,8 +91,8 @@ public final class MemberClusterView implements ClusterView {
     }
 
     @Override
-    public Collection<NodeId> away() {
-        return view().away();
+    public Collection<NodeId> unreachable() {
+        return view().unreachable();
     }
 
     @Override
@@ -107,11 +107,11 @@ public final class MemberClusterView implements ClusterView {
 
     @Override
     public double load(NodeId node) {
-        return members.find(node).flatMap(Member::vitals).map(vitals -> (double) vitals.load()).orElse(0.0);
+        return members.find(node).flatMap(Member::loadReport).map(vitals -> (double) vitals.load()).orElse(0.0);
     }
 
     @Override
-    public boolean takesChunks() {
+    public boolean acceptsChunks() {
         return declared.get() == AnnouncedState.ACTIVE;
     }
 
@@ -145,18 +145,18 @@ public final class MemberClusterView implements ClusterView {
      * too low.
      */
     public boolean isCounted() {
-        return members.isToldSinceDeath(COUNT_DELAY);
+        return members.allReportedSinceDeath(COUNT_DELAY);
     }
 
     private View view() {
         View seen = view;
-        return seen.isGood(members.revision()) ? seen : look();
+        return seen.isFresh(members.revision()) ? seen : refresh();
     }
 
-    private synchronized View look() {
+    private synchronized View refresh() {
         long version = members.version();
         long revision = members.revision();
-        if (view.isGood(revision)) {
+        if (view.isFresh(revision)) {
             return view;
         }
         List<Placement.Server> servers = new ArrayList<>();

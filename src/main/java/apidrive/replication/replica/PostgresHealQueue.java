@@ -64,12 +64,12 @@ public final class PostgresHealQueue implements HealQueue {
     /** A task, and the time since which it has been due. */
     private record Due(Task task, Instant since) {
         int sources() {
-            return Math.min(task.need().sources().size(), MOST_SOURCES);
+            return Math.min(task.hint().sources().size(), MAX_SOURCES);
         }
     }
 
     /** All statements lock rows in this order. */
-    private static final Comparator<Need> ORDER = Comparator.comparing(Need::chunk).thenComparing(Need::node);
+    private static final Comparator<Hint> ORDER = Comparator.comparing(Hint::chunk).thenComparing(Hint::node);
 
     private final Database database;
     private final NodeId self;
@@ -81,8 +81,8 @@ public final class PostgresHealQueue implements HealQueue {
     }
 
     @Override
-    public void add(Collection<Need> hints, Instant now) {
-        List<Need> distinct = distinct(hints);
+    public void add(Collection<Hint> hints, Instant now) {
+        List<Hint> distinct = distinct(hints);
         if (!distinct.isEmpty()) {
             Object[] sources = distinct.stream().map(hint ->
                     hint.sources().stream().map(NodeId::toString)
@@ -93,13 +93,13 @@ public final class PostgresHealQueue implements HealQueue {
     }
 
     @Override
-    public List<Task> take(Instant now, int limit, Duration claim) {
+    public List<Task> claim(Instant now, int limit, Duration claim) {
         return database.inTransactionByIndex(connection -> {
             List<String> ctids = new ArrayList<>();
             List<Due> claimed = new ArrayList<>();
             Sql.each(connection, SELECT_DUE, row -> {
                 ctids.add(row.getString(1));
-                claimed.add(new Due(new Task(need(row), row.getInt(6)), Instants.instant(row, 2)));
+                claimed.add(new Due(new Task(hint(row), row.getInt(6)), Instants.instant(row, 2)));
             }, now, limit, limit);
             Sql.run(connection, CLAIM, now.plus(claim), tids(connection, ctids));
             return claimed.stream().sorted(Comparator.comparing(Due::sources).thenComparing(Due::since))
@@ -108,7 +108,7 @@ public final class PostgresHealQueue implements HealQueue {
     }
 
     @Override
-    public void done(Collection<Need> hints) {
+    public void remove(Collection<Hint> hints) {
         database.inTransactionByIndex(connection -> {
             List<String> ctids = lock(connection, hints);
             return Sql.run(connection, DELETE, tids(connection, ctids));
@@ -116,7 +116,7 @@ public final class PostgresHealQueue implements HealQueue {
     }
 
     @Override
-    public void failed(Collection<Need> hints, String error, Instant dueAt) {
+    public void retryLater(Collection<Hint> hints, String error, Instant dueAt) {
         database.inTransactionByIndex(connection -> {
             List<String> ctids = lock(connection, hints);
             return Sql.run(connection, RETRY_LATER, error.substring(0, Math.min(error.length(), MAX_ERROR)), dueAt,
@@ -125,7 +125,7 @@ public final class PostgresHealQueue implements HealQueue {
     }
 
     @Override
-    public void hasten(Instant latest) {
+    public void expedite(Instant latest) {
         database.inTransaction(connection -> Sql.run(connection, EXPEDITE, latest, latest));
     }
 
@@ -140,7 +140,7 @@ public final class PostgresHealQueue implements HealQueue {
     }
 
     /** Merges hints with the same chunk and node, and sorts them, which avoids deadlocks. */
-    private List<Need> distinct(Collection<Need> hints) {
+    private List<Hint> distinct(Collection<Hint> hints) {
         record Key(ChunkId chunk, NodeId node) {
         }
         Map<Key, Set<NodeId>> sources = new HashMap<>();
@@ -148,13 +148,13 @@ public final class PostgresHealQueue implements HealQueue {
                 .addAll(hint.sources()));
         sources.values().forEach(some -> some.remove(self));
         return sources.entrySet().stream()
-                .map(one -> new Need(one.getKey().chunk(), one.getKey().node(), one.getValue()))
+                .map(one -> new Hint(one.getKey().chunk(), one.getKey().node(), one.getValue()))
                 .sorted(ORDER).toList();
     }
 
     /** Locks the rows of {@code hints}, and returns their positions. */
-    private static List<String> lock(Connection connection, Collection<Need> hints) throws SQLException {
-        List<Need> ordered = hints.stream().sorted(ORDER).toList();
+    private static List<String> lock(Connection connection, Collection<Hint> hints) throws SQLException {
+        List<Hint> ordered = hints.stream().sorted(ORDER).toList();
         return Sql.rows(connection, LOCK, row -> row.getString(1), chunks(connection, ordered),
                 nodes(connection, ordered));
     }
@@ -163,17 +163,17 @@ public final class PostgresHealQueue implements HealQueue {
         return connection.createArrayOf("tid", ctids.toArray());
     }
 
-    private static Array chunks(Connection connection, Collection<Need> hints) throws SQLException {
+    private static Array chunks(Connection connection, Collection<Hint> hints) throws SQLException {
         return connection.createArrayOf("uuid", hints.stream().map(hint -> hint.chunk().uuid()).toArray());
     }
 
-    private static Array nodes(Connection connection, Collection<Need> hints) throws SQLException {
+    private static Array nodes(Connection connection, Collection<Hint> hints) throws SQLException {
         return connection.createArrayOf("uuid", hints.stream().map(hint -> hint.node().uuid()).toArray());
     }
 
-    private static Need need(ResultSet row) throws SQLException {
+    private static Hint hint(ResultSet row) throws SQLException {
         UUID[] sources = (UUID[]) row.getArray(5).getArray();
-        return new Need(new ChunkId(row.getObject(3, UUID.class)), new NodeId(row.getObject(4, UUID.class)),
+        return new Hint(new ChunkId(row.getObject(3, UUID.class)), new NodeId(row.getObject(4, UUID.class)),
                 Arrays.stream(sources).map(NodeId::new).collect(Collectors.toUnmodifiableSet()));
     }
 }

@@ -19,18 +19,18 @@ import apidrive.wire.NodeId;
  * A chunk that one node sends to another.
  *
  * @param copies  copies that the network should have, 1 to 8
- * @param left    remaining time of its lease; zero for none. It is a duration because clocks of nodes differ
+ * @param remaining    remaining time of its lease; zero for none. It is a duration because clocks of nodes differ
  * @param isFresh whether a client stores it now
- * @param owed    nodes that may not get it from the sender: the receiver stores hints, and sends it to them
- * @param pins    its pins, at most {@link #MOST_PINS}; the sender sends further ones afterwards
+ * @param hints    nodes that may not get it from the sender: the receiver stores hints, and sends it to them
+ * @param pins    its pins, at most {@link #MAX_PINS}; the sender sends further ones afterwards
  * @param object  the object whose root it is; empty for other chunks
  */
-public record Replica(Chunk chunk, int copies, Duration left, boolean isFresh, Collection<NodeId> owed, Set<UUID> pins,
+public record Replica(Chunk chunk, int copies, Duration remaining, boolean isFresh, Collection<NodeId> hints, Set<UUID> pins,
         Optional<StoredObject> object) {
-    public static final int MOST_PINS = 1_024;  // 16 KiB
+    public static final int MAX_PINS = 1_024;  // 16 KiB
 
     /** A copy of a chunk that the sender has. */
-    public static Replica ofKept(Chunk chunk, int copies, Duration left) {
+    public static Replica ofStored(Chunk chunk, int copies, Duration left) {
         return new Replica(chunk, copies, left, false, List.of(), Set.of(), Optional.empty());
     }
 
@@ -42,11 +42,11 @@ public record Replica(Chunk chunk, int copies, Duration left, boolean isFresh, C
 
     /** Returns the chunk with these pins, and the object whose root it is. */
     public Replica with(Set<UUID> newPins, Optional<StoredObject> root) {
-        return new Replica(chunk, copies, left, isFresh, owed, newPins, root);
+        return new Replica(chunk, copies, remaining, isFresh, hints, newPins, root);
     }
 
     /** Returns the chunk to store for a node that receives it at {@code now}. */
-    public Put put(Lease lease, Instant now) {
-        return new Put(chunk, copies, isFresh, lease.end(now, left), owed, pins, object);
+    public Put toPut(Lease lease, Instant now) {
+        return new Put(chunk, copies, isFresh, lease.end(now, remaining), hints, pins, object);
     }
 }

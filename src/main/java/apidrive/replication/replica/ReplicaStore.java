@@ -21,10 +21,10 @@ import apidrive.wire.IdPrefix;
  * call. It is then unknown what the node did, and the call can be repeated safely. Thread-safe.
  */
 public interface ReplicaStore {
-    /** The largest number of chunks in one {@link #keep} or {@link #fetch}: 4 MiB. */
+    /** The largest number of chunks in one {@link #store} or {@link #fetch}: 4 MiB. */
     int MAX_CHUNKS = 64;
     /**
-     * The largest number of ids in one {@link #held}, {@link #renew}, {@link #block}, {@link #made} or {@link #list}.
+     * The largest number of ids in one {@link #leases}, {@link #renew}, {@link #block}, {@link #acknowledgeHints} or {@link #list}.
      */
     int MAX_IDS = 4_096;
 
@@ -32,22 +32,22 @@ public interface ReplicaStore {
      * Stores at most {@link #MAX_CHUNKS} copies durably. Returns an answer for each, in order: empty if it is stored,
      * otherwise the reason (NO_FREE_SLOT, ID_TAKEN, CHUNK_BLOCKED, OBJECT_DELETED).
      */
-    List<Optional<Problem>> keep(List<Replica> replicas);
+    List<Optional<Problem>> store(List<Replica> replicas);
 
     /**
-     * Stores copies like {@link #keep}, without waiting. The future fails with the exception that {@link #keep} would
+     * Stores copies like {@link #store}, without waiting. The future fails with the exception that {@link #store} would
      * throw.
      */
-    default CompletableFuture<List<Optional<Problem>>> send(List<Replica> replicas) {
+    default CompletableFuture<List<Optional<Problem>>> storeAsync(List<Replica> replicas) {
         try {
-            return CompletableFuture.completedFuture(keep(replicas));
+            return CompletableFuture.completedFuture(store(replicas));
         } catch (ProblemException e) {
             return CompletableFuture.failedFuture(e);
         }
     }
 
     /** Removes the node's hints for these copies, which exist now; at most {@link #MAX_IDS}. */
-    void made(List<HintAck> copies);
+    void acknowledgeHints(List<HintAck> copies);
 
     /**
      * Returns those of at most {@link #MAX_CHUNKS} chunks that the node has, after verifying their bytes. If {@code
@@ -59,7 +59,7 @@ public interface ReplicaStore {
      * Fetches chunks like {@link #fetch}, without waiting. The future fails with the exception that {@link #fetch}
      * would throw.
      */
-    default CompletableFuture<Map<ChunkId, Replica>> ask(Collection<ChunkId> ids, boolean forClient) {
+    default CompletableFuture<Map<ChunkId, Replica>> fetchAsync(Collection<ChunkId> ids, boolean forClient) {
         try {
             return CompletableFuture.completedFuture(fetch(ids, forClient));
         } catch (ProblemException e) {
@@ -71,7 +71,7 @@ public interface ReplicaStore {
      * Returns those of at most {@link #MAX_IDS} chunks that the node has and should have: not expired, blocked or
      * known to be damaged. Other nodes delete their copies because of this answer.
      */
-    List<LeaseInfo> held(Collection<ChunkId> ids);
+    List<LeaseInfo> leases(Collection<ChunkId> ids);
 
     /**
      * Returns summaries of the chunks within these partitions, all of one length, by their leading {@code

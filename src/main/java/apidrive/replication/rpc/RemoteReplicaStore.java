@@ -60,40 +60,40 @@ public final class RemoteReplicaStore implements ReplicaStore {
     }
 
     @Override
-    public List<Optional<Problem>> keep(List<Replica> replicas) {
-        return answers(replicas.size(), call.post(ReplicaRpc.KEEP, new ReplicaEncoder().replicas(replicas).parts(),
+    public List<Optional<Problem>> store(List<Replica> replicas) {
+        return answers(replicas.size(), call.post(ReplicaRpc.STORE, new ReplicaEncoder().replicas(replicas).parts(),
                 replicas.size() * FRAME + FRAME));
     }
 
     @Override
-    public CompletableFuture<List<Optional<Problem>>> send(List<Replica> replicas) {
-        return call.send(ReplicaRpc.KEEP, new ReplicaEncoder().replicas(replicas).parts(),
+    public CompletableFuture<List<Optional<Problem>>> storeAsync(List<Replica> replicas) {
+        return call.send(ReplicaRpc.STORE, new ReplicaEncoder().replicas(replicas).parts(),
                 replicas.size() * FRAME + FRAME)
                 .thenApply(answer -> answers(replicas.size(), answer));
     }
 
     @Override
-    public void made(List<HintAck> copies) {
-        call.post(ReplicaRpc.MADE, new ReplicaEncoder().made(copies).parts(), FRAME);
+    public void acknowledgeHints(List<HintAck> copies) {
+        call.post(ReplicaRpc.ACKNOWLEDGE, new ReplicaEncoder().hintAcks(copies).parts(), FRAME);
     }
 
     @Override
     public Map<ChunkId, Replica> fetch(Collection<ChunkId> ids, boolean forClient) {
-        return wanted(ids, call.post(ReplicaRpc.FETCH, new ReplicaEncoder().flag(forClient).ids(ids).parts(),
-                mostBytes(ids.size())));
+        return decodeRequested(ids, call.post(ReplicaRpc.FETCH, new ReplicaEncoder().flag(forClient).ids(ids).parts(),
+                maxBytes(ids.size())));
     }
 
     @Override
-    public CompletableFuture<Map<ChunkId, Replica>> ask(Collection<ChunkId> ids, boolean forClient) {
+    public CompletableFuture<Map<ChunkId, Replica>> fetchAsync(Collection<ChunkId> ids, boolean forClient) {
         return call.send(ReplicaRpc.FETCH, new ReplicaEncoder().flag(forClient).ids(ids).parts(),
-                mostBytes(ids.size()))
-                .thenApply(answer -> wanted(ids, answer));
+                maxBytes(ids.size()))
+                .thenApply(answer -> decodeRequested(ids, answer));
     }
 
     @Override
-    public List<LeaseInfo> held(Collection<ChunkId> ids) {
-        return new ReplicaDecoder(call.post(ReplicaRpc.HELD, new ReplicaEncoder().ids(ids).parts(),
-                ids.size() * ENTRY + FRAME)).leased(ids.size());
+    public List<LeaseInfo> leases(Collection<ChunkId> ids) {
+        return new ReplicaDecoder(call.post(ReplicaRpc.LEASES, new ReplicaEncoder().ids(ids).parts(),
+                ids.size() * ENTRY + FRAME)).leases(ids.size());
     }
 
     @Override
@@ -107,17 +107,17 @@ public final class RemoteReplicaStore implements ReplicaStore {
     public List<LeaseInfo> list(Collection<IdPrefix> within, ChunkId after) {
         return new ReplicaDecoder(call.post(ReplicaRpc.LIST,
                 new ReplicaEncoder().prefixes(within).ids(List.of(after)).parts(),
-                MAX_IDS * ENTRY + FRAME)).leased(MAX_IDS);
+                MAX_IDS * ENTRY + FRAME)).leases(MAX_IDS);
     }
 
     @Override
     public void renew(List<LeaseInfo> leases) {
-        call.post(ReplicaRpc.RENEW, new ReplicaEncoder().leased(leases).parts(), FRAME);
+        call.post(ReplicaRpc.RENEW, new ReplicaEncoder().leases(leases).parts(), FRAME);
     }
 
     @Override
     public Set<ChunkId> pin(Map<ChunkId, Set<UUID>> pins) {
-        byte[] answer = call.post(ReplicaRpc.PIN, new ReplicaEncoder().pinned(pins).parts(),
+        byte[] answer = call.post(ReplicaRpc.PIN, new ReplicaEncoder().pinsByChunk(pins).parts(),
                 pins.size() * ENTRY + FRAME);
         return new HashSet<>(new ReplicaDecoder(answer).ids(pins.size()));
     }
@@ -154,11 +154,11 @@ public final class RemoteReplicaStore implements ReplicaStore {
     }
 
     /** Returns the maximum size in bytes of a body with this many replicas. */
-    static int mostBytes(int replicas) {
-        return replicas * (Chunk.MAX_BYTES + Replica.MOST_PINS * 2 * Long.BYTES + OBJECT + FRAME) + FRAME;
+    static int maxBytes(int replicas) {
+        return replicas * (Chunk.MAX_BYTES + Replica.MAX_PINS * 2 * Long.BYTES + OBJECT + FRAME) + FRAME;
     }
 
-    private static Map<ChunkId, Replica> wanted(Collection<ChunkId> ids, byte[] answer) {
+    private static Map<ChunkId, Replica> decodeRequested(Collection<ChunkId> ids, byte[] answer) {
         Map<ChunkId, Replica> found = new HashMap<>();
         for (Replica replica : new ReplicaDecoder(answer).replicas(ids.size())) {
             if (ids.contains(replica.chunk().id())) {  // the id is computed from the bytes

@@ -35,7 +35,7 @@ public final class RemoteReplicaStores implements ReplicaStores {
     }
 
     /** The job that sends and reads releases deletes chunks as well, so it does not wait long for one server. */
-    private static Duration limit(ReplicaRpc route) {
+    private static Duration timeout(ReplicaRpc route) {
         return route == ReplicaRpc.RELEASE || route == ReplicaRpc.RELEASED ? SHORT_TIMEOUT : TIMEOUT;
     }
 
@@ -53,7 +53,7 @@ public final class RemoteReplicaStores implements ReplicaStores {
         @Override
         public byte[] post(ReplicaRpc route, List<ByteBuffer> body, int maxBytes) {
             try {
-                return client.call(node, url(node), route.path(), body, limit(route), maxBytes);
+                return client.call(node, url(node), route.path(), body, timeout(route), maxBytes);
             } catch (PeerFailure e) {
                 throw PEER_FAILED.because(e.getMessage(), e);
             }
@@ -62,7 +62,7 @@ public final class RemoteReplicaStores implements ReplicaStores {
         @Override
         public CompletableFuture<byte[]> send(ReplicaRpc route, List<ByteBuffer> body, int maxBytes) {
             CompletableFuture<byte[]> answer = new CompletableFuture<>();
-            client.send(node, url(node), route.path(), body, limit(route), maxBytes).whenComplete((bytes, failure) -> {
+            client.send(node, url(node), route.path(), body, timeout(route), maxBytes).whenComplete((bytes, failure) -> {
                 if (failure == null) {
                     answer.complete(bytes);
                 } else {

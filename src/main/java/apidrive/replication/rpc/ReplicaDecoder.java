@@ -3,7 +3,7 @@ package apidrive.replication.rpc;
 import static apidrive.problem.Problem.FORBIDDEN;
 import static apidrive.problem.Problem.MALFORMED;
 import static apidrive.replication.rpc.ReplicaEncoder.CONTINUES;
-import static apidrive.replication.rpc.ReplicaEncoder.SEVEN;
+import static apidrive.replication.rpc.ReplicaEncoder.VARINT_BITS;
 import static apidrive.replication.rpc.ReplicaEncoder.VERSION;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -66,7 +66,7 @@ final class ReplicaDecoder {
     }
 
     /** Throws MALFORMED if there are more bytes. */
-    void end() {
+    void requireEnd() {
         if (bytes.hasRemaining()) {
             throw MALFORMED.because(bytes.remaining() + " bytes too many");
         }
@@ -74,8 +74,8 @@ final class ReplicaDecoder {
 
     long number() {
         long value = 0;
-        for (int shift = 0; shift < Long.SIZE - 1; shift += SEVEN) {
-            int next = guarded(ByteBuffer::get);
+        for (int shift = 0; shift < Long.SIZE - 1; shift += VARINT_BITS) {
+            int next = read(ByteBuffer::get);
             value |= (long) (next & CONTINUES - 1) << shift;
             if ((next & CONTINUES) == 0) {
                 return value;
@@ -96,13 +96,13 @@ final class ReplicaDecoder {
         return items(max, ReplicaDecoder::replica);
     }
 
-    List<LeaseInfo> leased(int max) {
+    List<LeaseInfo> leases(int max) {
         return items(max, reader -> new LeaseInfo(new ChunkId(reader.uuid()), reader.copies(), reader.duration(),
-                reader.guarded(ByteBuffer::getLong)));
+                reader.read(ByteBuffer::getLong)));
     }
 
     /** Reads at most {@code max} chunks, with at most {@code max} pins in all. */
-    Map<ChunkId, Set<UUID>> pinned(int max) {
+    Map<ChunkId, Set<UUID>> pinsByChunk(int max) {
         Map<ChunkId, Set<UUID>> pinned = new HashMap<>();
         int[] left = {max};
         items(max, reader -> {
@@ -121,7 +121,7 @@ final class ReplicaDecoder {
     /** Reads pins. Throws FORBIDDEN if one of them does not belong to the sender. */
     List<UUID> pinsOfSender(int max) {
         List<UUID> pins = pins(max);
-        if (!pins.stream().allMatch(pin -> PinId.isOf(pin, sender.orElseThrow()))) {
+        if (!pins.stream().allMatch(pin -> PinId.isOwnedBy(pin, sender.orElseThrow()))) {
             throw FORBIDDEN.because("only the node that created a pin may release it");
         }
         return pins;
@@ -131,12 +131,12 @@ final class ReplicaDecoder {
         return items(max, reader -> new BlockList.Entry(new ChunkId(reader.uuid()), reader.number(), reader.flag()));
     }
 
-    List<HintAck> made(int max) {
+    List<HintAck> hintAcks(int max) {
         return items(max, reader -> new HintAck(new ChunkId(reader.uuid()), new NodeId(reader.uuid())));
     }
 
     List<IdPrefix> prefixes() {
-        return items(MAX_ITEMS, reader -> reader.prefix((int) reader.bounded(IdPrefix.MAX_BITS), reader.number()));
+        return items(MAX_ITEMS, reader -> reader.prefix((int) reader.numberUpTo(IdPrefix.MAX_BITS), reader.number()));
     }
 
     /** Reads summaries of prefixes with {@code bits} bits. */
@@ -145,7 +145,7 @@ final class ReplicaDecoder {
         return items(MAX_ITEMS, reader -> {
             before[0] += reader.number();
             return new Summary(reader.prefix(bits, before[0]), reader.copies(), reader.number(),
-                    reader.guarded(ByteBuffer::getLong));
+                    reader.read(ByteBuffer::getLong));
         });
     }
 
@@ -158,10 +158,10 @@ final class ReplicaDecoder {
         boolean isFresh = flag();
         Duration left = duration();
         List<NodeId> hints = items(Put.MAX_COPIES, reader -> new NodeId(reader.uuid()));
-        Set<UUID> pins = new HashSet<>(pins(Replica.MOST_PINS));
+        Set<UUID> pins = new HashSet<>(pins(Replica.MAX_PINS));
         Optional<ObjectFields> object = flag() ? Optional.of(object()) : Optional.empty();
-        byte[] data = new byte[(int) bounded(Math.min(Chunk.MAX_BYTES, bytes.remaining()))];
-        guarded(buffer -> buffer.get(data));
+        byte[] data = new byte[(int) numberUpTo(Math.min(Chunk.MAX_BYTES, bytes.remaining()))];
+        read(buffer -> buffer.get(data));
         Chunk chunk = Chunk.of(data);
         return new Replica(chunk, copies, left, isFresh, hints, pins, object.map(fields ->
                 new StoredObject(chunk.digest(), fields.size(), fields.digests(), fields.label())));
@@ -178,12 +178,12 @@ final class ReplicaDecoder {
 
     private byte[] bytes(int length) {
         byte[] read = new byte[length];
-        guarded(buffer -> buffer.get(read));
+        read(buffer -> buffer.get(read));
         return read;
     }
 
     private String text() {
-        String text = new String(bytes(Short.toUnsignedInt(guarded(ByteBuffer::getShort))), UTF_8);
+        String text = new String(bytes(Short.toUnsignedInt(read(ByteBuffer::getShort))), UTF_8);
         if (text.indexOf('\0') >= 0) {
             throw MALFORMED.because("a text contains U+0000, which PostgreSQL does not store");
         }
@@ -200,7 +200,7 @@ final class ReplicaDecoder {
     }
 
     private int copies() {
-        return (int) Math.max(1, bounded(Put.MAX_COPIES));
+        return (int) Math.max(1, numberUpTo(Put.MAX_COPIES));
     }
 
     private IdPrefix prefix(int bits, long value) {
@@ -211,14 +211,14 @@ final class ReplicaDecoder {
     }
 
     private Duration duration() {
-        return Duration.ofMillis(bounded(MAX_MILLIS));
+        return Duration.ofMillis(numberUpTo(MAX_MILLIS));
     }
 
     private UUID uuid() {
-        return new UUID(guarded(ByteBuffer::getLong), guarded(ByteBuffer::getLong));
+        return new UUID(read(ByteBuffer::getLong), read(ByteBuffer::getLong));
     }
 
-    private long bounded(long max) {
+    private long numberUpTo(long max) {
         long value = number();
         if (value > max) {
             throw MALFORMED.because("a number above " + max + ": " + value);
@@ -227,7 +227,7 @@ final class ReplicaDecoder {
     }
 
     private <T> List<T> items(int max, Function<ReplicaDecoder, T> read) {
-        int count = (int) bounded(Math.min(max, bytes.remaining()));
+        int count = (int) numberUpTo(Math.min(max, bytes.remaining()));
         List<T> items = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             items.add(read.apply(this));
@@ -235,7 +235,7 @@ final class ReplicaDecoder {
         return items;
     }
 
-    private <T> T guarded(Function<ByteBuffer, T> read) {
+    private <T> T read(Function<ByteBuffer, T> read) {
         try {
             return read.apply(bytes);
         } catch (BufferUnderflowException e) {

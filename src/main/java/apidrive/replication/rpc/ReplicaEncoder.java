@@ -36,7 +36,7 @@ import apidrive.wire.IdPrefix;
 final class ReplicaEncoder {
     static final int VERSION = 1;
     static final int CONTINUES = 0x80;
-    static final int SEVEN = 7;
+    static final int VARINT_BITS = 7;
     private static final int SMALL = 1_024;  // bytes: chunks of this size and more are sent without copying them
 
     private final List<ByteBuffer> parts = new ArrayList<>();
@@ -49,7 +49,7 @@ final class ReplicaEncoder {
 
     /** Returns the parts of the body in order. Large chunks are not copied. */
     List<ByteBuffer> parts() {
-        cut();
+        flush();
         return List.copyOf(parts);
     }
 
@@ -58,7 +58,7 @@ final class ReplicaEncoder {
         long rest = value;
         while (rest >= CONTINUES) {
             bytes.write((int) rest & CONTINUES - 1 | CONTINUES);
-            rest >>>= SEVEN;
+            rest >>>= VARINT_BITS;
         }
         bytes.write((int) rest);
         return this;
@@ -73,8 +73,8 @@ final class ReplicaEncoder {
     }
 
     ReplicaEncoder replica(Replica replica) {
-        number(replica.copies()).flag(replica.isFresh()).duration(replica.left());
-        items(replica.owed(), node -> uuid(node.uuid())).pins(replica.pins()).flag(replica.object().isPresent());
+        number(replica.copies()).flag(replica.isFresh()).duration(replica.remaining());
+        items(replica.hints(), node -> uuid(node.uuid())).pins(replica.pins()).flag(replica.object().isPresent());
         replica.object().ifPresent(this::object);
         return data(replica.chunk().data());
     }
@@ -83,11 +83,11 @@ final class ReplicaEncoder {
         return items(replicas, this::replica);
     }
 
-    ReplicaEncoder leased(Collection<LeaseInfo> leases) {
-        return items(leases, one -> uuid(one.id().uuid()).number(one.copies()).duration(one.left()).whole(one.pins()));
+    ReplicaEncoder leases(Collection<LeaseInfo> leases) {
+        return items(leases, one -> uuid(one.id().uuid()).number(one.copies()).duration(one.remaining()).fixedLong(one.pins()));
     }
 
-    ReplicaEncoder pinned(Map<ChunkId, Set<UUID>> pinned) {
+    ReplicaEncoder pinsByChunk(Map<ChunkId, Set<UUID>> pinned) {
         return items(pinned.entrySet(), one -> uuid(one.getKey().uuid()).pins(one.getValue()));
     }
 
@@ -99,7 +99,7 @@ final class ReplicaEncoder {
         return items(entries, one -> uuid(one.id().uuid()).number(one.version()).flag(one.isBlocked()));
     }
 
-    ReplicaEncoder made(Collection<HintAck> acks) {
+    ReplicaEncoder hintAcks(Collection<HintAck> acks) {
         return items(acks, one -> uuid(one.id().uuid()).uuid(one.node().uuid()));
     }
 
@@ -112,7 +112,7 @@ final class ReplicaEncoder {
         long before = 0;
         for (Summary summary : summaries) {
             number(summary.prefix().value() - before).number(summary.copies()).number(summary.count())
-                    .whole(summary.sum());
+                    .fixedLong(summary.sum());
             before = summary.prefix().value();
         }
         return this;
@@ -134,10 +134,10 @@ final class ReplicaEncoder {
     }
 
     private ReplicaEncoder uuid(UUID uuid) {
-        return whole(uuid.getMostSignificantBits()).whole(uuid.getLeastSignificantBits());
+        return fixedLong(uuid.getMostSignificantBits()).fixedLong(uuid.getLeastSignificantBits());
     }
 
-    private ReplicaEncoder whole(long value) {
+    private ReplicaEncoder fixedLong(long value) {
         try {
             out.writeLong(value);
             return this;
@@ -162,13 +162,13 @@ final class ReplicaEncoder {
         if (data.length < SMALL) {
             bytes.writeBytes(data);
         } else {
-            cut();
+            flush();
             parts.add(ByteBuffer.wrap(data));
         }
         return this;
     }
 
-    private void cut() {
+    private void flush() {
         if (bytes.size() > 0) {
             parts.add(ByteBuffer.wrap(bytes.toByteArray()));
             bytes.reset();

@@ -27,18 +27,18 @@ import apidrive.wire.NodeId;
  * that of the answer.
  */
 public enum ReplicaRpc {
-    KEEP(RemoteReplicaStore.mostBytes(ReplicaStore.MAX_CHUNKS), body -> {
+    STORE(RemoteReplicaStore.maxBytes(ReplicaStore.MAX_CHUNKS), body -> {
         List<Replica> replicas = body.replicas(ReplicaStore.MAX_CHUNKS);
-        return replicaStore -> new ReplicaEncoder().answers(replicaStore.keep(replicas));
+        return replicaStore -> new ReplicaEncoder().answers(replicaStore.store(replicas));
     }),
     FETCH(16 * 1024, body -> {
         boolean forClient = body.flag();
         List<ChunkId> ids = body.ids(ReplicaStore.MAX_CHUNKS);
         return replicaStore -> new ReplicaEncoder().replicas(replicaStore.fetch(ids, forClient).values());
     }),
-    HELD(256 * 1024, body -> {
+    LEASES(256 * 1024, body -> {
         List<ChunkId> ids = body.ids(ReplicaStore.MAX_IDS);
-        return replicaStore -> new ReplicaEncoder().leased(replicaStore.held(ids));
+        return replicaStore -> new ReplicaEncoder().leases(replicaStore.leases(ids));
     }),
     SUMMARIES(4 * 1024 * 1024, body -> {
         List<IdPrefix> within = body.prefixes();
@@ -52,14 +52,14 @@ public enum ReplicaRpc {
     LIST(4 * 1024 * 1024, body -> {
         List<IdPrefix> within = body.prefixes();
         ChunkId after = only(body.ids(1));
-        return replicaStore -> new ReplicaEncoder().leased(replicaStore.list(within, after));
+        return replicaStore -> new ReplicaEncoder().leases(replicaStore.list(within, after));
     }),
     RENEW(256 * 1024, body -> {
-        List<LeaseInfo> leases = body.leased(ReplicaStore.MAX_IDS);
-        return done(replicaStore -> replicaStore.renew(leases));
+        List<LeaseInfo> leases = body.leases(ReplicaStore.MAX_IDS);
+        return withEmptyAnswer(replicaStore -> replicaStore.renew(leases));
     }),
     PIN(256 * 1024, body -> {
-        Map<ChunkId, Set<UUID>> pins = body.pinned(ReplicaStore.MAX_IDS);
+        Map<ChunkId, Set<UUID>> pins = body.pinsByChunk(ReplicaStore.MAX_IDS);
         return replicaStore -> new ReplicaEncoder().ids(replicaStore.pin(pins));
     }),
     PINS(256, body -> {
@@ -69,7 +69,7 @@ public enum ReplicaRpc {
     }),
     BLOCK(256 * 1024, body -> {
         List<BlockList.Entry> entries = body.blocks(ReplicaStore.MAX_IDS);
-        return done(replicaStore -> replicaStore.block(entries));
+        return withEmptyAnswer(replicaStore -> replicaStore.block(entries));
     }),
     BLOCKS(256, body -> {
         ChunkId after = body.ids(1).stream().findFirst().orElse(ChunkId.LOWEST);
@@ -77,15 +77,15 @@ public enum ReplicaRpc {
     }),
     RELEASE(256 * 1024, body -> {
         List<UUID> pins = body.pinsOfSender(ReplicaStore.MAX_IDS);
-        return done(replicaStore -> replicaStore.release(pins));
+        return withEmptyAnswer(replicaStore -> replicaStore.release(pins));
     }),
     RELEASED(256 * 1024, body -> {
         List<UUID> pins = body.pins(ReplicaStore.MAX_IDS);
         return replicaStore -> new ReplicaEncoder().pins(replicaStore.released(pins));
     }),
-    MADE(256 * 1024, body -> {
-        List<HintAck> acks = body.made(ReplicaStore.MAX_IDS);
-        return done(replicaStore -> replicaStore.made(acks));
+    ACKNOWLEDGE(256 * 1024, body -> {
+        List<HintAck> acks = body.hintAcks(ReplicaStore.MAX_IDS);
+        return withEmptyAnswer(replicaStore -> replicaStore.acknowledgeHints(acks));
     });
 
     private final int maxBytes;
@@ -102,7 +102,7 @@ public enum ReplicaRpc {
     }
 
     /** Returns the route through which peers call {@code replicaStore}. */
-    public PeerRoute to(ReplicaStore replicaStore) {
+    public PeerRoute route(ReplicaStore replicaStore) {
         return new PeerRoute.Of(path(), maxBytes, true, (sender, body) -> answer(replicaStore, sender, body));
     }
 
@@ -110,11 +110,11 @@ public enum ReplicaRpc {
     public List<ByteBuffer> answer(ReplicaStore replicaStore, NodeId sender, byte[] body) {
         ReplicaDecoder reader = new ReplicaDecoder(body, Optional.of(sender));
         Function<ReplicaStore, ReplicaEncoder> read = call.apply(reader);
-        reader.end();
+        reader.requireEnd();
         return read.apply(replicaStore).parts();
     }
 
-    private static Function<ReplicaStore, ReplicaEncoder> done(Consumer<ReplicaStore> call) {
+    private static Function<ReplicaStore, ReplicaEncoder> withEmptyAnswer(Consumer<ReplicaStore> call) {
         return replicaStore -> {
             call.accept(replicaStore);
             return new ReplicaEncoder();

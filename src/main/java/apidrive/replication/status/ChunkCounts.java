@@ -54,7 +54,7 @@ public final class ChunkCounts {
      * @param copies  copies that the network should have; empty if this node has no undamaged copy
      * @param chunks  number of chunks
      */
-    public record Group(IdPrefix part, Set<NodeId> nodes, Set<NodeId> sources, Optional<Integer> copies, long chunks) {
+    public record Group(IdPrefix partition, Set<NodeId> nodes, Set<NodeId> sources, Optional<Integer> copies, long chunks) {
     }
 
     private final Database database;
@@ -70,13 +70,13 @@ public final class ChunkCounts {
      * Passes all groups to a listener, in partitions of {@code bits} bits. If the transaction is repeated, it gets a
      * new listener. Reads the whole queue and all rows of chunks once.
      */
-    public <T extends Consumer<Group>> T tell(int bits, Instant now, Supplier<T> listener) {
+    public <T extends Consumer<Group>> T scan(int bits, Instant now, Supplier<T> listener) {
         return database.inTransaction(connection -> {
             T consumer = listener.get();
             try (PreparedStatement statement =
                     connection.prepareStatement(KNOWN.formatted(PARTITION + (Placement.MAX_BITS - bits)))) {
                 statement.setFetchSize(PAGE);
-                Sql.bind(statement, self.uuid(), now.minus(LocalReplicaStore.SETTLING), now);
+                Sql.bind(statement, self.uuid(), now.minus(LocalReplicaStore.SETTLE_TIME), now);
                 try (ResultSet rows = statement.executeQuery()) {
                     while (rows.next()) {
                         consumer.accept(new Group(new IdPrefix(bits, rows.getInt(1)), nodes(rows.getArray(2)),

@@ -15,18 +15,18 @@ import apidrive.wire.NodeId;
  */
 public final class CompleteReplicas {
     private final ClusterView network;
-    private final Map<NodeId, SyncJob.Compared> comparisons;
+    private final Map<NodeId, SyncJob.Comparison> comparisons;
     private final int copies;
 
     /** {@code copies} is the default number of copies of a chunk. */
-    public CompleteReplicas(ClusterView network, Map<NodeId, SyncJob.Compared> comparisons, int copies) {
+    public CompleteReplicas(ClusterView network, Map<NodeId, SyncJob.Comparison> comparisons, int copies) {
         this.network = network;
         this.comparisons = comparisons;
         this.copies = copies;
     }
 
     /** Returns the servers that should have the partition. */
-    public List<NodeId> holders(IdPrefix partition) {
+    public List<NodeId> replicas(IdPrefix partition) {
         List<NodeId> ranking = network.placement().ranking(partition);
         return ranking.subList(0, Math.min(copies, ranking.size()));
     }
@@ -36,14 +36,14 @@ public final class CompleteReplicas {
      * nothing about it.
      */
     public OptionalInt of(IdPrefix partition) {
-        List<NodeId> replicas = holders(partition);
+        List<NodeId> replicas = replicas(partition);
         return replicas.contains(network.self())
-                ? OptionalInt.of(1 + (int) replicas.stream().filter(replica -> isWhole(replica, partition)).count())
+                ? OptionalInt.of(1 + (int) replicas.stream().filter(replica -> isComplete(replica, partition)).count())
                 : OptionalInt.empty();
     }
 
-    private boolean isWhole(NodeId replica, IdPrefix partition) {
-        SyncJob.Compared comparison = comparisons.get(replica);
+    private boolean isComplete(NodeId replica, IdPrefix partition) {
+        SyncJob.Comparison comparison = comparisons.get(replica);
         boolean wasCompared = comparison != null && comparison.error().isEmpty();
         return wasCompared && network.isReachable(replica) && !comparison.different().contains(partition);
     }

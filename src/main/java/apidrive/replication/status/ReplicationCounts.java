@@ -21,8 +21,8 @@ final class ReplicationCounts implements Consumer<ChunkCounts.Group> {
     private final Placement placement;
     private final int defaultCopies;
     private final Map<ReplicationStatus.Copies, Long> copies = new HashMap<>();
-    private final Map<NodeId, Long> only = new HashMap<>();
-    private final long[] here;
+    private final Map<NodeId, Long> soleCopies = new HashMap<>();
+    private final long[] localChunks;
     private double lacking;
 
     /** {@code defaultCopies} is the number of copies that a chunk should have if this node does not have it. */
@@ -30,19 +30,19 @@ final class ReplicationCounts implements Consumer<ChunkCounts.Group> {
         this.network = network;
         this.placement = placement;
         this.defaultCopies = defaultCopies;
-        this.here = new long[1 << placement.bits()];
+        this.localChunks = new long[1 << placement.bits()];
     }
 
     @Override
     public void accept(ChunkCounts.Group group) {
-        Set<NodeId> present = keepers(group);
+        Set<NodeId> present = nodesWithCopy(group);
         copies.merge(new ReplicationStatus.Copies(group.copies(), present.size()), group.chunks(), Long::sum);
         if (present.size() == 1) {
-            only.merge(present.iterator().next(), group.chunks(), Long::sum);
+            soleCopies.merge(present.iterator().next(), group.chunks(), Long::sum);
         }
         lacking += group.chunks() * share(group, present.size());
         if (group.copies().isPresent()) {
-            here[(int) group.part().value()] += group.chunks();
+            localChunks[(int) group.partition().value()] += group.chunks();
         }
     }
 
@@ -52,8 +52,8 @@ final class ReplicationCounts implements Consumer<ChunkCounts.Group> {
     }
 
     /** Returns, by server, the number of chunks of which it has the only copy that counts. */
-    Map<NodeId, Long> only() {
-        return only;
+    Map<NodeId, Long> soleCopies() {
+        return soleCopies;
     }
 
     /**
@@ -65,8 +65,8 @@ final class ReplicationCounts implements Consumer<ChunkCounts.Group> {
     }
 
     /** Returns the number of chunks of this partition on this node. */
-    long here(IdPrefix partition) {
-        return here[(int) partition.value()];
+    long localChunks(IdPrefix partition) {
+        return localChunks[(int) partition.value()];
     }
 
     /**
@@ -79,10 +79,10 @@ final class ReplicationCounts implements Consumer<ChunkCounts.Group> {
         return missing <= 0 ? 0 : 1.0 / (group.copies().isPresent() ? present : missing);
     }
 
-    private Set<NodeId> keepers(ChunkCounts.Group group) {
+    private Set<NodeId> nodesWithCopy(ChunkCounts.Group group) {
         Set<NodeId> present = new HashSet<>(group.sources());
         group.copies().ifPresent(wanted -> {
-            List<NodeId> ranking = placement.ranking(group.part());
+            List<NodeId> ranking = placement.ranking(group.partition());
             present.addAll(ranking.subList(0, Math.min(wanted, ranking.size())));
             present.removeAll(group.nodes());
             present.add(network.self());

@@ -14,14 +14,14 @@ import apidrive.wire.NodeId;
  *
  * @param at          when the copies were counted
  * @param copies      number of chunks by wanted and known copies
- * @param only        by server, the number of chunks that would be lost with it
- * @param parts       the partitions that this node replicates, by the number of complete copies
+ * @param soleCopies        by server, the number of chunks that would be lost with it
+ * @param partitions       the partitions that this node replicates, by the number of complete copies
  * @param comparisons result of the last comparison with each server
  * @param lacking     this node's share of the chunks that lack copies: {@link apidrive.peer.member.LoadReport#lacking}
  */
-public record ReplicationStatus(Instant at, Map<Copies, Long> copies, Map<NodeId, Long> only,
-        Map<Integer, Parts> parts,
-        Map<NodeId, SyncJob.Compared> comparisons, double lacking) {
+public record ReplicationStatus(Instant at, Map<Copies, Long> copies, Map<NodeId, Long> soleCopies,
+        Map<Integer, Partitions> partitions,
+        Map<NodeId, SyncJob.Comparison> comparisons, double lacking) {
     /**
      * The copies of a chunk.
      *
@@ -32,14 +32,14 @@ public record ReplicationStatus(Instant at, Map<Copies, Long> copies, Map<NodeId
     }
 
     /** Number of partitions, and of chunks in them on this node. */
-    public record Parts(int parts, long chunks) {
-        Parts plus(long more) {
-            return new Parts(parts + 1, chunks + more);
+    public record Partitions(int count, long chunks) {
+        Partitions plus(long more) {
+            return new Partitions(count + 1, chunks + more);
         }
     }
 
     /** Returns the number of chunks without a copy that counts. */
-    public long away() {
+    public long unavailable() {
         return copies.entrySet().stream().filter(some -> some.getKey().known() == 0)
                 .mapToLong(Map.Entry::getValue).sum();
     }

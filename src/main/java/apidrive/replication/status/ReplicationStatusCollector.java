@@ -22,15 +22,15 @@ public final class ReplicationStatusCollector {
     private Placement current;
     private Instant placementChangedAt;
     private Optional<Instant> lastMissingAt = Optional.empty();
-    private Lacking lacking = new Lacking(0, 0, true);
+    private UnderReplicated lacking = new UnderReplicated(0, 0, true);
 
     /**
      * Chunks of the whole network that have fewer copies than wanted.
      *
-     * @param most      the highest number of them since there were none
+     * @param peak      the highest number of them since there were none
      * @param isCounted whether every node has counted its chunks since the last death; until then there may be more
      */
-    public record Lacking(long chunks, long most, boolean isCounted) {
+    public record UnderReplicated(long chunks, long peak, boolean isCounted) {
     }
 
     /** {@code copies} is the default number of copies of a chunk. */
@@ -45,15 +45,15 @@ public final class ReplicationStatusCollector {
      * Counts the copies. When servers join or leave, chunks get new replicas, and only the next sync shows what these
      * lack. Until then this returns the previous status, because a new count would find no missing copies.
      */
-    public synchronized ReplicationStatus look(Instant now) {
+    public synchronized ReplicationStatus collect(Instant now) {
         if (last == null || sync.isCurrent()) {
             last = count(now);
         }
         if (lacking(now).chunks() > 0) {
             lastMissingAt = Optional.of(now);
-        } else if (lastMissingAt.isPresent() && now.isAfter(lastMissingAt.get().plus(SyncJob.AGAIN))) {
+        } else if (lastMissingAt.isPresent() && now.isAfter(lastMissingAt.get().plus(SyncJob.SECOND_ROUND_DELAY))) {
             lastMissingAt = Optional.empty();
-            sync.ask();  // the comparisons must also show that all copies exist again
+            sync.requestRound();  // the comparisons must also show that all copies exist again
         }
         return last;
     }
@@ -67,37 +67,37 @@ public final class ReplicationStatusCollector {
      * Returns the sum of the latest counts of all nodes. After a change of the placement the nodes switch to the new
      * one at different times, so that the sum is wrong for some seconds; until then this returns the previous result.
      */
-    public synchronized Lacking lacking(Instant now) {
+    public synchronized UnderReplicated lacking(Instant now) {
         if (current != network.placement()) {
             current = network.placement();
             placementChangedAt = now;
         }
-        if (lacking.chunks() == 0 || now.isAfter(placementChangedAt.plus(SyncJob.AGAIN))) {
+        if (lacking.chunks() == 0 || now.isAfter(placementChangedAt.plus(SyncJob.SECOND_ROUND_DELAY))) {
             double sum = share() + network.lackingElsewhere();
             long chunks = sum == 0 ? 0 : Math.max(1, Math.round(sum));
-            lacking = new Lacking(chunks, chunks == 0 ? 0 : Math.max(lacking.most(), chunks), network.isCounted());
+            lacking = new UnderReplicated(chunks, chunks == 0 ? 0 : Math.max(lacking.peak(), chunks), network.isCounted());
         }
         return lacking;
     }
 
     private ReplicationStatus count(Instant now) {
         Placement placement = network.placement();
-        ReplicationCounts counts = chunkCounts.tell(placement.bits(), now,
+        ReplicationCounts counts = chunkCounts.scan(placement.bits(), now,
                 () -> new ReplicationCounts(network, placement, copies));
-        Map<NodeId, SyncJob.Compared> comparisons = sync.comparisons();
-        return new ReplicationStatus(now, counts.copies(), counts.only(),
-                parts(new CompleteReplicas(network, comparisons, copies), placement.bits(), counts),
+        Map<NodeId, SyncJob.Comparison> comparisons = sync.comparisons();
+        return new ReplicationStatus(now, counts.copies(), counts.soleCopies(),
+                partitions(new CompleteReplicas(network, comparisons, copies), placement.bits(), counts),
                 comparisons, counts.lacking());
     }
 
-    private static Map<Integer, ReplicationStatus.Parts> parts(CompleteReplicas complete, int bits,
+    private static Map<Integer, ReplicationStatus.Partitions> partitions(CompleteReplicas complete, int bits,
             ReplicationCounts counts) {
-        Map<Integer, ReplicationStatus.Parts> partitions = new HashMap<>();
+        Map<Integer, ReplicationStatus.Partitions> partitions = new HashMap<>();
         for (int value = 0; value < 1 << bits; value++) {
             IdPrefix partition = new IdPrefix(bits, value);
             OptionalInt number = complete.of(partition);
             if (number.isPresent()) {
-                partitions.merge(number.getAsInt(), new ReplicationStatus.Parts(1, counts.here(partition)),
+                partitions.merge(number.getAsInt(), new ReplicationStatus.Partitions(1, counts.localChunks(partition)),
                         (some, one) -> some.plus(one.chunks()));
             }
         }

@@ -31,7 +31,7 @@ public final class ReplicationStatusJob implements Job {
 
     @Override
     public Duration step(Instant now) {
-        ReplicationStatus status = statusCollector.look(now);
+        ReplicationStatus status = statusCollector.collect(now);
         listener.accept(status);
         return INTERVAL.plus(FOR_EACH_CHUNK.multipliedBy(status.chunks()));
     }

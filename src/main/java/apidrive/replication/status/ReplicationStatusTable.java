@@ -54,9 +54,9 @@ public final class ReplicationStatusTable {
     /** Replaces the previous replication status. */
     public void write(ReplicationStatus status) {
         List<Map.Entry<ReplicationStatus.Copies, Long>> copies = List.copyOf(status.copies().entrySet());
-        List<Map.Entry<NodeId, Long>> soleCopies = List.copyOf(status.only().entrySet());
-        List<Map.Entry<Integer, ReplicationStatus.Parts>> partitions = List.copyOf(status.parts().entrySet());
-        List<Map.Entry<NodeId, SyncJob.Compared>> compared = List.copyOf(status.comparisons().entrySet());
+        List<Map.Entry<NodeId, Long>> soleCopies = List.copyOf(status.soleCopies().entrySet());
+        List<Map.Entry<Integer, ReplicationStatus.Partitions>> partitions = List.copyOf(status.partitions().entrySet());
+        List<Map.Entry<NodeId, SyncJob.Comparison>> compared = List.copyOf(status.comparisons().entrySet());
         Object[] servers = column(compared, one -> one.getKey().toString());
         database.inTransaction(connection -> {
             Sql.run(connection, AT, toRealTime.apply(status.at()));
@@ -68,7 +68,7 @@ public final class ReplicationStatusTable {
             run(connection, RISK, column(soleCopies, one -> one.getKey().toString()),
                     column(soleCopies, Map.Entry::getValue));
             run(connection, PARTITIONS, column(partitions, Map.Entry::getKey),
-                    column(partitions, one -> one.getValue().parts()),
+                    column(partitions, one -> one.getValue().count()),
                     column(partitions, one -> one.getValue().chunks()));
             run(connection, DELETE_COMPARISONS, servers);
             run(connection, COMPARISONS, servers, column(compared, one -> toRealTime.apply(one.getValue().at())),

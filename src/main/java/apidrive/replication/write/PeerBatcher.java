@@ -30,7 +30,7 @@ final class PeerBatcher {
     private static final int MAX_WAITING = 1_024;  // chunks for one node: 64 MiB
     private static final Duration RETRY = Duration.ofSeconds(1);
 
-    private record QueuedCopy(Replica replica, CompletableFuture<Optional<Problem>> receipt) {
+    private record QueuedCopy(Replica replica, CompletableFuture<Optional<Problem>> result) {
     }
 
     private final ReplicaStores peers;
@@ -38,7 +38,7 @@ final class PeerBatcher {
     private final Executor lingerTimer;
     private final Map<NodeId, PeerQueue> queues = new ConcurrentHashMap<>();
 
-    /** {@code executor} starts calls; {@code lingerTimer} runs a task after {@link ReplicatedWriter#LEISURE}. */
+    /** {@code executor} starts calls; {@code lingerTimer} runs a task after {@link ReplicatedWriter#LINGER}. */
     PeerBatcher(ReplicaStores peers, Executor executor, Executor lingerTimer) {
         this.peers = peers;
         this.executor = executor;
@@ -47,15 +47,15 @@ final class PeerBatcher {
 
     /**
      * Sends a chunk. Completes with the reason if the node refused it, and empty if its copy is durable; fails if the
-     * call fails. Unless {@code isAwaited}, the chunk may wait for {@link ReplicatedWriter#LEISURE}.
+     * call fails. Unless {@code isAwaited}, the chunk may wait for {@link ReplicatedWriter#LINGER}.
      */
     CompletableFuture<Optional<Problem>> send(NodeId node, Replica replica, boolean isAwaited) {
         return queues.computeIfAbsent(node, PeerQueue::new).send(replica, isAwaited);
     }
 
     /** Sends the chunks that wait for this node now, because a client waits for them. */
-    void hasten(NodeId node) {
-        Optional.ofNullable(queues.get(node)).ifPresent(PeerQueue::hasten);
+    void flush(NodeId node) {
+        Optional.ofNullable(queues.get(node)).ifPresent(PeerQueue::flush);
     }
 
     /** Returns how many chunks are waiting to be sent. */
@@ -88,20 +88,20 @@ final class PeerBatcher {
                 isTimerSet |= isFirst;
             }
             if (isFirst) {
-                lingerTimer.execute(this::leisureIsOver);
+                lingerTimer.execute(this::onLingerEnd);
             }
             begin();
-            return copy.receipt();
+            return copy.result();
         }
 
-        private void leisureIsOver() {
+        private void onLingerEnd() {
             synchronized (this) {
                 isTimerSet = false;
             }
-            hasten();
+            flush();
         }
 
-        private void hasten() {
+        private void flush() {
             synchronized (this) {
                 isAwaited = !queue.isEmpty();
             }
@@ -110,16 +110,16 @@ final class PeerBatcher {
 
         private void begin() {
             synchronized (this) {
-                if (inFlight == MAX_IN_FLIGHT || !isWorthACall()) {
+                if (inFlight == MAX_IN_FLIGHT || !isBatchReady()) {
                     return;
                 }
                 inFlight++;
             }
-            executor.execute(this::next);
+            executor.execute(this::sendNextBatch);
         }
 
         /** Whether a call can begin. While another one is running, this needs several chunks. */
-        private boolean isWorthACall() {
+        private boolean isBatchReady() {
             return queue.size() >= MIN_BATCH || isAwaited && inFlight == 0;
         }
 
@@ -128,33 +128,33 @@ final class PeerBatcher {
         }
 
         /** Sends the waiting chunks; after the answer, sends those that have arrived meanwhile. */
-        private void next() {
-            List<QueuedCopy> batch = take();
+        private void sendNextBatch() {
+            List<QueuedCopy> batch = pollBatch();
             if (batch.isEmpty()) {
                 return;
             }
             CompletableFuture<List<Optional<Problem>>> answers;
             try {
-                answers = peers.replicaStore(node).send(batch.stream().map(QueuedCopy::replica).toList());
+                answers = peers.replicaStore(node).storeAsync(batch.stream().map(QueuedCopy::replica).toList());
             } catch (RuntimeException | Error e) {
                 answers = CompletableFuture.failedFuture(e);
             }
             answers.whenComplete((refusals, failure) -> {
                 for (int i = 0; i < batch.size(); i++) {
                     if (failure == null) {
-                        batch.get(i).receipt().complete(refusals.get(i));
+                        batch.get(i).result().complete(refusals.get(i));
                     } else {
-                        batch.get(i).receipt().completeExceptionally(failure);
+                        batch.get(i).result().completeExceptionally(failure);
                     }
                 }
-                next();
+                sendNextBatch();
             });
         }
 
         /**
          * Returns the chunks for the next call. If there are none, or too few, the number of running calls decreases.
          */
-        private synchronized List<QueuedCopy> take() {
+        private synchronized List<QueuedCopy> pollBatch() {
             List<QueuedCopy> batch = new ArrayList<>();
             if (isAwaited || queue.size() >= MIN_BATCH) {
                 while (!queue.isEmpty() && batch.size() < ReplicaStore.MAX_CHUNKS) {

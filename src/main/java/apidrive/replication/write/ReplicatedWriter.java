@@ -34,16 +34,16 @@ import apidrive.wire.NodeId;
  * Stores a client's chunk on its replicas, and answers when a quorum of copies is durable. Thread-safe.
  *
  * <p>The copies of the quorum are sent at once. The others wait for the next call to the same node, at most for
- * {@link #LEISURE}, because a call and its transaction cost as much as several chunks. If one of the first copies
+ * {@link #LINGER}, because a call and its transaction cost as much as several chunks. If one of the first copies
  * fails, the others are sent at once. One node stores hints for the other replicas, in the same transaction as the
  * chunk; a hint is removed when its copy is confirmed. This node stores a copy itself only if it is a replica, or if
  * too few other nodes answer.
  */
 public final class ReplicatedWriter {
     /** How long a copy outside of the quorum waits to share a call with others; up to an eighth longer. */
-    public static final Duration LEISURE = Duration.ofMillis(100);
+    public static final Duration LINGER = Duration.ofMillis(100);
     /** How long the replicas have to answer before fallback nodes get the chunk, too. */
-    public static final Duration HURRY = Duration.ofSeconds(2);
+    public static final Duration HEDGE_DELAY = Duration.ofSeconds(2);
 
     /** The state of one write. {@code deferred} are the targets outside of the quorum, whose copies may wait. */
     private record Write(PendingWrite request, List<NodeId> deferred, WriteQuorum quorum, WriteHints hints) {
@@ -52,28 +52,28 @@ public final class ReplicatedWriter {
     private final ClusterView network;
     private final LocalChunks local;
     private final PeerBatcher batcher;
-    private final HintAcks hintAcks;
+    private final HintAckJob hintAcks;
     private final Lease lease;
     private final InstantSource clock;
     private final Executor hedgeTimer;
 
     /**
      * Creates the writer. {@code executor} starts calls to peers. {@code lingerTimer} runs a task after
-     * {@link #LEISURE}, {@code hedgeTimer} after {@link #HURRY}.
+     * {@link #LINGER}, {@code hedgeTimer} after {@link #HEDGE_DELAY}.
      */
     public ReplicatedWriter(ClusterView network, LocalChunks local, ReplicaStores peers, HealQueue queue, Lease lease,
             InstantSource clock, Executor executor, Executor lingerTimer, Executor hedgeTimer) {
         this.network = network;
         this.local = local;
         this.batcher = new PeerBatcher(peers, executor, lingerTimer);
-        this.hintAcks = new HintAcks(network.self(), queue, peers);
+        this.hintAcks = new HintAckJob(network.self(), queue, peers);
         this.lease = lease;
         this.clock = clock;
         this.hedgeTimer = hedgeTimer;
     }
 
     /** Returns the job that removes confirmed copies from the heal queue. */
-    public Job receipts() {
+    public Job hintAckJob() {
         return hintAcks;
     }
 
@@ -90,10 +90,10 @@ public final class ReplicatedWriter {
     public CompletableFuture<WriteResult> store(Chunk chunk, WriteConcern writeConcern, Optional<UUID> pin,
             Optional<StoredObject> object) {
         Placement placement = network.placement();
-        List<NodeId> ranking = placement.ranking(placement.part(chunk.id()));
+        List<NodeId> ranking = placement.ranking(placement.partition(chunk.id()));
         List<NodeId> replicas = ranking.subList(0, Math.min(writeConcern.copies(), ranking.size()));
         int required = Math.min(writeConcern.ack(), network.size());
-        boolean isOnlyReplica = replicas.isEmpty() ? network.takesChunks() : replicas.equals(List.of(network.self()));
+        boolean isOnlyReplica = replicas.isEmpty() ? network.acceptsChunks() : replicas.equals(List.of(network.self()));
         if (isOnlyReplica && required == 1) {
             return storeLocally(chunk, writeConcern, pin, object);
         }
@@ -107,7 +107,7 @@ public final class ReplicatedWriter {
             Optional<StoredObject> object) {
         Put put = pin.map(one -> Put.pinned(chunk, writeConcern.copies(), Set.of(), one, object))
                 .orElseGet(() -> Put.leased(chunk, writeConcern.copies(), Set.of()));
-        return local.keep(put).thenApply(result -> {
+        return local.store(put).thenApply(result -> {
             result.refusal().ifPresent(problem -> {
                 throw ChunkProblems.of(problem, chunk.id());
             });
@@ -120,10 +120,10 @@ public final class ReplicatedWriter {
             List<NodeId> others) {
         NodeId self = network.self();
         List<NodeId> targets = replicas.stream().filter(network::isReachable)
-                .filter(node -> !node.equals(self) || network.takesChunks()).toList();
+                .filter(node -> !node.equals(self) || network.acceptsChunks()).toList();
         List<NodeId> fallbacks = new ArrayList<>(others.stream().filter(network::isReachable).toList());
         boolean includesSelf = targets.contains(self) || fallbacks.contains(self);
-        if (!includesSelf && network.takesChunks()) {
+        if (!includesSelf && network.acceptsChunks()) {
             fallbacks.add(self);
         }
         List<NodeId> preferred = selfFirst(targets);
@@ -149,7 +149,7 @@ public final class ReplicatedWriter {
             return;
         }
         write.hints().onFailed(node).ifPresent(successor -> sendHints(write, successor));
-        write.deferred().forEach(batcher::hasten);
+        write.deferred().forEach(batcher::flush);
         if (failure == null) {
             write.quorum().onRefused(node, refusal.get());
         } else {
@@ -201,7 +201,7 @@ public final class ReplicatedWriter {
         Replica replica = Replica.ofFresh(request, leaseTime, hints);
         try {
             if (node.equals(network.self())) {
-                return local.keep(replica.put(lease, clock.instant())).thenApply(PutResult::refusal);
+                return local.store(replica.toPut(lease, clock.instant())).thenApply(PutResult::refusal);
             }
             return batcher.send(node, replica, isAwaited);
         } catch (RuntimeException e) {

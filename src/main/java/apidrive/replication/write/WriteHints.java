@@ -21,7 +21,7 @@ import apidrive.wire.NodeId;
 final class WriteHints {
     private final ChunkId id;
     private final List<NodeId> replicas;
-    private final HintAcks acks;
+    private final HintAckJob acks;
     private final Set<NodeId> stored = new HashSet<>();
     private final Deque<NodeId> successors = new ArrayDeque<>();  // have the chunk, and can take over the hints
     private final List<NodeId> unacknowledged = new ArrayList<>();
@@ -29,7 +29,7 @@ final class WriteHints {
     private NodeId ackNode;  // the first node that has stored hints; null until then
 
     /** {@code replicas} are the nodes that should have the chunk; {@code hintNode} gets the hints first. */
-    WriteHints(ChunkId id, List<NodeId> replicas, NodeId hintNode, HintAcks acks) {
+    WriteHints(ChunkId id, List<NodeId> replicas, NodeId hintNode, HintAckJob acks) {
         this.id = id;
         this.replicas = replicas;
         this.hintNode = hintNode;

@@ -236,7 +236,7 @@ class RightsTableIT {
 
     @Test
     void a_closed_node_refuses_disguised_paths_strangers_and_other_nodes() {
-        String root = new Web(node).stored("treasure".getBytes(UTF_8));
+        String root = new Web(node).store("treasure".getBytes(UTF_8));
         try (TestNode closed = TestNode.start(node.database(), Map.of("public-access", "none"))) {
             Person stranger = Person.stranger(closed);
             String object = "/api/drive/object/" + root;

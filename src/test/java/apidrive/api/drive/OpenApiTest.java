@@ -112,9 +112,9 @@ class OpenApiTest {
             }
             if (resource instanceof ApiServlet servlet) {
                 for (String path : servlet.paths()) {
-                    servlet.verbs(path, null).forEach(method -> routes.add(route(method, path, false)));
-                    servlet.below().ifPresent(below ->
-                            servlet.verbs(path, below)
+                    servlet.methods(path, null).forEach(method -> routes.add(route(method, path, false)));
+                    servlet.subPath().ifPresent(below ->
+                            servlet.methods(path, below)
                             .forEach(method -> routes.add(route(method, path + below, false))));
                 }
             } else if (resource.getClass().isAnnotationPresent(Path.class)) {

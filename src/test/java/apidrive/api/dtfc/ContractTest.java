@@ -131,7 +131,7 @@ class ContractTest {
     @Test
     void dt_6_delete_does_not_affect_other_protocols() {
         byte[] data = bytes("also kept by another protocol");
-        String root = web.stored(data);
+        String root = web.store(data);
         String hash = put("/also.txt", data);
         web.call("DELETE", "/" + hash, null);
 
@@ -145,7 +145,7 @@ class ContractTest {
         String hash = Sha512.of(data);
         assertNotFound(web.call("DELETE", "/" + hash, null));
 
-        web.stored(data);
+        web.store(data);
         assertThat(web.call("GET", "/" + hash, null).body()).as("stored through another protocol").isEqualTo(data);
     }
 

@@ -13,7 +13,7 @@ class FileNamesTest {
                     "~tilde~.txt,~tilde~.txt",
             "日本.png,.png", "日本,''", "a---b - c.txt,a-b-c.txt"})
     void sanitizes_names_as_dtfc_does(String name, String plain) {
-        assertThat(FileNames.plain(name)).isEqualTo(plain);
+        assertThat(FileNames.sanitize(name)).isEqualTo(plain);
     }
 
     @ParameterizedTest

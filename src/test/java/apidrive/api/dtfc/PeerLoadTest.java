@@ -94,7 +94,7 @@ class PeerLoadTest {
             Web web = new Web(node);
             assertThat(web.call("GET", "/" + hash + "/nopeerload", null).statusCode()).isEqualTo(404);
             assertThat(web.call("HEAD", "/" + hash, null).statusCode()).isEqualTo(404);
-            web.stored(random(2_000));
+            web.store(random(2_000));
             assertThat(web.call("GET", "/" + Sha512.of(random(2_000)), null).body()).isEqualTo(random(2_000));
             assertThat(original.requests()).isEmpty();
         }
@@ -159,7 +159,7 @@ class PeerLoadTest {
     void fault_13_a_slow_peer_times_out(Behaviour behaviour) throws Exception {
         String hash = original.store(random(10_000), "a.txt");
         original.behave(behaviour);
-        PeerReader.Patience timeouts = new PeerReader.Patience(Duration.ofMillis(500), Duration.ofSeconds(1), 10_000);
+        PeerReader.Timeouts timeouts = new PeerReader.Timeouts(Duration.ofMillis(500), Duration.ofSeconds(1), 10_000);
         try (PeerReader reader = new PeerReader(addresses(), timeouts, 1 << 20)) {
             long began = System.nanoTime();
             PeerDownload download = reader.open(URI.create("http://127.0.0.1:" + original.port()), hash).orElseThrow();
@@ -255,7 +255,7 @@ class PeerLoadTest {
             assertThat(new Web(node).call("GET", "/" + hash, null).statusCode()).isIn(404, 503);
         }
         PeerAddress strict = new PeerAddress(false, name -> new InetAddress[] {InetAddress.getLoopbackAddress()});
-        try (PeerReader reader = new PeerReader(strict, PeerReader.Patience.USUAL, 1 << 20)) {
+        try (PeerReader reader = new PeerReader(strict, PeerReader.Timeouts.DEFAULT, 1 << 20)) {
             assertThatThrownBy(() -> reader.open(URI.create("http://" + host + ":" + original.port()), hash))
                     .isInstanceOf(IOException.class).hasMessageContaining("private address");
         }

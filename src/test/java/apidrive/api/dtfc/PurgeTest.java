@@ -49,7 +49,7 @@ class PurgeTest {
 
     @Test
     void reports_untracked_files_and_deletes_them_only_on_request() {
-        List<String> hashes = stored(6);
+        List<String> hashes = store(6);
         age("P30D");
         String tracked = hashes.get(0) + "\n" + hashes.get(3).toUpperCase() + "\n\n" + hashes.get(3) + "\n"
                 + "f".repeat(128) + "\n";
@@ -73,7 +73,7 @@ class PurgeTest {
 
     @Test
     void keeps_files_that_were_stored_recently() {
-        List<String> hashes = stored(3);
+        List<String> hashes = store(3);
         assertThat(purge("?most=10", "").number("Untracked")).hasValue(0);
         age("P8D");
         byte[] again = random(1_001);
@@ -85,8 +85,8 @@ class PurgeTest {
 
     @Test
     void skips_other_protocols_and_files_with_a_tombstone() {
-        web.stored(random(5_000));
-        List<String> hashes = stored(1);
+        web.store(random(5_000));
+        List<String> hashes = store(1);
         admin.put("dtfc/tombstones/" + hashes.get(0), new Document().with("Status", 403));
         age("P30D");
         assertThat(purge("?most=10", "").number("Untracked")).hasValue(0);
@@ -96,7 +96,7 @@ class PurgeTest {
 
     @Test
     void streams_a_list_of_any_length() {
-        List<String> hashes = stored(2);
+        List<String> hashes = store(2);
         age("P30D");
         TreeSet<String> many = new TreeSet<>(hashes);
         for (int i = 0; i < 30_000; i++) {
@@ -111,7 +111,7 @@ class PurgeTest {
     @ParameterizedTest
     @ValueSource(strings = {"UNSORTED", "not a hash\n", "LONG"})
     void an_invalid_list_removes_nothing(String list) {
-        List<String> hashes = stored(3);
+        List<String> hashes = store(3);
         age("P30D");
         String body = list.equals("UNSORTED") ? "f".repeat(128) + "\n" + hashes.get(0) + "\n"
                 : list.equals("LONG") ? "a".repeat(1_000) : list;
@@ -124,7 +124,7 @@ class PurgeTest {
 
     @Test
     void a_truncated_list_removes_nothing() throws IOException {
-        List<String> hashes = stored(3);
+        List<String> hashes = store(3);
         age("P30D");
         try (Socket socket = new Socket("127.0.0.1", node.uri("/").getPort())) {
             socket.getOutputStream()
@@ -148,7 +148,7 @@ class PurgeTest {
     }
 
     /** Stores files and returns their hashes in ascending order. */
-    private List<String> stored(int count) {
+    private List<String> store(int count) {
         TreeSet<String> hashes = new TreeSet<>();
         for (int i = 0; i < count; i++) {
             byte[] data = random(1_000 + i);

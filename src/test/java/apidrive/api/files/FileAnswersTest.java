@@ -34,7 +34,7 @@ class FileAnswersTest {
 
     @Test
     void real_answers_are_as_described() {
-        String root = web.stored(DATA);
+        String root = web.store(DATA);
         String tag = Web.header(call("PUT", "a/b", DATA), "ETag");
         List<HttpResponse<byte[]>> answers = List.of(call("PUT", "a/new", DATA), call("PUT", "a/new", DATA),
                 web.call("PUT", path("a/new"), DATA), call("PUT", "a/c/", null),

@@ -264,7 +264,7 @@ class FilesTest {
     @Test
     void a_file_gets_the_bytes_of_an_object_that_was_stored_before() {
         byte[] data = Web.random(100_000);
-        String root = web.stored(data, Web.UPLOADER);
+        String root = web.store(data, Web.UPLOADER);
         HttpResponse<byte[]> put = call("PUT", "linked?root=" + root);
         assertThat(put.statusCode()).as(text(put)).isEqualTo(201);
         assertThat(web.call("DELETE", "/api/drive/object/" + root, null, Web.UPLOADER).statusCode()).isEqualTo(204);

@@ -168,7 +168,7 @@ class KilledFilesIT {
     }
 
     private WarProcess begin(String log) throws Exception {
-        return WarProcess.begin(folder.resolve(log), "--port", "0", "--data", folder.resolve("data").toString(),
+        return WarProcess.start(folder.resolve(log), "--port", "0", "--data", folder.resolve("data").toString(),
                 "--cache-bytes", "0");
     }
 }

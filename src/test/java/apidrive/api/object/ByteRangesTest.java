@@ -43,8 +43,8 @@ class ByteRangesTest {
     @Test
     void no_header_or_too_many_ranges_select_the_whole_object() {
         assertThat(ByteRanges.parse(null, 10_000)).isEmpty();
-        assertThat(ByteRanges.parse(many(ByteRanges.MOST), 100_000)).hasSize(ByteRanges.MOST);
-        assertThat(ByteRanges.parse(many(ByteRanges.MOST + 1), 100_000)).isEmpty();
+        assertThat(ByteRanges.parse(many(ByteRanges.MAX_RANGES), 100_000)).hasSize(ByteRanges.MAX_RANGES);
+        assertThat(ByteRanges.parse(many(ByteRanges.MAX_RANGES + 1), 100_000)).isEmpty();
         assertThat(ByteRanges.parse("bytes=" + "0-5,".repeat(10_000), 100_000)).as("duplicates are merged").hasSize(1);
     }
 

@@ -71,7 +71,7 @@ class KilledFreeingIT {
             assertThat(counts.number(Counts.DIFFERENCE)).isZero();
             assertThat(counts.number(Counts.STRAY)).isZero();
             try (InputStream got = url.resolve(kept).toURL().openStream()) {
-                assertThat(Arrays.equals(got.readAllBytes(), Endless.bytes(0, KEPT))).isTrue();
+                assertThat(Arrays.equals(got.readAllBytes(), GeneratedBytes.bytes(0, KEPT))).isTrue();
             }
         }
     }
@@ -85,7 +85,7 @@ class KilledFreeingIT {
     private String store(URI url, long size) throws Exception {
         HttpResponse<String> answer = http.send(HttpRequest.newBuilder(url.resolve("/api/drive/object?copies=1"))
                 .headers(Web.UPLOADER)
-                .PUT(BodyPublishers.ofInputStream(() -> new Endless(size))).build(),
+                .PUT(BodyPublishers.ofInputStream(() -> new GeneratedBytes(size))).build(),
                 HttpResponse.BodyHandlers.ofString());
         assertThat(answer.statusCode()).isEqualTo(201);
         return answer.headers().firstValue("Location").orElseThrow();
@@ -103,7 +103,7 @@ class KilledFreeingIT {
     }
 
     private WarProcess begin(String log) throws IOException {
-        return WarProcess.begin(folder.resolve(log), "--port", "0", "--data", folder.resolve("data").toString(),
+        return WarProcess.start(folder.resolve(log), "--port", "0", "--data", folder.resolve("data").toString(),
                 "--cache-bytes", "0");
     }
 }

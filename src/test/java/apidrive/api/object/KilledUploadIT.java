@@ -48,7 +48,7 @@ class KilledUploadIT {
                     Long.toString(SIZE)).headers()
                     .firstValue("Location").orElseThrow();
             CompletableFuture<HttpResponse<Void>> part =
-                    http.sendAsync(part(url, upload, 0, new Stalling(new Endless(STALL), killed)),
+                    http.sendAsync(part(url, upload, 0, new Stalling(new GeneratedBytes(STALL), killed)),
                     HttpResponse.BodyHandlers.discarding());
             Awaitility.await().atMost(Duration.ofSeconds(120)).until(() -> offset(url, upload) > STALL - MAX_LOST);
             assertThat(part).as("still uploading").isNotDone();
@@ -62,16 +62,16 @@ class KilledUploadIT {
             Awaitility.await("the killed node's lock to expire").atMost(Duration.ofSeconds(90))
                     .pollInterval(Duration.ofSeconds(1))
                     .until(() -> append(url, upload, offset, InputStream.nullInputStream()) == 204);
-            Endless rest = new Endless(SIZE);
+            GeneratedBytes rest = new GeneratedBytes(SIZE);
             rest.skipNBytes(offset);
             assertThat(append(url, upload, offset, rest)).isEqualTo(204);
 
             String object = send(url, upload, "HEAD", BodyPublishers.noBody()).headers().firstValue("Object-Location")
                     .orElseThrow();
             HttpResponse<Void> atOnce = send(url, "/api/drive/object", "PUT",
-                    BodyPublishers.ofInputStream(() -> new Endless(SIZE)));
+                    BodyPublishers.ofInputStream(() -> new GeneratedBytes(SIZE)));
             assertThat(atOnce.headers().firstValue("Location")).as("the same root and digests").hasValue(object);
-            Endless whole = new Endless(SIZE);
+            GeneratedBytes whole = new GeneratedBytes(SIZE);
             try (InputStream got = url.resolve(object).toURL().openStream()) {
                 whole.skipNBytes(SIZE);
                 assertThat(MemoryIT.sha256(got)).isEqualTo(HexFormat.of().formatHex(whole.digest.digest()));
@@ -104,7 +104,7 @@ class KilledUploadIT {
     }
 
     private WarProcess begin(String log) throws IOException {
-        return WarProcess.beginForMuch(folder.resolve(log), "--port", "0", "--data", folder.resolve("data").toString(),
+        return WarProcess.startOptimized(folder.resolve(log), "--port", "0", "--data", folder.resolve("data").toString(),
                 "--cache-bytes", "0");
     }
 

@@ -48,7 +48,7 @@ class MemoryIT {
                 assertThat(put.get()).isEqualTo(puts.get(0).get());
             }
             URI object = base.resolve(puts.get(0).get());
-            String sha256 = sha256(new Endless(SIZE));
+            String sha256 = sha256(new GeneratedBytes(SIZE));
             for (Future<String> download
                     : both.invokeAll(List.<Callable<String>>of(() -> download(object), () -> download(object)))) {
                 assertThat(download.get()).isEqualTo(sha256);
@@ -66,7 +66,7 @@ class MemoryIT {
     /** Stores the object and returns its path. */
     private String put(URI base) throws IOException, InterruptedException {
         HttpResponse<byte[]> answer = http.send(HttpRequest.newBuilder(base.resolve("/api/drive/object"))
-                .PUT(BodyPublishers.ofInputStream(() -> new Endless(SIZE))).build(),
+                .PUT(BodyPublishers.ofInputStream(() -> new GeneratedBytes(SIZE))).build(),
                 HttpResponse.BodyHandlers.ofByteArray());
         Document stored = Format.JSON.readDocument(answer.body());
         return "/api/drive/object/" + stored.text("Root").orElseThrow(() -> new AssertionError(Web.text(answer)));
@@ -76,7 +76,7 @@ class MemoryIT {
         HttpResponse<byte[]> answer = http.send(HttpRequest.newBuilder(base.resolve("/api/drive/upload"))
                 .header("Tus-Resumable", "1.0.0").header("Upload-Length", Long.toString(SIZE))
                 .header("Content-Type", "application/offset+octet-stream")
-                .POST(BodyPublishers.ofInputStream(() -> new Endless(SIZE))).build(),
+                .POST(BodyPublishers.ofInputStream(() -> new GeneratedBytes(SIZE))).build(),
                 HttpResponse.BodyHandlers.ofByteArray());
         return answer.headers().firstValue("Object-Location").orElseThrow(() -> new AssertionError(Web.text(answer)));
     }

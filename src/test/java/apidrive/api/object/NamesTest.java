@@ -95,7 +95,7 @@ class NamesTest {
         "image/svg+xml,false", "application/xhtml+xml,false", "text/xml,false", "text/javascript,false",
         "application/octet-stream,false"})
     void shows_only_safe_media_types_inline(String type, boolean isShown) {
-        assertThat(ContentHeaders.isShown(type)).isEqualTo(isShown);
+        assertThat(ContentHeaders.isSafeInline(type)).isEqualTo(isShown);
     }
 
     @Test

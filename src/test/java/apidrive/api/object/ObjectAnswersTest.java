@@ -34,7 +34,7 @@ class ObjectAnswersTest {
     @Test
     void real_answers_match_the_description() {
         byte[] data = Web.random(1_000);
-        String path = OBJECT + "/" + web.stored(data, Web.UPLOADER);
+        String path = OBJECT + "/" + web.store(data, Web.UPLOADER);
         String tag = Web.header(web.call("HEAD", path, null), "ETag");
         String unknown = OBJECT + "/00000000-0000-8000-8000-000000000001";
         String upload = Web.header(create(10), "Location");

@@ -36,8 +36,8 @@ class ObjectNetworkIT {
     void finds_objects_by_every_hash_with_two_nodes_down() {
         byte[] small = random(1_000);
         byte[] large = random(200_000);
-        Document first = stored(small);
-        Document second = stored(large);
+        Document first = store(small);
+        Document second = store(large);
         assertFound(first, small, 1, 2, 3);
         assertFound(second, large, 1, 2, 3);
         network.stop(0);
@@ -46,16 +46,16 @@ class ObjectNetworkIT {
             assertFound(first, small, 1, 2, 3);
             assertFound(second, large, 1, 2, 3);
         } finally {
-            network.startAgain(0);
-            network.startAgain(4);
-            network.awaitWhole();
+            network.restart(0);
+            network.restart(4);
+            network.awaitAllActive();
         }
     }
 
     @Test
     void a_deletion_through_another_node_deletes_the_object_on_all() {
         byte[] data = random(150_000);
-        String path = PATH + "/" + stored(data).text("Root").orElseThrow();
+        String path = PATH + "/" + store(data).text("Root").orElseThrow();
         assertThat(web(2).call("DELETE", path, null).statusCode()).isEqualTo(403);
         assertThat(web(2).call("DELETE", path, null, Web.UPLOADER).statusCode()).isEqualTo(204);
         for (int node = 0; node < network.size(); node++) {
@@ -65,7 +65,7 @@ class ObjectNetworkIT {
     }
 
     /** Stores an object through the first node; returns when three nodes have it. */
-    private static Document stored(byte[] data) {
+    private static Document store(byte[] data) {
         HttpResponse<byte[]> answer =
                 web(0).call("PUT", PATH + "?ack=3&name=a%20b.txt", data, "Content-Type", "text/plain",
                         Web.UPLOADER[0], Web.UPLOADER[1]);

@@ -56,7 +56,7 @@ class ObjectTest {
     static void start() {
         node = TestNode.start();
         web = new Web(node);
-        root = web.stored(DATA, "Content-Type", "image/png", "Content-Disposition",
+        root = web.store(DATA, "Content-Type", "image/png", "Content-Disposition",
                 "attachment; filename*=UTF-8''na%C3%AFve.png");
     }
 
@@ -93,7 +93,7 @@ class ObjectTest {
     void reads_objects_at_the_capacity_of_one_tree_node() throws Exception {
         int capacity = (int) TreeShape.STANDARD.capacity(1);
         for (int size : new int[] {capacity, capacity + 1}) {
-            Endless data = new Endless(size);
+            GeneratedBytes data = new GeneratedBytes(size);
             Document stored = document(web.stream("PUT", PATH, data));
             String root = stored.text("Root").orElseThrow();
             assertThat(stored.text("Sha256")).contains(HexFormat.of().formatHex(data.digest.digest()));
@@ -107,7 +107,7 @@ class ObjectTest {
                 assertThat(HexFormat.of().formatHex(digest.digest())).isEqualTo(stored.text("Sha256").orElseThrow());
             }
             assertThat(web.call("GET", PATH + "/" + root, null, "Range", "bytes=" + (capacity - 10) + "-").body())
-                    .isEqualTo(Endless.bytes(capacity - 10, size));
+                    .isEqualTo(GeneratedBytes.bytes(capacity - 10, size));
         }
     }
 
@@ -258,7 +258,7 @@ class ObjectTest {
 
     @Test
     void scriptable_content_is_a_sandboxed_download() {
-        String page = web.stored("<script>alert(1)</script>".getBytes(), "Content-Type", "text/html; charset=utf-8");
+        String page = web.store("<script>alert(1)</script>".getBytes(), "Content-Type", "text/html; charset=utf-8");
         HttpResponse<byte[]> got = web.call("GET", PATH + "/" + page, null);
 
         assertThat(header(got, "Content-Type")).isEqualToIgnoringWhitespace("text/html; charset=utf-8");
@@ -290,7 +290,7 @@ class ObjectTest {
         assertThat(files).hasSize(1);
         assertThat(file.name()).isEqualTo("naïve.png");
         assertThat(file.length()).isEqualTo(DATA.length);
-        assertThat(file.places()).containsExactly(node.uri("/api/drive/retrieve"));
+        assertThat(file.endpoints()).containsExactly(node.uri("/api/drive/retrieve"));
         for (int order = 0; order < file.count(); order++) {
             assertThat(file.accepts(order,
                     Arrays.copyOfRange(DATA, order * 65_536, Math.min(DATA.length, (order + 1) * 65_536)))).isTrue();
@@ -306,7 +306,7 @@ class ObjectTest {
         String forgedId = document(web.call("PUT", "/api/drive/chunk", forged)).text("Id").orElseThrow();
 
         assertThat(web.call("GET", PATH + "/" + chunk, null).body()).isEqualTo(random(500));
-        assertThat(web.stored(random(500))).isEqualTo(chunk);
+        assertThat(web.store(random(500))).isEqualTo(chunk);
         assertThat(problem(web.call("GET", PATH + "/" + Chunk.of(new byte[] {7}).id(), null)))
                 .isEqualTo("object-not-found");
         assertThat(web.call("HEAD", PATH + "/" + Chunk.of(new byte[] {7}).id(), null).statusCode()).isEqualTo(404);
@@ -340,14 +340,14 @@ class ObjectTest {
         List<String> paths = List.of(PATH + "/" + sha1, PATH + "/" + sha("SHA-256", wanted), PATH + "/" + sha512,
                 "/fetch/" + sha1, "/blob/" + sha1, "/" + sha512);
         assertThat(paths).allSatisfy(path -> assertThat(web.call("GET", path, null).statusCode()).isEqualTo(404));
-        web.stored(wanted);
+        web.store(wanted);
         assertThat(paths).allSatisfy(path -> assertThat(web.call("GET", path, null).body()).isEqualTo(wanted));
     }
 
     @Test
     void a_lost_chunk_gives_an_error_or_aborts_the_download() throws Exception {
         byte[] data = random(3_000_000);
-        String lost = web.stored(data);
+        String lost = web.store(data);
         node.database().loseChunk(Chunk.of(Arrays.copyOfRange(data, 40 * 65_536, 41 * 65_536)).id());
 
         assertThat(problem(web.call("GET", PATH + "/" + lost, null, "Range", "bytes=" + 40 * 65_536 + "-")))
@@ -376,7 +376,7 @@ class ObjectTest {
 
     @Test
     void stops_reading_when_the_client_disconnects() throws Exception {
-        String large = document(web.stream("PUT", PATH, new Endless(64 << 20))).text("Root").orElseThrow();
+        String large = document(web.stream("PUT", PATH, new GeneratedBytes(64 << 20))).text("Root").orElseThrow();
         try (Socket socket = new Socket("127.0.0.1", web.uri("/").getPort())) {
             socket.getOutputStream().write(("GET " + PATH + "/" + large + " HTTP/1.1\r\nHost: x\r\n\r\n")
                     .getBytes(StandardCharsets.US_ASCII));

@@ -238,20 +238,20 @@ class UploadTest {
             String upload;
             try (TestNode first = TestNode.start(database, Map.of())) {
                 HttpResponse<byte[]> created = new Web(first)
-                        .stream("POST", PATH, new Endless(cut), "Tus-Resumable", "1.0.0",
+                        .stream("POST", PATH, new GeneratedBytes(cut), "Tus-Resumable", "1.0.0",
                         "Upload-Length", Long.toString(size), "Content-Type", "application/offset+octet-stream");
                 assertThat(header(created, "Upload-Offset")).isEqualTo(Long.toString(cut));
                 upload = header(created, "Location");
             }
             try (TestNode second = TestNode.start(database, Map.of())) {
                 Web after = new Web(second);
-                HttpResponse<byte[]> last = after.call("PATCH", upload, Endless.bytes(cut, size), headers(cut));
-                HttpResponse<byte[]> atOnce = after.stream("PUT", "/api/drive/object", new Endless(size));
+                HttpResponse<byte[]> last = after.call("PATCH", upload, GeneratedBytes.bytes(cut, size), headers(cut));
+                HttpResponse<byte[]> atOnce = after.stream("PUT", "/api/drive/object", new GeneratedBytes(size));
                 assertThat(header(last, "Object-Location")).as("the same root and digests")
                         .isEqualTo(header(atOnce, "Location"));
                 assertThat(after.call("GET", header(last, "Object-Location"), null, "Range",
                         "bytes=" + (cut - 100) + "-" + (cut + 99))
-                        .body()).isEqualTo(Endless.bytes(cut - 100, cut + 100));
+                        .body()).isEqualTo(GeneratedBytes.bytes(cut - 100, cut + 100));
             }
         } finally {
             database.close();

@@ -38,7 +38,7 @@ public final class Web {
     }
 
     /** Stores an object and returns its root. */
-    public String stored(byte[] body, String... headers) {
+    public String store(byte[] body, String... headers) {
         HttpResponse<byte[]> answer = call("PUT", "/api/drive/object", body, headers);
         if (answer.statusCode() != 201) {
             throw new AssertionError(answer + " " + text(answer));

@@ -63,7 +63,7 @@ class PeerServletTest {
 
     private record Route(String path, boolean isForMembers, UnaryOperator<byte[]> answer) implements PeerRoute {
         @Override
-        public int mostBytes() {
+        public int maxBytes() {
             return MAX_BYTES;
         }
 

@@ -76,9 +76,9 @@ class EveryProtocolIT {
             }
             assertFound(network, meanwhile, 2, 3, 4);
 
-            network.startAgain(0);
-            network.startAgain(1);
-            network.awaitWhole();
+            network.restart(0);
+            network.restart(1);
+            network.awaitAllActive();
             assertFound(network, meanwhile, 0, 1);
             awaitCopies(network);
             network.stop(2);

@@ -44,7 +44,7 @@ class ToolsIT {
     static void start() throws Exception {
         node = TestNode.start();
         Web web = new Web(node);
-        root = web.stored(DATA);
+        root = web.store(DATA);
         for (HttpResponse<byte[]> stored
                 : List.of(web.call("POST", "/upload", DATA), web.call("PUT", "/film.bin", DATA))) {
             assertThat(stored.statusCode()).isEqualTo(200);

@@ -172,7 +172,7 @@ class ApiServerTest {
             try (TestNode strict = TestNode.start(tolerant.database(), Map.of())) {
                 Web here = new Web(strict);
                 assertThat(here.call("GET", "/fetch/" + sha1, null).statusCode()).isEqualTo(404);
-                here.stored(random(9));
+                here.store(random(9));
                 assertThat(here.call("GET", "/fetch/" + sha1, null).body()).isEqualTo(random(9));
             }
         }

@@ -249,7 +249,7 @@ class BlobServerTest {
     @Test
     void fault_6_finds_objects_of_other_protocols_by_sha_1() {
         byte[] data = random(80_000);
-        web.stored(data, "Content-Type", "image/png");
+        web.store(data, "Content-Type", "image/png");
         HttpResponse<byte[]> got = web.call("GET", "/blob/" + Sha1.of(data), null);
         assertThat(got.body()).isEqualTo(data);
         assertThat(header(got, "Content-Type")).isEqualTo("image/png");

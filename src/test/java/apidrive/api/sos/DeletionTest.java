@@ -56,7 +56,7 @@ class DeletionTest {
     void a_deletion_leaves_objects_and_files_with_the_same_bytes() {
         byte[] data = random(80_000);
         String id = Sha1.of(data);
-        String root = web.stored(data);
+        String root = web.store(data);
         web.call("PUT", "/api/drive/files/public/kept", data);
         web.call("POST", "/blob/named", data);
         web.call("POST", "/upload", data);
@@ -73,7 +73,7 @@ class DeletionTest {
     @Test
     void deletes_only_sos_blobs_and_audits_the_deletion() {
         byte[] data = random(90_000);
-        web.stored(data);
+        web.store(data);
         assertThat(admin.delete("sos/" + Sha1.of(data)).statusCode()).isEqualTo(404);
         assertThat(web.call("GET", "/fetch/" + Sha1.of(data), null).body()).isEqualTo(data);
         assertThat(admin.delete("sos/NoId").statusCode()).isEqualTo(404);

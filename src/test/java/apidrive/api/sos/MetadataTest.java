@@ -18,20 +18,20 @@ class MetadataTest {
         "X-WebKit-CSP", "X-UA-Compatible", "X-Accel-Redirect", "X-Sendfile", "X-Sendfile-Type", "X-LiteSpeed-Location",
         "X-Reproxy-Url"})
     void ignores_proxy_browser_and_web_server_headers(String name) {
-        assertThat(Metadata.isKept(name)).isFalse();
+        assertThat(Metadata.isMetadata(name)).isFalse();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"X-Mime-Type", "x-a", "X-Author", "X-Forward", "X-Viable", "X-Schemes",
             "X-Amz-Meta-Colour", "X-Frame"})
     void keeps_custom_x_headers(String name) {
-        assertThat(Metadata.isKept(name)).isTrue();
+        assertThat(Metadata.isMetadata(name)).isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"Content-Type", "Cookie", "Y-X-A", "Xa"})
     void ignores_headers_without_the_x_prefix(String name) {
-        assertThat(Metadata.isKept(name)).isFalse();
+        assertThat(Metadata.isMetadata(name)).isFalse();
     }
 
     @Test

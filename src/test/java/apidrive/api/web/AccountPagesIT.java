@@ -68,7 +68,7 @@ class AccountPagesIT {
 
     @AfterEach
     void noScriptFailed() {
-        assertThat(browser.complaints()).allMatch(complaint -> complaint.contains("responded with a status of 4"));
+        assertThat(browser.consoleWarnings()).allMatch(complaint -> complaint.contains("responded with a status of 4"));
     }
 
     @Test
@@ -95,11 +95,11 @@ class AccountPagesIT {
         click("Save");
         awaitText("are saved");
 
-        browser.openAnew(invitation);
+        browser.clearLogsAndOpen(invitation);
         type("password", PASSWORD, Keys.ENTER);
         awaitText("0 B of 2.5 GB used");
         assertFitsAndIsAccessible("storage");
-        browser.openAnew(invitation);
+        browser.clearLogsAndOpen(invitation);
         awaitText("This link has ended");
         open("/admin/#people");
         awaitText("only for administrators");
@@ -149,7 +149,7 @@ class AccountPagesIT {
         assertFitsAndIsAccessible("share");
 
         forgetSession();
-        browser.openAnew(link);
+        browser.clearLogsAndOpen(link);
         type("password", PASSWORD + "x", Keys.ENTER);
         awaitText("That is not the password");
         type("password", Keys.BACK_SPACE, Keys.ENTER);
@@ -166,13 +166,13 @@ class AccountPagesIT {
         click("Delete link: Plans");
         click("Delete link");
         click("Storage");
-        browser.openAnew(link);
+        browser.clearLogsAndOpen(link);
         awaitText("This link has ended");
     }
 
     @Test
     void opening_a_link_does_not_use_up_its_only_download() {
-        browser.openAnew(link("'Path': 'Inbox/offer.txt', 'MaxDownloads': 1"));
+        browser.clearLogsAndOpen(link("'Path': 'Inbox/offer.txt', 'MaxDownloads': 1"));
         awaitText("1 download left");
         click("Download");
         assertThat(browser.download("offer.txt")).hasContent("by Mara");
@@ -182,7 +182,7 @@ class AccountPagesIT {
 
     @Test
     void a_link_collects_files_without_showing_the_folder() throws IOException {
-        browser.openAnew(link("'Path': 'Inbox/', 'Rights': ['add']"));
+        browser.clearLogsAndOpen(link("'Path': 'Inbox/', 'Rights': ['add']"));
         browser.choose("#share-input", Files.writeString(folder.resolve("reply #2.txt"), "by a guest"));
         browser.awaitState("done");
 
@@ -225,7 +225,7 @@ class AccountPagesIT {
         browser.awaitState("done");
 
         forgetSession();
-        browser.openAnew(URI.create(browser.link("closed.txt")));
+        browser.clearLogsAndOpen(URI.create(browser.link("closed.txt")));
         awaitText("Sign in to open this file");
         browser.find("#sign-in").click();
         signIn("mara");
@@ -280,7 +280,7 @@ class AccountPagesIT {
     }
 
     private static void open(String path) {
-        browser.openAnew(node.uri(path));
+        browser.clearLogsAndOpen(node.uri(path));
     }
 
     private static void signIn(String name) {

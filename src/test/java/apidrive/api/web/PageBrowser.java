@@ -58,7 +58,7 @@ final class PageBrowser extends Browser {
     }
 
     void awaitState(String state) {
-        await(() -> "state " + state + ", it is " + state() + ": " + row() + complaints(),
+        await(() -> "state " + state + ", it is " + state() + ": " + row() + consoleWarnings(),
                 () -> state.equals(state()));
     }
 

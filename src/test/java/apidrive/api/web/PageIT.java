@@ -24,10 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /** Stores and retrieves files in a real browser, on a real node. */
-class PageIT extends PageScene {
+class PageIT extends PageFixture {
     @Test
     void retrieves_a_stored_file_and_does_not_resend_existing_chunks() throws IOException {
-        browser.openAnew(node.uri("/"));
+        browser.clearLogsAndOpen(node.uri("/"));
         Path file = file("film.bin", 40_000_000, 1);
 
         Path manifest = browser.put(file);
@@ -37,14 +37,14 @@ class PageIT extends PageScene {
         browser.choose("#put-input", file);
         browser.awaitState("done");
         assertThat(browser.row()).contains("40 MB were already stored");
-        assertThat(browser.complaints()).isEmpty();
-        browser.assertAsksOnly(node.uri("").toString());
+        assertThat(browser.consoleWarnings()).isEmpty();
+        browser.assertRequestsOnlyTo(node.uri("").toString());
     }
 
     @Test
     void transfers_can_be_paused_and_resumed() throws IOException {
-        try (Proxy proxy = new Proxy(node.uri(""))) {
-            proxy.misbehave((exchange, body) -> {
+        try (FaultProxy proxy = new FaultProxy(node.uri(""))) {
+            proxy.inject((exchange, body) -> {
                 if (exchange.getRequestURI().getPath().contains("/batch/")) {
                     delay(200);
                 }
@@ -111,7 +111,7 @@ class PageIT extends PageScene {
                             .as("chunk %d at %s", order, url).isOne();
                 }
             }
-            assertThat(manifest.places()).hasSize(4);
+            assertThat(manifest.endpoints()).hasSize(4);
         }
     }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.By;
 
 /** The list "Your uploads" of the start page, which the browser remembers. */
-class UploadListIT extends PageScene {
+class UploadListIT extends PageFixture {
     private static final String ROWS = "#upload-rows li";
     private static final String VISIBLE_ROWS = "return [...document.querySelectorAll('" + ROWS
             + "')].filter((row) => {"

@@ -32,7 +32,7 @@ class UploadPageIT {
     private static Path folder;
     private static TestNetwork network;
     private static PageBrowser browser;
-    private Line proxy;
+    private TcpProxy proxy;
 
     @BeforeAll
     static void start() {
@@ -52,8 +52,8 @@ class UploadPageIT {
 
     @BeforeEach
     void connect() {
-        proxy = new Line(network.node(0).uri(""));
-        browser.openAnew(proxy.uri("/"));
+        proxy = new TcpProxy(network.node(0).uri(""));
+        browser.clearLogsAndOpen(proxy.uri("/"));
     }
 
     /** Suppresses the confirmation that a running upload would cause when the page is left. */
@@ -67,7 +67,7 @@ class UploadPageIT {
     @Test
     void an_upload_survives_a_restart_and_opens_on_another_node() throws IOException {
         Path file = file("Summer film.bin", SIZE, 1);
-        proxy.slow(12_000_000);
+        proxy.throttle(12_000_000);
         browser.choose("#share-input", file);
         awaitPercent(70);
         network.stop(0);
@@ -75,7 +75,7 @@ class UploadPageIT {
             browser.awaitState("waiting");
             assertThat(browser.row()).contains("the server does not answer. Trying again in");
         } finally {
-            network.startAgain(0);
+            network.restart(0);
         }
         // The stopped node's write lock on the upload would last another minute.
         network.node(0).database().execute("UPDATE apidrive.upload SET writer_until = now()");
@@ -83,7 +83,7 @@ class UploadPageIT {
 
         assertThat(proxy.sent()).as("stored bytes are not sent again").isLessThan(SIZE + 20_000_000L);
         URI link = URI.create(browser.link("Summer film.bin"));
-        network.awaitWhole();
+        network.awaitAllActive();
         browser.open(network.node(1).uri("/view/#" + link.getFragment()));
         assertThat(browser.find("#name").getText()).isEqualTo("Summer film.bin");
         browser.find("#download").click();
@@ -93,11 +93,11 @@ class UploadPageIT {
     @Test
     void broken_connections_resend_only_the_bytes_in_transit() throws IOException {
         Path file = file("broken.bin", SIZE, 2);
-        proxy.slow(12_000_000);
+        proxy.throttle(12_000_000);
         browser.choose("#share-input", file);
         for (int percent : List.of(25, 60)) {
             awaitPercent(percent);
-            proxy.cut();
+            proxy.disconnect();
         }
         browser.awaitState("done");
         assertThat(proxy.sent()).isLessThan(SIZE + 2L * MAX_RESENT_BYTES);
@@ -107,11 +107,11 @@ class UploadPageIT {
     @Test
     void resumes_after_a_reload_while_the_old_connection_lingers() throws IOException {
         Path file = file("again.bin", SIZE, 3);
-        proxy.slow(12_000_000);
+        proxy.throttle(12_000_000);
         proxy.lag(4_000);
         browser.choose("#share-input", file);
         awaitPercent(45);
-        browser.openAnew(proxy.uri("/"));
+        browser.clearLogsAndOpen(proxy.uri("/"));
         long before = proxy.sent();
         browser.choose("#share-input", file);
         browser.awaitState("done");
@@ -122,13 +122,13 @@ class UploadPageIT {
 
     @Test
     void an_upload_pauses_resumes_and_leaves_nothing_when_cancelled() throws IOException {
-        proxy.slow(12_000_000);
+        proxy.throttle(12_000_000);
         browser.choose("#share-input", file("paused.bin", SIZE, 4));
         awaitPercent(20);
         browser.press("Pause");
-        PageScene.delay(300);
+        PageFixture.delay(300);
         String pausedRow = browser.row();
-        PageScene.delay(700);
+        PageFixture.delay(700);
         assertThat(browser.row()).isEqualTo(pausedRow).contains("Paused");
         browser.press("Resume");
         awaitPercent(50);
@@ -148,8 +148,8 @@ class UploadPageIT {
                 + "document.querySelector('#title').dispatchEvent("
                 + "  new DragEvent('drop', {dataTransfer: data, bubbles: true, cancelable: true}))");
         browser.await("all are there", () -> countRows("done") == 5);
-        assertThat(browser.complaints()).isEmpty();
-        browser.assertAsksOnly(proxy.uri("").toString());
+        assertThat(browser.consoleWarnings()).isEmpty();
+        browser.assertRequestsOnlyTo(proxy.uri("").toString());
     }
 
     @Test

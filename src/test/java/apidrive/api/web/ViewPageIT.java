@@ -36,7 +36,7 @@ import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 
 /** Opens the links of objects in a real browser, and runs tus-js-client in it. */
-class ViewPageIT extends PageScene {
+class ViewPageIT extends PageFixture {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final Pattern RANGE = Pattern.compile("\"Range\":\"bytes=(\\d+)-");
     private static final int SECONDS = 60;
@@ -62,7 +62,7 @@ class ViewPageIT extends PageScene {
         browser.await("that it plays on",
                 () -> browser.driver.executeScript("return document.querySelector('video').currentTime")
                 instanceof Number now && now.doubleValue() > 50.2);
-        assertThat(browser.complaints()).isEmpty();
+        assertThat(browser.consoleWarnings()).isEmpty();
         browser.screenshot("view-film");
     }
 
@@ -122,7 +122,7 @@ class ViewPageIT extends PageScene {
         assertThat(download.headers().map()).containsEntry("content-security-policy", List.of("sandbox"))
                 .containsEntry("x-content-type-options", List.of("nosniff"))
                 .containsEntry("content-disposition", List.of("attachment; filename=\"page.html\""));
-        assertThat(browser.complaints()).isEmpty();
+        assertThat(browser.consoleWarnings()).isEmpty();
     }
 
     @Test
@@ -141,17 +141,17 @@ class ViewPageIT extends PageScene {
     @Test
     void offers_a_retry_when_the_node_is_unavailable() throws Exception {
         String root = put("later.txt", "text/plain", "later".getBytes(UTF_8));
-        try (Proxy proxy = new Proxy(node.uri(""))) {
-            proxy.misbehave((exchange, body) -> {
+        try (FaultProxy proxy = new FaultProxy(node.uri(""))) {
+            proxy.inject((exchange, body) -> {
                 boolean isObject = exchange.getRequestURI().getPath().contains("/object/");
                 if (isObject) {
-                    Proxy.answer(exchange, 503, new byte[0]);
+                    FaultProxy.answer(exchange, 503, new byte[0]);
                 }
                 return isObject;
             });
             browser.open(proxy.uri("/view/#" + root));
             assertThat(browser.find("#name").getText()).isEqualTo("This file cannot be loaded now");
-            proxy.misbehave((exchange, body) -> false);
+            proxy.inject((exchange, body) -> false);
             browser.find("#again").click();
             browser.await("the file", () -> browser.find("#name").getText().equals("later.txt"));
         }
@@ -177,7 +177,7 @@ class ViewPageIT extends PageScene {
                     .isEqualTo(0L);
             assertThat(browser.violations()).isEmpty();
         }
-        browser.assertAsksOnly(node.uri("").toString());
+        browser.assertRequestsOnlyTo(node.uri("").toString());
     }
 
     @Test
@@ -187,9 +187,9 @@ class ViewPageIT extends PageScene {
         for (int i = 0; i < bytes.length; i++) {
             bytes[i] = (byte) (i % 251);  // a prime, so that all chunks differ
         }
-        try (Line proxy = new Line(node.uri(""))) {
-            proxy.slow(10_000_000);
-            browser.openAnew(proxy.uri("/"));
+        try (TcpProxy proxy = new TcpProxy(node.uri(""))) {
+            proxy.throttle(10_000_000);
+            browser.clearLogsAndOpen(proxy.uri("/"));
             browser.driver.executeScript(client);
             Object done = browser.driver.executeAsyncScript("const [size, end] = arguments;"
                     + "const bytes = new Uint8Array(size);"
@@ -223,7 +223,7 @@ class ViewPageIT extends PageScene {
     }
 
     private static void view(String root) {
-        browser.openAnew(node.uri("/view/#" + root));
+        browser.clearLogsAndOpen(node.uri("/view/#" + root));
     }
 
     /** Seeks to a time whose bytes come after {@code offset}, and checks the range requests. */
@@ -251,7 +251,7 @@ class ViewPageIT extends PageScene {
 
     /** A minute of moving squares, encoded by the browser itself. */
     private static byte[] film() {
-        browser.openAnew(node.uri("/"));
+        browser.clearLogsAndOpen(node.uri("/"));
         Object frames = browser.driver.executeAsyncScript("const [seconds, end] = arguments; const frames = [];"
                 + "const encoder = new VideoEncoder({error: (error) => end(String(error)), output: (chunk) => {"
                 + "  const data = new Uint8Array(chunk.byteLength); chunk.copyTo(data);"

@@ -55,7 +55,7 @@ class DeferredDeletesTest {
                                         WHERE (deferred_delete.id, deferred_delete.expiry_partition)
                                             = (chunk_data.id, chunk_data.expiry_partition)))""";
 
-    private final TestDatabase tenant = TestDatabase.opened(NOON);
+    private final TestDatabase tenant = TestDatabase.withPartitions(NOON);
     private final Database database = new Database(tenant.runner());
     private final PostgresChunkStore store = new PostgresChunkStore(database, 10_000, MONTH);
     private final Inventory inventory = new PostgresInventory(database);
@@ -63,7 +63,7 @@ class DeferredDeletesTest {
 
     @BeforeEach
     void open() {
-        store.openAhead(NOON);
+        store.createPartitionsAhead(NOON);
     }
 
     @AfterEach
@@ -116,7 +116,7 @@ class DeferredDeletesTest {
     void storing_in_another_partition_deletes_the_old_bytes() {
         store.put(puts(A), MONTH.from(NOON));
         release(A);
-        store.openAhead(NOON.plus(Duration.ofDays(3)));
+        store.createPartitionsAhead(NOON.plus(Duration.ofDays(3)));
         store.put(puts(A), MONTH.from(NOON.plus(Duration.ofDays(3))));
 
         assertThat(tenant.number(BYTES)).isOne();
@@ -139,11 +139,11 @@ class DeferredDeletesTest {
     void deletes_bytes_at_once_when_the_backlog_is_full() {
         store.put(puts(A), MONTH.from(NOON));
         tenant.execute("INSERT INTO apidrive.deferred_delete SELECT gen_random_uuid(), 1 FROM generate_series(1, "
-                + DeferredDeletes.MOST + ")");
+                + DeferredDeletes.MAX_QUEUED + ")");
         release(A);
 
         assertThat(tenant.number(BYTES)).isZero();
-        assertThat(tenant.number(DEFERRED)).isEqualTo(DeferredDeletes.MOST);
+        assertThat(tenant.number(DEFERRED)).isEqualTo(DeferredDeletes.MAX_QUEUED);
         assertThat(store.slots().used()).isZero();
     }
 
@@ -184,7 +184,7 @@ class DeferredDeletesTest {
                 future.get(20, TimeUnit.SECONDS);
             }
             assertThat(tenant.number(MISMATCHES)).as("after round %d", round).isZero();
-            List<ChunkId> kept = inventory.held(chunks.stream().map(Chunk::id).toList(), NOON).stream()
+            List<ChunkId> kept = inventory.find(chunks.stream().map(Chunk::id).toList(), NOON).stream()
                     .map(InventoryEntry::id).toList();
             assertThat(store.get(kept, NOON)).hasSameSizeAs(kept)
                     .allSatisfy((id, result) -> assertThat(result.refusal()).isEmpty());
@@ -198,7 +198,7 @@ class DeferredDeletesTest {
     }
 
     private Object release(Instant now, List<Chunk> chunks) {
-        return inventory.release(inventory.held(chunks.stream().map(Chunk::id).toList(), now));
+        return inventory.release(inventory.find(chunks.stream().map(Chunk::id).toList(), now));
     }
 
     private static Instant after(CyclicBarrier start) throws Exception {

@@ -47,9 +47,9 @@ class PartitionSweeperTest {
 
     @BeforeEach
     void start() {
-        database = TestDatabase.opened(NOON);
+        database = TestDatabase.withPartitions(NOON);
         store = storeOf(SLOTS, MONTH);
-        store.openAhead(NOON);
+        store.createPartitionsAhead(NOON);
     }
 
     @AfterEach
@@ -61,9 +61,9 @@ class PartitionSweeperTest {
     void a_full_node_drops_unread_chunks_and_keeps_renewed_ones() {
         try (ChunkService service = new ChunkService(store, new PostgresInventory(new Database(database.runner())),
                 new MemoryBlockList(), () -> now, MONTH,
-                new ChunkService.Bounds(2, 64, Duration.ofSeconds(5), 4, 4, 64, 0), new SimpleMeterRegistry())) {
+                new ChunkService.Limits(2, 64, Duration.ofSeconds(5), 4, 4, 64, 0), new SimpleMeterRegistry())) {
             for (String text : List.of("read", "unread 1", "unread 2", "unread 3")) {
-                service.keep(Put.leased(chunk(text), 3, List.of())).join();
+                service.store(Put.leased(chunk(text), 3, List.of())).join();
             }
             long partition = partitionOf("read");
             now = NOON.plus(Duration.ofDays(29));
@@ -89,7 +89,7 @@ class PartitionSweeperTest {
         put("first");
         long first = partitionOf("first");
         now = NOON.plus(Duration.ofDays(2));
-        store.openAhead(now);
+        store.createPartitionsAhead(now);
         put("second");
         long second = partitionOf("second");
         now = NOON.plus(Duration.ofDays(40));
@@ -138,7 +138,7 @@ class PartitionSweeperTest {
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void waits_long_for_only_one_of_many_locked_partitions() throws SQLException {
         now = NOON.plus(Duration.ofDays(6));
-        store.openAhead(now);
+        store.createPartitionsAhead(now);
         assertThat(due()).isGreaterThanOrEqualTo(5);
         try (Connection dump = database.superuser().getConnection(); Statement statement = dump.createStatement()) {
             dump.setAutoCommit(false);
@@ -186,7 +186,7 @@ class PartitionSweeperTest {
     @Test
     void changing_the_lifetime_leaves_no_gap_between_partitions() {
         for (int days : List.of(30, 60, 1, 365, 30)) {
-            storeOf(SLOTS, new Lease(Duration.ofDays(days))).openAhead(now);
+            storeOf(SLOTS, new Lease(Duration.ofDays(days))).createPartitionsAhead(now);
             now = now.plus(Duration.ofHours(7));
         }
         assertThat(database.number("""
@@ -216,7 +216,7 @@ class PartitionSweeperTest {
     void does_not_create_partitions_for_past_gaps() {
         database.execute("TRUNCATE apidrive.expiry_partition");
         now = NOON.plusSeconds(1);
-        storeOf(SLOTS, new Lease(Duration.ofMinutes(5))).openAhead(now);
+        storeOf(SLOTS, new Lease(Duration.ofMinutes(5))).createPartitionsAhead(now);
         sweepAll(store);
         now = now.plus(Duration.ofMinutes(1));
         sweepAll(store);
@@ -234,7 +234,7 @@ class PartitionSweeperTest {
         try (TestDatabase other = TestDatabase.empty()) {
             movePartition(due, other);
             now = NOON.plus(Duration.ofDays(20));
-            store.openAhead(now);
+            store.createPartitionsAhead(now);
             store.renew(List.of(chunk("renewed").id()), MONTH.from(now), false);
             other.execute("""
                     CREATE FUNCTION fetched(data bytea) RETURNS bytea LANGUAGE plpgsql AS $$
@@ -266,7 +266,7 @@ class PartitionSweeperTest {
             }
         }
         now = NOON.plus(Duration.ofDays(20));
-        roomy.openAhead(now);
+        roomy.createPartitionsAhead(now);
         roomy.renew(kept.stream().map(text -> chunk(text).id()).toList(), MONTH.from(now), false);
         now = NOON.plus(Duration.ofDays(31));
         ExecutorService wars = Executors.newFixedThreadPool(2);
@@ -294,7 +294,7 @@ class PartitionSweeperTest {
             put(roomy, "racing " + i, MONTH);
         }
         now = NOON.plus(Duration.ofDays(31));
-        roomy.openAhead(now);
+        roomy.createPartitionsAhead(now);
         ExecutorService writers = Executors.newFixedThreadPool(5);
         List<Future<?>> running = new ArrayList<>();
         running.add(writers.submit(() -> sweepAll(roomy)));

@@ -66,7 +66,7 @@ class PinsTest {
                           FROM apidrive.pin WHERE pin.chunk = chunk.id) AS known
                      WHERE (is_pinned, pins) IS DISTINCT FROM (has_pins, checksum))""";
 
-    private final TestDatabase tenant = TestDatabase.opened(NOON);
+    private final TestDatabase tenant = TestDatabase.withPartitions(NOON);
     private final Database database = new Database(tenant.runner());
     private final PostgresChunkStore store = new PostgresChunkStore(database, 10_000, MONTH);
     private final Inventory inventory = new PostgresInventory(database);
@@ -75,7 +75,7 @@ class PinsTest {
 
     @BeforeEach
     void open() {
-        store.openAhead(NOON);
+        store.createPartitionsAhead(NOON);
     }
 
     @AfterEach
@@ -209,7 +209,7 @@ class PinsTest {
         store.put(puts(A), MONTH.from(NOON));
 
         assertThat(inventory.pin(Map.of(A.id(), Set.of(ONE), B.id(), Set.of(ONE)))).containsExactly(A.id());
-        assertThat(inventory.held(List.of(A.id()), NOON).get(0).pins()).isEqualTo(ONE.getLeastSignificantBits());
+        assertThat(inventory.find(List.of(A.id()), NOON).get(0).pins()).isEqualTo(ONE.getLeastSignificantBits());
         assertThat(pins.lacking(ONE, List.of(A.id(), B.id()))).isEmpty();
         assertThat(pins.lacking(OTHER, List.of(A.id(), B.id()))).containsExactly(A.id());
         assertThat(pins.after(FIRST, PAGE)).containsExactly(ONE);
@@ -227,7 +227,7 @@ class PinsTest {
     @Test
     void does_not_release_a_copy_pinned_since_the_listing() {
         store.put(List.of(pinned(A, ONE), pinned(B, ONE)), MONTH.from(NOON));
-        List<InventoryEntry> listed = inventory.held(List.of(A.id(), B.id()), NOON);
+        List<InventoryEntry> listed = inventory.find(List.of(A.id(), B.id()), NOON);
         store.put(List.of(pinned(A, OTHER)), MONTH.from(NOON));
 
         assertThat(inventory.release(listed)).isOne();
@@ -253,15 +253,15 @@ class PinsTest {
         tenant.execute("UPDATE apidrive.chunk SET is_pinned = NOT is_pinned WHERE id <> '" + C.id() + "'");
         tenant.execute("UPDATE apidrive.chunk SET pins = 7 WHERE id = '" + C.id() + "'");
         Check check = new PinCheck(database, MONTH, () -> NOON);
-        List<Finding> found = check.look("").findings();
+        List<Finding> found = check.check("").findings();
 
         assertThat(found).extracting(Finding::kind)
                 .containsExactly(Finding.Kind.PIN_MARK_WRONG, Finding.Kind.PIN_MARK_WRONG,
                 Finding.Kind.PIN_MARK_WRONG);
         found.forEach(one -> one.repair().orElseThrow().run());
-        assertThat(check.look("").findings()).isEmpty();
+        assertThat(check.check("").findings()).isEmpty();
         assertThat(tenant.number(WRONG)).isZero();
-        assertThat(inventory.held(List.of(A.id(), B.id(), C.id()), NOON)).hasSize(3);
+        assertThat(inventory.find(List.of(A.id(), B.id(), C.id()), NOON)).hasSize(3);
     }
 
     @Test
@@ -286,15 +286,15 @@ class PinsTest {
         releases.schedule(List.of(ONE), NOON);
         releases.releaseDue(NOON, PAGE);
         assertThat(releases.unsent(PAGE)).containsExactly(ONE);
-        releases.sent(List.of(ONE));
-        releases.hasten(NOON);
+        releases.markSent(List.of(ONE));
+        releases.expedite(NOON);
         releases.releaseDue(NOON, PAGE);
         assertThat(releases.unsent(PAGE)).containsExactly(OTHER);
 
         Instant later = NOON.plus(Duration.ofDays(60));
-        assertThat(releases.forget(later, PAGE)).as("before their rows were searched for").isZero();
+        assertThat(releases.purge(later, PAGE)).as("before their rows were searched for").isZero();
         List.of(ONE, OTHER).forEach(pin -> releases.free(pin, PAGE, later));
-        assertThat(releases.forget(later, PAGE)).isEqualTo(2);
+        assertThat(releases.purge(later, PAGE)).isEqualTo(2);
     }
 
     @Test
@@ -328,18 +328,18 @@ class PinsTest {
         releases.add(List.of(ONE), YEARS_LATER);
         assertThat(releases.due(NOON, PAGE)).isEmpty();
 
-        assertThat(releases.forget(NOON, PAGE)).isZero();
+        assertThat(releases.purge(NOON, PAGE)).isZero();
         assertThat(releases.due(NOON, PAGE)).containsExactly(ONE);
     }
 
     @Test
     void the_silence_of_an_owner_lasts_until_it_answers() {
         Instant later = NOON.plusSeconds(1);
-        List.of(ONE, OTHER).forEach(pin -> assertThat(pins.silentSince(pin, NOON)).isEqualTo(NOON));
-        pins.answered(List.of(new UUID(OTHER.getMostSignificantBits(), 7)));
+        List.of(ONE, OTHER).forEach(pin -> assertThat(pins.markUnreachable(pin, NOON)).isEqualTo(NOON));
+        pins.markReachable(List.of(new UUID(OTHER.getMostSignificantBits(), 7)));
 
-        assertThat(pins.silentSince(ONE, later)).isEqualTo(NOON);
-        assertThat(pins.silentSince(OTHER, later)).isEqualTo(later);
+        assertThat(pins.markUnreachable(ONE, later)).isEqualTo(NOON);
+        assertThat(pins.markUnreachable(OTHER, later)).isEqualTo(later);
     }
 
     @Test
@@ -368,7 +368,7 @@ class PinsTest {
             releasing.get(20, TimeUnit.SECONDS);
             assertThat(putting.get(20, TimeUnit.SECONDS)).allSatisfy(result -> assertThat(result.refusal()).isEmpty());
 
-            assertThat(inventory.held(chunks.stream().map(Chunk::id).toList(), NOON)).hasSize(chunks.size());
+            assertThat(inventory.find(chunks.stream().map(Chunk::id).toList(), NOON)).hasSize(chunks.size());
             if (!hasLease) {
                 assertThat(release(fresh)).hasSize(chunks.size());
             }
@@ -389,7 +389,7 @@ class PinsTest {
         for (int i = 0; i < 400; i++) {
             now = now.plus(Duration.ofHours(random.nextInt(5)));
             Lease.Term term = MONTH.from(now);
-            store.openAhead(now);
+            store.createPartitionsAhead(now);
             Chunk some = chunk("x".repeat(random.nextInt(40)));
             switch (random.nextInt(7)) {
                 case 0, 1, 2 -> {
@@ -406,7 +406,7 @@ class PinsTest {
                         releases.free(pin, PAGE, now);
                     }
                 }
-                case 5 -> inventory.release(inventory.held(List.of(some.id()), now));
+                case 5 -> inventory.release(inventory.find(List.of(some.id()), now));
                 default -> store.sweep(now);
             }
             assertThat(tenant.number(WRONG)).as("after step %d", i).isZero();

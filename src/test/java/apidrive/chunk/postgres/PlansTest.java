@@ -35,7 +35,7 @@ class PlansTest {
 
     @BeforeEach
     void open() {
-        store.openAhead(NOON);
+        store.createPartitionsAhead(NOON);
     }
 
     @AfterEach

@@ -25,9 +25,9 @@ import org.junit.jupiter.api.Test;
 class PostgresBlockListTest extends BlockListContract {
     private static final Chunk BLOCKED = chunk("blocked");
     private static final Chunk OTHER = chunk("other");
-    private static final Instant TOMORROW = NOON.plus(PostgresBlockList.BYTES_STAY);
+    private static final Instant TOMORROW = NOON.plus(PostgresBlockList.GRACE_PERIOD);
 
-    private final TestDatabase tenant = TestDatabase.opened(NOON);
+    private final TestDatabase tenant = TestDatabase.withPartitions(NOON);
     private final Database database = new Database(tenant.runner());
     private final PostgresBlockList blocks = new PostgresBlockList(database);
     private final PostgresChunkStore store = new PostgresChunkStore(database, 100, MONTH);
@@ -44,7 +44,7 @@ class PostgresBlockListTest extends BlockListContract {
 
     @Test
     void deletes_only_blocked_bytes_after_a_day() {
-        store.openAhead(NOON);
+        store.createPartitionsAhead(NOON);
         store.put(puts(BLOCKED, OTHER), MONTH.from(NOON));
         blocks.change(BLOCKED.id(), true, NOON);
 
@@ -58,7 +58,7 @@ class PostgresBlockListTest extends BlockListContract {
 
     @Test
     void loses_nothing_when_a_chunk_is_unblocked_within_a_day() {
-        store.openAhead(NOON);
+        store.createPartitionsAhead(NOON);
         store.put(puts(BLOCKED), MONTH.from(NOON));
         blocks.change(BLOCKED.id(), true, NOON);
         blocks.change(BLOCKED.id(), false, TOMORROW.minusSeconds(1));
@@ -70,7 +70,7 @@ class PostgresBlockListTest extends BlockListContract {
     @Test
     void pins_survive_blocking_and_storing_a_chunk_again() {
         UUID pin = new UUID(1, 1);
-        store.openAhead(NOON);
+        store.createPartitionsAhead(NOON);
         store.put(List.of(Put.pinned(BLOCKED, 3, List.of(), pin, Optional.empty())), MONTH.from(NOON));
         blocks.change(BLOCKED.id(), true, NOON);
         blocks.step(TOMORROW);

@@ -20,9 +20,9 @@ class PostgresChunkStoreTest extends ChunkStoreContract {
     @Override
     public ChunkStore emptyStore(int slots) {
         close();
-        database = TestDatabase.opened(NOON);
+        database = TestDatabase.withPartitions(NOON);
         store = new PostgresChunkStore(new Database(database.runner()), slots, MONTH);
-        store.openAhead(NOON);
+        store.createPartitionsAhead(NOON);
         return store;
     }
 
@@ -32,7 +32,7 @@ class PostgresChunkStoreTest extends ChunkStoreContract {
     }
 
     @Override
-    public void plantClash(Chunk chunk) {
+    public void injectCollision(Chunk chunk) {
         database.execute("""
                 INSERT INTO apidrive.chunk (id, stored_at, leased_until, expiry_partition, size, digest)
                 VALUES ('%s', now(), '2026-03-31T12:00:00Z',
@@ -41,8 +41,8 @@ class PostgresChunkStoreTest extends ChunkStoreContract {
     }
 
     @Override
-    public void openUntil(Instant now) {
-        store.openAhead(now);
+    public void createPartitions(Instant now) {
+        store.createPartitionsAhead(now);
     }
 
     @AfterEach

@@ -29,9 +29,9 @@ class PostgresInventoryTest extends InventoryContract {
 
     @Override
     public ChunkStore emptyStore() {
-        database = TestDatabase.opened(NOON);
+        database = TestDatabase.withPartitions(NOON);
         store = new PostgresChunkStore(new Database(database.runner()), ChunkStoreContract.SLOTS, MONTH);
-        store.openAhead(NOON);
+        store.createPartitionsAhead(NOON);
         return store;
     }
 
@@ -58,7 +58,7 @@ class PostgresInventoryTest extends InventoryContract {
     @Test
     void releases_chunks_whose_bytes_are_misplaced_or_missing() {
         store.put(puts(chunk("here"), chunk("elsewhere"), chunk("lost")), MONTH.from(NOON));
-        store.openAhead(NOON.plus(Duration.ofDays(2)));
+        store.createPartitionsAhead(NOON.plus(Duration.ofDays(2)));
         store.put(puts(chunk("later"), chunk("nowhere")), MONTH.from(NOON.plus(Duration.ofDays(2))));
         database.execute("UPDATE apidrive.chunk SET expiry_partition = 1 + expiry_partition WHERE id = '"
                 + chunk("elsewhere").id() + "'");
@@ -69,7 +69,7 @@ class PostgresInventoryTest extends InventoryContract {
                 chunk("later").id(),
                 chunk("nowhere").id());
 
-        assertThat(inventory().release(inventory().held(ids, NOON))).isEqualTo(5);
+        assertThat(inventory().release(inventory().find(ids, NOON))).isEqualTo(5);
         assertThat(new DeferredDeletes(new Database(database.runner())).delete(5)).isEqualTo(5);
         assertThat(database.number("SELECT count(*) FROM apidrive.chunk_data")).isZero();
         assertThat(database.number("SELECT sum(used) FROM apidrive.slot_shard")).isZero();
@@ -83,7 +83,7 @@ class PostgresInventoryTest extends InventoryContract {
         InventoryEntry sound = new InventoryEntry(chunk("sound").id(), 3, NOON.plus(MONTH.lifetime()));
 
         assertThat(inventory().list(all, new ChunkId(new UUID(0, 0)), 10, NOON)).containsExactly(sound);
-        assertThat(inventory().held(List.of(chunk("hurt").id(), sound.id()), NOON)).containsExactly(sound);
+        assertThat(inventory().find(List.of(chunk("hurt").id(), sound.id()), NOON)).containsExactly(sound);
         assertThat(inventory().summaries(all, 0, NOON, NOON.plusSeconds(1))).extracting(Summary::count)
                 .containsExactly(1L);
         assertThat(inventory()
@@ -93,7 +93,7 @@ class PostgresInventoryTest extends InventoryContract {
     @Test
     void records_when_a_chunk_was_verified() {
         store.put(puts(chunk("read"), chunk("unread")), MONTH.from(NOON));
-        inventory().checked(List.of(chunk("read").id()), NOON.plusSeconds(5));
+        inventory().markVerified(List.of(chunk("read").id()), NOON.plusSeconds(5));
 
         assertThat(database.number("SELECT extract(epoch FROM max(checked_at)) FROM apidrive.chunk"))
                 .isEqualTo(NOON.plusSeconds(5).getEpochSecond());

@@ -55,7 +55,7 @@ class SlotCountTest {
     @Timeout(90)
     void the_count_stays_exact_and_no_leased_chunk_is_lost() throws Exception {
         List<PostgresChunkStore> wars = List.of(war(), war());
-        wars.get(0).openAhead(NOON);
+        wars.get(0).createPartitionsAhead(NOON);
         ExecutorService executor = Executors.newCachedThreadPool();
         List<Future<?>> running = new ArrayList<>();
         for (int worker = 0; worker < 6; worker++) {

@@ -50,7 +50,7 @@ class SlotCounterTest {
     /** Stores {@code count} chunks concurrently, {@code batchSize} per transaction; returns how many were accepted. */
     private int storeAtOnce(int writers, int count, int batchSize, int slots) throws Exception {
         List<PostgresChunkStore> wars = List.of(storeOf(slots), storeOf(slots));
-        wars.get(0).openAhead(NOON);
+        wars.get(0).createPartitionsAhead(NOON);
         CountDownLatch start = new CountDownLatch(1);
         AtomicInteger next = new AtomicInteger();
         AtomicInteger accepted = new AtomicInteger();

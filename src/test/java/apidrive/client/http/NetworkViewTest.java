@@ -117,7 +117,7 @@ class NetworkViewTest {
         network.kill(lost, true);
 
         assertThat(put(network.servers.get(0)).err()).doesNotContain(lost.url());
-        assertThat(manifest().places()).doesNotContain(lost.retrieveUrl());
+        assertThat(manifest().endpoints()).doesNotContain(lost.retrieveUrl());
     }
 
     @Test
@@ -141,7 +141,7 @@ class NetworkViewTest {
 
         assertThat(put(only, "--direct").code()).isZero();
         assertThat(only.stored).hasSize(CHUNKS);
-        assertThat(manifest().places()).containsExactly(only.retrieveUrl());
+        assertThat(manifest().endpoints()).containsExactly(only.retrieveUrl());
     }
 
     @Test

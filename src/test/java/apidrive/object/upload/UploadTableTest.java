@@ -81,7 +81,7 @@ class UploadTableTest {
         UploadTable.Claim first = uploads.claim(digest(1), 0, NOON, NOON.plusSeconds(10));
         assertThat(problem(() -> uploads.claim(digest(1), 0, NOON.plusSeconds(9), NOON.plusSeconds(20))))
                 .isEqualTo(Problem.UPLOAD_LOCKED);
-        uploads.hold(first, NOON.plusSeconds(30));
+        uploads.extendLock(first, NOON.plusSeconds(30));
         assertThat(problem(() -> uploads.claim(digest(1), 0, NOON.plusSeconds(29), NOON.plus(HOUR))))
                 .isEqualTo(Problem.UPLOAD_LOCKED);
 
@@ -89,7 +89,7 @@ class UploadTableTest {
         Upload further = upload(7, NOON.plus(HOUR)).upload();
         assertThat(problem(() -> uploads.save(first, further, ObjectChunker.State.EMPTY, NOON)))
                 .isEqualTo(Problem.UPLOAD_LOCKED);
-        assertThat(problem(() -> uploads.hold(first, NOON.plus(HOUR)))).isEqualTo(Problem.UPLOAD_LOCKED);
+        assertThat(problem(() -> uploads.extendLock(first, NOON.plus(HOUR)))).isEqualTo(Problem.UPLOAD_LOCKED);
         assertThat(problem(() -> uploads.finish(first, further, object(1, LABEL), NOON)))
                 .isEqualTo(Problem.UPLOAD_LOCKED);
         assertThat(database.number("SELECT count(*) FROM apidrive.object_pin")).as("objects").isZero();

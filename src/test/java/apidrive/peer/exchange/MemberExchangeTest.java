@@ -1,7 +1,7 @@
 package apidrive.peer.exchange;
 
-import static apidrive.peer.swim.Solo.announcement;
-import static apidrive.peer.swim.Solo.id;
+import static apidrive.peer.swim.SingleNode.announcement;
+import static apidrive.peer.swim.SingleNode.id;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
-import apidrive.peer.Census;
+import apidrive.peer.MemberGenerator;
 import apidrive.peer.MemberScale;
 import apidrive.peer.SimKeys;
 import apidrive.peer.SimNetwork;
@@ -27,7 +27,7 @@ import apidrive.peer.member.RejectionReason;
 import apidrive.peer.swim.Call;
 import apidrive.peer.swim.MessageCodec;
 import apidrive.peer.swim.Rumour;
-import apidrive.peer.swim.Solo;
+import apidrive.peer.swim.SingleNode;
 import apidrive.peer.swim.SwimSettings;
 import apidrive.problem.Problem;
 import apidrive.problem.ProblemException;
@@ -39,19 +39,19 @@ class MemberExchangeTest {
 
     @Test
     void equal_lists_cost_one_small_call() {
-        Solo a = new Solo(0, 1, 2, 3);
-        Solo b = new Solo(1, 0, 2, 3);
+        SingleNode a = new SingleNode(0, 1, 2, 3);
+        SingleNode b = new SingleNode(1, 0, 2, 3);
 
-        assertThat(a.converse(b)).isLessThan(400);
+        assertThat(a.exchangeWith(b)).isLessThan(400);
         assertThat(a.exchange.begin().partner()).isEmpty();
     }
 
     @Test
     void a_new_node_learns_all_members_and_becomes_known() {
-        Solo newcomer = new Solo(0);
+        SingleNode newcomer = new SingleNode(0);
         int[] known = IntStream.range(2, 80).toArray();
-        Solo host = new Solo(1, known);
-        newcomer.converse(host);
+        SingleNode host = new SingleNode(1, known);
+        newcomer.exchangeWith(host);
 
         assertThat(newcomer.table.size()).isEqualTo(80);
         assertThat(host.sees(0)).isEqualTo(ObservedState.ALIVE);
@@ -60,26 +60,26 @@ class MemberExchangeTest {
 
     @Test
     void each_side_receives_the_newer_entries() {
-        Solo a = new Solo(0, 1, 2, 3, 4);
-        Solo b = new Solo(1, 0, 2, 3, 5);
-        a.table.announced(announcement(2, 7));
-        b.table.announced(announcement(3, 8));
-        a.converse(b);
+        SingleNode a = new SingleNode(0, 1, 2, 3, 4);
+        SingleNode b = new SingleNode(1, 0, 2, 3, 5);
+        a.table.putAlive(announcement(2, 7));
+        b.table.putAlive(announcement(3, 8));
+        a.exchangeWith(b);
 
-        for (Solo node : List.of(a, b)) {
+        for (SingleNode node : List.of(a, b)) {
             assertThat(node.table.sequence(id(2))).isEqualTo(7);
             assertThat(node.table.sequence(id(3))).isEqualTo(8);
             assertThat(node.table.size()).isEqualTo(6);
         }
-        assertThat(a.pinged(1).rumours()).contains(new Rumour.Announced(announcement(3, 8)));
+        assertThat(a.receivePing(1).rumours()).contains(new Rumour.Announced(announcement(3, 8)));
     }
 
     @Test
     void probes_a_member_that_a_peer_lists_as_dead() {
-        Solo a = new Solo(0, 1, 2, 3, 4, 5, 6, 7, 8);
-        Solo b = new Solo(1, 0, 2, 3, 4, 5, 6, 7, 8);
+        SingleNode a = new SingleNode(0, 1, 2, 3, 4, 5, 6, 7, 8);
+        SingleNode b = new SingleNode(1, 0, 2, 3, 4, 5, 6, 7, 8);
         b.table.observe(id(5), ObservedState.DEAD);
-        a.converse(b);
+        a.exchangeWith(b);
 
         assertThat(a.sees(5)).isEqualTo(ObservedState.ALIVE);
         Call first = a.nextCalls().get(0);
@@ -90,22 +90,22 @@ class MemberExchangeTest {
 
     @Test
     void a_node_listed_as_dead_refutes_it() {
-        Solo a = new Solo(0, 1);
-        Solo b = new Solo(1, 0);
+        SingleNode a = new SingleNode(0, 1);
+        SingleNode b = new SingleNode(1, 0);
         b.table.observe(id(0), ObservedState.DEAD);
-        a.converse(b);
+        a.exchangeWith(b);
         assertThat(a.self().sequence()).isEqualTo(2);
 
-        a.converse(b);
+        a.exchangeWith(b);
         assertThat(b.sees(0)).isEqualTo(ObservedState.ALIVE);
     }
 
     @Test
     void a_new_node_learns_how_long_members_have_been_dead() {
-        Solo host = new Solo(1);
+        SingleNode host = new SingleNode(1);
         host.table.put(announcement(2, 1), ObservedState.DEAD, HEAL.plusMinutes(1));
-        Solo newcomer = new Solo(0);
-        newcomer.converse(host);
+        SingleNode newcomer = new SingleNode(0);
+        newcomer.exchangeWith(host);
 
         Member dead = newcomer.table.find(id(2)).orElseThrow();
         assertThat(dead.observed()).isEqualTo(ObservedState.DEAD);
@@ -115,37 +115,37 @@ class MemberExchangeTest {
 
     @Test
     void peers_forget_a_forgotten_member_after_the_heal_delay() {
-        Solo a = new Solo(0, 1, 2);
-        Solo b = new Solo(1, 0, 2);
-        for (Solo node : List.of(a, b)) {
+        SingleNode a = new SingleNode(0, 1, 2);
+        SingleNode b = new SingleNode(1, 0, 2);
+        for (SingleNode node : List.of(a, b)) {
             node.table.observe(id(2), ObservedState.DEAD);
         }
         a.table.forget(id(2));
-        a.converse(b);
+        a.exchangeWith(b);
         assertThat(b.table.find(id(2))).as("still in the placement").isPresent();
 
         b.table.advance(HEAL.plusMinutes(1).toNanos());
         b.table.sweep();
-        b.converse(a);
+        b.exchangeWith(a);
         assertThat(b.table.find(id(2))).isEmpty();
         assertThat(a.table.find(id(2))).isEmpty();
-        assertThat(a.converse(b)).isLessThan(400);
+        assertThat(a.exchangeWith(b)).isLessThan(400);
     }
 
     @Test
     void repairs_few_differences_in_a_large_list_cheaply() {
-        Solo a = new Solo(0, 1);
-        Solo b = new Solo(1, 0);
-        Census generator = new Census(1);
+        SingleNode a = new SingleNode(0, 1);
+        SingleNode b = new SingleNode(1, 0);
+        MemberGenerator generator = new MemberGenerator(1);
         for (int i = 0; i < 20_000; i++) {
             Announcement announcement = generator.next();
-            a.table.announced(announcement);
-            b.table.announced(announcement);
+            a.table.putAlive(announcement);
+            b.table.putAlive(announcement);
         }
         for (int key = 2; key < 8; key++) {
-            (key % 2 == 0 ? a : b).table.announced(announcement(key, 1));
+            (key % 2 == 0 ? a : b).table.putAlive(announcement(key, 1));
         }
-        long bytes = a.converse(b);
+        long bytes = a.exchangeWith(b);
 
         assertThat(bytes).isLessThan(60_000);
         assertThat(a.table.digests()).isEqualTo(b.table.digests());
@@ -169,7 +169,7 @@ class MemberExchangeTest {
                 byte[] answer = other.answer(request.get(), 0);
                 assertThat(Math.max(request.get().length, answer.length))
                         .isLessThanOrEqualTo(MemberExchange.MAX_BYTES);
-                conversation.take(answer, 0);
+                conversation.receive(answer, 0);
             }
         }
 
@@ -178,11 +178,11 @@ class MemberExchangeTest {
 
     @Test
     void rejects_entries_not_signed_for_this_network() {
-        Solo host = new Solo(1);
-        host.table.announced(Announcement.sign(SimKeys.get(2), "other", SimNode.profile(2), 1));
-        host.table.announced(new Census(1).next());
-        Solo newcomer = new Solo(0);
-        newcomer.converse(host);
+        SingleNode host = new SingleNode(1);
+        host.table.putAlive(Announcement.sign(SimKeys.get(2), "other", SimNode.profile(2), 1));
+        host.table.putAlive(new MemberGenerator(1).next());
+        SingleNode newcomer = new SingleNode(0);
+        newcomer.exchangeWith(host);
 
         assertThat(newcomer.table.size()).isEqualTo(2);
         assertThat(newcomer.rejections.of(RejectionReason.WRONG_SIGNATURE)).isEqualTo(2);
@@ -190,8 +190,8 @@ class MemberExchangeTest {
 
     @Test
     void rejects_a_node_of_another_network() {
-        Solo host = new Solo(1, 2, 3);
-        byte[] greeting = MemberExchange.begun(MemberExchange.GREET)
+        SingleNode host = new SingleNode(1, 2, 3);
+        byte[] greeting = MemberExchange.newRequest(MemberExchange.GREET)
                 .putBytes(Announcement.sign(SimKeys.get(0), "other",
                 SimNode.profile(0), 1).toBytes()).putCount(1).put64(0).toBytes();
 
@@ -204,18 +204,18 @@ class MemberExchangeTest {
     @Test
     void both_sides_survive_corrupt_messages() {
         List<byte[]> bodies = new ArrayList<>();
-        Solo a = new Solo(0, 1, 2, 3);
-        Solo b = new Solo(1, 0, 4, 5);
+        SingleNode a = new SingleNode(0, 1, 2, 3);
+        SingleNode b = new SingleNode(1, 0, 4, 5);
         MemberExchange.Conversation conversation = a.exchange.begin();
         for (Optional<byte[]> request = conversation.request(); request.isPresent();
                 request = conversation.request()) {
             bodies.add(request.get());
             byte[] answer = b.exchange.answer(request.get(), 0);
             bodies.add(answer);
-            conversation.take(answer, 0);
+            conversation.receive(answer, 0);
         }
-        bodies.add(MemberExchange.begun(MemberExchange.SPLIT).putCount(2).put8(3).put8(4).toBytes());
-        bodies.add(MemberExchange.begun(MemberExchange.PAGE).putId(id(0)).toBytes());
+        bodies.add(MemberExchange.newRequest(MemberExchange.SPLIT).putCount(2).put8(3).put8(4).toBytes());
+        bodies.add(MemberExchange.newRequest(MemberExchange.PAGE).putId(id(0)).toBytes());
         SplittableRandom random = new SplittableRandom(1);
         for (int i = 0; i < 5_000; i++) {
             byte[] changed = bodies.get(i % bodies.size()).clone();
@@ -223,7 +223,7 @@ class MemberExchangeTest {
                 changed[random.nextInt(changed.length)] = (byte) random.nextInt(256);
             }
             assertSucceedsOrRejects(() -> b.exchange.answer(changed, 0));
-            assertSucceedsOrRejects(() -> a.exchange.begin().take(changed, 0));
+            assertSucceedsOrRejects(() -> a.exchange.begin().receive(changed, 0));
         }
 
         assertThat(a.table.size()).isEqualTo(6);
@@ -232,16 +232,16 @@ class MemberExchangeTest {
 
     @Test
     void rejects_a_decompression_bomb() {
-        Packer bomb = MemberExchange.begun(MemberExchange.GIVE).putCount(0).putCount(1L << 40).putBytes(new byte[100]);
+        Packer bomb = MemberExchange.newRequest(MemberExchange.GIVE).putCount(0).putCount(1L << 40).putBytes(new byte[100]);
 
-        assertThatThrownBy(() -> new Solo(1).exchange.answer(bomb.toBytes(), 0)).isInstanceOfSatisfying(
+        assertThatThrownBy(() -> new SingleNode(1).exchange.answer(bomb.toBytes(), 0)).isInstanceOfSatisfying(
                 ProblemException.class, e -> assertThat(e.problem()).isEqualTo(Problem.MALFORMED));
     }
 
     @Test
     void picks_dead_partners_sometimes_and_always_when_alone() {
-        Solo node = new Solo(0, 1, 2, 3, 4);
-        assertThat(new Solo(0).exchange.partner()).isEmpty();
+        SingleNode node = new SingleNode(0, 1, 2, 3, 4);
+        assertThat(new SingleNode(0).exchange.partner()).isEmpty();
         node.table.observe(id(1), ObservedState.DEAD);
         int dead = 0;
         for (int i = 0; i < 400; i++) {

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-import apidrive.peer.Census;
+import apidrive.peer.MemberGenerator;
 import apidrive.peer.MemberScale;
 import apidrive.peer.SimKeys;
 import apidrive.peer.SimNode;
@@ -27,7 +27,7 @@ class MemberTableTest {
 
     @Test
     void finds_an_announced_member() {
-        table.announced(announcement(0, 5));
+        table.putAlive(announcement(0, 5));
 
         Member member = table.find(A).orElseThrow();
         assertThat(member.announcement()).isEqualTo(announcement(0, 5));
@@ -38,10 +38,10 @@ class MemberTableTest {
 
     @Test
     void the_higher_sequence_wins_in_any_order() {
-        assertThat(table.announced(announcement(0, 5))).isTrue();
-        assertThat(table.announced(announcement(0, 5))).isFalse();
-        assertThat(table.announced(announcement(0, 4))).isFalse();
-        assertThat(table.announced(announcement(0, 6))).isTrue();
+        assertThat(table.putAlive(announcement(0, 5))).isTrue();
+        assertThat(table.putAlive(announcement(0, 5))).isFalse();
+        assertThat(table.putAlive(announcement(0, 4))).isFalse();
+        assertThat(table.putAlive(announcement(0, 6))).isTrue();
 
         assertThat(table.sequence(A)).isEqualTo(6);
         assertThat(table.size()).isEqualTo(1);
@@ -49,41 +49,41 @@ class MemberTableTest {
 
     @Test
     void measures_ages_with_its_own_clock() {
-        table.announced(announcement(0, 1));
+        table.putAlive(announcement(0, 1));
         advanceTo(Duration.ofSeconds(90));
-        table.told(A, new LoadReport(17, 0.5f, 0));
+        table.recordLoad(A, new LoadReport(17, 0.5f, 0));
         advanceTo(Duration.ofSeconds(100));
 
         Member member = table.find(A).orElseThrow();
         assertThat(member.since()).isEqualTo(Duration.ofSeconds(100));
         assertThat(member.heard()).contains(Duration.ofSeconds(10));
-        assertThat(member.vitals()).contains(new LoadReport(17, 0.5f, 0));
+        assertThat(member.loadReport()).contains(new LoadReport(17, 0.5f, 0));
     }
 
     @Test
     void sums_the_lacking_chunks_of_reachable_nodes() {
         for (int i = 0; i < 3; i++) {
-            table.announced(announcement(i, 1));
-            table.told(SimKeys.get(i).id(), new LoadReport(0, 0, 1.5f));
+            table.putAlive(announcement(i, 1));
+            table.recordLoad(SimKeys.get(i).id(), new LoadReport(0, 0, 1.5f));
         }
         assertThat(table.lacking()).isEqualTo(4.5);
 
-        assertThat(table.isToldSinceDeath(SECOND)).isTrue();
+        assertThat(table.allReportedSinceDeath(SECOND)).isTrue();
 
         table.observe(A, ObservedState.DEAD);
         assertThat(table.lacking()).isEqualTo(3);
-        assertThat(table.isToldSinceDeath(SECOND)).isFalse();
+        assertThat(table.allReportedSinceDeath(SECOND)).isFalse();
 
         advanceTo(SECOND);
-        table.told(SimKeys.get(1).id(), new LoadReport(0, 0, 2));
-        assertThat(table.isToldSinceDeath(SECOND)).as("one of two").isFalse();
-        table.told(SimKeys.get(2).id(), new LoadReport(0, 0, 2));
-        assertThat(table.isToldSinceDeath(SECOND)).isTrue();
+        table.recordLoad(SimKeys.get(1).id(), new LoadReport(0, 0, 2));
+        assertThat(table.allReportedSinceDeath(SECOND)).as("one of two").isFalse();
+        table.recordLoad(SimKeys.get(2).id(), new LoadReport(0, 0, 2));
+        assertThat(table.allReportedSinceDeath(SECOND)).isTrue();
     }
 
     @Test
     void dead_members_leave_the_placement_after_the_heal_delay() {
-        table.announced(announcement(0, 1));
+        table.putAlive(announcement(0, 1));
         long version = table.version();
         table.observe(A, ObservedState.SUSPECT);
         table.observe(A, ObservedState.DEAD);
@@ -99,7 +99,7 @@ class MemberTableTest {
         assertThat(table.version()).isGreaterThan(version);
 
         version = table.version();
-        table.announced(announcement(0, 2));
+        table.putAlive(announcement(0, 2));
         assertThat(table.find(A).orElseThrow().placed()).isTrue();
         assertThat(table.version()).isGreaterThan(version);
     }
@@ -109,25 +109,25 @@ class MemberTableTest {
         for (AnnouncedState declared
                 : List.of(AnnouncedState.READ_ONLY, AnnouncedState.DRAINING, AnnouncedState.LEFT)) {
             MemberTable one = new MemberTable(HEAL, FORGET);
-            one.announced(announcement(0, 1));
+            one.putAlive(announcement(0, 1));
             long version = one.version();
-            one.announced(Announcement.sign(SimKeys.get(0), "net", SimNode.profile(0).declaring(declared), 2));
+            one.putAlive(Announcement.sign(SimKeys.get(0), "net", SimNode.profile(0).withState(declared), 2));
 
             assertThat(one.find(A).orElseThrow().placed()).as("%s", declared).isFalse();
             assertThat(one.version()).isGreaterThan(version);
         }
         Profile profile = SimNode.profile(1);
-        table.announced(Announcement.sign(SimKeys.get(1), "net", new Profile(profile.url(), "", "", 9, 0, false,
+        table.putAlive(Announcement.sign(SimKeys.get(1), "net", new Profile(profile.url(), "", "", 9, 0, false,
                 AnnouncedState.ACTIVE, ""), 1));
         assertThat(table.find(SimKeys.get(1).id()).orElseThrow().placed()).isFalse();
     }
 
     @Test
     void a_refutation_does_not_change_the_placement() {
-        table.announced(announcement(0, 1));
+        table.putAlive(announcement(0, 1));
         long version = table.version();
         long revision = table.revision();
-        table.announced(announcement(0, 2));
+        table.putAlive(announcement(0, 2));
 
         assertThat(table.version()).isEqualTo(version);
         assertThat(table.revision()).isGreaterThan(revision);
@@ -135,15 +135,15 @@ class MemberTableTest {
 
     @Test
     void only_a_higher_sequence_revives_a_forgotten_member() {
-        table.announced(announcement(0, 3));
+        table.putAlive(announcement(0, 3));
         table.observe(A, ObservedState.DEAD);
         advanceTo(FORGET.plusSeconds(1));
 
         assertThat(table.find(A)).isEmpty();
         assertThat(table.size()).isZero();
         assertThat(table.page(NodeId.LOWEST, 10)).isEmpty();
-        assertThat(table.announced(announcement(0, 3))).isFalse();
-        assertThat(table.announced(announcement(0, 4))).isTrue();
+        assertThat(table.putAlive(announcement(0, 3))).isFalse();
+        assertThat(table.putAlive(announcement(0, 4))).isTrue();
         assertThat(table.find(A)).isPresent();
     }
 
@@ -151,20 +151,20 @@ class MemberTableTest {
     void eventually_drops_forgotten_members() {
         List<String> changes = new ArrayList<>();
         table.onChange((id, member) -> changes.add(member.map(m -> m.observed().name()).orElse("none")));
-        table.announced(announcement(0, 3));
+        table.putAlive(announcement(0, 3));
         table.observe(A, ObservedState.DEAD);
         assertThat(table.forget(A)).isTrue();
         assertThat(table.forget(A)).isFalse();
         advanceTo(FORGET.plusSeconds(1));
 
         assertThat(changes).containsExactly("ALIVE", "DEAD", "FORGOTTEN", "none");
-        assertThat(table.announced(announcement(0, 1))).isTrue();
+        assertThat(table.putAlive(announcement(0, 1))).isTrue();
     }
 
     @Test
     void only_dead_or_departed_members_can_be_forgotten_manually() {
-        table.announced(announcement(0, 1));
-        table.announced(Announcement.sign(SimKeys.get(1), "net", SimNode.profile(1).declaring(AnnouncedState.LEFT),
+        table.putAlive(announcement(0, 1));
+        table.putAlive(Announcement.sign(SimKeys.get(1), "net", SimNode.profile(1).withState(AnnouncedState.LEFT),
                 1));
 
         assertThat(table.forget(A)).isFalse();
@@ -187,14 +187,14 @@ class MemberTableTest {
     @Test
     void agrees_with_a_sorted_map_after_thousands_of_changes() {
         SplittableRandom random = new SplittableRandom(1);
-        Census generator = new Census(1);
+        MemberGenerator generator = new MemberGenerator(1);
         TreeMap<NodeId, ObservedState> model = new TreeMap<>();
         Map<NodeId, Announcement> announcements = new HashMap<>();
         List<NodeId> ids = new ArrayList<>();
         for (int i = 0; i < 6_000; i++) {
             if (ids.isEmpty() || random.nextInt(3) > 0) {
                 Announcement announcement = generator.next();
-                table.announced(announcement);
+                table.putAlive(announcement);
                 ids.add(announcement.id());
                 announcements.put(announcement.id(), announcement);
                 model.put(announcement.id(), ObservedState.ALIVE);
@@ -224,7 +224,7 @@ class MemberTableTest {
 
     @Test
     void reuses_slots_without_mixing_up_ids() {
-        Census generator = new Census(2);
+        MemberGenerator generator = new MemberGenerator(2);
         for (int round = 0; round < 5; round++) {
             List<NodeId> ids = new ArrayList<>();
             for (int i = 0; i < 500; i++) {
@@ -244,8 +244,8 @@ class MemberTableTest {
     void digests_do_not_depend_on_the_order_of_changes() {
         MemberTable other = new MemberTable(HEAL, FORGET);
         for (int key = 0; key < 5; key++) {
-            table.announced(announcement(key, 1));
-            other.announced(announcement(4 - key, 1));
+            table.putAlive(announcement(key, 1));
+            other.putAlive(announcement(4 - key, 1));
         }
         assertThat(table.digests()).isEqualTo(other.digests());
 

@@ -35,10 +35,10 @@ class LifeguardTest {
     @Test
     void the_health_score_scales_intervals_within_its_limits() {
         LocalHealth health = new LocalHealth();
-        assertThat(health.stretched(10)).isEqualTo(10);
+        assertThat(health.scale(10)).isEqualTo(10);
         health.improve();
         health.worsen(3);
-        assertThat(health.stretched(10)).isEqualTo(40);
+        assertThat(health.scale(10)).isEqualTo(40);
         health.worsen(100);
         assertThat(health.score()).isEqualTo(8);
         health.improve();

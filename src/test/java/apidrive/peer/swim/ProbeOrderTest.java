@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-import apidrive.peer.Census;
+import apidrive.peer.MemberGenerator;
 import apidrive.peer.member.Announcement;
 import apidrive.peer.member.MemberTable;
 import apidrive.peer.member.ObservedState;
@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ProbeOrderTest {
     private final MemberTable table = new MemberTable(Duration.ofMinutes(10), Duration.ofDays(7));
-    private final Census generator = new Census(1);
+    private final MemberGenerator generator = new MemberGenerator(1);
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 5, 16, 17, 100, 1_000})
@@ -65,7 +65,7 @@ class ProbeOrderTest {
         List<NodeId> ids = new ArrayList<>();
         for (int i = 0; i < members; i++) {
             Announcement announcement = generator.next();
-            table.announced(announcement);
+            table.putAlive(announcement);
             ids.add(announcement.id());
         }
         return ids;

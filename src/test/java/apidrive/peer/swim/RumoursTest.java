@@ -2,7 +2,7 @@ package apidrive.peer.swim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import apidrive.peer.Census;
+import apidrive.peer.MemberGenerator;
 import apidrive.peer.SimKeys;
 import apidrive.peer.SimNode;
 import apidrive.peer.member.Announcement;
@@ -21,20 +21,20 @@ class RumoursTest {
         rumours.add(middle);
         int one = MessageCodec.size(old);
 
-        assertThat(rumours.take(one, 5)).containsExactly(middle);
-        assertThat(rumours.take(one, 5)).containsExactly(old);
+        assertThat(rumours.select(one, 5)).containsExactly(middle);
+        assertThat(rumours.select(one, 5)).containsExactly(old);
         Rumour young = suspected(2);
         rumours.add(young);
-        assertThat(rumours.take(3 * one, 5)).containsExactly(young, middle, old);
+        assertThat(rumours.select(3 * one, 5)).containsExactly(young, middle, old);
     }
 
     @Test
     void drops_a_rumour_after_its_retransmission_limit() {
         rumours.add(suspected(0));
         for (int i = 0; i < 4; i++) {
-            assertThat(rumours.take(1_000, 4)).hasSize(1);
+            assertThat(rumours.select(1_000, 4)).hasSize(1);
         }
-        assertThat(rumours.take(1_000, 4)).isEmpty();
+        assertThat(rumours.select(1_000, 4)).isEmpty();
         assertThat(rumours.size()).isZero();
     }
 
@@ -45,7 +45,7 @@ class RumoursTest {
                     SimNode.profile(key), 1)));
         }
         for (int bytes = 0; bytes < 600; bytes += 7) {
-            assertThat(rumours.take(bytes, 1_000).stream().mapToInt(MessageCodec::size).sum())
+            assertThat(rumours.select(bytes, 1_000).stream().mapToInt(MessageCodec::size).sum())
                     .isLessThanOrEqualTo(bytes);
         }
     }
@@ -56,20 +56,20 @@ class RumoursTest {
         Rumour newer = new Rumour.Died(SimKeys.get(0).id(), 1, BY);
         rumours.add(newer);
 
-        assertThat(rumours.take(1_000, 5)).containsExactly(newer);
+        assertThat(rumours.select(1_000, 5)).containsExactly(newer);
     }
 
     @Test
     void a_flood_evicts_the_most_sent_rumours() {
         rumours.add(suspected(0));
-        rumours.take(1_000, 5);
-        Census generator = new Census(1);
+        rumours.select(1_000, 5);
+        MemberGenerator generator = new MemberGenerator(1);
         for (int i = 0; i < 5_000; i++) {
             rumours.add(new Rumour.Died(generator.next().id(), 1, BY));
         }
 
         assertThat(rumours.size()).isEqualTo(4_096);
-        assertThat(rumours.take(1 << 20, 5)).doesNotContain(suspected(0));
+        assertThat(rumours.select(1 << 20, 5)).doesNotContain(suspected(0));
     }
 
     private static Rumour suspected(int key) {

@@ -1,7 +1,7 @@
 package apidrive.peer.swim;
 
-import static apidrive.peer.swim.Solo.announcement;
-import static apidrive.peer.swim.Solo.id;
+import static apidrive.peer.swim.SingleNode.announcement;
+import static apidrive.peer.swim.SingleNode.id;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 class SwimTest {
     @Test
     void refutes_a_suspicion_about_itself_at_once() {
-        Solo node = new Solo(0, 1, 2);
-        Message.Ack ack = node.pinged(1, new Rumour.Suspected(node.key.id(), 1, id(2)));
+        SingleNode node = new SingleNode(0, 1, 2);
+        Message.Ack ack = node.receivePing(1, new Rumour.Suspected(node.key.id(), 1, id(2)));
 
         assertThat(ack.sequence()).isEqualTo(2);
         assertThat(ack.rumours()).contains(new Rumour.Announced(node.self()));
@@ -37,38 +37,38 @@ class SwimTest {
 
     @Test
     void refutes_at_most_once_per_period() {
-        Solo node = new Solo(0, 1, 2);
-        node.pinged(1, new Rumour.Died(node.key.id(), 1, id(2)));
+        SingleNode node = new SingleNode(0, 1, 2);
+        node.receivePing(1, new Rumour.Died(node.key.id(), 1, id(2)));
         for (int i = 0; i < 10; i++) {
-            node.pinged(1, new Rumour.Died(node.key.id(), node.self().sequence(), id(2)));
+            node.receivePing(1, new Rumour.Died(node.key.id(), node.self().sequence(), id(2)));
         }
         assertThat(node.self().sequence()).isEqualTo(2);
 
-        node.pass(1.1);
+        node.advance(1.1);
         assertThat(node.self().sequence()).isEqualTo(3);
-        node.pass(3);
+        node.advance(3);
         assertThat(node.self().sequence()).isEqualTo(3);
     }
 
     @Test
     void a_refutation_revives_a_dead_member() {
-        Solo node = new Solo(0, 1, 2);
-        node.pinged(1, new Rumour.Died(id(2), 1, id(1)));
+        SingleNode node = new SingleNode(0, 1, 2);
+        node.receivePing(1, new Rumour.Died(id(2), 1, id(1)));
         assertThat(node.sees(2)).isEqualTo(ObservedState.DEAD);
 
-        node.pinged(1, new Rumour.Announced(announcement(2, 2)), new Rumour.Died(id(2), 1, id(1)));
+        node.receivePing(1, new Rumour.Announced(announcement(2, 2)), new Rumour.Died(id(2), 1, id(1)));
         assertThat(node.sees(2)).isEqualTo(ObservedState.ALIVE);
-        assertThat(node.pinged(1).rumours()).contains(new Rumour.Announced(announcement(2, 2)));
+        assertThat(node.receivePing(1).rumours()).contains(new Rumour.Announced(announcement(2, 2)));
     }
 
     @Test
     void rejects_and_counts_unknown_and_outdated_rumours() {
-        Solo node = new Solo(0, 1);
-        node.pinged(1, new Rumour.Announced(announcement(1, 5)));
-        node.pinged(1, new Rumour.Died(id(1), 4, id(2)), new Rumour.Announced(announcement(1, 3)));
+        SingleNode node = new SingleNode(0, 1);
+        node.receivePing(1, new Rumour.Announced(announcement(1, 5)));
+        node.receivePing(1, new Rumour.Died(id(1), 4, id(2)), new Rumour.Announced(announcement(1, 3)));
         assertThat(node.rejections.of(RejectionReason.OLDER_SEQUENCE)).isEqualTo(2);
 
-        node.pinged(1, new Rumour.Died(id(1), 6, id(2)), new Rumour.Suspected(id(7), 1, id(2)));
+        node.receivePing(1, new Rumour.Died(id(1), 6, id(2)), new Rumour.Suspected(id(7), 1, id(2)));
         assertThat(node.rejections.of(RejectionReason.UNKNOWN_NODE)).isEqualTo(2);
         assertThat(node.sees(1)).isEqualTo(ObservedState.ALIVE);
         assertThat(node.table.size()).isEqualTo(2);
@@ -76,8 +76,8 @@ class SwimTest {
 
     @Test
     void rejects_announcements_with_a_foreign_network_or_forbidden_address() {
-        Solo node = new Solo(0, SimNode.profile(0), 0, url -> !url.getHost().startsWith("n3."), 1);
-        node.pinged(1, new Rumour.Announced(Announcement.sign(SimKeys.get(2), "other", SimNode.profile(2), 9)),
+        SingleNode node = new SingleNode(0, SimNode.profile(0), 0, url -> !url.getHost().startsWith("n3."), 1);
+        node.receivePing(1, new Rumour.Announced(Announcement.sign(SimKeys.get(2), "other", SimNode.profile(2), 9)),
                 new Rumour.Announced(announcement(3, 1)));
 
         assertThat(node.rejections.of(RejectionReason.WRONG_SIGNATURE)).isEqualTo(1);
@@ -87,13 +87,13 @@ class SwimTest {
 
     @Test
     void rejects_misdirected_and_malformed_pings() {
-        Solo node = new Solo(0, 1);
+        SingleNode node = new SingleNode(0, 1);
         byte[] misdirected = MessageCodec.encode(new Message.Ping(id(1), 1, id(2), 1, List.of()));
         byte[] noPing = MessageCodec.encode(new Message.Nack(id(1), id(2), List.of()));
 
         assertProblem(Problem.NOT_FOUND, () -> node.swim.answer(misdirected, 0));
         assertProblem(Problem.MALFORMED, () -> node.swim.answer(noPing, 0));
-        assertProblem(Problem.MALFORMED, () -> node.swim.help(noPing, 0));
+        assertProblem(Problem.MALFORMED, () -> node.swim.startRelay(noPing, 0));
         assertProblem(Problem.MALFORMED, () -> node.swim.answer(new byte[] {1, 2, 3}, 0));
         assertProblem(Problem.MALFORMED, () -> node.swim.answer(new byte[Message.MAX_BYTES + 1], 0));
         assertThat(node.rejections.of(RejectionReason.MALFORMED)).isEqualTo(4);
@@ -101,25 +101,25 @@ class SwimTest {
 
     @Test
     void a_silent_member_becomes_suspect_and_then_dead() {
-        Solo node = new Solo(0, 1);
+        SingleNode node = new SingleNode(0, 1);
         Call ping = node.nextCalls().get(0);
         assertThat(ping.to()).isEqualTo(id(1));
         assertThat(ping.url()).isEqualTo(SimNode.profile(1).url());
-        assertThat(node.swim.failed(ping, node.now)).isEmpty();
+        assertThat(node.swim.onFailure(ping, node.now)).isEmpty();
 
-        node.pass(0.9);
+        node.advance(0.9);
         assertThat(node.sees(1)).isEqualTo(ObservedState.ALIVE);
-        node.pass(0.2);
+        node.advance(0.2);
         assertThat(node.sees(1)).isEqualTo(ObservedState.SUSPECT);
-        node.pass(6);
+        node.advance(6);
         assertThat(node.sees(1)).isEqualTo(ObservedState.DEAD);
     }
 
     @Test
     void a_local_pause_does_not_expire_a_suspicion() {
-        Solo node = new Solo(0, 1, 2, 3, 4, 5);
-        node.pass(0.5);
-        node.pinged(1, new Rumour.Suspected(id(2), 1, id(1)));
+        SingleNode node = new SingleNode(0, 1, 2, 3, 4, 5);
+        node.advance(0.5);
+        node.receivePing(1, new Rumour.Suspected(id(2), 1, id(1)));
         node.swim.tick(node.now + 86_400_000_000_000L);
 
         assertThat(node.sees(2)).isEqualTo(ObservedState.SUSPECT);
@@ -127,53 +127,53 @@ class SwimTest {
 
     @Test
     void a_late_ack_within_the_period_prevents_suspicion() {
-        Solo node = new Solo(0, 1);
+        SingleNode node = new SingleNode(0, 1);
         Call ping = node.nextCalls().get(0);
-        node.pass(0.9);
-        node.acked(ping);
-        node.pass(0.05);
+        node.advance(0.9);
+        node.receiveAck(ping);
+        node.advance(0.05);
 
         assertThat(node.sees(1)).isEqualTo(ObservedState.ALIVE);
-        assertThat(node.table.find(id(1)).orElseThrow().vitals()).contains(new LoadReport(5, 0.5f, 0));
+        assertThat(node.table.find(id(1)).orElseThrow().loadReport()).contains(new LoadReport(5, 0.5f, 0));
     }
 
     @Test
     void an_ack_through_a_helper_prevents_suspicion() {
-        Solo node = new Solo(0, 1, 2, 3, 4, 5);
+        SingleNode node = new SingleNode(0, 1, 2, 3, 4, 5);
         Call ping = node.nextCalls().get(0);
-        List<Call> requests = node.swim.failed(ping, node.now);
+        List<Call> requests = node.swim.onFailure(ping, node.now);
 
         assertThat(requests).hasSize(3).allSatisfy(call -> assertThat(call.kind()).isEqualTo(Call.Kind.PING_REQUEST));
         assertThat(requests).extracting(Call::to).doesNotHaveDuplicates().doesNotContain(ping.to(), node.key.id());
-        node.acked(requests.get(1), ping.to());
-        node.pass(1.1);
+        node.receiveAck(requests.get(1), ping.to());
+        node.advance(1.1);
         assertThat(node.table.observed(ping.to())).isEqualTo(ObservedState.ALIVE);
-        assertThat(node.table.find(ping.to()).orElseThrow().vitals()).isEmpty();
+        assertThat(node.table.find(ping.to()).orElseThrow().loadReport()).isEmpty();
     }
 
     @Test
     void asks_helpers_after_the_ping_times_out() {
-        Solo node = new Solo(0, 1, 2, 3);
+        SingleNode node = new SingleNode(0, 1, 2, 3);
         node.nextCalls();
-        assertThat(node.pass(0.4)).isEmpty();
+        assertThat(node.advance(0.4)).isEmpty();
 
-        assertThat(node.pass(0.1)).hasSize(2);
+        assertThat(node.advance(0.1)).hasSize(2);
     }
 
     @Test
     void an_ack_from_the_wrong_node_is_a_failure() {
-        Solo node = new Solo(0, 1, 2, 3);
+        SingleNode node = new SingleNode(0, 1, 2, 3);
         Call ping = node.nextCalls().get(0);
 
-        assertThat(node.acked(ping, id(9))).hasSize(2);
+        assertThat(node.receiveAck(ping, id(9))).hasSize(2);
     }
 
     @Test
     void a_malformed_answer_is_a_failure() {
-        Solo node = new Solo(0, 1, 2, 3);
+        SingleNode node = new SingleNode(0, 1, 2, 3);
         Call ping = node.nextCalls().get(0);
 
-        assertThat(node.swim.replied(ping, new byte[] {1, 9, 9}, node.now)).hasSize(2);
+        assertThat(node.swim.onReply(ping, new byte[] {1, 9, 9}, node.now)).hasSize(2);
         assertThat(node.rejections.of(RejectionReason.MALFORMED)).isEqualTo(1);
     }
 
@@ -185,48 +185,48 @@ class SwimTest {
 
     @Test
     void a_helper_relays_the_ack_or_nacks_and_probes() {
-        Solo helper = new Solo(0, 1, 2);
+        SingleNode helper = new SingleNode(0, 1, 2);
         byte[] request = MessageCodec.encode(new Message.PingRequest(id(1), id(2), 1, 500, List.of()));
-        Relay relay = helper.swim.help(request, 0);
+        Relay relay = helper.swim.startRelay(request, 0);
         assertThat(relay.call().orElseThrow().to()).isEqualTo(id(2));
 
         byte[] ack = MessageCodec.encode(new Message.Ack(id(2), 1, LoadReport.NONE, List.of()));
-        assertThat(MessageCodec.decode(helper.swim.helped(relay, Optional.of(ack), 0)))
+        assertThat(MessageCodec.decode(helper.swim.finishRelay(relay, Optional.of(ack), 0)))
                 .isInstanceOfSatisfying(Message.Ack.class, relayed -> assertThat(relayed.from()).isEqualTo(id(2)));
         byte[] another = MessageCodec.encode(new Message.Ack(id(1), 1, LoadReport.NONE, List.of()));
-        assertThat(MessageCodec.decode(helper.swim.helped(relay, Optional.of(another), 0)))
+        assertThat(MessageCodec.decode(helper.swim.finishRelay(relay, Optional.of(another), 0)))
                 .isInstanceOf(Message.Nack.class);
-        assertThat(MessageCodec.decode(helper.swim.helped(relay, Optional.empty(), 0)))
+        assertThat(MessageCodec.decode(helper.swim.finishRelay(relay, Optional.empty(), 0)))
                 .isInstanceOf(Message.Nack.class);
         assertThat(helper.nextCalls().get(0).to()).isEqualTo(id(2));
     }
 
     @Test
     void a_helper_does_not_ping_an_unknown_target() {
-        Solo helper = new Solo(0, 1);
+        SingleNode helper = new SingleNode(0, 1);
         byte[] request = MessageCodec.encode(new Message.PingRequest(id(1), id(7), 1, 500, List.of()));
 
-        Relay relay = helper.swim.help(request, 0);
+        Relay relay = helper.swim.startRelay(request, 0);
         assertThat(relay.call()).isEmpty();
-        assertThat(MessageCodec.decode(helper.swim.helped(relay, Optional.empty(), 0)))
+        assertThat(MessageCodec.decode(helper.swim.finishRelay(relay, Optional.empty(), 0)))
                 .isInstanceOf(Message.Nack.class);
     }
 
     @Test
     void messages_to_a_suspect_start_with_the_suspicion() {
-        Solo node = new Solo(0, 1);
-        node.pinged(1, new Rumour.Suspected(id(1), 1, id(1)));
+        SingleNode node = new SingleNode(0, 1);
+        node.receivePing(1, new Rumour.Suspected(id(1), 1, id(1)));
         Rumour warning = new Rumour.Suspected(id(1), 1, node.key.id());
 
-        assertThat(node.pinged(1).rumours().get(0)).isEqualTo(warning);
+        assertThat(node.receivePing(1).rumours().get(0)).isEqualTo(warning);
         assertThat(MessageCodec.decode(node.nextCalls().get(0).body()).rumours().get(0)).isEqualTo(warning);
     }
 
     @Test
     void an_ack_updates_the_senders_outdated_announcements() {
-        Solo node = new Solo(0, 1);
-        node.pinged(1, new Rumour.Announced(announcement(1, 5)));
-        node.swim.announce(SimNode.profile(0).declaring(AnnouncedState.DRAINING));
+        SingleNode node = new SingleNode(0, 1);
+        node.receivePing(1, new Rumour.Announced(announcement(1, 5)));
+        node.swim.announce(SimNode.profile(0).withState(AnnouncedState.DRAINING));
         byte[] ping = MessageCodec.encode(new Message.Ping(id(1), 4, node.key.id(), 1, List.of()));
         for (int i = 0; i < 20; i++) {
             Message ack = MessageCodec.decode(node.swim.answer(ping, 0));
@@ -237,8 +237,8 @@ class SwimTest {
 
     @Test
     void messages_stay_small_during_a_flood_of_rumours() {
-        Solo node = new Solo(0, 1);
-        node.pinged(1, IntStream.range(2, 60).mapToObj(key -> new Rumour.Announced(announcement(key, 1)))
+        SingleNode node = new SingleNode(0, 1);
+        node.receivePing(1, IntStream.range(2, 60).mapToObj(key -> new Rumour.Announced(announcement(key, 1)))
                 .toArray(Rumour[]::new));
 
         byte[] ping = MessageCodec.encode(new Message.Ping(id(1), 1, node.key.id(), 1, List.of()));
@@ -247,11 +247,11 @@ class SwimTest {
 
     @Test
     void announces_again_only_if_the_profile_changed() {
-        Solo node = new Solo(0);
+        SingleNode node = new SingleNode(0);
         node.swim.announce(SimNode.profile(0));
         assertThat(node.self().sequence()).isEqualTo(1);
 
-        node.swim.announce(SimNode.profile(0).declaring(AnnouncedState.READ_ONLY));
+        node.swim.announce(SimNode.profile(0).withState(AnnouncedState.READ_ONLY));
         assertThat(node.self().sequence()).isEqualTo(2);
         assertThat(node.table.find(node.key.id()).orElseThrow().profile().declared())
                 .isEqualTo(AnnouncedState.READ_ONLY);
@@ -259,39 +259,39 @@ class SwimTest {
 
     @Test
     void a_restart_reuses_an_unchanged_announcement() {
-        assertThat(new Solo(0, SimNode.profile(0), 1, url -> true, 0).self()).isEqualTo(announcement(0, 1));
-        assertThat(new Solo(0, SimNode.profile(0), 8, url -> true, 0).self().sequence()).isEqualTo(9);
-        assertThat(new Solo(0, SimNode.profile(0).declaring(AnnouncedState.READ_ONLY), 1, url -> true, 0)
+        assertThat(new SingleNode(0, SimNode.profile(0), 1, url -> true, 0).self()).isEqualTo(announcement(0, 1));
+        assertThat(new SingleNode(0, SimNode.profile(0), 8, url -> true, 0).self().sequence()).isEqualTo(9);
+        assertThat(new SingleNode(0, SimNode.profile(0).withState(AnnouncedState.READ_ONLY), 1, url -> true, 0)
                 .self().sequence()).isEqualTo(2);
     }
 
     @Test
     void adopts_or_supersedes_its_own_newer_announcement() {
-        Solo same = new Solo(0, 1);
-        same.pinged(1, new Rumour.Announced(announcement(0, 50)));
+        SingleNode same = new SingleNode(0, 1);
+        same.receivePing(1, new Rumour.Announced(announcement(0, 50)));
         assertThat(same.self()).isEqualTo(announcement(0, 50));
         assertThat(same.persisted).last().isEqualTo(announcement(0, 50));
 
         Profile moved = new Profile(URI.create("http://elsewhere.example/"), "", "", 1, 1, false,
                 AnnouncedState.ACTIVE, "");
-        Solo other = new Solo(0, moved, 0, url -> true, 1);
-        other.pinged(1, new Rumour.Announced(announcement(0, 50)));
+        SingleNode other = new SingleNode(0, moved, 0, url -> true, 1);
+        other.receivePing(1, new Rumour.Announced(announcement(0, 50)));
         assertThat(other.self().sequence()).isEqualTo(51);
         assertThat(other.self().profile()).isEqualTo(moved);
     }
 
     private static int healthAfterFailedProbe(boolean nacks) {
-        Solo node = new Solo(0, 1, 2, 3, 4, 5);
+        SingleNode node = new SingleNode(0, 1, 2, 3, 4, 5);
         Call ping = node.nextCalls().get(0);
-        for (Call request : node.swim.failed(ping, node.now)) {
+        for (Call request : node.swim.onFailure(ping, node.now)) {
             if (nacks) {
                 byte[] nack = MessageCodec.encode(new Message.Nack(request.to(), ping.to(), List.of()));
-                node.swim.replied(request, nack, node.now);
+                node.swim.onReply(request, nack, node.now);
             } else {
-                node.swim.failed(request, node.now);
+                node.swim.onFailure(request, node.now);
             }
         }
-        node.pass(1.05);
+        node.advance(1.05);
         assertThat(node.table.observed(ping.to())).isEqualTo(ObservedState.SUSPECT);
         return node.swim.localHealth();
     }

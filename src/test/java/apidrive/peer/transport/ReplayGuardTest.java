@@ -14,7 +14,7 @@ class ReplayGuardTest {
 
     @Test
     void a_call_is_new_once_and_only_within_30_seconds() {
-        long time = calls.taken();
+        long time = calls.acceptedTime();
 
         assertThat(calls.isNew(time, 1)).isTrue();
         assertThat(calls.isNew(time, 1)).isFalse();
@@ -25,7 +25,7 @@ class ReplayGuardTest {
 
     @Test
     void refuses_calls_when_too_many_are_remembered() {
-        long time = calls.taken();
+        long time = calls.acceptedTime();
         for (int i = 0; i < 500_000; i++) {
             assertThat(calls.isNew(time, i)).isTrue();
         }

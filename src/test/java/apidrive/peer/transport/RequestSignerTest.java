@@ -36,7 +36,7 @@ class RequestSignerTest {
             Map<String, String> fields = call(signer("net", key, SENDER));
             RequestSigner other = signer("net", key, RECEIVER);
             assertThat(other.sender(fields::get)).isEqualTo(SENDER.id());
-            RequestSigner.Opened call = other.open(PATH, fields::get);
+            RequestSigner.VerifiedCall call = other.verify(PATH, fields::get);
             assertThat(call.sender()).isEqualTo(SENDER.id());
             call.check(BODY);
             assertThatThrownBy(() -> call.check(new byte[8])).hasMessageContaining("not the one that was signed");
@@ -79,7 +79,7 @@ class RequestSignerTest {
         Map<String, String> fields = call(sender);
         Map<String, String> another = call(signer("net", KEY, NodeKey.generate(new SecureRandom())));
 
-        assertThatThrownBy(() -> receiver.open("/api/peer/y", fields::get)).hasMessageContaining("signed");
+        assertThatThrownBy(() -> receiver.verify("/api/peer/y", fields::get)).hasMessageContaining("signed");
         for (String name : List.of(RequestSigner.SENDER, RequestSigner.NONCE, RequestSigner.PROOF)) {
             assertRefused(Problem.WRONG_NETWORK_KEY, receiver, with(fields, name, another.get(name)));
         }
@@ -91,27 +91,27 @@ class RequestSignerTest {
         assertRefused(Problem.WRONG_NETWORK_KEY, signer("net", Optional.empty(), RECEIVER), fields);
         assertRefused(Problem.WRONG_NETWORK_KEY, signer("net", Optional.of("another".getBytes(US_ASCII)), RECEIVER),
                 fields);
-        assertThat(receiver.open(PATH, fields::get).sender()).as("unchanged").isEqualTo(SENDER.id());
+        assertThat(receiver.verify(PATH, fields::get).sender()).as("unchanged").isEqualTo(SENDER.id());
     }
 
     @Test
     void refuses_replayed_and_stale_calls_with_a_retry_time() {
         Map<String, String> fields = call(sender);
-        receiver.open(PATH, fields::get);
+        receiver.verify(PATH, fields::get);
         assertRefused(Problem.REPEATED_CALL, receiver, fields);
         assertRefused(Problem.REPEATED_CALL, receiver, call(sender, NOON.plusSeconds(60)));
         // perhaps before a restart
         assertRefused(Problem.REPEATED_CALL, receiver, call(sender, NOON.plusSeconds(29)));
 
         Map<String, String> late = call(sender, NOON.minus(Duration.ofDays(3)));
-        assertThatThrownBy(() -> receiver.open(PATH, late::get))
+        assertThatThrownBy(() -> receiver.verify(PATH, late::get))
                 .isInstanceOfSatisfying(ProblemException.class, refused -> {
             String proof = late.get(RequestSigner.PROOF);
-            assertThat(sender.timeOfRefusal(proof, refused.headers()::get).orElseThrow())
+            assertThat(sender.retryTime(proof, refused.headers()::get).orElseThrow())
                     .isGreaterThanOrEqualTo(NOON.toEpochMilli());
-            assertThat(sender.timeOfRefusal(proof, with(refused.headers(), RequestSigner.TIME, "1")::get))
+            assertThat(sender.retryTime(proof, with(refused.headers(), RequestSigner.TIME, "1")::get))
                     .as("changed").isEmpty();
-            assertThat(sender.timeOfRefusal(fields.get(RequestSigner.PROOF), refused.headers()::get))
+            assertThat(sender.retryTime(fields.get(RequestSigner.PROOF), refused.headers()::get))
                     .as("of another call").isEmpty();
         });
     }
@@ -123,10 +123,10 @@ class RequestSignerTest {
         String proof = receiver.answerProof(call, List.of(ByteBuffer.wrap(BODY))).orElseThrow();
 
         assertThat(another).as("the same call twice").isNotEqualTo(call);
-        assertThat(sender.isProven(call, BODY, proof)).isTrue();
-        assertThat(sender.isProven(another, BODY, proof)).isFalse();
-        assertThat(sender.isProven(call, new byte[0], proof)).isFalse();
-        assertThat(sender.isProven(call, BODY, null)).isFalse();
+        assertThat(sender.isAuthentic(call, BODY, proof)).isTrue();
+        assertThat(sender.isAuthentic(another, BODY, proof)).isFalse();
+        assertThat(sender.isAuthentic(call, new byte[0], proof)).isFalse();
+        assertThat(sender.isAuthentic(call, BODY, null)).isFalse();
         assertThat(signer("net", Optional.empty(), SENDER).answerProof("", List.of(ByteBuffer.wrap(BODY)))).isEmpty();
     }
 
@@ -139,7 +139,7 @@ class RequestSignerTest {
     }
 
     private static Map<String, String> call(RequestSigner sender, Instant time) {
-        return sender.seal(PATH, Optional.of(RECEIVER.id()), time.toEpochMilli(),
+        return sender.sign(PATH, Optional.of(RECEIVER.id()), time.toEpochMilli(),
                 RequestSigner.digest(List.of(ByteBuffer.wrap(BODY))));
     }
 
@@ -152,7 +152,7 @@ class RequestSignerTest {
     private static void assertRefused(Problem problem, RequestSigner receiver, Map<String, String> fields) {
         assertThatThrownBy(() -> {
             receiver.sender(fields::get);
-            receiver.open(PATH, fields::get);
+            receiver.verify(PATH, fields::get);
         }).isInstanceOfSatisfying(ProblemException.class, refusal -> assertThat(refusal.problem()).isEqualTo(problem));
     }
 }

@@ -66,7 +66,7 @@ class HedgedReaderTest {
         Map<NodeId, Integer> first = new HashMap<>();
         for (int i = 0; i < 300; i++) {
             called.clear();
-            reader.look(CHUNK.id());
+            reader.peek(CHUNK.id());
             runCalls();
             first.merge(called.get(0), 1, Integer::sum);
         }
@@ -116,7 +116,7 @@ class HedgedReaderTest {
         broken.add(ranking.get(4));
         assertNotReady(reader.fetch(CHUNK.id()));
         broken.clear();
-        network.away.add(ranking.get(0));
+        network.unreachable.add(ranking.get(0));
         assertNotReady(reader.fetch(CHUNK.id()));
     }
 
@@ -183,7 +183,7 @@ class HedgedReaderTest {
                 throw Problem.PEER_FAILED.because("broken");
             }
             return nodesWithChunk.contains(node) && ((Collection<?>) arguments[0]).contains(CHUNK.id())
-                    ? Map.of(CHUNK.id(), Replica.ofKept(CHUNK, 3, Duration.ofDays(1))) : Map.of();
+                    ? Map.of(CHUNK.id(), Replica.ofStored(CHUNK, 3, Duration.ofDays(1))) : Map.of();
         });
     }
 }

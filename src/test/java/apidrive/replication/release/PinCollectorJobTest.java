@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import apidrive.chunk.Lease;
 import apidrive.chunk.MemoryChunkStore;
 import apidrive.chunk.Put;
-import apidrive.replication.Parts;
+import apidrive.replication.Buffers;
 import apidrive.replication.SmallNetwork;
 import apidrive.replication.replica.ClusterView;
 import apidrive.replication.replica.LocalReplicaStore;
@@ -71,9 +71,9 @@ class PinCollectorJobTest {
         round(30);
         assertThat(calls).isEqualTo(2);
 
-        network.away.add(OWNER);
+        network.unreachable.add(OWNER);
         round(31);
-        network.away.clear();
+        network.unreachable.clear();
         round(31);
         assertThat(calls).isEqualTo(3);
 
@@ -89,7 +89,7 @@ class PinCollectorJobTest {
 
     @Test
     void only_open_networks_release_the_pins_of_silent_owners() {
-        network.away.add(OWNER);
+        network.unreachable.add(OWNER);
         round(0);
         round(1_000);
         assertThat(released()).isEmpty();
@@ -102,14 +102,14 @@ class PinCollectorJobTest {
     @Test
     void counts_only_the_last_absence_of_an_owner() {
         network.isClosed = false;
-        network.away.add(OWNER);
+        network.unreachable.add(OWNER);
         round(0);
-        network.away.clear();
+        network.unreachable.clear();
         failures = 100;
         round(59);
         assertThat(released()).as("the owner is up, but too busy to answer").isEmpty();
 
-        network.away.add(OWNER);
+        network.unreachable.add(OWNER);
         round(61);
         round(120);
         assertThat(released()).isEmpty();
@@ -120,12 +120,12 @@ class PinCollectorJobTest {
     @Test
     void ignores_an_absence_while_the_owner_had_no_pins() {
         network.isClosed = false;
-        network.away.add(OWNER);
+        network.unreachable.add(OWNER);
         round(0);
-        here.release(here.held(List.of(CHUNK.id()), NOON));
-        network.away.clear();
+        here.release(here.find(List.of(CHUNK.id()), NOON));
+        network.unreachable.clear();
         round(1);
-        network.away.add(OWNER);
+        network.unreachable.add(OWNER);
         store();
         round(61);
 
@@ -162,7 +162,7 @@ class PinCollectorJobTest {
             if (failures-- > 0) {
                 throw PEER_FAILED.because("simulated");
             }
-            return Parts.joined(route.answer(owner, SmallNetwork.SELF, Parts.joined(body)));
+            return Buffers.join(route.answer(owner, SmallNetwork.SELF, Buffers.join(body)));
         });
         return new PinCollectorJob(network, peers, here.owners(), releaseJob(here, network), () -> hasMissedRelease);
     }

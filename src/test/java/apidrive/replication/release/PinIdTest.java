@@ -19,10 +19,10 @@ class PinIdTest {
             UUID pin = PinId.create(OWNER);
             assertThat(pin.version()).isEqualTo(8);
             assertThat(pin.variant()).isEqualTo(2);
-            assertThat(PinId.isOf(pin, OWNER)).isTrue();
+            assertThat(PinId.isOwnedBy(pin, OWNER)).isTrue();
             created.add(pin);
         }
         assertThat(created).hasSize(10_000);
-        assertThat(PinId.isOf(UUID.randomUUID(), OWNER)).isFalse();
+        assertThat(PinId.isOwnedBy(UUID.randomUUID(), OWNER)).isFalse();
     }
 }

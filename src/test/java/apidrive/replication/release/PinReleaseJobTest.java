@@ -28,7 +28,7 @@ class PinReleaseJobTest {
 
     @BeforeEach
     void delete() {
-        network.away.addAll(network.ranking());
+        network.unreachable.addAll(network.ranking());
         releases.schedule(List.of(PIN), NOON.plus(WINDOW));
     }
 

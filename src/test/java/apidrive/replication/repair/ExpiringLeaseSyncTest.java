@@ -39,7 +39,7 @@ class ExpiringLeaseSyncTest {
     private final List<NodeId> replicas = network.ranking().subList(0, 3);
     private final MemoryChunkStore store = new MemoryChunkStore(10);
     private final ChunkService service = new ChunkService(store, store, new MemoryBlockList(), () -> NOON, MONTH,
-            new ChunkService.Bounds(1, 10, Duration.ofSeconds(5), 1, 1, 10, 1_000_000), new SimpleMeterRegistry());
+            new ChunkService.Limits(1, 10, Duration.ofSeconds(5), 1, 1, 10, 1_000_000), new SimpleMeterRegistry());
     private final LocalReplicaStore replicaStore = new LocalReplicaStore(service, network, new MemoryHealQueue(), null,
             MONTH, () -> NOON);
     private final Map<NodeId, List<LeaseInfo>> sent = new HashMap<>();
@@ -53,22 +53,22 @@ class ExpiringLeaseSyncTest {
 
     @Test
     void sends_a_late_renewal_to_every_replica_once() {
-        keep(Duration.ofDays(2));
+        storeCopy(Duration.ofDays(2));
         service.retrieve(CHUNK.id());
         service.renewals().step(NOON);
-        sync.tell(NOON);
+        sync.send(NOON);
 
         assertThat(sent).containsOnlyKeys(replicas)
                 .allSatisfy((node, leases) -> assertThat(leases).containsExactly(RENEWED));
-        sync.tell(NOON);
+        sync.send(NOON);
         assertThat(sent).as("once").allSatisfy((node, leases) -> assertThat(leases).hasSize(1));
     }
 
     @Test
     void sends_a_late_renewal_caused_by_a_remote_read() {
-        keep(Duration.ofDays(2));
+        storeCopy(Duration.ofDays(2));
         replicaStore.fetch(List.of(CHUNK.id()), true);
-        sync.tell(NOON);
+        sync.send(NOON);
 
         assertThat(sent).containsOnlyKeys(replicas)
                 .allSatisfy((node, leases) -> assertThat(leases).containsExactly(RENEWED));
@@ -76,33 +76,33 @@ class ExpiringLeaseSyncTest {
 
     @Test
     void leaves_early_renewals_to_the_regular_sync() {
-        keep(Duration.ofDays(4));
+        storeCopy(Duration.ofDays(4));
         replicaStore.fetch(List.of(CHUNK.id()), true);
-        sync.tell(NOON);
-        keep(Duration.ofDays(4));
+        sync.send(NOON);
+        storeCopy(Duration.ofDays(4));
         service.retrieve(CHUNK.id());
         service.renewals().step(NOON);
-        sync.tell(NOON);
+        sync.send(NOON);
 
         assertThat(sent).isEmpty();
     }
 
     @Test
     void retries_failed_replicas_and_skips_unreachable_ones() {
-        keep(Duration.ofDays(2));
+        storeCopy(Duration.ofDays(2));
         broken.add(replicas.get(0));
-        network.away.add(replicas.get(1));
+        network.unreachable.add(replicas.get(1));
         replicaStore.fetch(List.of(CHUNK.id()), true);
-        sync.tell(NOON);
+        sync.send(NOON);
         assertThat(sent).containsOnlyKeys(replicas.get(2));
 
         broken.clear();
-        sync.tell(NOON);
+        sync.send(NOON);
         assertThat(sent).containsOnlyKeys(replicas.get(0), replicas.get(2));
     }
 
-    private void keep(Duration left) {
-        assertThat(service.keep(Put.copy(CHUNK, 3, NOON.plus(left), Set.of())).join().refusal()).isEmpty();
+    private void storeCopy(Duration left) {
+        assertThat(service.store(Put.copy(CHUNK, 3, NOON.plus(left), Set.of())).join().refusal()).isEmpty();
     }
 
     private ReplicaStore replicaStore(NodeId node) {

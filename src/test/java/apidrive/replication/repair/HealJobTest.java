@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
+import apidrive.batch.Throttle;
 import apidrive.chunk.Lease;
 import apidrive.chunk.LocalChunks;
 import apidrive.chunk.MemoryChunkStore;
@@ -38,7 +39,7 @@ class HealJobTest {
             new Class<?>[] {LocalChunks.class},
             (proxy, method, arguments) -> store);
     private final HealJob heal = new HealJob(network, this::replicaStore, own, queue, MONTH,
-            new RepairThrottle(1e9, () -> Double.NaN));
+            new Throttle(1e9, () -> Double.NaN));
 
     @Test
     void sends_a_longer_lease_to_an_existing_replica() {
@@ -66,15 +67,15 @@ class HealJobTest {
 
     private void heal() {
         store.put(List.of(Put.leased(CHUNK, 3, List.of())), MONTH.from(NOON));
-        queue.add(List.of(new HealQueue.Need(CHUNK.id(), target, Set.of())), NOON);
+        queue.add(List.of(new HealQueue.Hint(CHUNK.id(), target, Set.of())), NOON);
         heal.step(NOON);
-        assertThat(queue.backlog(NOON).needs()).isZero();
+        assertThat(queue.backlog(NOON).hints()).isZero();
     }
 
     private ReplicaStore replicaStore(NodeId node) {
         return (ReplicaStore) Proxy.newProxyInstance(ReplicaStore.class.getClassLoader(),
                 new Class<?>[] {ReplicaStore.class}, (proxy, method, arguments) -> {
-            if (method.getName().equals("held")) {
+            if (method.getName().equals("leases")) {
                 return List.of(remoteLease);
             }
             assertThat(method.getName()).isEqualTo("renew");

@@ -33,7 +33,7 @@ class SyncJobTest {
     private final SmallNetwork network = new SmallNetwork();
     private final MemoryChunkStore store = new MemoryChunkStore(10);
     private final ChunkService service = new ChunkService(store, store, new MemoryBlockList(), () -> NOON, MONTH,
-            new ChunkService.Bounds(1, 10, Duration.ofSeconds(5), 1, 1, 10, 1_000_000), new SimpleMeterRegistry());
+            new ChunkService.Limits(1, 10, Duration.ofSeconds(5), 1, 1, 10, 1_000_000), new SimpleMeterRegistry());
     private final Set<NodeId> listed = new TreeSet<>();
 
     @AfterEach
@@ -43,7 +43,7 @@ class SyncJobTest {
 
     @Test
     void compares_all_leases_within_two_days_despite_daily_restarts() {
-        service.keep(Put.leased(Chunk.of(new byte[] {1}), 3, List.of())).join();
+        service.store(Put.leased(Chunk.of(new byte[] {1}), 3, List.of())).join();
         run(NOON, Duration.ofDays(1).minusMinutes(1));
         run(NOON.plus(Duration.ofDays(1)), Duration.ofDays(1).minusMinutes(1));
 

@@ -11,7 +11,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 
 import apidrive.replication.replica.HealQueue.Backlog;
-import apidrive.replication.replica.HealQueue.Need;
+import apidrive.replication.replica.HealQueue.Hint;
 import apidrive.replication.replica.HealQueue.Task;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Digest;
@@ -41,46 +41,46 @@ public abstract class HealQueueContract {
     void returns_a_task_with_its_sources_and_attempts() {
         queue.add(List.of(need("a", NEAR, FAR, node(3))), NOON);
 
-        assertThat(queue.take(NOON, 10, CLAIM)).containsExactly(new Task(need("a", NEAR, FAR, node(3)), 1));
+        assertThat(queue.claim(NOON, 10, CLAIM)).containsExactly(new Task(need("a", NEAR, FAR, node(3)), 1));
     }
 
     @Test
     void a_task_is_due_again_when_its_claim_expires() {
         queue.add(List.of(need("a", NEAR)), NOON);
-        queue.take(NOON, 10, CLAIM);
+        queue.claim(NOON, 10, CLAIM);
 
-        assertThat(queue.take(NOON.plus(CLAIM).minusSeconds(1), 10, CLAIM)).isEmpty();
-        assertThat(queue.take(NOON.plus(CLAIM), 10, CLAIM)).extracting(Task::attempts).containsExactly(2);
+        assertThat(queue.claim(NOON.plus(CLAIM).minusSeconds(1), 10, CLAIM)).isEmpty();
+        assertThat(queue.claim(NOON.plus(CLAIM), 10, CLAIM)).extracting(Task::attempts).containsExactly(2);
     }
 
     @Test
     void completing_a_task_leaves_those_of_other_nodes() {
         queue.add(List.of(need("a", NEAR), need("a", FAR)), NOON);
-        queue.done(List.of(need("a", NEAR), need("never", FAR)));
+        queue.remove(List.of(need("a", NEAR), need("never", FAR)));
 
-        assertThat(queue.take(NOON, 10, CLAIM)).extracting(Task::need).containsExactly(need("a", FAR));
+        assertThat(queue.claim(NOON, 10, CLAIM)).extracting(Task::hint).containsExactly(need("a", FAR));
     }
 
     @Test
     void a_failed_task_is_postponed_and_counted() {
         queue.add(List.of(need("a", NEAR), need("b", NEAR)), NOON);
-        queue.take(NOON, 10, CLAIM);
-        queue.failed(List.of(need("a", NEAR), need("never", NEAR)), "e".repeat(1_000), NOON.plusSeconds(60));
+        queue.claim(NOON, 10, CLAIM);
+        queue.retryLater(List.of(need("a", NEAR), need("never", NEAR)), "e".repeat(1_000), NOON.plusSeconds(60));
 
-        assertThat(queue.take(NOON.plusSeconds(59), 10, CLAIM)).isEmpty();
+        assertThat(queue.claim(NOON.plusSeconds(59), 10, CLAIM)).isEmpty();
         assertThat(queue.backlog(NOON)).isEqualTo(new Backlog(2, 2, 1, Duration.ZERO));
-        assertThat(queue.take(NOON.plusSeconds(60), 10, CLAIM)).containsExactly(new Task(need("a", NEAR), 2));
+        assertThat(queue.claim(NOON.plusSeconds(60), 10, CLAIM)).containsExactly(new Task(need("a", NEAR), 2));
     }
 
     @Test
     void brings_forward_tasks_postponed_by_a_wrong_clock() {
         queue.add(List.of(need("a", NEAR), need("b", NEAR)), NOON);
-        queue.failed(List.of(need("a", NEAR)), "away", NOON.plus(Duration.ofDays(3)));
-        queue.hasten(NOON.plusSeconds(60));
+        queue.retryLater(List.of(need("a", NEAR)), "away", NOON.plus(Duration.ofDays(3)));
+        queue.expedite(NOON.plusSeconds(60));
 
-        assertThat(queue.take(NOON.plusSeconds(59), 10, CLAIM)).extracting(Task::need)
+        assertThat(queue.claim(NOON.plusSeconds(59), 10, CLAIM)).extracting(Task::hint)
                 .containsExactly(need("b", NEAR));
-        assertThat(queue.take(NOON.plusSeconds(60), 10, CLAIM)).extracting(Task::need)
+        assertThat(queue.claim(NOON.plusSeconds(60), 10, CLAIM)).extracting(Task::hint)
                 .containsExactly(need("a", NEAR));
     }
 
@@ -94,29 +94,29 @@ public abstract class HealQueueContract {
         queue.add(List.of(need("many", NEAR, many)), NOON);
         Instant later = NOON.plusSeconds(10);
 
-        assertThat(queue.take(later, 3, CLAIM)).extracting(task -> task.need().chunk())
+        assertThat(queue.claim(later, 3, CLAIM)).extracting(task -> task.hint().chunk())
                 .containsExactly(id("none"), id("none, later"), id("one"));
-        assertThat(queue.take(later, 3, CLAIM)).extracting(task -> task.need().chunk())
+        assertThat(queue.claim(later, 3, CLAIM)).extracting(task -> task.hint().chunk())
                 .containsExactly(id("two"), id("many"));
-        assertThat(queue.take(later, 3, CLAIM)).isEmpty();
+        assertThat(queue.claim(later, 3, CLAIM)).isEmpty();
     }
 
     @Test
     void does_not_list_this_node_as_a_source() {
         queue.add(List.of(need("a", NEAR, SELF, FAR), need("b", NEAR, SELF)), NOON);
 
-        assertThat(queue.take(NOON, 10, CLAIM)).extracting(Task::need)
+        assertThat(queue.claim(NOON, 10, CLAIM)).extracting(Task::hint)
                 .containsExactly(need("b", NEAR), need("a", NEAR, FAR));
     }
 
     @Test
     void adding_a_task_again_only_merges_its_sources() {
         queue.add(List.of(need("a", NEAR, node(3))), NOON);
-        queue.take(NOON, 1, CLAIM);
+        queue.claim(NOON, 1, CLAIM);
         queue.add(List.of(need("a", NEAR, node(4)), need("a", NEAR, node(3), node(5))), NOON.plusSeconds(1));
 
-        assertThat(queue.take(NOON.plusSeconds(2), 10, CLAIM)).as("still claimed").isEmpty();
-        assertThat(queue.take(NOON.plus(CLAIM), 10, CLAIM))
+        assertThat(queue.claim(NOON.plusSeconds(2), 10, CLAIM)).as("still claimed").isEmpty();
+        assertThat(queue.claim(NOON.plus(CLAIM), 10, CLAIM))
                 .containsExactly(new Task(need("a", NEAR, node(3), node(4), node(5)), 2));
         assertThat(queue.backlog(NOON.plusSeconds(9))).isEqualTo(new Backlog(1, 1, 0, Duration.ofSeconds(9)));
     }
@@ -133,14 +133,14 @@ public abstract class HealQueueContract {
     @Test
     void accepts_empty_lists() {
         queue.add(List.of(), NOON);
-        queue.done(List.of());
-        queue.failed(List.of(), "nothing", NOON);
+        queue.remove(List.of());
+        queue.retryLater(List.of(), "nothing", NOON);
 
-        assertThat(queue.take(NOON, 10, CLAIM)).isEmpty();
+        assertThat(queue.claim(NOON, 10, CLAIM)).isEmpty();
     }
 
-    static Need need(String chunk, NodeId node, NodeId... sources) {
-        return new Need(id(chunk), node, Set.of(sources));
+    static Hint need(String chunk, NodeId node, NodeId... sources) {
+        return new Hint(id(chunk), node, Set.of(sources));
     }
 
     static NodeId node(int number) {

@@ -42,10 +42,10 @@ class PostgresHealQueueTest extends HealQueueContract {
         Callable<List<HealQueue.Task>> war = () -> {
             HealQueue own = new PostgresHealQueue(new Database(database.runner()), SELF);
             List<HealQueue.Task> taken = new ArrayList<>();
-            for (List<HealQueue.Task> some = own.take(NOON, 17, Duration.ofHours(1)); !some.isEmpty();
-                    some = own.take(NOON, 17, Duration.ofHours(1))) {
+            for (List<HealQueue.Task> some = own.claim(NOON, 17, Duration.ofHours(1)); !some.isEmpty();
+                    some = own.claim(NOON, 17, Duration.ofHours(1))) {
                 taken.addAll(some);
-                own.done(some.stream().map(HealQueue.Task::need).limit(5).toList());
+                own.remove(some.stream().map(HealQueue.Task::hint).limit(5).toList());
             }
             return taken;
         };
@@ -79,10 +79,10 @@ class PostgresHealQueueTest extends HealQueueContract {
     /** Adds tasks, then claims, postpones and completes up to 100; returns how many it claimed. */
     private static int process(HealQueue queue, int added) {
         queue.add(IntStream.range(0, added).mapToObj(i -> need("new " + i, node(0), node(9))).toList(), NOON);
-        List<HealQueue.Need> taken = queue.take(NOON, 100, Duration.ofHours(1)).stream()
-                .map(HealQueue.Task::need).toList();
-        queue.failed(taken, "away", NOON);
-        queue.done(taken);
+        List<HealQueue.Hint> taken = queue.claim(NOON, 100, Duration.ofHours(1)).stream()
+                .map(HealQueue.Task::hint).toList();
+        queue.retryLater(taken, "away", NOON);
+        queue.remove(taken);
         return taken.size();
     }
 

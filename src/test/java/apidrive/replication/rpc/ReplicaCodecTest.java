@@ -23,7 +23,7 @@ import apidrive.manifest.ObjectDigests;
 import apidrive.manifest.StoredObject;
 import apidrive.problem.Problem;
 import apidrive.problem.ProblemException;
-import apidrive.replication.Parts;
+import apidrive.replication.Buffers;
 import apidrive.replication.release.PinId;
 import apidrive.replication.replica.HintAck;
 import apidrive.replication.replica.LeaseInfo;
@@ -52,9 +52,9 @@ class ReplicaCodecTest {
         StoredObject object = new StoredObject(root.digest(), 300,
                 ObjectDigests.of(new byte[20], new byte[32], new byte[64]),
                 new Label("text/plain; charset=utf-8", Optional.of("ä b.txt")));
-        Replica kept = Replica.ofKept(root, 3, Duration.ofDays(30)).with(Set.of(uuid(), uuid()), Optional.of(object));
+        Replica kept = Replica.ofStored(root, 3, Duration.ofDays(30)).with(Set.of(uuid(), uuid()), Optional.of(object));
         Replica fresh = fresh(chunk(65_536), Duration.ofSeconds(1), List.of(new NodeId(uuid()), new NodeId(uuid())));
-        byte[] body = Parts.joined(new ReplicaEncoder().number(2).replica(kept).replica(fresh).parts());
+        byte[] body = Buffers.join(new ReplicaEncoder().number(2).replica(kept).replica(fresh).parts());
 
         List<Replica> read = new ReplicaDecoder(body).replicas(2);
         assertThat(read).hasSize(2);
@@ -76,31 +76,31 @@ class ReplicaCodecTest {
                 new Summary(new IdPrefix(BITS, 1023), 3, Long.MAX_VALUE >>> 1, Long.MIN_VALUE));
         List<Optional<Problem>> answers = List.of(Optional.empty(), Optional.of(Problem.NO_FREE_SLOT));
         ReplicaDecoder reader =
-                new ReplicaDecoder(Parts.joined(new ReplicaEncoder().flag(true).ids(ids).leased(leased).made(made)
+                new ReplicaDecoder(Buffers.join(new ReplicaEncoder().flag(true).ids(ids).leases(leased).hintAcks(made)
                 .prefixes(prefixes).summaries(summaries).answers(answers).blocks(blocks).parts()));
 
         assertThat(reader.flag()).isTrue();
         assertThat(reader.ids(2)).isEqualTo(ids);
-        assertThat(reader.leased(2)).isEqualTo(leased);
-        assertThat(reader.made(1)).isEqualTo(made);
+        assertThat(reader.leases(2)).isEqualTo(leased);
+        assertThat(reader.hintAcks(1)).isEqualTo(made);
         assertThat(reader.prefixes()).isEqualTo(prefixes);
         assertThat(reader.summaries(BITS)).isEqualTo(summaries);
         assertThat(reader.answers(2)).isEqualTo(answers);
         assertThat(reader.blocks(2)).isEqualTo(blocks);
-        reader.end();
+        reader.requireEnd();
     }
 
     @Test
     void encodes_an_expired_lease_as_zero() {
-        byte[] body = Parts.joined(new ReplicaEncoder()
-                .leased(List.of(new LeaseInfo(new ChunkId(uuid()), 3, Duration.ofSeconds(-7)))).parts());
+        byte[] body = Buffers.join(new ReplicaEncoder()
+                .leases(List.of(new LeaseInfo(new ChunkId(uuid()), 3, Duration.ofSeconds(-7)))).parts());
 
-        assertThat(new ReplicaDecoder(body).leased(1).get(0).left()).isZero();
+        assertThat(new ReplicaDecoder(body).leases(1).get(0).remaining()).isZero();
     }
 
     @Test
     void refuses_unknown_versions_excess_items_and_trailing_bytes() {
-        byte[] body = Parts.joined(new ReplicaEncoder()
+        byte[] body = Buffers.join(new ReplicaEncoder()
                 .ids(List.of(new ChunkId(uuid()), new ChunkId(uuid()))).parts());
         byte[] later = body.clone();
         later[0] = 2;
@@ -111,14 +111,14 @@ class ReplicaCodecTest {
         assertMalformed(() -> {
             ReplicaDecoder reader = new ReplicaDecoder(Arrays.copyOf(body, body.length + 1));
             reader.ids(2);
-            reader.end();
+            reader.requireEnd();
         });
     }
 
     @Test
     void only_the_owner_of_a_pin_may_release_it() {
         NodeId owner = new NodeId(uuid());
-        byte[] body = Parts.joined(new ReplicaEncoder().pins(List.of(PinId.create(owner), uuid())).parts());
+        byte[] body = Buffers.join(new ReplicaEncoder().pins(List.of(PinId.create(owner), uuid())).parts());
 
         assertThatThrownBy(() -> ReplicaRpc.RELEASE.answer(null, owner, body))
                 .isInstanceOfSatisfying(ProblemException.class,
@@ -131,27 +131,27 @@ class ReplicaCodecTest {
         List<Consumer<byte[]>> readers = List.of(
                 body -> new ReplicaDecoder(body).replicas(ReplicaStore.MAX_CHUNKS),
                 body -> new ReplicaDecoder(body).ids(ReplicaStore.MAX_IDS),
-                body -> new ReplicaDecoder(body).leased(ReplicaStore.MAX_IDS),
-                body -> new ReplicaDecoder(body).pinned(ReplicaStore.MAX_IDS),
+                body -> new ReplicaDecoder(body).leases(ReplicaStore.MAX_IDS),
+                body -> new ReplicaDecoder(body).pinsByChunk(ReplicaStore.MAX_IDS),
                 body -> new ReplicaDecoder(body).blocks(ReplicaStore.MAX_IDS),
                 body -> new ReplicaDecoder(body).prefixes(),
                 body -> new ReplicaDecoder(body).summaries(BITS),
                 body -> new ReplicaDecoder(body).answers(ReplicaStore.MAX_CHUNKS));
-        bodies.add(Parts.joined(new ReplicaEncoder().number(2)
-                .replica(Replica.ofKept(chunk(50), 3, Duration.ofDays(1)))
+        bodies.add(Buffers.join(new ReplicaEncoder().number(2)
+                .replica(Replica.ofStored(chunk(50), 3, Duration.ofDays(1)))
                 .replica(fresh(chunk(10), Duration.ofDays(1), List.of(new NodeId(uuid())))).parts()));
-        bodies.add(Parts.joined(new ReplicaEncoder().ids(List.of(new ChunkId(uuid()), new ChunkId(uuid()))).parts()));
-        bodies.add(Parts.joined(new ReplicaEncoder()
-                .leased(List.of(new LeaseInfo(new ChunkId(uuid()), 3, Duration.ofDays(9)))).parts()));
-        bodies.add(Parts.joined(new ReplicaEncoder()
+        bodies.add(Buffers.join(new ReplicaEncoder().ids(List.of(new ChunkId(uuid()), new ChunkId(uuid()))).parts()));
+        bodies.add(Buffers.join(new ReplicaEncoder()
+                .leases(List.of(new LeaseInfo(new ChunkId(uuid()), 3, Duration.ofDays(9)))).parts()));
+        bodies.add(Buffers.join(new ReplicaEncoder()
                 .blocks(List.of(new BlockList.Entry(new ChunkId(uuid()), 7, true))).parts()));
-        bodies.add(Parts.joined(new ReplicaEncoder()
-                .pinned(Map.of(new ChunkId(uuid()), Set.of(uuid(), uuid()))).parts()));
-        bodies.add(Parts.joined(new ReplicaEncoder()
+        bodies.add(Buffers.join(new ReplicaEncoder()
+                .pinsByChunk(Map.of(new ChunkId(uuid()), Set.of(uuid(), uuid()))).parts()));
+        bodies.add(Buffers.join(new ReplicaEncoder()
                 .prefixes(List.of(new IdPrefix(20, 77), new IdPrefix(3, 1))).parts()));
-        bodies.add(Parts.joined(new ReplicaEncoder()
+        bodies.add(Buffers.join(new ReplicaEncoder()
                 .summaries(List.of(new Summary(new IdPrefix(BITS, 3), 2, 7, -5))).parts()));
-        bodies.add(Parts.joined(new ReplicaEncoder()
+        bodies.add(Buffers.join(new ReplicaEncoder()
                 .answers(List.of(Optional.empty(), Optional.of(Problem.BUSY))).parts()));
         com.sun.management.ThreadMXBean threads =
                 (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -202,9 +202,9 @@ class ReplicaCodecTest {
     private static void assertSameReplica(Replica read, Replica written) {
         assertThat(read.chunk().data()).isEqualTo(written.chunk().data());
         assertThat(read.copies()).isEqualTo(written.copies());
-        assertThat(read.left()).isEqualTo(written.left());
+        assertThat(read.remaining()).isEqualTo(written.remaining());
         assertThat(read.isFresh()).isEqualTo(written.isFresh());
-        assertThat(read.owed()).isEqualTo(written.owed());
+        assertThat(read.hints()).isEqualTo(written.hints());
         assertThat(read.pins()).isEqualTo(written.pins());
     }
 

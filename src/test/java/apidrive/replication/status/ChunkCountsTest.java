@@ -103,13 +103,13 @@ class ChunkCountsTest {
                 + "'2026-03-01Z', '2026-03-02Z', 1, 1, sha256(''), 3 FROM generate_series(1, 3500) AS i");
 
         assertThat(count(20)).hasSize(3_500).allMatch(group -> group.chunks() == 1)
-                .extracting(group -> group.part().value())
+                .extracting(group -> group.partition().value())
                 .doesNotHaveDuplicates();
         assertThat(count(4)).containsExactly(group(0, Set.of(), Set.of(), 3, 3_500));
     }
 
     private List<ChunkCounts.Group> count(int bits) {
-        return new ChunkCounts(new Database(database.runner()), SELF).tell(bits, NOON, GroupCollector::new).groups;
+        return new ChunkCounts(new Database(database.runner()), SELF).scan(bits, NOON, GroupCollector::new).groups;
     }
 
     private static ChunkCounts.Group group(int part, Set<NodeId> nodes, Set<NodeId> sources, Integer copies,

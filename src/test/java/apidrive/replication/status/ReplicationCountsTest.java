@@ -27,7 +27,7 @@ class ReplicationCountsTest {
 
     @Test
     void remaining_replicas_split_the_count_while_others_are_unreachable() {
-        network.away.addAll(replicas.subList(1, 3));
+        network.unreachable.addAll(replicas.subList(1, 3));
         counts.accept(storedChunks(3, 10));
 
         assertThat(counts.lacking()).as("this node and the first replica count 10 together").isEqualTo(5);
@@ -44,7 +44,7 @@ class ReplicationCountsTest {
     @Test
     void no_more_copies_are_wanted_than_there_are_servers() {
         network.size = 1;
-        network.away.addAll(replicas);
+        network.unreachable.addAll(replicas);
         counts.accept(storedChunks(3, 10));
 
         assertThat(counts.lacking()).isZero();

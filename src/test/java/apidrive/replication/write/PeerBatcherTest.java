@@ -114,11 +114,11 @@ class PeerBatcherTest {
     @Test
     void sends_a_background_copy_once_it_becomes_urgent() {
         CompletableFuture<Optional<Problem>> result = batcher.send(NEAR, replica(0), false);
-        batcher.hasten(FAR);
+        batcher.flush(FAR);
         runCalls();
         assertThat(result).isNotDone();
 
-        batcher.hasten(NEAR);
+        batcher.flush(NEAR);
         runCalls();
         assertThat(result).isCompletedWithValue(Optional.empty());
     }
@@ -172,6 +172,6 @@ class PeerBatcherTest {
     }
 
     private static Replica replica(int number) {
-        return Replica.ofKept(Chunk.of(new byte[] {(byte) number}), 3, Duration.ofDays(1));
+        return Replica.ofStored(Chunk.of(new byte[] {(byte) number}), 3, Duration.ofDays(1));
     }
 }

@@ -60,11 +60,11 @@ class ReplicatedWriterTest {
         CompletableFuture<WriteResult> stored = store();
         sendDelayed();
 
-        assertThat(stored).isCompletedWithValueMatching(done -> done.holders().size() == 2);
+        assertThat(stored).isCompletedWithValueMatching(done -> done.replicas().size() == 2);
         assertThat(sent).containsOnlyKeys(first, second, third)
                 .allSatisfy((node, replicas) -> assertThat(replicas).hasSize(1));
-        assertThat(sent.get(first).get(0).owed()).containsExactly(second, third);
-        assertThat(sent.get(second).get(0).owed()).isEmpty();
+        assertThat(sent.get(first).get(0).hints()).containsExactly(second, third);
+        assertThat(sent.get(second).get(0).hints()).isEmpty();
     }
 
     @Test
@@ -80,16 +80,16 @@ class ReplicatedWriterTest {
     void sends_a_delayed_copy_at_once_if_another_fails() {
         broken.add(second);
 
-        assertThat(store()).isCompletedWithValueMatching(done -> done.holders().equals(List.of(first, third)));
+        assertThat(store()).isCompletedWithValueMatching(done -> done.replicas().equals(List.of(first, third)));
     }
 
     @Test
     void moves_hints_to_the_second_replica_if_the_first_fails() {
         broken.add(first);
-        assertThat(store()).isCompletedWithValueMatching(done -> done.holders().equals(List.of(second, third)));
+        assertThat(store()).isCompletedWithValueMatching(done -> done.replicas().equals(List.of(second, third)));
 
         assertThat(sent.get(second)).hasSize(2);
-        assertThat(sent.get(second).get(1).owed()).contains(first).doesNotContain(second);
+        assertThat(sent.get(second).get(1).hints()).contains(first).doesNotContain(second);
         assertThat(sent.get(third)).hasSize(1);
     }
 
@@ -101,7 +101,7 @@ class ReplicatedWriterTest {
 
         assertThat(sent.get(second)).hasSize(2);
         assertThat(sent.get(third)).hasSize(2);
-        assertThat(sent.get(third).get(1).owed()).containsExactly(first);
+        assertThat(sent.get(third).get(1).hints()).containsExactly(first);
     }
 
     @Test
@@ -117,7 +117,7 @@ class ReplicatedWriterTest {
     void removes_the_hints_of_confirmed_copies() {
         store();
         sendDelayed();
-        writer.receipts().step(now);
+        writer.hintAckJob().step(now);
 
         assertThat(hintAcks).containsOnlyKeys(first);
         assertThat(hintAcks.get(first))
@@ -154,7 +154,7 @@ class ReplicatedWriterTest {
             if (method.isDefault()) {
                 return InvocationHandler.invokeDefault(proxy, method, arguments);
             }
-            if (method.getName().equals("made")) {
+            if (method.getName().equals("acknowledgeHints")) {
                 ((List<?>) arguments[0])
                         .forEach(made -> hintAcks.computeIfAbsent(node, one -> new ArrayList<>()).add((HintAck) made));
                 return null;

@@ -100,7 +100,7 @@ record RestAuthRoutes(AuthParts parts) {
             }
             Sessions.Opened unused = parts.passwords().useLink(token, password,
                     parts.authenticator().device(call.request(), Sessions.Kind.BROWSER));
-            parts.sessions().end(owner.account(), unused.secret().id(),
+            parts.sessions().signOut(owner.account(), unused.secret().id(),
                     parts.authenticator().actor(owner, call.request()));
             return done(call, "Password has been reset with the new password.");
         });

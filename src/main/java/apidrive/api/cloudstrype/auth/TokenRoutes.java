@@ -50,7 +50,7 @@ record TokenRoutes(AuthParts parts) {
     void signOut(Call call) {
         Identity identity = call.identity();
         identity.requireAccount();
-        identity.session().ifPresent(id -> parts.sessions().end(identity.account(), id, call.actor()));
+        identity.session().ifPresent(id -> parts.sessions().signOut(identity.account(), id, call.actor()));
         identity.token().ifPresent(id -> parts.credentials().revoke(identity.account(), id, call.actor()));
     }
 

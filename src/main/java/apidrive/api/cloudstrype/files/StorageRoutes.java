@@ -23,7 +23,7 @@ record StorageRoutes(FilesProtocol.Parts parts) {
     private static final long DEFAULT_LEVEL = 1;
     /** Counts the copies besides the first. */
     private static final String REPLICAS = "raid_replicas";
-    private static final List<Integer> REPLICA_COUNTS = IntStream.range(0, DriveRequest.MOST_COPIES).boxed().toList();
+    private static final List<Integer> REPLICA_COUNTS = IntStream.range(0, DriveRequest.MAX_COPIES).boxed().toList();
     /** Cloudstrype's default, which is reported while the network's default gives at least as many. */
     private static final int DEFAULT_COPIES = 2;
 

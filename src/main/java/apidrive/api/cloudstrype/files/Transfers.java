@@ -45,7 +45,7 @@ record Transfers(FilesProtocol.Parts parts) {
     }
 
     private Answer send(Call call, Files.Open file, Label label) {
-        boolean isHarmless = ContentHeaders.isShown(label.plainType()) || label.plainType().equals(Label.OCTETS);
+        boolean isHarmless = ContentHeaders.isSafeInline(label.plainType()) || label.plainType().equals(Label.OCTETS);
         String disposition = Disposition.of(call.query("download").isPresent() || !isHarmless, label.fileName());
         Map<String, String> fields = Map.of("Cache-Control", "private, no-cache, no-transform",
                 "Content-Disposition", disposition.replaceFirst("^inline; ", ""));  // Cloudstrype omits the word

@@ -42,7 +42,7 @@ class CloudstrypeCopiesIT {
             network.stop(3);
             assertThat(ada.get("/api/chunk/" + before).http().body()).isEqualTo(DATA);
             copiesById.put(store(ada, "durability=raid1(4)"), 4);
-            network.startAgain(3);
+            network.restart(3);
 
             awaitCopies(network, copiesById);
         }

@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
  * Removes the hints for confirmed copies in batches, from the heal queue of this node or of a peer. If a crash or a
  * failed call loses some confirmations, {@link apidrive.replication.repair.HealJob} finds that the copies exist.
  */
-final class HintAcks implements Job {
-    private static final Logger LOG = LoggerFactory.getLogger(HintAcks.class);
+final class HintAckJob implements Job {
+    private static final Logger LOG = LoggerFactory.getLogger(HintAckJob.class);
     private static final Duration INTERVAL = Duration.ofMillis(500);
     private static final int BATCH = 2_000;  // small rows per transaction
 
@@ -33,7 +33,7 @@ final class HintAcks implements Job {
     private final ReplicaStores peers;
     private final Map<NodeId, Queue<HintAck>> pending = new ConcurrentHashMap<>();
 
-    HintAcks(NodeId self, HealQueue queue, ReplicaStores peers) {
+    HintAckJob(NodeId self, HealQueue queue, ReplicaStores peers) {
         this.self = self;
         this.queue = queue;
         this.peers = peers;
@@ -61,7 +61,7 @@ final class HintAcks implements Job {
             List<HintAck> batch = batch(entry.getValue());
             hasMore |= batch.size() == BATCH;
             if (!batch.isEmpty()) {
-                strike(entry.getKey(), batch);
+                removeHints(entry.getKey(), batch);
             }
         }
         return hasMore ? Duration.ZERO : INTERVAL;
@@ -75,13 +75,13 @@ final class HintAcks implements Job {
         return batch;
     }
 
-    private void strike(NodeId hintNode, List<HintAck> batch) {
+    private void removeHints(NodeId hintNode, List<HintAck> batch) {
         if (hintNode.equals(self)) {
-            queue.done(batch.stream().map(copy -> new HealQueue.Need(copy.id(), copy.node(), Set.of())).toList());
+            queue.remove(batch.stream().map(copy -> new HealQueue.Hint(copy.id(), copy.node(), Set.of())).toList());
             return;
         }
         try {
-            peers.replicaStore(hintNode).made(batch);
+            peers.replicaStore(hintNode).acknowledgeHints(batch);
         } catch (ProblemException e) {
             LOG.debug("hint acknowledgements lost server={} cause={}", hintNode, e.detail());
         }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.By;
 
 /** The layout and the response headers of the pages. Screenshots go to target/screenshots. */
-class PageLookIT extends PageScene {
+class PageLayoutIT extends PageFixture {
     @ParameterizedTest
     @CsvSource({"wide, light, 1280, 900", "wide, dark, 1280, 900", "phone, light, 390, 844", "phone, dark, 390, 844",
         "small, light, 320, 640"})
@@ -30,7 +30,7 @@ class PageLookIT extends PageScene {
         browser.screenshot(name + "-" + scheme);
         assertFitsAndIsAccessible();
 
-        try (Proxy proxy = new Proxy(node.uri(""))) {
+        try (FaultProxy proxy = new FaultProxy(node.uri(""))) {
             browser.open(proxy.uri("/"));
             Path film = file("Summer film 2026.mp4", 20_000_000, 1);
             Path manifest = browser.put(film);
@@ -40,14 +40,14 @@ class PageLookIT extends PageScene {
             browser.awaitState("failed");
             browser.choose("#get-input", manifest);
             browser.awaitState("ready");
-            proxy.misbehave((exchange, body) -> {
+            proxy.inject((exchange, body) -> {
                 if (exchange.getRequestURI().getPath().contains("/batch/")) {
                     delay(500);
                 }
                 boolean isPart = exchange.getRequestMethod().equals("PATCH");
                 if (isPart) {
                     exchange.getResponseHeaders().set("Retry-After", "30");
-                    Proxy.answer(exchange, 503, new byte[0]);
+                    FaultProxy.answer(exchange, 503, new byte[0]);
                 }
                 return isPart;
             });
@@ -60,7 +60,7 @@ class PageLookIT extends PageScene {
             browser.press("Cancel");
             browser.open(node.uri("/"));  // otherwise the page would keep calling the closed proxy
         }
-        assertThat(browser.complaints()).allMatch(complaint -> complaint.contains("503 (Service Unavailable)"));
+        assertThat(browser.consoleWarnings()).allMatch(complaint -> complaint.contains("503 (Service Unavailable)"));
     }
 
     @Test
@@ -102,7 +102,7 @@ class PageLookIT extends PageScene {
         assertThat(browser.find("h1").getText()).isEqualTo("Page not found");
         browser.screenshot("not-found");
         assertFitsAndIsAccessible();
-        assertThat(browser.complaints()).singleElement(STRING).contains("404");
+        assertThat(browser.consoleWarnings()).singleElement(STRING).contains("404");
         browser.driver.findElement(By.linkText("Go to the start page")).click();
         browser.await("the first page", () -> browser.driver.getCurrentUrl().equals(node.uri("/").toString()));
     }

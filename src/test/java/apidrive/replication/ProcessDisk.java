@@ -26,8 +26,8 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.IdPrefix;
 
 /** One process's access to the disk of its node. Calls may crash the node, and fail once the process has stopped. */
-final class LiveDisk implements LocalChunks {
-    private final Life process;
+final class ProcessDisk implements LocalChunks {
+    private final NodeProcess process;
     private final SimulatedDisk disk;
     private final Lease lease;
     private final World world;
@@ -35,46 +35,46 @@ final class LiveDisk implements LocalChunks {
     private final Inventory listing = new Listing();
     private final Set<ChunkId> late = new TreeSet<>();
 
-    LiveDisk(Life process, SimulatedDisk disk, Lease lease, World world) {
+    ProcessDisk(NodeProcess process, SimulatedDisk disk, Lease lease, World world) {
         this.process = process;
         this.disk = disk;
         this.lease = lease;
         this.world = world;
-        this.blocks = process.mortal(BlockList.class, disk.blocks);
+        this.blocks = process.crashable(BlockList.class, disk.blocks);
     }
 
     @Override
-    public List<CompletableFuture<PutResult>> keep(List<Put> puts) {
-        return puts.stream().map(this::keep).toList();
+    public List<CompletableFuture<PutResult>> store(List<Put> puts) {
+        return puts.stream().map(this::store).toList();
     }
 
     @Override
-    public CompletableFuture<PutResult> keep(Put put) {
-        process.check();
+    public CompletableFuture<PutResult> store(Put put) {
+        process.requireRunning();
         if (disk.blocks.isBlocked(put.chunk().id())) {
             return CompletableFuture.completedFuture(new PutResult(null, Optional.of(CHUNK_BLOCKED)));
         }
         PutResult result = disk.put(put, lease.from(process.node.instant()));
-        process.mayDie();
+        process.maybeCrash();
         return CompletableFuture.completedFuture(result);
     }
 
     @Override
     public Map<ChunkId, GetResult> copies(Collection<ChunkId> ids) {
-        process.check();
+        process.requireRunning();
         Map<ChunkId, GetResult> found = disk.get(ids, process.node.instant());
         found.replaceAll((id, result) -> disk.blocks.isBlocked(id) ? GetResult.refused(CHUNK_BLOCKED) : result);
         return found;
     }
 
     @Override
-    public void renewedLate(Collection<ChunkId> ids) {
+    public void addLateRenewals(Collection<ChunkId> ids) {
         late.addAll(ids);
     }
 
     @Override
-    public List<ChunkId> takeRenewedLate(int limit) {
-        process.check();
+    public List<ChunkId> pollLateRenewals(int limit) {
+        process.requireRunning();
         List<ChunkId> some = late.stream().limit(limit).toList();
         late.removeAll(some);
         return some;
@@ -87,10 +87,10 @@ final class LiveDisk implements LocalChunks {
 
     @Override
     public int release(Collection<InventoryEntry> copies) {
-        process.mayDie();
+        process.maybeCrash();
         for (InventoryEntry copy : copies) {
-            if (disk.chunks.held(List.of(copy.id()), process.node.instant()).contains(copy)) {
-                world.oracle.released(process.node, copy.id());
+            if (disk.chunks.find(List.of(copy.id()), process.node.instant()).contains(copy)) {
+                world.oracle.beforeRelease(process.node, copy.id());
                 disk.forget(List.of(copy.id()));
             }
         }
@@ -115,25 +115,25 @@ final class LiveDisk implements LocalChunks {
     private final class Listing implements Inventory {
         @Override
         public List<Summary> summaries(Collection<IdPrefix> within, int bits, Instant now, Instant settled) {
-            process.check();
+            process.requireRunning();
             return disk.summaries(within, bits, now, settled);
         }
 
         @Override
         public List<InventoryEntry> list(Collection<IdPrefix> within, ChunkId after, int limit, Instant now) {
-            process.check();
-            return disk.sound(disk.chunks.list(within, after, limit, now));
+            process.requireRunning();
+            return disk.intact(disk.chunks.list(within, after, limit, now));
         }
 
         @Override
-        public List<InventoryEntry> held(Collection<ChunkId> ids, Instant now) {
-            process.check();
-            return disk.sound(disk.chunks.held(ids, now));
+        public List<InventoryEntry> find(Collection<ChunkId> ids, Instant now) {
+            process.requireRunning();
+            return disk.intact(disk.chunks.find(ids, now));
         }
 
         @Override
         public Map<ChunkId, Set<UUID>> pins(Collection<ChunkId> ids, UUID after, int limit) {
-            process.check();
+            process.requireRunning();
             return disk.chunks.pins(ids, after, limit);
         }
 
@@ -144,22 +144,22 @@ final class LiveDisk implements LocalChunks {
 
         @Override
         public Set<ChunkId> pin(Map<ChunkId, Set<UUID>> newPins) {
-            process.check();
+            process.requireRunning();
             Set<ChunkId> pinned = disk.chunks.pin(newPins);
-            process.mayDie();
+            process.maybeCrash();
             return pinned;
         }
 
         @Override
-        public void checked(Collection<ChunkId> ids, Instant now) {
-            process.check();
+        public void markVerified(Collection<ChunkId> ids, Instant now) {
+            process.requireRunning();
         }
 
         @Override
         public void merge(Collection<InventoryEntry> leases, Instant now) {
-            process.check();
-            disk.chunks.merge(disk.sound(List.copyOf(leases)), now);
-            process.mayDie();
+            process.requireRunning();
+            disk.chunks.merge(disk.intact(List.copyOf(leases)), now);
+            process.maybeCrash();
         }
 
         @Override

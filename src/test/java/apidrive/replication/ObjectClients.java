@@ -13,7 +13,7 @@ import apidrive.replication.write.WriteConcern;
 import apidrive.wire.Chunk;
 
 /** Clients that store and delete objects, each time at any node that answers. Objects share chunks. */
-final class Owners {
+final class ObjectClients {
     private static final int MAX_OBJECTS = 12;
     private static final int MAX_CHUNKS = 10;
     private static final int MAX_CHUNKS_PER_OBJECT = 4;
@@ -25,7 +25,7 @@ final class Owners {
     private final List<UUID> kept = new ArrayList<>();
     private int stored;
 
-    Owners(World world) {
+    ObjectClients(World world) {
         this.world = world;
         this.timeline = world.timeline;
     }
@@ -48,20 +48,20 @@ final class Owners {
 
     private void store(SimulatedNode at) {
         stored++;
-        Life process = at.process;
+        NodeProcess process = at.process;
         UUID pin = new UUID(PinId.create(at.id).getMostSignificantBits(), timeline.random.nextLong());
         List<Chunk> chunks = new ArrayList<>(CHUNKS);
         Collections.shuffle(chunks, timeline.random);
         List<Chunk> some = chunks.subList(0, 1 + timeline.random.nextInt(MAX_CHUNKS_PER_OBJECT));
-        timeline.tell(name(pin) + " of " + some.stream().map(chunk -> Oracle.name(chunk.id())).toList()
+        timeline.log(name(pin) + " of " + some.stream().map(chunk -> Oracle.name(chunk.id())).toList()
                 + " is stored at " + at);
-        world.pins.storing(pin, at, some);
+        world.pins.onWriteStart(pin, at, some);
         boolean[] isRefused = {false};
         int[] left = {some.size()};
         WriteConcern writeConcern = new WriteConcern(world.copies(), 2);
         some.forEach(chunk -> process.store(chunk, writeConcern, Optional.of(pin)).whenComplete((answer, thrown) -> {
             if (thrown == null) {
-                world.pins.acknowledged(pin, chunk, answer);
+                world.pins.onAcknowledged(pin, chunk, answer);
             }
             isRefused[0] |= thrown != null;
             if (--left[0] == 0) {
@@ -70,20 +70,20 @@ final class Owners {
         }));
     }
 
-    private void stored(Life process, UUID pin, boolean isRefused) {
-        timeline.tell(name(pin) + (isRefused ? " is refused by " : " is kept by ") + process.node);
+    private void stored(NodeProcess process, UUID pin, boolean isRefused) {
+        timeline.log(name(pin) + (isRefused ? " is refused by " : " is kept by ") + process.node);
         if (!isRefused) {
-            process.keep(pin);
-            world.pins.kept(pin);
+            process.commitObject(pin);
+            world.pins.onCommit(pin);
             kept.add(pin);
         } else if (timeline.chance(0.7)) {
             delete(process, pin);
         }
     }
 
-    private void delete(Life process, UUID pin) {
+    private void delete(NodeProcess process, UUID pin) {
         Duration window = timeline.chance(0.5) ? Duration.ZERO : RESTORE_WINDOW;
-        timeline.tell(name(pin) + " is deleted at " + process.node);
+        timeline.log(name(pin) + " is deleted at " + process.node);
         process.delete(pin, window);
         world.oracle.count("objects deleted");
     }
@@ -93,7 +93,7 @@ final class Owners {
         return "object " + pin.toString().substring(24);
     }
 
-    /** Creates chunks that are longer than those of {@link Users}, so the two sets never overlap. */
+    /** Creates chunks that are longer than those of {@link ChunkClients}, so the two sets never overlap. */
     private static List<Chunk> chunks() {
         Random random = new Random(2);
         List<Chunk> chunks = new ArrayList<>();

@@ -15,7 +15,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
 /** An HTTP proxy to a real node, into which a test can inject faults. */
-final class Proxy implements AutoCloseable {
+final class FaultProxy implements AutoCloseable {
     /** Answers or aborts a request instead of the node; returns false to forward it. */
     interface Fault {
         boolean intercept(HttpExchange exchange, byte[] body) throws IOException;
@@ -27,7 +27,7 @@ final class Proxy implements AutoCloseable {
     private final URI node;
     private volatile Fault fault = (exchange, body) -> false;
 
-    Proxy(URI node) {
+    FaultProxy(URI node) {
         this.node = node;
         try {
             server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 100);
@@ -43,7 +43,7 @@ final class Proxy implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + path);
     }
 
-    void misbehave(Fault fault) {
+    void inject(Fault fault) {
         this.fault = fault;
     }
 

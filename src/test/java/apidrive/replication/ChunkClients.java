@@ -10,7 +10,7 @@ import apidrive.replication.write.WriteConcern;
 import apidrive.wire.Chunk;
 
 /** Clients that store, retrieve, renew, block and unblock chunks, each time at a random node. */
-final class Users {
+final class ChunkClients {
     private static final int MAX_BYTES = 40;
     private static final int MAX_CHUNKS = 24;
     private static final List<Chunk> CHUNKS = chunks();
@@ -20,7 +20,7 @@ final class Users {
     private final int chunks;
     private final double blocks;
 
-    Users(World world) {
+    ChunkClients(World world) {
         this.world = world;
         this.timeline = world.timeline;
         this.chunks = 1 + timeline.random.nextInt(MAX_CHUNKS);
@@ -36,7 +36,7 @@ final class Users {
         SimulatedNode at = up.get(timeline.random.nextInt(up.size()));
         Chunk chunk = CHUNKS.get(timeline.random.nextInt(chunks));
         double choice = timeline.random.nextDouble();
-        Life process = at.process;
+        NodeProcess process = at.process;
         process.run(() -> {
             if (choice < blocks) {
                 block(at, chunk);
@@ -45,14 +45,14 @@ final class Users {
             } else if (choice < blocks + (1 - blocks) * 0.9) {
                 retrieve(at, chunk);
             } else if (process.renew(chunk.id())) {
-                timeline.tell(Oracle.name(chunk.id()) + " is renewed at " + at);
-                world.oracle.renewed(chunk);
+                timeline.log(Oracle.name(chunk.id()) + " is renewed at " + at);
+                world.oracle.onRenewal(chunk);
             }
         });
     }
 
     /** Reads each chunk at a random node, and checks that exactly the expected ones are found. */
-    void look(Map<Chunk, Boolean> expected) {
+    void verifyReads(Map<Chunk, Boolean> expected) {
         List<SimulatedNode> up = world.up();
         expected.forEach((chunk, isKept) -> {
             SimulatedNode at = up.get(timeline.random.nextInt(up.size()));
@@ -64,7 +64,7 @@ final class Users {
                             + " was retrieved at " + at
                             + " as " + (thrown != null ? thrown : got.map(Chunk::id)));
                 } else {
-                    world.oracle.retrieved(chunk, got);
+                    world.oracle.onRead(chunk, got);
                 }
             }));
             timeline.run(timeline.millis() + 60_000);
@@ -79,13 +79,13 @@ final class Users {
         WriteConcern writeConcern = new WriteConcern(copies, timeline.chance(0.7) ? 2
                 : 1 + timeline.random.nextInt(copies));
         int promised = Math.min(writeConcern.ack(), at.process.size());
-        timeline.tell(Oracle.name(chunk.id()) + " is stored at " + at + ", " + writeConcern);
-        Oracle.Begun begun = world.oracle.storing(chunk);
+        timeline.log(Oracle.name(chunk.id()) + " is stored at " + at + ", " + writeConcern);
+        Oracle.WriteStart begun = world.oracle.onWriteStart(chunk);
         at.process.store(chunk, writeConcern, Optional.empty()).whenComplete((stored, thrown) -> {
-            timeline.tell(Oracle.name(chunk.id()) + (thrown == null ? " is acknowledged by " + at + ": "
-                    + stored.holders().stream().map(world::node).toList() : " is refused by " + at + ": " + thrown));
+            timeline.log(Oracle.name(chunk.id()) + (thrown == null ? " is acknowledged by " + at + ": "
+                    + stored.replicas().stream().map(world::node).toList() : " is refused by " + at + ": " + thrown));
             if (thrown == null) {
-                world.oracle.acknowledged(chunk, writeConcern, promised, stored, begun);
+                world.oracle.onAcknowledged(chunk, writeConcern, promised, stored, begun);
             }
         });
     }
@@ -93,21 +93,21 @@ final class Users {
     private void retrieve(SimulatedNode at, Chunk chunk) {
         at.process.retrieve(chunk.id()).whenComplete((got, thrown) -> {
             Optional<Chunk> found = thrown == null ? got : Optional.empty();
-            timeline.tell(Oracle.name(chunk.id()) + " is retrieved at " + at + ": "
+            timeline.log(Oracle.name(chunk.id()) + " is retrieved at " + at + ": "
                     + (thrown != null ? thrown : found.isPresent()));
-            world.oracle.retrieved(chunk, found);
+            world.oracle.onRead(chunk, found);
             if (found.isPresent()) {
-                world.oracle.renewed(chunk);
+                world.oracle.onRenewal(chunk);
             }
         });
     }
 
     private void block(SimulatedNode at, Chunk chunk) {
         boolean isBlocked = !at.disk.blocks.isBlocked(chunk.id());
-        timeline.tell(Oracle.name(chunk.id()) + " is " + (isBlocked ? "blocked" : "unblocked") + " at " + at);
-        world.oracle.blocking(chunk);
+        timeline.log(Oracle.name(chunk.id()) + " is " + (isBlocked ? "blocked" : "unblocked") + " at " + at);
+        world.oracle.onBlockChange(chunk);
         at.process.block(chunk.id(), isBlocked);
-        world.oracle.blocking(chunk);
+        world.oracle.onBlockChange(chunk);
     }
 
     private static List<Chunk> chunks() {

@@ -23,7 +23,7 @@ import apidrive.peer.member.SignedAnnouncementPolicy;
 import apidrive.wire.NodeId;
 
 /** One real node without a network. The test acts as its peers and controls the clock. */
-public final class Solo {
+public final class SingleNode {
     static final String NETWORK = "solo";
     static final long PERIOD = SwimSettings.DEFAULT.period().toNanos();
 
@@ -36,14 +36,14 @@ public final class Solo {
     long now;
 
     /** Knows the nodes of these keys, at sequence 1. */
-    public Solo(int key, int... known) {
+    public SingleNode(int key, int... known) {
         this(key, SimNode.profile(key), 0, url -> true, known);
     }
 
-    Solo(int key, Profile profile, long lastSequence, Predicate<URI> mayBeCalled, int... known) {
+    SingleNode(int key, Profile profile, long lastSequence, Predicate<URI> mayBeCalled, int... known) {
         this.key = SimKeys.get(key);
         for (int other : known) {
-            table.announced(announcement(other, 1));
+            table.putAlive(announcement(other, 1));
         }
         AnnouncementPolicy policy = new SignedAnnouncementPolicy(NETWORK, mayBeCalled, rejections);
         LocalMember self = new LocalMember(this.key, NETWORK, profile, lastSequence, table, persisted::add);
@@ -69,17 +69,17 @@ public final class Solo {
     }
 
     /** Delivers a ping from the node with key {@code by} and returns the answer. */
-    public Message.Ack pinged(int by, Rumour... rumours) {
+    public Message.Ack receivePing(int by, Rumour... rumours) {
         byte[] answer = swim.answer(MessageCodec.encode(new Message.Ping(id(by), 1, key.id(), self().sequence(),
                 List.of(rumours))), now);
-        swim.settle(now);
+        swim.admitPending(now);
         return (Message.Ack) MessageCodec.decode(answer);
     }
 
     /** Advances time until the node makes a call. */
     public List<Call> nextCalls() {
         for (int i = 0; i < 400; i++) {
-            List<Call> calls = pass(0.05);
+            List<Call> calls = advance(0.05);
             if (!calls.isEmpty()) {
                 return calls;
             }
@@ -88,7 +88,7 @@ public final class Solo {
     }
 
     /** Advances time in steps too small to count as a pause; returns the node's calls. */
-    List<Call> pass(double periods) {
+    List<Call> advance(double periods) {
         List<Call> calls = new ArrayList<>();
         long end = now + (long) (periods * PERIOD);
         while (now < end) {
@@ -99,26 +99,26 @@ public final class Solo {
     }
 
     /** Delivers the peer's ack for a call. */
-    List<Call> acked(Call call, Rumour... rumours) {
-        return acked(call, call.to(), rumours);
+    List<Call> receiveAck(Call call, Rumour... rumours) {
+        return receiveAck(call, call.to(), rumours);
     }
 
-    List<Call> acked(Call call, NodeId by, Rumour... rumours) {
-        List<Call> calls = swim.replied(call, MessageCodec.encode(new Message.Ack(by, 1, new LoadReport(5, 0.5f, 0),
+    List<Call> receiveAck(Call call, NodeId by, Rumour... rumours) {
+        List<Call> calls = swim.onReply(call, MessageCodec.encode(new Message.Ack(by, 1, new LoadReport(5, 0.5f, 0),
                 List.of(rumours))), now);
-        swim.settle(now);
+        swim.admitPending(now);
         return calls;
     }
 
     /** Runs a complete member exchange; returns the bytes sent both ways. */
-    public long converse(Solo other) {
+    public long exchangeWith(SingleNode other) {
         MemberExchange.Conversation conversation = exchange.begin();
         long bytes = 0;
         for (Optional<byte[]> request = conversation.request(); request.isPresent();
                 request = conversation.request()) {
             byte[] answer = other.exchange.answer(request.get(), other.now);
             bytes += request.get().length + answer.length;
-            conversation.take(answer, now);
+            conversation.receive(answer, now);
         }
         return bytes;
     }

@@ -16,12 +16,12 @@ import apidrive.wire.Format;
 import org.junit.jupiter.api.Test;
 
 /** How the start page handles and reports errors. */
-class PageTroubleIT extends PageScene {
+class PageErrorsIT extends PageFixture {
     @Test
     void honours_retry_after_and_survives_a_broken_connection() throws IOException {
         AtomicInteger batches = new AtomicInteger();
-        try (Proxy proxy = new Proxy(node.uri(""))) {
-            proxy.misbehave((exchange, body) -> {
+        try (FaultProxy proxy = new FaultProxy(node.uri(""))) {
+            proxy.inject((exchange, body) -> {
                 boolean isBatch = exchange.getRequestURI().getPath().contains("/batch/");
                 int number = isBatch ? batches.incrementAndGet() : 0;
                 if (number == 3 || number == 13) {
@@ -29,7 +29,7 @@ class PageTroubleIT extends PageScene {
                 } else if (number > 4 && number < 10) {
                     exchange.getResponseHeaders().set("Retry-After", "2");
                     exchange.getResponseHeaders().set("Content-Type", "application/problem+json");
-                    Proxy.answer(exchange, 503, "{\"detail\":\"the queue is full\"}".getBytes(StandardCharsets.UTF_8));
+                    FaultProxy.answer(exchange, 503, "{\"detail\":\"the queue is full\"}".getBytes(StandardCharsets.UTF_8));
                 }
                 return exchange.getResponseCode() != -1 || number == 3 || number == 13;
             });
@@ -96,7 +96,7 @@ class PageTroubleIT extends PageScene {
     void bytes_changed_in_transit_are_never_saved() throws IOException {
         browser.open(node.uri("/"));
         Path manifest = browser.put(file("changed.bin", 3 * CHUNK, 9));
-        try (Proxy proxy = new Proxy(node.uri(""))) {
+        try (FaultProxy proxy = new FaultProxy(node.uri(""))) {
             browser.open(proxy.uri("/"));
             Path forged = Files.writeString(folder.resolve("forged.apidrive"),
                     Files.readString(manifest).replaceAll("\"Id\":\"(.{14})8", "\"Id\":\"$14")
@@ -107,13 +107,13 @@ class PageTroubleIT extends PageScene {
             assertThat(browser.row()).contains("not on this server");
 
             byte[] wrong = wrongAnswer();
-            proxy.misbehave((exchange, body) -> {
+            proxy.inject((exchange, body) -> {
                 if (exchange.getRequestURI().getPath().endsWith("/batch/retrieve")) {
                     ByteArrayOutputStream many = new ByteArrayOutputStream();
                     for (int i = 0; i < body.length / 30; i++) {
                         many.writeBytes(wrong);
                     }
-                    Proxy.answer(exchange, 200, many.toByteArray());
+                    FaultProxy.answer(exchange, 200, many.toByteArray());
                     return true;
                 }
                 return false;

@@ -15,7 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A TCP proxy to a real node. A test can throttle it and break its connections. */
-final class Line implements AutoCloseable {
+final class TcpProxy implements AutoCloseable {
     private static final int BUFFER_BYTES = 16 * 1024;
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -26,7 +26,7 @@ final class Line implements AutoCloseable {
     private volatile long bytesPerSecond = Long.MAX_VALUE;
     private volatile int lag;
 
-    Line(URI node) {
+    TcpProxy(URI node) {
         this.node = node;
         try {
             listener = new ServerSocket(0, 100, InetAddress.getLoopbackAddress());
@@ -41,7 +41,7 @@ final class Line implements AutoCloseable {
     }
 
     /** Limits the rate of traffic to the node. */
-    void slow(long bytesPerSecond) {
+    void throttle(long bytesPerSecond) {
         this.bytesPerSecond = bytesPerSecond;
     }
 
@@ -51,8 +51,8 @@ final class Line implements AutoCloseable {
     }
 
     /** Breaks all connections; new ones are accepted. */
-    void cut() {
-        open.forEach(Line::closeSocket);
+    void disconnect() {
+        open.forEach(TcpProxy::closeSocket);
     }
 
     /** Bytes that went to the node so far. */
@@ -67,7 +67,7 @@ final class Line implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        cut();
+        disconnect();
         threads.shutdownNow();
     }
 
@@ -78,7 +78,7 @@ final class Line implements AutoCloseable {
                 open.add(client);
                 threads.execute(() -> connect(client));
             } catch (IOException e) {
-                cut();
+                disconnect();
             }
         }
     }
@@ -100,8 +100,8 @@ final class Line implements AutoCloseable {
         } catch (IOException e) {
             // one side has disconnected; the finally block closes the other
         } finally {
-            PageScene.delay(isToNode ? lag : 0);
-            cut(from, to);
+            PageFixture.delay(isToNode ? lag : 0);
+            disconnect(from, to);
             open.remove(from);
             open.remove(to);
         }
@@ -113,12 +113,12 @@ final class Line implements AutoCloseable {
             out.write(buffer, 0, read);
             if (isToNode) {
                 sent.addAndGet(read);
-                PageScene.delay((int) (read * 1_000L / bytesPerSecond));
+                PageFixture.delay((int) (read * 1_000L / bytesPerSecond));
             }
         }
     }
 
-    private static void cut(Socket... sockets) {
+    private static void disconnect(Socket... sockets) {
         for (Socket socket : sockets) {
             closeSocket(socket);
         }

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import apidrive.wire.ChunkId;
 
 /** Wraps a store, so that a test can count its calls, block them, and let them through one by one. */
-public final class HeldChunkStore implements ChunkStore {
+public final class BlockingChunkStore implements ChunkStore {
     private static final int ALL = 1_000_000;
     private static final long TIMEOUT_SECONDS = 20;
 
@@ -27,7 +27,7 @@ public final class HeldChunkStore implements ChunkStore {
     private volatile boolean renewalsAreBroken;
     private volatile boolean readsAreBroken;
 
-    public HeldChunkStore(ChunkStore store) {
+    public BlockingChunkStore(ChunkStore store) {
         this.store = store;
     }
 

@@ -5,12 +5,12 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /** Generates any number of bytes from their offsets, so that all chunks differ, and hashes them with SHA-256. */
-final class Endless extends InputStream {
+final class GeneratedBytes extends InputStream {
     final MessageDigest digest;
     private final long end;
     private long position;
 
-    Endless(long end) {
+    GeneratedBytes(long end) {
         this.end = end;
         try {
             this.digest = MessageDigest.getInstance("SHA-256");

@@ -13,7 +13,7 @@ import apidrive.peer.member.Profile;
  * sequences. Keys and signatures are random bytes: as long and incompressible as real ones, but a thousand times
  * faster to create.
  */
-public final class Census {
+public final class MemberGenerator {
     private static final String[] PROVIDERS = {"eu-west-1.drive.cumulus.example", "us-east.nodes.stratus.example",
         "ap-south.store.nimbus.example", "fra.hosting.example", "ams.hosting.example", "sgp.hosting.example"};
     private static final String[] DYNAMIC = {"dyn.example.net", "home.example.org", "myhost.example.com"};
@@ -21,7 +21,7 @@ public final class Census {
     private static final int LETTERS = 26;
     private final SplittableRandom random;
 
-    public Census(long seed) {
+    public MemberGenerator(long seed) {
         random = new SplittableRandom(seed);
     }
 

@@ -23,7 +23,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /** Quotas, slots and slow clients. */
-class BoundsTest {
+class LimitsTest {
     @Test
     void batch_items_over_the_quota_fail_with_a_retry_time() {
         try (TestNode node = TestNode.start(Map.of("rate-chunks", "2"))) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Base class for tests of a real node's pages in a real browser. */
-abstract class PageScene {
+abstract class PageFixture {
     static final int CHUNK = 65_536;
 
     @TempDir

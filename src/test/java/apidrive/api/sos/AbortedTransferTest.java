@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Truncated uploads, aborted downloads, and lists longer than one page. */
 @Timeout(120)
-class BreaksTest {
+class AbortedTransferTest {
     private static TestNode node;
     private static Web web;
 

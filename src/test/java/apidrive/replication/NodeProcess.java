@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
+import apidrive.batch.Throttle;
 import apidrive.chunk.GetResult;
 import apidrive.chunk.Lease;
 import apidrive.chunk.PinOwners;
@@ -26,7 +27,6 @@ import apidrive.replication.release.PinCollectorJob;
 import apidrive.replication.release.PinReleaseJob;
 import apidrive.replication.repair.HandoffJob;
 import apidrive.replication.repair.HealJob;
-import apidrive.replication.repair.RepairThrottle;
 import apidrive.replication.repair.ScrubJob;
 import apidrive.replication.repair.SyncJob;
 import apidrive.replication.replica.HealQueue;
@@ -43,7 +43,7 @@ import apidrive.wire.ChunkId;
  * The process of a simulated node, from its start until it stops or crashes. It wires the real replication classes to
  * a simulated disk and network.
  */
-final class Life {
+final class NodeProcess {
     private static final long USUAL_DELAY = 20;  // milliseconds until another thread takes up a task
     private static final long MAX_DELAY = 5_000;
 
@@ -53,7 +53,7 @@ final class Life {
     final ScrubJob scrub;
     private final World world;
     private final SimulatedDisk disk;
-    private final LiveDisk own;
+    private final ProcessDisk own;
     private final View view;
     private final Lease lease;
     private final ReplicatedWriter writer;
@@ -65,74 +65,74 @@ final class Life {
     private final PinReleaseJob releaseJob;
     private final HealQueue queue;
     private final List<Job> jobs;
-    private boolean isOver;
+    private boolean isStopped;
 
-    Life(SimulatedNode node, World world) {
+    NodeProcess(SimulatedNode node, World world) {
         this.node = node;
         this.world = world;
         this.disk = node.disk;
         this.lease = world.lease();
-        this.own = new LiveDisk(this, disk, lease, world);
+        this.own = new ProcessDisk(this, disk, lease, world);
         this.view = world.isGossiping() ? new GossipView(node, this, world) : new SimulatedView(node, this, world);
         SimulatedPeers peers = new SimulatedPeers(this, world);
-        this.queue = mortal(HealQueue.class, disk.heals);
+        this.queue = crashable(HealQueue.class, disk.heals);
         Random random = new Random(world.timeline.random.nextLong());
-        RepairThrottle throttle = new RepairThrottle(world.bytesPerSecond(), () -> Double.NaN);
-        this.releases = mortal(Releases.class, disk.chunks.releases());
+        Throttle throttle = new Throttle(world.bytesPerSecond(), () -> Double.NaN);
+        this.releases = crashable(Releases.class, disk.chunks.releases());
         this.releaseJob = new PinReleaseJob(releases, view, peers, disk::forget, () -> false, node, node,
                 Runnable::run);
         this.replicaStore = new LocalReplicaStore(own, view, queue, releaseJob, lease, node);
         this.writer = new ReplicatedWriter(view, own, peers, queue, lease, node, this::soon,
-                task -> later(ReplicatedWriter.LEISURE.toMillis(), task),
-                task -> later(ReplicatedWriter.HURRY.toMillis(), task));
+                task -> later(ReplicatedWriter.LINGER.toMillis(), task),
+                task -> later(ReplicatedWriter.HEDGE_DELAY.toMillis(), task));
         this.reader = new HedgedReader(view, peers, world.copies(), this::soon,
-                task -> later(HedgedReader.HEDGE.toMillis(), task), random);
+                task -> later(HedgedReader.HEDGE_DELAY.toMillis(), task), random);
         this.others = new OtherReplicas(view, peers, node, world.copies());
         this.blocker = new ChunkBlocker(view, peers, own.blocks(), node);
         this.sync = new SyncJob(view, peers, own, queue, lease, random);
         this.handoff = new HandoffJob(view, peers, own, queue);
         this.scrub = new ScrubJob(view, own, (ids, now) -> disk.get(ids, now), queue, throttle,
-                mortal(ScrubJob.Bookmark.class, disk));
+                crashable(ScrubJob.Cursor.class, disk));
         HealJob heal = new HealJob(view, peers, own, queue, lease, throttle);
-        this.jobs = new ArrayList<>(List.of(sync, heal, handoff, scrub, writer.receipts(),
+        this.jobs = new ArrayList<>(List.of(sync, heal, handoff, scrub, writer.hintAckJob(),
                 new Expiry()));
         if (world.hasObjects()) {
             jobs.add(releaseJob);
-            jobs.add(new PinCollectorJob(view, peers, mortal(PinOwners.class, disk.chunks.owners()), releaseJob,
-                    heal::takeMissedRelease));
+            jobs.add(new PinCollectorJob(view, peers, crashable(PinOwners.class, disk.chunks.owners()), releaseJob,
+                    heal::pollMissedRelease));
         }
     }
 
-    void begin() {
+    void start() {
         jobs.forEach(job -> later(world.timeline.between(1, world.pace()), () -> runJob(job)));
-        view.begin();
+        view.start();
     }
 
-    void end() {
-        isOver = true;
+    void stop() {
+        isStopped = true;
     }
 
-    boolean isOver() {
-        return isOver;
+    boolean isStopped() {
+        return isStopped;
     }
 
     /** Throws {@link Crash} if this process has stopped. */
-    void check() {
-        if (isOver) {
+    void requireRunning() {
+        if (isStopped) {
             throw new Crash();
         }
     }
 
     /** Crashes the node now. */
-    void die() {
+    void crash() {
         world.crash(node);
         throw new Crash();
     }
 
-    void mayDie() {
-        check();
+    void maybeCrash() {
+        requireRunning();
         if (world.timeline.chance(world.faults().crash())) {
-            die();
+            crash();
         }
     }
 
@@ -168,46 +168,46 @@ final class Life {
             disk.chunks.renew(List.of(id), lease.from(node.instant()), true);
             if (!here.stored().isPinned()
                     && lease.isLate(Duration.between(node.instant(), here.stored().leasedUntil()))) {
-                own.renewedLate(List.of(id));
+                own.addLateRenewals(List.of(id));
             }
             return CompletableFuture.completedFuture(Optional.of(here.stored().chunk()));
         }
         if (here != null && here.refusal().get() == CHUNK_DAMAGED) {
-            queue.add(List.of(new HealQueue.Need(id, node.id, Set.of())), node.instant());
+            queue.add(List.of(new HealQueue.Hint(id, node.id, Set.of())), node.instant());
         }
         return reader.fetch(id).thenApply(found -> found.map(Replica::chunk));
     }
 
     /** Renews a lease for a client; returns whether any replica has the chunk. */
     boolean renew(ChunkId id) {
-        check();
+        requireRunning();
         Map<ChunkId, Instant> here = disk.chunks.renew(List.of(id), lease.from(node.instant()), false);
         return !others.renew(List.of(id), lease.lifetime()).isEmpty() || !here.isEmpty();
     }
 
     /** Records an object that this node owns, as a row of its database. */
-    void keep(UUID pin) {
-        mayDie();
+    void commitObject(UUID pin) {
+        maybeCrash();
         disk.chunks.releases().objects().add(pin);
-        mayDie();
+        maybeCrash();
     }
 
     /** Deletes an object of this node, or a failed upload. Its pin is released after the restore window. */
     void delete(UUID pin, Duration window) {
         releases.schedule(List.of(pin), node.instant().plus(window));
         disk.chunks.releases().objects().remove(pin);
-        mayDie();
+        maybeCrash();
     }
 
     /** Blocks or unblocks a chunk for an administrator. */
     void block(ChunkId id, boolean isBlocked) {
-        check();
+        requireRunning();
         blocker.change(id, isBlocked);
     }
 
     /** Runs a task unless this process has stopped. A paused node runs it later. */
     void run(Runnable task) {
-        if (isOver) {
+        if (isStopped) {
             return;
         }
         if (node.isPaused) {
@@ -217,7 +217,7 @@ final class Life {
         try {
             task.run();
         } catch (RuntimeException | Error e) {
-            if (!isOver) {
+            if (!isStopped) {
                 world.oracle.fail(node + " threw " + e, e);
             }
         }
@@ -245,10 +245,10 @@ final class Life {
     }
 
     /** Wraps durable state so that each call may crash the node, and fails once this process has stopped. */
-    <T> T mortal(Class<T> type, T durable) {
+    <T> T crashable(Class<T> type, T durable) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type},
                 (proxy, method, arguments) -> {
-            mayDie();
+            maybeCrash();
             try {
                 return method.invoke(durable, arguments);
             } catch (InvocationTargetException e) {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The limits of the dtfc protocol, and its checks against serving wrong bytes. */
 @Timeout(120)
-class DtfcBoundsTest {
+class DtfcLimitsTest {
     private static final String BUSY = "Service Unavailable. Try again in 2 minutes.\n";
 
     @Test
@@ -205,7 +205,7 @@ class DtfcBoundsTest {
         try (TestNode node = TestNode.start()) {
             Web web = new Web(node);
             String hash = put(web, "/wanted.bin", random(1_000));
-            web.stored(random(2_000));
+            web.store(random(2_000));
             node.database().execute("UPDATE apidrive.content SET root = '\\x" + Chunk.of(random(2_000)).digest()
                     + "'");
             assertThat(web.call("GET", "/" + hash, null).statusCode()).isEqualTo(404);

@@ -14,20 +14,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
+import apidrive.TestNode;
+import apidrive.wire.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 
-import apidrive.TestNode;
-import apidrive.wire.Document;
-
 /** Base class for tests of the admin page in a network of real nodes, each with its own database. */
-abstract class NetworkScene {
+abstract class NetworkPageFixture {
     static final int CHUNKS = 60;
     /** The nodes in berlin (whose page is shown), oslo and porto, followed by nodes that joined later. */
     static final List<TestNode> NODES = new ArrayList<>();
     static AdminBrowser browser;
-    static TestNode one;
+    static TestNode firstNode;
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     /** The heal delay is long enough to see the copies queued for a dead server before they are made elsewhere. */
     private static final Map<String, String> SETTINGS = Map.of("allow-private-peers", "true", "gossip-period",
@@ -50,18 +49,18 @@ abstract class NetworkScene {
     }
 
     /** Starts three nodes, waits until they form a network, and stores chunks. */
-    static void begin() {
-        one = node("berlin");
-        joined("oslo");
-        joined("porto");
-        AdminCaller admin = new AdminCaller(one).signedIn();
+    static void startNetwork() {
+        firstNode = node("berlin");
+        startAndJoin("oslo");
+        startAndJoin("porto");
+        AdminCaller admin = new AdminCaller(firstNode).signedIn();
         browser.await("three servers",
                 () -> document(admin.get("network")).get("Members", Document.class).orElseThrow()
                 .number("Alive").orElseThrow() == 3);
         store(0, CHUNKS);
     }
 
-    static void end() {
+    static void stopNetwork() {
         NODES.forEach(TestNode::close);
         NODES.clear();
     }
@@ -69,7 +68,7 @@ abstract class NetworkScene {
     /** Signs in to the first node and opens its network view. */
     static void signIn() {
         browser.colours("light");
-        browser.signIn(one);
+        browser.signIn(firstNode);
         browser.show("network");
     }
 
@@ -77,8 +76,8 @@ abstract class NetworkScene {
         return node(Map.of("zone", zone));
     }
 
-    static TestNode joined(String zone) {
-        return node(Map.of("zone", zone, "join", one.uri("").toString()));
+    static TestNode startAndJoin(String zone) {
+        return node(Map.of("zone", zone, "join", firstNode.uri("").toString()));
     }
 
     private static TestNode node(Map<String, String> settings) {
@@ -97,7 +96,7 @@ abstract class NetworkScene {
     static void store(int from, int to) {
         for (int i = from; i < to; i++) {
             byte[] bytes = ("a chunk of the network page's test, number " + i).getBytes(StandardCharsets.UTF_8);
-            assertThat(HTTP.sendAsync(HttpRequest.newBuilder(one.uri("/api/drive/chunk"))
+            assertThat(HTTP.sendAsync(HttpRequest.newBuilder(firstNode.uri("/api/drive/chunk"))
                     .PUT(BodyPublishers.ofByteArray(bytes)).build(),
                     BodyHandlers.discarding()).join().statusCode()).isEqualTo(200);
         }

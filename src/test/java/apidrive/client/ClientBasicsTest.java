@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the small classes that need neither a server nor a file. */
-class PartsTest {
+class ClientBasicsTest {
     private static final Instant NOON = Instant.parse("2026-11-21T12:00:00Z");
     private static final Duration PATIENCE = Duration.ofMinutes(10);
     private static final long SECOND = Duration.ofSeconds(1).toNanos();

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Limits on object size, stores per address and concurrent transfers; and behaviour under load. */
 @Timeout(120)
-class ObjectBoundsTest {
+class ObjectLimitsTest {
     private static final String PATH = "/api/drive/object";
     private static final int CLIENTS = 8;
 
@@ -73,7 +73,7 @@ class ObjectBoundsTest {
     void transfers_over_the_concurrency_limit_get_503() throws Exception {
         try (TestNode node = TestNode.start(Map.of("uploads", "1", "downloads", "1"))) {
             Web web = new Web(node);
-            String large = Web.document(web.stream("PUT", PATH, new Endless(64 << 20))).text("Root").orElseThrow();
+            String large = Web.document(web.stream("PUT", PATH, new GeneratedBytes(64 << 20))).text("Root").orElseThrow();
             try (Socket slow = open(web, "PUT " + PATH + " HTTP/1.1\r\nHost: x\r\nContent-Length: 10\r\n\r\n12345")) {
                 assertThat(slow.isConnected()).isTrue();
                 Awaitility.await().untilAsserted(() ->
@@ -114,7 +114,7 @@ class ObjectBoundsTest {
             connection.setAutoCommit(false);
             statement.execute("LOCK TABLE apidrive.chunk IN ACCESS EXCLUSIVE MODE");
             Web web = new Web(node);
-            InputStream counted = new FilterInputStream(new Endless(size)) {
+            InputStream counted = new FilterInputStream(new GeneratedBytes(size)) {
                 @Override
                 public int read(byte[] into, int offset, int length) throws IOException {
                     int read = super.read(into, offset, length);
@@ -147,7 +147,7 @@ class ObjectBoundsTest {
         try (TestNode node = TestNode.start(Map.of("read-queue", "1", "readers", "1", "cache-bytes", "0"))) {
             Web web = new Web(node);
             byte[] data = random(3_000_000);
-            String path = PATH + "/" + web.stored(data);
+            String path = PATH + "/" + web.store(data);
             assertThat(runConcurrently(number -> {
                 HttpResponse<byte[]> answer = web.call("GET", path, null);
                 while (answer.statusCode() == 503) {

@@ -1,4 +1,4 @@
-package apidrive.replication.repair;
+package apidrive.batch;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -9,7 +9,7 @@ import java.util.function.DoubleSupplier;
  * clients with the lowest recent value. While latency is far higher, the rate is halved; otherwise it slowly rises
  * again (additive increase, multiplicative decrease: Chiu and Jain 1989).
  */
-public final class RepairThrottle {
+public final class Throttle {
     private static final double MIN_SHARE = 1.0 / 32;  // of the rate: jobs never stop completely
     private static final double STEP = 1.0 / 16;
     private static final double OVERLOAD_FACTOR = 3;
@@ -27,13 +27,13 @@ public final class RepairThrottle {
     private Instant adjustedAt;
 
     /** {@code latencyMillis} returns the current latency of clients, NaN if there are none. */
-    public RepairThrottle(double bytesPerSecond, DoubleSupplier latencyMillis) {
+    public Throttle(double bytesPerSecond, DoubleSupplier latencyMillis) {
         this.bytesPerSecond = bytesPerSecond;
         this.latencyMillis = latencyMillis;
     }
 
     /** Returns how long the caller must wait before it moves bytes; zero if it need not wait. */
-    public synchronized Duration wait(Instant now) {
+    public synchronized Duration delay(Instant now) {
         refill(now);
         if (available > 0) {
             return Duration.ZERO;
@@ -42,7 +42,7 @@ public final class RepairThrottle {
     }
 
     /** Records that bytes were moved. If this was more than the rate allows, later waits are longer. */
-    public synchronized void spend(long bytes, Instant now) {
+    public synchronized void consume(long bytes, Instant now) {
         refill(now);
         available -= bytes;
     }
@@ -57,13 +57,13 @@ public final class RepairThrottle {
             last = now;
             available = Math.max(available, 1);
         }
-        look(now);
+        adjustRate(now);
         double seconds = Duration.between(last, now).toNanos() / 1e9;
         available = Math.min(available + seconds * rate(), BURST.toSeconds() * rate());
         last = now;
     }
 
-    private void look(Instant now) {
+    private void adjustRate(Instant now) {
         if (adjustedAt != null && !now.isBefore(adjustedAt) && now.isBefore(adjustedAt.plus(ADJUST_INTERVAL))) {
             return;
         }

@@ -11,16 +11,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
+import apidrive.TestNode;
+import apidrive.wire.Chunk;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-import apidrive.TestNode;
-import apidrive.wire.Chunk;
-
 /** The commands that SOS operators know. The real nodes here form no network, like the blob servers of SOS. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class OriginalWordsTest {
+class SosCommandLineTest {
     private static final int CHUNKS = 5;
     private static final String COUNT = "SELECT count(*) FROM apidrive.chunk";
 

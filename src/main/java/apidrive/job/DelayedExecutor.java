@@ -1,4 +1,4 @@
-package apidrive.replication.write;
+package apidrive.job;
 
 import java.time.Duration;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * Runs each task after the same delay, or up to an eighth later, on one thread. Adding a task is cheap and seldom
  * wakes the thread, because most of these tasks find nothing to do.
  */
-public final class DelayedTasks implements Executor, AutoCloseable {
+public final class DelayedExecutor implements Executor, AutoCloseable {
     private static final int TICKS = 8;  // checks in each delay
 
     private record Waiting(Runnable task, long dueNanos) {
@@ -28,14 +28,14 @@ public final class DelayedTasks implements Executor, AutoCloseable {
     });
 
     /** Tasks must be short, and must not throw. */
-    public DelayedTasks(Duration delay) {
+    public DelayedExecutor(Duration delay) {
         this.delayNanos = delay.toNanos();
     }
 
     @Override
     public void execute(Runnable task) {
         queue.add(new Waiting(task, System.nanoTime() + delayNanos));
-        lookLater();
+        scheduleTick();
     }
 
     /** Discards the waiting tasks. */
@@ -44,7 +44,7 @@ public final class DelayedTasks implements Executor, AutoCloseable {
         timer.shutdownNow();
     }
 
-    private void lookLater() {
+    private void scheduleTick() {
         if (!isScheduled.get() && isScheduled.compareAndSet(false, true)) {
             try {
                 timer.schedule(this::runDue, delayNanos / TICKS, TimeUnit.NANOSECONDS);
@@ -61,7 +61,7 @@ public final class DelayedTasks implements Executor, AutoCloseable {
         }
         isScheduled.set(false);
         if (!queue.isEmpty()) {
-            lookLater();
+            scheduleTick();
         }
     }
 }

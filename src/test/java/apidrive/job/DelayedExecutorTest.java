@@ -1,4 +1,4 @@
-package apidrive.replication.write;
+package apidrive.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,12 +9,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-class DelayedTasksTest {
+class DelayedExecutorTest {
     @Test
     void runs_tasks_in_order_after_the_delay() {
         Duration delay = Duration.ofMillis(400);
         List<Integer> ran = new CopyOnWriteArrayList<>();
-        try (DelayedTasks later = new DelayedTasks(delay)) {
+        try (DelayedExecutor later = new DelayedExecutor(delay)) {
             long began = System.nanoTime();
             for (int number = 0; number < 100; number++) {
                 int own = number;
@@ -30,7 +30,7 @@ class DelayedTasksTest {
     @Test
     void closing_discards_waiting_tasks() throws Exception {
         List<Integer> ran = new CopyOnWriteArrayList<>();
-        try (DelayedTasks later = new DelayedTasks(Duration.ofMillis(100))) {
+        try (DelayedExecutor later = new DelayedExecutor(Duration.ofMillis(100))) {
             later.execute(() -> ran.add(1));
         }
         Thread.sleep(300);

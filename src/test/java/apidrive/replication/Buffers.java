@@ -5,11 +5,11 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /** Joins the buffers of a message body. */
-public final class Parts {
-    private Parts() {
+public final class Buffers {
+    private Buffers() {
     }
 
-    public static byte[] joined(List<ByteBuffer> parts) {
+    public static byte[] join(List<ByteBuffer> parts) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         for (ByteBuffer part : parts) {
             bytes.write(part.array(), part.arrayOffset() + part.position(), part.remaining());

@@ -24,19 +24,19 @@ import apidrive.sql.Database;
 import org.junit.jupiter.api.Test;
 
 /** Objects survive a year of other activity on their node, without being read or renewed. */
-class KeptForAYearTest {
+class LongRetentionTest {
     private static final int OBJECTS = Rounds.of(5_000, 200_000);
     private static final int DAYS = 365;
     private static final int STEP = Rounds.of(5, 1);  // days
 
     @Test
     void objects_survive_while_other_chunks_come_and_go() {
-        try (TestDatabase tenant = TestDatabase.opened(NOON)) {
+        try (TestDatabase tenant = TestDatabase.withPartitions(NOON)) {
             Database database = new Database(tenant.runner());
             PostgresChunkStore store = new PostgresChunkStore(database, 2L * OBJECTS, MONTH);
             Releases releases = new PostgresReleases(database);
             DeferredDeletes deferredDeletes = new DeferredDeletes(database);
-            store.openAhead(NOON);
+            store.createPartitionsAhead(NOON);
             for (int from = 0; from < OBJECTS; from += ChunkStore.MAX_PUT) {
                 store.put(IntStream.range(from, Math.min(OBJECTS, from + ChunkStore.MAX_PUT))
                         .mapToObj(i -> object(i, 1)).toList(), MONTH.from(NOON));
@@ -45,7 +45,7 @@ class KeptForAYearTest {
             Instant now = NOON;
             for (int day = STEP; day <= DAYS; day += STEP) {
                 now = now.plus(Duration.ofDays(STEP));
-                store.openAhead(now);
+                store.createPartitionsAhead(now);
                 store.put(puts(chunk("single chunk " + day), chunk("object " + day)), MONTH.from(now));
                 store.put(List.of(object(day, 2), object(OBJECTS + day, 2)), MONTH.from(now));
                 releases.add(List.of(new UUID(2, day), new UUID(2, OBJECTS + day)), now);

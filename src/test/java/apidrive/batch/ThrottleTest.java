@@ -1,4 +1,4 @@
-package apidrive.replication.repair;
+package apidrive.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
@@ -8,21 +8,21 @@ import java.time.Instant;
 
 import org.junit.jupiter.api.Test;
 
-class RepairThrottleTest {
+class ThrottleTest {
     private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
     private static final double RATE = 1_000_000;
 
     private double latency = Double.NaN;
-    private final RepairThrottle throttle = new RepairThrottle(RATE, () -> latency);
+    private final Throttle throttle = new Throttle(RATE, () -> latency);
 
     @Test
     void waits_in_proportion_to_the_bytes_transferred() {
-        assertThat(throttle.wait(NOON)).isZero();
-        throttle.spend(3_000_000, NOON);
+        assertThat(throttle.delay(NOON)).isZero();
+        throttle.consume(3_000_000, NOON);
 
-        assertThat(throttle.wait(NOON).toMillis()).isCloseTo(3_000, within(10L));
-        assertThat(throttle.wait(NOON.plusMillis(1_500)).toMillis()).isCloseTo(1_500, within(10L));
-        assertThat(throttle.wait(NOON.plusMillis(3_010))).isZero();
+        assertThat(throttle.delay(NOON).toMillis()).isCloseTo(3_000, within(10L));
+        assertThat(throttle.delay(NOON.plusMillis(1_500)).toMillis()).isCloseTo(1_500, within(10L));
+        assertThat(throttle.delay(NOON.plusMillis(3_010))).isZero();
     }
 
     @Test
@@ -30,9 +30,9 @@ class RepairThrottleTest {
         long moved = 0;
         Instant now = NOON;
         while (now.isBefore(NOON.plusSeconds(3_600))) {
-            Duration wait = throttle.wait(now);
+            Duration wait = throttle.delay(now);
             if (wait.isZero()) {
-                throttle.spend(65_536, now);
+                throttle.consume(65_536, now);
                 moved += 65_536;
             } else {
                 now = now.plus(wait);
@@ -44,10 +44,10 @@ class RepairThrottleTest {
 
     @Test
     void saves_at_most_one_second_of_idle_time() {
-        throttle.wait(NOON);
-        throttle.spend(2_000_000, NOON.plusSeconds(86_400));
+        throttle.delay(NOON);
+        throttle.consume(2_000_000, NOON.plusSeconds(86_400));
 
-        assertThat(throttle.wait(NOON.plusSeconds(86_400)).toMillis()).isCloseTo(1_000, within(10L));
+        assertThat(throttle.delay(NOON.plusSeconds(86_400)).toMillis()).isCloseTo(1_000, within(10L));
     }
 
     @Test
@@ -77,14 +77,14 @@ class RepairThrottleTest {
 
     @Test
     void continues_after_the_clock_goes_back_by_days() {
-        throttle.spend(65_536, NOON);
-        assertThat(throttle.wait(NOON.minus(Duration.ofDays(3))).compareTo(Duration.ofSeconds(1))).isNegative();
-        assertThat(throttle.wait(NOON.minus(Duration.ofDays(3)).plusSeconds(1))).isZero();
+        throttle.consume(65_536, NOON);
+        assertThat(throttle.delay(NOON.minus(Duration.ofDays(3))).compareTo(Duration.ofSeconds(1))).isNegative();
+        assertThat(throttle.delay(NOON.minus(Duration.ofDays(3)).plusSeconds(1))).isZero();
     }
 
     private void seconds(int from, int to) {
         for (int second = from; second < to; second++) {
-            throttle.wait(NOON.plusSeconds(second));
+            throttle.delay(NOON.plusSeconds(second));
         }
     }
 }
