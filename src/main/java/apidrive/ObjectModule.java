@@ -16,6 +16,7 @@ import apidrive.api.object.ObjectResource;
 import apidrive.api.object.ObjectResponder;
 import apidrive.api.object.TusFilter;
 import apidrive.api.object.UploadResource;
+import apidrive.batch.Bulkhead;
 import apidrive.chunk.postgres.ObjectTable;
 import apidrive.config.NodeConfig;
 import apidrive.job.JobRunner;
@@ -23,7 +24,6 @@ import apidrive.object.ObjectCleanupJob;
 import apidrive.object.ObjectHandoffJob;
 import apidrive.object.ObjectPeers;
 import apidrive.object.ObjectPins;
-import apidrive.object.TransferLimit;
 import apidrive.object.read.ChunkSource;
 import apidrive.object.read.ObjectLookup;
 import apidrive.object.read.ObjectReader;
@@ -49,8 +49,8 @@ final class ObjectModule implements AutoCloseable {
     private final ObjectPinner pinner;
     private final Function<ChunkSource, ObjectReader> readers;
     private final ObjectReader reader;
-    private final TransferLimit uploadLimit;
-    private final TransferLimit downloadLimit;
+    private final Bulkhead uploadLimit;
+    private final Bulkhead downloadLimit;
     private final ObjectResponder responder;
     private final List<Object> resources;
     private final ObjectCleanupJob cleanup;
@@ -69,8 +69,8 @@ final class ObjectModule implements AutoCloseable {
         this.pins = new ObjectPins(database, network.self(), clock);
         this.peers = new ObjectPeers(table, pins, network, client, config.network().copies());
         ObjectLookup lookup = new ObjectLookup(table, peers);
-        this.uploadLimit = new TransferLimit("uploads", limits.uploads());
-        this.downloadLimit = new TransferLimit("downloads", limits.downloads());
+        this.uploadLimit = new Bulkhead("uploads", limits.uploads());
+        this.downloadLimit = new Bulkhead("downloads", limits.downloads());
         this.readers = source -> new ObjectReader(source, lookup, limits.readAhead(), fetchPool);
         this.reader = readers.apply(chunks::retrieve);
         this.writer = new ObjectWriter(chunks, lookup, uploadLimit, limits.maxBytes());
@@ -123,11 +123,11 @@ final class ObjectModule implements AutoCloseable {
         return readers.apply(source);
     }
 
-    TransferLimit uploadLimit() {
+    Bulkhead uploadLimit() {
         return uploadLimit;
     }
 
-    TransferLimit downloadLimit() {
+    Bulkhead downloadLimit() {
         return downloadLimit;
     }
 

@@ -8,10 +8,10 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import apidrive.batch.Bulkhead;
 import apidrive.sql.Database;
 import apidrive.sql.Instants;
 import apidrive.sql.Sql;
@@ -48,7 +48,8 @@ public final class LoginThrottle {
 
     private final Database database;
     private final InstantSource clock;
-    private final Semaphore waiting = new Semaphore(MAX_WAITING);
+    private final Bulkhead waiting =
+            new Bulkhead(MAX_WAITING, 0, "too many clients are signing in at the moment", Duration.ofSeconds(1));
     private final Object[] monitors = Stream.generate(Object::new).limit(MONITORS).toArray();
 
     public LoginThrottle(Database database, InstantSource clock) {
@@ -63,13 +64,9 @@ public final class LoginThrottle {
      * @param target what the password opens, such as {@code account ada}
      */
     public <T> Optional<T> attempt(String target, String client, Supplier<Optional<T>> check) {
-        if (!waiting.tryAcquire()) {
-            throw BUSY.because("too many clients are signing in at the moment", Duration.ofSeconds(1));
-        }
-        try {
+        Bulkhead.Permit permit = waiting.acquire();
+        try (permit) {
             return attemptInTurn(target, client, check);
-        } finally {
-            waiting.release();
         }
     }
 

@@ -1,7 +1,5 @@
 package apidrive.admin;
 
-import static apidrive.problem.Problem.BUSY;
-
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -9,9 +7,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 
 import apidrive.admin.auth.AdminOnly;
+import apidrive.batch.Bulkhead;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 import jakarta.ws.rs.GET;
@@ -37,7 +35,8 @@ public final class HistoryResource {
     private static final String UNBUFFERED = "X-Accel-Buffering";
 
     private final MetricHistory history;
-    private final Semaphore streams = new Semaphore(MAX_STREAMS);
+    private final Bulkhead streams =
+            new Bulkhead(MAX_STREAMS, 0, "at most " + MAX_STREAMS + " event streams can be open at the same time", HEARTBEAT);
 
     public HistoryResource(MetricHistory history) {
         this.history = history;
@@ -55,18 +54,14 @@ public final class HistoryResource {
     @Path("events")
     @Produces(MediaType.SERVER_SENT_EVENTS)
     public Response events() {
-        if (!streams.tryAcquire()) {
-            throw BUSY.because("at most " + MAX_STREAMS + " event streams can be open at the same time", HEARTBEAT);
-        }
+        Bulkhead.Permit permit = streams.acquire();
         StreamingOutput stream = out -> {
-            try {
+            try (permit) {
                 send(out);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (IOException e) {
                 LOG.debug("client closed the event stream", e);
-            } finally {
-                streams.release();
             }
         };
         return Response.ok(stream).header(UNBUFFERED, "no").build();

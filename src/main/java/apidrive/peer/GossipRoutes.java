@@ -1,14 +1,12 @@
 package apidrive.peer;
 
-import static apidrive.problem.Problem.BUSY;
-
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import java.util.function.UnaryOperator;
 
+import apidrive.batch.Bulkhead;
 import apidrive.peer.exchange.MemberExchange;
 import apidrive.peer.swim.Call;
 import apidrive.peer.swim.Message;
@@ -32,7 +30,8 @@ final class GossipRoutes {
     private final MemberExchange exchange;
     private final PeerClient client;
     private final Runnable admitPending;
-    private final Semaphore relays = new Semaphore(MAX_RELAYS);
+    private final Bulkhead relays =
+            new Bulkhead(MAX_RELAYS, 0, "too many pings are being relayed", RETRY);
 
     /** Creates the routes; {@code admitPending} asynchronously admits the announcements received. */
     GossipRoutes(Swim swim, MemberExchange exchange, PeerClient client, Runnable admitPending) {
@@ -62,16 +61,12 @@ final class GossipRoutes {
     }
 
     private byte[] relayPing(byte[] request) {
-        if (!relays.tryAcquire()) {
-            throw BUSY.because("too many pings are being relayed", RETRY);
-        }
-        try {
+        Bulkhead.Permit permit = relays.acquire();
+        try (permit) {
             Relay relay = swim.startRelay(request, System.nanoTime());
             byte[] answer = swim.finishRelay(relay, relay.call().flatMap(this::send), System.nanoTime());
             admitPending.run();
             return answer;
-        } finally {
-            relays.release();
         }
     }
 

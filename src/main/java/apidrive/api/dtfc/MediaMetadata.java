@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import apidrive.object.TransferLimit;
+import apidrive.batch.Bulkhead;
 import apidrive.object.read.OpenObject;
 import apidrive.wire.ChunkId;
 import com.github.benmanes.caffeine.cache.Cache;
@@ -58,7 +58,7 @@ final class MediaMetadata {
             "org.apache.xmpbox.XMPMetadata", "org.apache.commons.io.IOUtils", "org.apache.commons.logging.Log",
             "org.slf4j.Logger");
 
-    private final TransferLimit probeLimit = new TransferLimit("media probes", MAX_PROCESSES);
+    private final Bulkhead probeLimit = new Bulkhead("media probes", MAX_PROCESSES);
     private final Cache<ChunkId, Optional<Map<String, Object>>> cache =
             Caffeine.newBuilder().maximumSize(MAX_CACHED_FILES).executor(Runnable::run).build();
 
@@ -70,7 +70,7 @@ final class MediaMetadata {
         ChunkId root = object.object().id();
         Optional<Map<String, Object>> metadata = cache.getIfPresent(root);
         if (metadata == null) {
-            TransferLimit.Permit permit = probeLimit.acquire();
+            Bulkhead.Permit permit = probeLimit.acquire();
             try (permit) {
                 metadata = probe(object, fileName);
             }

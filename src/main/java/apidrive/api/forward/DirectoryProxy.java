@@ -25,8 +25,8 @@ import apidrive.api.auth.Forwarded;
 import apidrive.api.auth.IdentitySource;
 import apidrive.api.http.AbortedResponseFilter;
 import apidrive.api.http.Answer;
+import apidrive.batch.Bulkhead;
 import apidrive.directory.account.Identity;
-import apidrive.object.TransferLimit;
 import apidrive.problem.Problem;
 import apidrive.problem.ProblemException;
 import apidrive.wire.Chunk;
@@ -67,7 +67,7 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
     private final Supplier<URI> url;
     private final Function<HttpServletRequest, Forwarded> forwarded;
     private final JwtSigner signer;
-    private final TransferLimit places = new TransferLimit("forwarded requests", MAX_CONNECTIONS);
+    private final Bulkhead places = new Bulkhead("forwarded requests", MAX_CONNECTIONS);
     private final CloseableHttpClient http = HttpClients.custom().disableAutomaticRetries().disableRedirectHandling()
             .disableContentCompression().disableCookieManagement().disableDefaultUserAgent()
             .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create().useSystemProperties()
@@ -92,7 +92,7 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
     public Optional<Identity> find(HttpServletRequest request) {
         HttpUriRequestBase sent = prepare(request, "GET", "/api/drive/session");
         copyFields(request, sent, List.of("Authorization", "Cookie"));
-        TransferLimit.Permit place = places.acquire();
+        Bulkhead.Permit place = places.acquire();
         try (place; ClassicHttpResponse answer = http.executeOpen(null, sent, null)) {
             if (List.of(Problem.UNAUTHENTICATED.status(), Problem.LOCKED_OUT.status()).contains(answer.getCode())) {
                 return Optional.empty();
@@ -118,7 +118,7 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
             sent.removeHeaders("Origin");  // the other node would compare it with its own host
         }
         addBody(request, sent);
-        TransferLimit.Permit place = places.acquire();
+        Bulkhead.Permit place = places.acquire();
         try {
             return answer(request, http.executeOpen(null, sent, null)).onComplete(() -> {
                 place.close();

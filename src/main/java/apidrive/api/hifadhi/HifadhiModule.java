@@ -12,20 +12,20 @@ import apidrive.api.forward.ForwardedProtocol;
 import apidrive.api.http.StoreRateLimit;
 import apidrive.api.object.ObjectResponder;
 import apidrive.api.route.Protocol;
+import apidrive.batch.Bulkhead;
 import apidrive.config.HifadhiConfig;
 import apidrive.directory.Directory;
 import apidrive.directory.HifadhiInstances;
 import apidrive.directory.HifadhiSpace;
 import apidrive.drive.Files;
 import apidrive.job.Job;
-import apidrive.object.TransferLimit;
 import apidrive.replication.write.WriteConcern;
 
 /** Creates the parts of the protocol, and owns their threads and connections. */
 public final class HifadhiModule implements AutoCloseable {
     /** What the protocol needs of the drive. */
     public record Parts(Files files, Directory directory, HifadhiSpace space, HifadhiInstances instances,
-            ObjectResponder handout, TransferLimit downloads, WriteConcern writeConcern, StoreRateLimit admission,
+            ObjectResponder handout, Bulkhead downloads, WriteConcern writeConcern, StoreRateLimit admission,
             Authenticator authenticator,
             Supplier<Capacity> capacity) {
     }

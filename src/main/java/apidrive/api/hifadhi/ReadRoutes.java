@@ -7,11 +7,11 @@ import java.util.Optional;
 import apidrive.api.http.Answer;
 import apidrive.api.object.ContentHeaders;
 import apidrive.api.object.ObjectResponder;
+import apidrive.batch.Bulkhead;
 import apidrive.directory.HifadhiInstances.Instance;
 import apidrive.directory.right.Caller;
 import apidrive.drive.Files;
 import apidrive.manifest.Label;
-import apidrive.object.TransferLimit;
 import apidrive.wire.Disposition;
 
 /** Sends files to clients and to other instances. */
@@ -26,7 +26,7 @@ final class ReadRoutes {
     private final Shard shard;
     private final ObjectResponder handout;
     private final HotFiles hotFiles;
-    private final TransferLimit remoteReads = new TransferLimit("reads from other instances", MAX_REMOTE_READS);
+    private final Bulkhead remoteReads = new Bulkhead("reads from other instances", MAX_REMOTE_READS);
 
     ReadRoutes(LocalFiles local, RemoteFiles remote, Shard shard, ObjectResponder handout) {
         this.local = local;
@@ -62,7 +62,7 @@ final class ReadRoutes {
     }
 
     private Answer readRemote(QueryString file, HifadhiRequest request) {
-        TransferLimit.Permit place = remoteReads.acquire();
+        Bulkhead.Permit place = remoteReads.acquire();
         try (place) {
             Instance owner = shard.find(file.instance())
                     .orElseThrow(() -> new HifadhiError(shard.isAlone() ? 500 : 404, "Instance Not In Shard"));

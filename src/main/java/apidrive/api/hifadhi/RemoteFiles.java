@@ -10,9 +10,9 @@ import apidrive.api.auth.AuthHeaders;
 import apidrive.api.hifadhi.ShardClient.Message;
 import apidrive.api.http.Answer;
 import apidrive.api.object.ObjectResponder;
+import apidrive.batch.Bulkhead;
 import apidrive.directory.HifadhiInstances.Instance;
 import apidrive.drive.Files;
-import apidrive.object.TransferLimit;
 import apidrive.problem.ProblemException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,9 +40,9 @@ final class RemoteFiles {
     private final ShardClient client;
     private final FileCache cache;
     private final ObjectResponder handout;
-    private final TransferLimit downloads;
+    private final Bulkhead downloads;
 
-    RemoteFiles(ShardClient client, FileCache cache, ObjectResponder handout, TransferLimit downloads) {
+    RemoteFiles(ShardClient client, FileCache cache, ObjectResponder handout, Bulkhead downloads) {
         this.client = client;
         this.cache = cache;
         this.handout = handout;
@@ -97,7 +97,7 @@ final class RemoteFiles {
         OwnerDownload download = downloadForClient(owner, file, request);
         try {
             Answer answer = download.passOn(request.http(), file.label());
-            TransferLimit.Permit place = downloads.acquire();
+            Bulkhead.Permit place = downloads.acquire();
             return answer.onComplete(() -> {
                 place.close();
                 download.close();

@@ -5,8 +5,8 @@ import java.net.URI;
 import java.util.List;
 
 import apidrive.api.http.AbortedResponseFilter;
+import apidrive.batch.Bulkhead;
 import apidrive.manifest.ManifestWriter;
-import apidrive.object.TransferLimit;
 import apidrive.object.read.OpenObject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.core.StreamingOutput;
@@ -16,14 +16,14 @@ final class ManifestExport implements StreamingOutput {
     private final String name;
     private final OpenObject object;
     private final URI retrieve;
-    private final TransferLimit.Permit permit;
+    private final Bulkhead.Permit permit;
     private final HttpServletRequest request;
 
     /**
      * {@code base} is the URL of a server that serves the chunks. The answer to {@code request} is aborted if the tree
      * cannot be read completely.
      */
-    ManifestExport(String name, OpenObject object, String base, TransferLimit.Permit permit,
+    ManifestExport(String name, OpenObject object, String base, Bulkhead.Permit permit,
             HttpServletRequest request) {
         this.name = name;
         this.object = object;

@@ -6,9 +6,9 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
 
+import apidrive.batch.Bulkhead;
 import apidrive.manifest.Label;
 import apidrive.manifest.StoredObject;
-import apidrive.object.TransferLimit;
 import apidrive.object.read.OpenObject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.core.EntityTag;
@@ -22,10 +22,10 @@ public final class ObjectDownload {
     /** The bytes of a root never change, but the media type and the file name can. */
     private static final String CACHE_CONTROL = "max-age=86400, no-transform";
 
-    private final TransferLimit downloadLimit;
+    private final Bulkhead downloadLimit;
 
     /** {@code downloadLimit} limits concurrent downloads. */
-    public ObjectDownload(TransferLimit downloadLimit) {
+    public ObjectDownload(Bulkhead downloadLimit) {
         this.downloadLimit = downloadLimit;
     }
 

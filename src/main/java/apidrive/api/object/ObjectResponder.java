@@ -7,18 +7,18 @@ import java.util.Optional;
 import apidrive.api.http.Answer;
 import apidrive.api.http.Conditions;
 import apidrive.api.http.HttpDate;
+import apidrive.batch.Bulkhead;
 import apidrive.manifest.Label;
 import apidrive.manifest.StoredObject;
-import apidrive.object.TransferLimit;
 import apidrive.object.read.OpenObject;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** Answers reads of objects through other protocols, with entity tags, conditions and ranges. */
 public final class ObjectResponder {
-    private final TransferLimit downloadLimit;
+    private final Bulkhead downloadLimit;
 
     /** {@code downloadLimit} limits concurrent downloads. */
-    public ObjectResponder(TransferLimit downloadLimit) {
+    public ObjectResponder(Bulkhead downloadLimit) {
         this.downloadLimit = downloadLimit;
     }
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.UUID;
 
 import apidrive.api.http.AbortedResponseFilter;
-import apidrive.object.TransferLimit;
+import apidrive.batch.Bulkhead;
 import apidrive.object.read.OpenObject;
 import jakarta.servlet.http.HttpServletRequest;
 
@@ -17,7 +17,7 @@ import jakarta.servlet.http.HttpServletRequest;
 final class RangeBody {
     private final OpenObject object;
     private final List<ByteRanges.Span> spans;
-    private final TransferLimit.Permit permit;
+    private final Bulkhead.Permit permit;
     private final HttpServletRequest request;
     private final String boundary = UUID.randomUUID().toString();
     private final OpenObject.RangeReader first;
@@ -26,7 +26,7 @@ final class RangeBody {
      * Waits for the first bytes, and throws if they cannot be read. {@code permit} is released after the last byte.
      * The answer to {@code request} is aborted if later bytes are missing.
      */
-    RangeBody(OpenObject object, List<ByteRanges.Span> spans, TransferLimit.Permit permit, HttpServletRequest request) {
+    RangeBody(OpenObject object, List<ByteRanges.Span> spans, Bulkhead.Permit permit, HttpServletRequest request) {
         this.object = object;
         this.spans = spans;
         this.permit = permit;

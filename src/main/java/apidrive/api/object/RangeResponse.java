@@ -4,7 +4,7 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
 
-import apidrive.object.TransferLimit;
+import apidrive.batch.Bulkhead;
 import apidrive.object.read.OpenObject;
 import jakarta.servlet.http.HttpServletRequest;
 
@@ -27,11 +27,11 @@ final class RangeResponse {
      * @param rangeApplies false if If-Range does not match, so that the whole object is sent
      */
     static RangeResponse of(OpenObject object, HttpServletRequest request, boolean rangeApplies,
-            TransferLimit downloadLimit) {
+            Bulkhead downloadLimit) {
         long size = object.object().size();
         List<ByteRanges.Span> spans = rangeApplies ? ByteRanges.parse(request.getHeader("Range"), size) : List.of();
         List<ByteRanges.Span> sent = spans.isEmpty() ? List.of(new ByteRanges.Span(0, size - 1)) : spans;
-        TransferLimit.Permit permit = downloadLimit.acquire();
+        Bulkhead.Permit permit = downloadLimit.acquire();
         try {
             return new RangeResponse(size, spans, new RangeBody(object, sent, permit, request));
         } catch (RuntimeException | Error e) {

@@ -13,6 +13,7 @@ import apidrive.api.http.Answer;
 import apidrive.api.http.ClientAddressResolver;
 import apidrive.api.http.StoreRateLimit;
 import apidrive.api.object.ObjectResponder;
+import apidrive.batch.Bulkhead;
 import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
@@ -23,7 +24,6 @@ import apidrive.directory.right.Caller;
 import apidrive.drive.Files;
 import apidrive.manifest.Label;
 import apidrive.manifest.StoredObject;
-import apidrive.object.TransferLimit;
 import apidrive.object.read.ObjectReader;
 import apidrive.object.read.OpenObject;
 import apidrive.object.write.ObjectWriter;
@@ -52,7 +52,7 @@ public final class Blobs {
     }
 
     private final Services services;
-    private final TransferLimit downloadLimit;
+    private final Bulkhead downloadLimit;
     private final StoreRateLimit rateLimit;
     private final boolean isStrict;
 
@@ -60,7 +60,7 @@ public final class Blobs {
      * {@code downloadLimit} limits how many downloads run at the same time. If {@code isStrict}, an id that looks like
      * a SHA-1 must be the SHA-1 of the bytes.
      */
-    public Blobs(Services services, TransferLimit downloadLimit, StoreRateLimit rateLimit, boolean isStrict) {
+    public Blobs(Services services, Bulkhead downloadLimit, StoreRateLimit rateLimit, boolean isStrict) {
         this.services = services;
         this.downloadLimit = downloadLimit;
         this.rateLimit = rateLimit;

@@ -5,9 +5,9 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
 
+import apidrive.batch.Bulkhead;
 import apidrive.directory.Entry;
 import apidrive.directory.Listing;
-import apidrive.object.TransferLimit;
 
 /** Writes ids as a JSON array. It reads them page by page, so there may be any number of them. */
 final class IdList {
@@ -15,14 +15,14 @@ final class IdList {
     static final int PAGE = 1_000;
 
     private final Function<String, Listing.Page> pages;
-    private final TransferLimit.Permit permit;
+    private final Bulkhead.Permit permit;
     private final Listing.Page first;
 
     /**
      * Reads the first page, so that a failure still gets an error status. {@code pages} returns the page after an id;
      * {@code permit} is closed after the last page.
      */
-    IdList(Function<String, Listing.Page> pages, TransferLimit.Permit permit) {
+    IdList(Function<String, Listing.Page> pages, Bulkhead.Permit permit) {
         this.pages = pages;
         this.permit = permit;
         try {

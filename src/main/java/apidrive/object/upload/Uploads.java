@@ -19,10 +19,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
+import apidrive.batch.Bulkhead;
 import apidrive.manifest.Label;
 import apidrive.object.ContentKey;
 import apidrive.object.ObjectHasher;
-import apidrive.object.TransferLimit;
 import apidrive.object.Uploader;
 import apidrive.object.write.ChunkUploader;
 import apidrive.object.write.ObjectChunker;
@@ -55,7 +55,7 @@ public final class Uploads {
     private final NodeId self;
     private final UploadAppend.LeafSource leafSource;
     private final InstantSource clock;
-    private final TransferLimit bulkhead;
+    private final Bulkhead bulkhead;
     private final long maxBytes;
     private final Duration lifetime;
     private final Cache<Digest, ObjectHasher> hashes = Caffeine.newBuilder().maximumSize(MAX_HASHES)
@@ -68,7 +68,7 @@ public final class Uploads {
      */
     public Uploads(Database database, ReplicatedChunks chunks, NodeId self, UploadAppend.LeafSource leafSource,
             InstantSource clock,
-            TransferLimit bulkhead, long maxBytes, Duration lifetime) {
+            Bulkhead bulkhead, long maxBytes, Duration lifetime) {
         this.table = new UploadTable(database);
         this.chunks = chunks;
         this.self = self;
@@ -129,7 +129,7 @@ public final class Uploads {
             Runnable admission) throws IOException {
         requireSize(length.orElse(0));
         Digest id = key(secret);
-        TransferLimit.Permit permit = bulkhead.acquire();
+        Bulkhead.Permit permit = bulkhead.acquire();
         try (permit) {
             Instant now = clock.instant();
             UploadTable.Claim claim = table.claim(id, offset, now, now.plus(UploadAppend.LOCK_TIME));

@@ -13,6 +13,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
+import apidrive.batch.Bulkhead;
 import apidrive.manifest.Label;
 import apidrive.manifest.ObjectDigests;
 import apidrive.manifest.StoredObject;
@@ -22,7 +23,6 @@ import apidrive.object.BlockStream;
 import apidrive.object.ContentEncoding;
 import apidrive.object.ContentKey;
 import apidrive.object.ObjectHasher;
-import apidrive.object.TransferLimit;
 import apidrive.object.read.ObjectLookup;
 import apidrive.object.read.OpenObject;
 import apidrive.replication.ReplicatedChunks;
@@ -40,11 +40,11 @@ public final class ObjectWriter {
 
     private final ReplicatedChunks chunks;
     private final ObjectLookup lookup;
-    private final TransferLimit bulkhead;
+    private final Bulkhead bulkhead;
     private final long maxBytes;
 
     /** {@code bulkhead} limits how many uploads run at the same time; an object has at most {@code maxBytes} bytes. */
-    public ObjectWriter(ReplicatedChunks chunks, ObjectLookup lookup, TransferLimit bulkhead, long maxBytes) {
+    public ObjectWriter(ReplicatedChunks chunks, ObjectLookup lookup, Bulkhead bulkhead, long maxBytes) {
         this.chunks = chunks;
         this.lookup = lookup;
         this.bulkhead = bulkhead;
@@ -98,7 +98,7 @@ public final class ObjectWriter {
             throw OBJECT_NOT_FOUND.because("these chunks were not stored as an object or a file");
         }
         ContentKey.requireMatch(key, stored.object());
-        TransferLimit.Permit permit = bulkhead.acquire();
+        Bulkhead.Permit permit = bulkhead.acquire();
         try (permit) {
             OpenObject plain = key.map(one -> stored.decryptAndHash(one, observer)).orElse(stored);
             require(plain.object().digests(), condition);
@@ -108,7 +108,7 @@ public final class ObjectWriter {
 
     private <T> T write(InputStream in, WriteConcern writeConcern, Runnable admission, ObjectCommitter<T> committer,
             Function<ObjectChunker, StoredObject> finish) throws IOException {
-        TransferLimit.Permit permit = bulkhead.acquire();
+        Bulkhead.Permit permit = bulkhead.acquire();
         try (permit) {
             UUID pin = committer.newPin();
             return write(in, new ChunkUploader(chunks, writeConcern, admission, pin), pin, committer, finish);
