@@ -4,7 +4,7 @@ GRANT USAGE ON SCHEMA apidrive TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.chunk, apidrive.client_usage TO "${runner}";
 GRANT SELECT, INSERT, DELETE ON apidrive.chunk_data, apidrive.chunk_data_0 TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.heal, apidrive.block_list TO "${runner}";
-GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.deferred_delete, apidrive.silent_owner, apidrive.unknown_pin
+GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.deferred_delete, apidrive.unreachable_owner, apidrive.unknown_pin
     TO "${runner}";
 GRANT SELECT, UPDATE ON apidrive.slot_shard TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.pin, apidrive.released_pin, apidrive.pending_release TO "${runner}";

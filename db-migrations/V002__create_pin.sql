@@ -76,13 +76,13 @@ COMMENT ON COLUMN apidrive.unknown_pin.since IS 'Running time at which a node fi
 
 -- In an open network, any node can store chunks and leave forever. So a node there deletes the chunks of an owner that
 -- has not answered for 60 days; in a closed network it keeps them.
-CREATE TABLE apidrive.silent_owner (
+CREATE TABLE apidrive.unreachable_owner (
     owner uuid        NOT NULL PRIMARY KEY,
     since timestamptz NOT NULL
 );
 
-COMMENT ON TABLE apidrive.silent_owner IS
+COMMENT ON TABLE apidrive.unreachable_owner IS
     'One row per node that does not answer, although chunks here have pins that begin with its id';
-COMMENT ON COLUMN apidrive.silent_owner.owner IS
+COMMENT ON COLUMN apidrive.unreachable_owner.owner IS
     'Id of the node; only the first 8 bytes are known if it has left the network';
-COMMENT ON COLUMN apidrive.silent_owner.since IS 'Running time at which it first did not answer';
+COMMENT ON COLUMN apidrive.unreachable_owner.since IS 'Running time at which it first did not answer';

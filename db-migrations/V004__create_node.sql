@@ -46,7 +46,7 @@ CREATE TABLE apidrive.peer (
     since        timestamptz NOT NULL,
     url          text        NOT NULL,
     zone         text        NOT NULL,
-    grouped      text        NOT NULL,
+    group_name      text        NOT NULL,
     declared     text        NOT NULL CHECK (declared IN ('active', 'read-only', 'draining', 'left')),
     slots        bigint      NOT NULL,
     weight       bigint      NOT NULL,
@@ -64,7 +64,7 @@ COMMENT ON COLUMN apidrive.peer.observed IS 'Whether the node answers: alive, su
 COMMENT ON COLUMN apidrive.peer.since IS 'Start of the observed state, by the clock of this database';
 COMMENT ON COLUMN apidrive.peer.url IS 'URL at which other nodes reach the node';
 COMMENT ON COLUMN apidrive.peer.zone IS 'Zone of the node; copies of a chunk are spread over zones';
-COMMENT ON COLUMN apidrive.peer.grouped IS 'Group under which the node is listed (APIDRIVE_GROUP)';
+COMMENT ON COLUMN apidrive.peer.group_name IS 'Group under which the node is listed (APIDRIVE_GROUP)';
 COMMENT ON COLUMN apidrive.peer.declared IS 'What its administrator set: active, read-only, draining or left';
 COMMENT ON COLUMN apidrive.peer.slots IS 'Number of slots of the node';
 COMMENT ON COLUMN apidrive.peer.weight IS 'Share of the network''s chunks, relative to the weights of other nodes';

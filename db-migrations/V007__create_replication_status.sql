@@ -32,15 +32,15 @@ COMMENT ON COLUMN apidrive.replication_status_risk.server IS 'Id of the node';
 COMMENT ON COLUMN apidrive.replication_status_risk.chunks IS 'Number of these chunks';
 
 CREATE TABLE apidrive.replication_status_partitions (
-    whole  smallint NOT NULL PRIMARY KEY,
-    parts  integer  NOT NULL CHECK (parts > 0),
+    complete  smallint NOT NULL PRIMARY KEY,
+    partitions  integer  NOT NULL CHECK (partitions > 0),
     chunks bigint   NOT NULL
 );
 
 COMMENT ON TABLE apidrive.replication_status_partitions IS
     'Number of partitions of the id space that this node replicates, by complete copies';
-COMMENT ON COLUMN apidrive.replication_status_partitions.whole IS 'Copies of the partition known to be complete';
-COMMENT ON COLUMN apidrive.replication_status_partitions.parts IS 'Number of partitions';
+COMMENT ON COLUMN apidrive.replication_status_partitions.complete IS 'Copies of the partition known to be complete';
+COMMENT ON COLUMN apidrive.replication_status_partitions.partitions IS 'Number of partitions';
 COMMENT ON COLUMN apidrive.replication_status_partitions.chunks IS 'Chunks of these partitions on this node';
 
 CREATE TABLE apidrive.replication_status_comparison (

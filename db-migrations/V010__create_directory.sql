@@ -152,7 +152,7 @@ CREATE TABLE apidrive.right (
     entry      bigint           NOT NULL,
     subject    text COLLATE "C" NOT NULL
         CHECK (subject ~ '^(everybody|protocol|(secret|link) [0-9a-f]{64}|account [0-9a-f-]{36}|address \S+)$'),
-    is_for_all boolean          NOT NULL,
+    is_recursive boolean          NOT NULL,
     may_see    boolean          NOT NULL,
     may_read   boolean          NOT NULL,
     may_add    boolean          NOT NULL,
@@ -169,7 +169,7 @@ COMMENT ON COLUMN apidrive.right.space IS 'Space that contains the entry';
 COMMENT ON COLUMN apidrive.right.entry IS 'Number of the entry';
 COMMENT ON COLUMN apidrive.right.subject IS
     'everybody, protocol (SOS and dtfc clients), account ID, address CIDR, link SHA-256, or secret SHA-256 (uploader)';
-COMMENT ON COLUMN apidrive.right.is_for_all IS
+COMMENT ON COLUMN apidrive.right.is_recursive IS
     'Whether the right applies to the folder and everything in it; false: only to the entry itself';
 COMMENT ON COLUMN apidrive.right.may_see IS 'Whether the subject may see the name, size and times';
 COMMENT ON COLUMN apidrive.right.may_read IS 'Whether the subject may read the bytes';
@@ -282,7 +282,7 @@ top AS (
     INSERT INTO apidrive.entry (space, key, modified_at)
     SELECT space, key, now() FROM space, (VALUES ('/'), ('trash/')) AS folder (key)
     RETURNING space, entry, key)
-INSERT INTO apidrive.right (space, entry, subject, is_for_all, may_see, may_read, may_add, may_change, may_delete)
+INSERT INTO apidrive.right (space, entry, subject, is_recursive, may_see, may_read, may_add, may_change, may_delete)
 SELECT space, entry, 'everybody', true, true, true, true, false, false
   FROM top JOIN space USING (space) WHERE key = '/' AND name = 'public'
  UNION ALL

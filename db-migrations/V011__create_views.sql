@@ -118,7 +118,7 @@ COMMENT ON COLUMN apidrive_view.audit.subject IS 'What it was done to';
 COMMENT ON COLUMN apidrive_view.audit.outcome IS 'Result of the action';
 
 CREATE VIEW apidrive_view.peers AS
-SELECT id, url, zone, grouped, CASE WHEN declared = 'left' THEN 'left'
+SELECT id, url, zone, group_name, CASE WHEN declared = 'left' THEN 'left'
                                     WHEN observed IN ('suspect', 'dead') THEN observed
                                     ELSE declared END AS state,
        since, slots, weight, preferred, version, sequence, id = (SELECT node.id FROM apidrive.node) AS is_this_node
@@ -128,7 +128,7 @@ COMMENT ON VIEW apidrive_view.peers IS 'One row per node of the network, as this
 COMMENT ON COLUMN apidrive_view.peers.id IS 'Id of the node';
 COMMENT ON COLUMN apidrive_view.peers.url IS 'URL at which other nodes reach the node';
 COMMENT ON COLUMN apidrive_view.peers.zone IS 'Zone of the node; copies of a chunk are spread over zones';
-COMMENT ON COLUMN apidrive_view.peers.grouped IS 'Group under which the node is listed (APIDRIVE_GROUP)';
+COMMENT ON COLUMN apidrive_view.peers.group_name IS 'Group under which the node is listed (APIDRIVE_GROUP)';
 COMMENT ON COLUMN apidrive_view.peers.state IS
     'suspect or dead if the node does not answer, else active, read-only, draining or left';
 COMMENT ON COLUMN apidrive_view.peers.since IS 'When the node started or stopped answering';
@@ -199,13 +199,13 @@ COMMENT ON COLUMN apidrive_view.risk.chunks IS 'Chunks without a known copy on a
 COMMENT ON COLUMN apidrive_view.risk.at IS 'When the copies were counted';
 
 CREATE VIEW apidrive_view.partitions AS
-SELECT whole, parts, chunks, replication_status.at
+SELECT complete, partitions, chunks, replication_status.at
   FROM apidrive.replication_status_partitions CROSS JOIN apidrive.replication_status;
 
 COMMENT ON VIEW apidrive_view.partitions IS
     'Number of partitions of the id space that this node replicates, by complete copies';
-COMMENT ON COLUMN apidrive_view.partitions.whole IS 'Copies of the partition known to be complete';
-COMMENT ON COLUMN apidrive_view.partitions.parts IS 'Number of partitions';
+COMMENT ON COLUMN apidrive_view.partitions.complete IS 'Copies of the partition known to be complete';
+COMMENT ON COLUMN apidrive_view.partitions.partitions IS 'Number of partitions';
 COMMENT ON COLUMN apidrive_view.partitions.chunks IS 'Chunks of these partitions on this node';
 COMMENT ON COLUMN apidrive_view.partitions.at IS 'When the copies were counted';
 
@@ -234,20 +234,20 @@ COMMENT ON COLUMN apidrive_view.objects.media_type IS 'Media type that the clien
 COMMENT ON COLUMN apidrive_view.objects.file_name IS 'File name that the client gave; null: none';
 COMMENT ON COLUMN apidrive_view.objects.stored_at IS 'When this node got the root chunk';
 
-CREATE VIEW apidrive_view.silent_owners AS
-SELECT silent_owner.owner, apidrive.real_time(silent_owner.since) AS since, peers.url,
+CREATE VIEW apidrive_view.unreachable_owners AS
+SELECT unreachable_owner.owner, apidrive.real_time(unreachable_owner.since) AS since, peers.url,
        (SELECT count(DISTINCT chunk) FROM apidrive.pin
          WHERE pin BETWEEN overlay(owner::text PLACING '0000-000000000000' FROM 20)::uuid
                        AND overlay(owner::text PLACING 'ffff-ffffffffffff' FROM 20)::uuid) AS chunks
-  FROM apidrive.silent_owner LEFT JOIN apidrive_view.peers ON left(peers.id::text, 18) = left(owner::text, 18);
+  FROM apidrive.unreachable_owner LEFT JOIN apidrive_view.peers ON left(peers.id::text, 18) = left(owner::text, 18);
 
-COMMENT ON VIEW apidrive_view.silent_owners IS
+COMMENT ON VIEW apidrive_view.unreachable_owners IS
     'One row per node that does not answer, although chunks here are kept for files and objects that it stored';
-COMMENT ON COLUMN apidrive_view.silent_owners.owner IS
+COMMENT ON COLUMN apidrive_view.unreachable_owners.owner IS
     'Id of the node; only the first 8 bytes are known if it has left the network';
-COMMENT ON COLUMN apidrive_view.silent_owners.since IS 'When it first did not answer';
-COMMENT ON COLUMN apidrive_view.silent_owners.url IS 'URL of the node; null: it has left the network';
-COMMENT ON COLUMN apidrive_view.silent_owners.chunks IS 'Number of these chunks';
+COMMENT ON COLUMN apidrive_view.unreachable_owners.since IS 'When it first did not answer';
+COMMENT ON COLUMN apidrive_view.unreachable_owners.url IS 'URL of the node; null: it has left the network';
+COMMENT ON COLUMN apidrive_view.unreachable_owners.chunks IS 'Number of these chunks';
 
 CREATE VIEW apidrive_view.files AS
 WITH RECURSIVE folder AS (

@@ -356,11 +356,11 @@ tests:
           - {labels: 'apidrive:chunks_lacking_copies:sum{job="apidrive", instance="heals", node="heals"}', value: 100}
           - {labels: 'apidrive:chunks_lacking_copies:sum{job="apidrive", instance="busy", node="busy"}', value: 90}
     alert_rule_test:
-      - {eval_time: 55m, alertname: ApiDriveCopiesLacking}
+      - {eval_time: 55m, alertname: ApiDriveUnderReplicated}
       - {eval_time: 100m, alertname: ApiDriveOneCopyLeft}
       - {eval_time: 100m, alertname: ApiDriveNoCopyReachable}
       - eval_time: 100m
-        alertname: ApiDriveCopiesLacking
+        alertname: ApiDriveUnderReplicated
         exp_alerts:
           - exp_labels: {job: apidrive, node: lacks, severity: ticket}
             exp_annotations:

@@ -175,7 +175,7 @@ groups:
           action: "Raise -Xmx, or lower APIDRIVE_CACHE_BYTES and the queues."
 
       # Tolerates ten seconds' worth of writes, whose copies may still be in transit.
-      - alert: ApiDriveCopiesLacking
+      - alert: ApiDriveUnderReplicated
         expr: >-
           max by (job, node) (
             apidrive:chunks_lacking_copies:sum

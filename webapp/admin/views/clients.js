@@ -29,8 +29,8 @@ export const clients = {
     view.replaceChildren(
       head('Clients', `The period of ${formatPeriod(found.PeriodSeconds)} that began ${at(found.PeriodStart)}`),
       card('Top clients',
-        el('p', { class: 'hint' }, found.LimitForAll === null ? 'Addresses are not limited, except for those below.'
-        : `An address may store ${count(found.LimitForAll)} chunks per period, unless it has a limit of its own. `
+        el('p', { class: 'hint' }, found.DefaultLimit === null ? 'Addresses are not limited, except for those below.'
+        : `An address may store ${count(found.DefaultLimit)} chunks per period, unless it has a limit of its own. `
           + `An IPv6 /64 network counts as one address.`),
       table('Clients', [
         { title: 'Address', kind: 'mono', cell: (row) => row.Client },

@@ -12,7 +12,7 @@ import { joinForm, ownState } from './network/own.js';
 import { Partitions } from './network/partitions.js';
 import { comparisons, healing, queue, scrubbing, timeLeft } from './network/repair.js';
 import { Servers, host } from './network/servers.js';
-import { silentCard } from './network/silent.js';
+import { silentCard } from './network/unreachable-owners.js';
 
 const POLL_MS = 2_000; // ms
 const SLOW_POLL_MS = 10_000;
@@ -61,7 +61,7 @@ export const network = {
     const refreshReplication = async () => {
       const [all, parts, lost, silent, here] = await Promise.all([fetchServers(), api.get('network/partitions'),
         api.get('network/risk'),
-        api.get('network/silent'), api.get('network')]);
+        api.get('network/unreachable-owners'), api.get('network')]);
       list = all;
       known = new Map(all.servers.map((server) => [server.Id, server]));
       risk = lost;

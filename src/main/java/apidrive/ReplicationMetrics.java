@@ -50,7 +50,7 @@ final class ReplicationMetrics {
                 .limit(MAX_SERVERS).<Row<?>>map(server ->
                 Row.of(Tags.of("server", server.getKey().toString()), server.getValue())).toList(), true);
         parts.register(status.partitions().entrySet().stream().<Row<?>>map(entry ->
-                Row.of(Tags.of("whole", entry.getKey().toString()), entry.getValue().count())).toList(), true);
+                Row.of(Tags.of("complete", entry.getKey().toString()), entry.getValue().count())).toList(), true);
         compared.register(List.of(
                 outcome("same", status, one -> one.error().isEmpty() && one.different().isEmpty()),
                 outcome("different", status, one -> one.error().isEmpty() && !one.different().isEmpty()),

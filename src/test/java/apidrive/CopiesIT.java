@@ -61,7 +61,7 @@ class CopiesIT {
         network(4);
         for (int i = 0; i < 20; i++) {
             Chunk chunk = chunk(i);
-            String replicas = put(nodes.get(i % 4), chunk, "").headers().firstValue("Chunk-Holders").orElseThrow();
+            String replicas = put(nodes.get(i % 4), chunk, "").headers().firstValue("Chunk-Replicas").orElseThrow();
             List<String> urls = List.of(replicas.split(", "));
             assertThat(urls).hasSizeGreaterThanOrEqualTo(2);
             for (String url : urls) {
@@ -77,7 +77,7 @@ class CopiesIT {
     void the_write_concern_sets_copies_and_acknowledgements() throws Exception {
         network(5);
         Chunk five = chunk(1);
-        assertThat(put(nodes.get(0), five, "?copies=5&ack=all").headers().firstValue("Chunk-Holders")
+        assertThat(put(nodes.get(0), five, "?copies=5&ack=all").headers().firstValue("Chunk-Replicas")
                 .orElseThrow().split(", "))
                 .hasSize(5);
         assertThat(copies(five)).isEqualTo(5);

@@ -186,7 +186,7 @@ class DocumentedCommandsIT {
             assertThat(node.database().number("SELECT count(*) FROM apidrive_view.blocks WHERE chunk = '" + id + "'")).isOne();
             assertThat(node.database().texts("SELECT action FROM apidrive.audit ORDER BY number")).contains(
                     "run-job", "set-limit", "delete-object", "block-chunk", "release-now", "join-network", "set-state",
-                    "forget-server", "delete-blob", "make-token", "make-link");
+                    "forget-server", "delete-blob", "create-token", "create-link");
         }
     }
 

@@ -88,7 +88,7 @@ class DuplicatesIT {
 
     private static void assertStops(TestNode duplicate, TestNode original) throws Exception {
         soon().untilAsserted(() -> assertThat(ready(duplicate)).isEqualTo(503));
-        assertThat(new AdminCaller(duplicate).signedIn().network().text("Misfit").orElseThrow())
+        assertThat(new AdminCaller(duplicate).signedIn().network().text("Mismatch").orElseThrow())
                 .startsWith("Another database has the key");
         await().during(Duration.ofSeconds(4)).atMost(Duration.ofSeconds(20))
                 .untilAsserted(() -> assertThat(ready(original)).isEqualTo(200));

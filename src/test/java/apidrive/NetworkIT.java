@@ -119,10 +119,10 @@ class NetworkIT {
         TestNode two = node(Map.of("zone", "b", "partitions", "2048", "join", one.uri("").toString()));
 
         soon().untilAsserted(() ->
-                assertThat(counter(one, "apidrive_peer_refused_total{reason=\"other_partitions\"}")).isPositive());
+                assertThat(counter(one, "apidrive_peer_refused_total{reason=\"partition_mismatch\"}")).isPositive());
         for (TestNode node : List.of(one, two)) {
             soon().untilAsserted(() ->
-                    assertThat(new AdminCaller(node).signedIn().network().text("Misfit").orElse("")).contains(
+                    assertThat(new AdminCaller(node).signedIn().network().text("Mismatch").orElse("")).contains(
                     "APIDRIVE_PARTITIONS is 1024 on the node that was called and 2048 on the one that called"));
         }
         assertThat(states(one)).containsOnlyKeys("a");

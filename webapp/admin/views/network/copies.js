@@ -7,18 +7,18 @@ const HOUR = 3_600; // seconds
 
 /** Builds the card from the Copies of `network/repair` and the Members of `network`. */
 export function copiesCard(copies, { Suspect, Dead }) {
-  const { Wanted, Lacking, IsCounted, RepairInSeconds } = copies;
+  const { Wanted, UnderReplicated, IsCounted, RepairInSeconds } = copies;
   const silent = Suspect + Dead;
   const isReadable = Dead < Wanted;
-  if (Lacking === 0 && RepairInSeconds === null && Suspect === 0 && isReadable) {
+  if (UnderReplicated === 0 && RepairInSeconds === null && Suspect === 0 && isReadable) {
     return state('good', 'No copies are missing', Wanted === 1 ? 'This is the only server: each chunk has one copy.'
       : `A chunk usually has ${count(Wanted)}.`);
   }
   const servers = silent ? `${plural(silent, 'server does', 'servers do')} not answer` : '';
   const prefix = IsCounted ? '' : 'At least ';
-  const title = Lacking
-    ? `${prefix}${plural(Lacking, 'chunk has', 'chunks have')} fewer than ${count(Wanted)} copies` : servers;
-  const cause = Lacking && servers ? `${servers}.` : '';
+  const title = UnderReplicated
+    ? `${prefix}${plural(UnderReplicated, 'chunk has', 'chunks have')} fewer than ${count(Wanted)} copies` : servers;
+  const cause = UnderReplicated && servers ? `${servers}.` : '';
   const warning = isReadable ? '' : 'Chunks that no other server has cannot be read until one of them comes back.';
   return state('warn', title, `${cause} ${warning}`.trim(), next(copies));
 }
@@ -33,19 +33,19 @@ function state(kind, title, text, ...more) {
     el('div', {}, el('h2', {}, title), text ? el('p', {}, text) : null), ...more);
 }
 
-function next({ Wanted, Possible, Lacking, Most, RepairInSeconds: wait }) {
+function next({ Wanted, Possible, UnderReplicated, Peak, RepairInSeconds: wait }) {
   if (wait !== null) {
     return el('p', { class: 'next' }, 'Repair starts in ', el('b', {}, clock(wait)));
   }
-  if (Lacking === 0) {
+  if (UnderReplicated === 0) {
     return null;
   }
   if (Possible < Wanted) {
     return el('p', { class: 'next' },
       `There are too few servers for ${count(Wanted)} copies: start the missing one, or add another.`);
   }
-  return el('div', { class: 'next' }, el('progress', { max: Most, value: Most - Lacking, 'aria-label': 'Repaired' }),
-    el('p', {}, `${count(Most - Lacking)} of ${plural(Most, 'chunk', 'chunks')} repaired`));
+  return el('div', { class: 'next' }, el('progress', { max: Peak, value: Peak - UnderReplicated, 'aria-label': 'Repaired' }),
+    el('p', {}, `${count(Peak - UnderReplicated)} of ${plural(Peak, 'chunk', 'chunks')} repaired`));
 }
 
 /** Formats seconds as m:ss, or in words if they are an hour or more. */

@@ -23,8 +23,8 @@ export function ownState(here, drain, used) {
         'data-state': value,
       }, title))),
     drainProgress(drain, used),
-    here.Misfit ? el('p', { class: 'notice bad' }, el('strong', {}, 'A server is incompatible.'),
-      ` ${here.Misfit}.`) : null,
+    here.Mismatch ? el('p', { class: 'notice bad' }, el('strong', {}, 'A server is incompatible.'),
+      ` ${here.Mismatch}.`) : null,
     facts([['Network', `${here.Name}, ${here.Closed ? 'closed: its servers share a key' : 'open'}`],
       ['Health', here.Health === 0 ? 'other servers answer normally' : `slow or cut off, ${here.Health} of 8`],
       ['Refused', refused.length ? refused.map(([reason, times]) => `${spaced(reason)}: ${count(times)}`).join(', ')

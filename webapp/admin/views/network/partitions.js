@@ -204,15 +204,15 @@ function kind(cell) {
 }
 
 /** Converts the rows of a response to cells. */
-function cells({ Each: each, Servers, Possible, Partitions: rows }) {
+function cells({ PartitionsPerRow: each, Servers, Possible, Partitions: rows }) {
   const digits = Math.max(1, Math.ceil(Math.log2(rows.length) / 4));
   return rows.map((row, i) => ({
     title: each === 1 ? `Partition ${count(i + 1)}` : `Partitions ${count(i * each + 1)} to ${count((i + 1) * each)}`,
     from: Math.floor(i / rows.length * 16 ** digits).toString(16).padStart(digits, '0'),
     partitions: each,
     chunks: row.Chunks,
-    replicas: row.Holders.map((index) => Servers[index]),
-    complete: row.Whole,
+    replicas: row.Replicas.map((index) => Servers[index]),
+    complete: row.Complete,
     wanted: Possible,
   }));
 }

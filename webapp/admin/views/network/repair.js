@@ -35,7 +35,7 @@ export function healing({ Heal: heal }, risk) {
 }
 
 /** Shows a page of the heal queue; `servers` maps ids to servers. */
-export function queue({ Needs, Next }, servers, own, isFirst) {
+export function queue({ Hints, Next }, servers, own, isFirst) {
   return [
     table('Copies to be made', [
       { title: 'Chunk', kind: 'mono nowrap',
@@ -49,7 +49,7 @@ export function queue({ Needs, Next }, servers, own, isFirst) {
         Date.parse(task.DueAt) <= Date.now() ? 'now' : ago(task.DueAt)) },
       { title: 'Last error', kind: 'words', cell: (task) => (task.LastError
         ? el('span', { class: 'bad' }, withHostNames(task.LastError, servers)) : '–') },
-    ], Needs, 'This server has no copies to make.', (task) => `${task.Chunk} ${task.Node}`),
+    ], Hints, 'This server has no copies to make.', (task) => `${task.Chunk} ${task.Node}`),
     el('div', { class: 'row end', hidden: isFirst && Next === null },
       el('button', { class: 'quiet', type: 'button', 'data-do': 'queue-first', disabled: isFirst }, 'First rows'),
       el('button', { class: 'quiet', type: 'button', 'data-do': 'queue-next', 'data-after': Next,
@@ -99,7 +99,7 @@ function progress(job, label) {
   }
   const { Done, All, Units } = job.Progress;
   return el('div', {}, el('progress', { max: All || 1, value: Done, 'aria-label': label }), el('p', { class: 'hint' },
-    Units === 'hundredths' ? `${count(Done)} % of this pass` : `${count(Done)} of ${count(All)} ${Units}`));
+    Units === 'percent' ? `${count(Done)} % of this pass` : `${count(Done)} of ${count(All)} ${Units}`));
 }
 
 function serverName(id, servers, own) {

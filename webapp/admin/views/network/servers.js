@@ -129,10 +129,10 @@ function lastSeen(server, own) {
   if (server.Id === own) {
     return 'now';
   }
-  if (server.LastHeard === null) {
+  if (server.LastSeen === null) {
     return 'not yet';
   }
-  return server.LastHeard < 1 ? 'now' : `${span(server.LastHeard)} ago`;
+  return server.LastSeen < 1 ? 'now' : `${span(server.LastSeen)} ago`;
 }
 
 function onlyCopies(chunks) {

@@ -4,7 +4,7 @@ import { el } from '../../dom.js';
 import { count, date, plural } from '../../format.js';
 import { host } from './servers.js';
 
-/** Builds the card from the response of `network/silent`; returns null if that is empty. */
+/** Builds the card from the response of `network/unreachable-owners`; returns null if that is empty. */
 export function silentCard(servers, isClosed) {
   if (servers.length === 0) {
     return null;

@@ -54,7 +54,7 @@ function add(counts, answer) {
   counts.counted += answer.Counted;
   answer.Copies.forEach(({ Copies, Chunks }) => counts.copies.set(Copies, (counts.copies.get(Copies) ?? 0) + Chunks));
   answer.Servers.forEach(({ Id, Chunks }) => counts.servers.set(Id, (counts.servers.get(Id) ?? 0) + Chunks));
-  answer.Silent.forEach((id) => counts.silent.add(id));
+  answer.Unreachable.forEach((id) => counts.silent.add(id));
 }
 
 function verdict(counts, object) {

@@ -56,7 +56,7 @@ public final class ClientResource {
     public Document largest() {
         Instant period = quota.periodOf(clock.instant());
         return new Document().with("PeriodStart", period).with("PeriodSeconds", quota.period().toSeconds())
-                .with("LimitForAll", value(limits.defaultLimit()))
+                .with("DefaultLimit", value(limits.defaultLimit()))
                 .with("Clients", usage.largest(period, MAX_ROWS).stream().map(consumer -> new Document()
                         .with("Client", consumer.client()).with("Chunks", consumer.chunks())
                         .with("HasOwnLimit", consumer.hasOwn())

@@ -41,7 +41,7 @@ public final class DtfcPurgeResource {
      * Without {@code most} this is a dry run, which only reports what would be deleted.
      */
     @POST
-    public Document purge(InputStream tracked, @QueryParam("age") String age, @QueryParam("most") String limit,
+    public Document purge(InputStream tracked, @QueryParam("age") String age, @QueryParam("limit") String limit,
             @Context HttpServletRequest request) throws IOException {
         Duration minAge = age(age == null ? DEFAULT_AGE : age);
         if (limit == null) {

@@ -49,16 +49,16 @@ public final class DtfcResource {
     }
 
     @GET
-    @Path("verbs")
+    @Path("methods")
     public Document disabledMethods() {
         return new Document().with("Off", switches.refresh().stream().map(DtfcMethod::text).toList());
     }
 
     /** Disables or enables an HTTP method, depending on {@code Off}. */
     @PUT
-    @Path("verbs/{verb}")
+    @Path("methods/{method}")
     @Consumes(Format.JSON_TYPE)
-    public Document set(@PathParam("verb") String name, Document body, @Context HttpServletRequest request) {
+    public Document set(@PathParam("method") String name, Document body, @Context HttpServletRequest request) {
         DtfcMethod method = DtfcMethod.ofText(name)
                 .orElseThrow(() -> NOT_FOUND.because("the HTTP method must be put, get, head or delete"));
         boolean isOff = body.get("Off", Boolean.class)

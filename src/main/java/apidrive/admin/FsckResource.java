@@ -56,7 +56,7 @@ public final class FsckResource {
                         && tryRepair(finding, AdminAuthFilter.actor(request)))).toList();
         return new Document().with("Part", part).with("Checked", page.checked()).with("Unknown", page.unknown())
                 .with("Findings", findings).with("Next", page.next().orElse(null))
-                .with("Silent", page.unreachable().stream().map(NodeId::toString).sorted().toList());
+                .with("Unreachable", page.unreachable().stream().map(NodeId::toString).sorted().toList());
     }
 
     private boolean tryRepair(Finding finding, Audit.Actor actor) {

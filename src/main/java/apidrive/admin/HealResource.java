@@ -52,7 +52,7 @@ public final class HealResource {
         int pageSize = QueryParameters.limit(limit);
         List<HealTable.Row> rows = table.page(chunk(after), node(after), Boolean.parseBoolean(failing), pageSize);
         HealTable.Row last = rows.size() == pageSize ? rows.get(pageSize - 1) : null;
-        return new Document().with("Needs", rows.stream().map(HealResource::describe).toList())
+        return new Document().with("Hints", rows.stream().map(HealResource::describe).toList())
                 .with("Next", last == null ? null : last.chunk() + SEPARATOR + last.node());
     }
 

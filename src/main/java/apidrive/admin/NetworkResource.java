@@ -73,7 +73,7 @@ public final class NetworkResource {
                 .with("State", ServerState.of(membership.self().profile().declared()).text())
                 .with("Sequence", membership.self().sequence()).with("Health", membership.localHealth())
                 .with("Members", members).with("Refused", refused)
-                .with("Misfit", membership.rejections().mismatch().orElse(null));
+                .with("Mismatch", membership.rejections().mismatch().orElse(null));
     }
 
     /** Joins the network through 1 to 16 {@code Urls}. Returns the server's id or the error for each. */

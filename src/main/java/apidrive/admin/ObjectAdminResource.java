@@ -100,7 +100,7 @@ public final class ObjectAdminResource {
                 .with("Servers", byServer.entrySet().stream().sorted(Map.Entry.comparingByKey())
                         .map(entry -> new Document().with("Id", entry.getKey().toString())
                                 .with("Chunks", entry.getValue())).toList())
-                .with("Silent", describe(answer.unreachable()));
+                .with("Unreachable", describe(answer.unreachable()));
     }
 
     /** Deletes the object on all servers that answer. Files with the same bytes stay. */

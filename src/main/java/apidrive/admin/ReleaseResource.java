@@ -25,7 +25,7 @@ import jakarta.ws.rs.core.Context;
 @AdminOnly
 public final class ReleaseResource {
     private static final String SILENT = """
-            SELECT owner::text, url, since, chunks FROM apidrive_view.silent_owners WHERE chunks > 0 ORDER BY since""";
+            SELECT owner::text, url, since, chunks FROM apidrive_view.unreachable_owners WHERE chunks > 0 ORDER BY since""";
 
     private final Database database;
     private final Releases releases;
@@ -52,7 +52,7 @@ public final class ReleaseResource {
 
     /** Returns the servers that do not answer, although this node keeps chunks for their files and objects. */
     @GET
-    @Path("silent")
+    @Path("unreachable-owners")
     public List<Document> silent() {
         return silent.result();
     }

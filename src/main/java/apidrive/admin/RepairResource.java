@@ -110,7 +110,7 @@ public final class RepairResource {
         ReplicationStatusCollector.UnderReplicated lacking = statusCollector.lacking(clock.instant());
         return new Document().with("Wanted", Math.min(copies, network.size()))
                 .with("Possible", Math.min(copies, network.placement().size()))
-                .with("Lacking", lacking.chunks()).with("IsCounted", lacking.isCounted()).with("Most", lacking.peak())
+                .with("UnderReplicated", lacking.chunks()).with("IsCounted", lacking.isCounted()).with("Peak", lacking.peak())
                 .with("RepairInSeconds", network.untilRepair().map(Duration::toSeconds).orElse(null));
     }
 
@@ -150,11 +150,11 @@ public final class RepairResource {
                             completeCopies.getAsInt());
                 }
             }
-            rows.add(new Document().with("Holders", replicas.stream().map(id -> indexOf(id, indexes)).toList())
-                    .with("Chunks", chunks).with("Whole", minComplete));
+            rows.add(new Document().with("Replicas", replicas.stream().map(id -> indexOf(id, indexes)).toList())
+                    .with("Chunks", chunks).with("Complete", minComplete));
         }
         return new Document().with("Copies", copies).with("Possible", Math.min(copies, placement.size()))
-                .with("Each", partitionsPerRow)
+                .with("PartitionsPerRow", partitionsPerRow)
                 .with("Servers", indexes.keySet().stream().map(NodeId::toString).toList()).with("Partitions", rows);
     }
 

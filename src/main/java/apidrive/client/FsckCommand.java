@@ -78,7 +78,7 @@ final class FsckCommand implements Callable<Integer> {
             for (Object finding : list(page, "Findings")) {
                 print((Document) finding, out);
             }
-            list(page, "Silent").forEach(server -> unreachable.add(Table.printable(server.toString())));
+            list(page, "Unreachable").forEach(server -> unreachable.add(Table.printable(server.toString())));
             Optional<String> next = page.text("Next");
             if (next.equals(after)) {
                 throw new CommandFailure(ExitCode.FAILED, admin.server() + ": it repeats the same page");

@@ -264,7 +264,7 @@ final class PutCommand implements Callable<Integer> {
                 .with("Manifest", done.manifestPath().toString())
                 .with("Bytes", manifest.length()).with("Chunks", manifest.count())
                 .with("Network", network.map(NetworkView::name).orElse(null)).with("Copies", times)
-                .with("FewestHolders", upload.minReplicas())
+                .with("MinReplicas", upload.minReplicas())
                 .with("CopiesStoredBefore", upload.resumedCopies())
                 .with("ChunksWithFewerCopies", upload.underReplicated())
                 .with("Seconds", done.took().toNanos() / 1e9),

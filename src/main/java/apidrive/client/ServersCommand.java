@@ -59,7 +59,7 @@ final class ServersCommand implements Callable<Integer> {
         if (isJson) {
             out.print('[');
         } else {
-            out.printf(ROW, "URL", "ZONE", "GROUP", "STATE", "FREE SLOTS", "LOAD", "HEARD", "VERSION");
+            out.printf(ROW, "URL", "ZONE", "GROUP", "STATE", "FREE SLOTS", "LOAD", "SEEN", "VERSION");
         }
         Optional<URI> next = Optional.of(ServerPage.first(server,
                 parameter("zone", zone) + parameter("state", state) + parameter("near", near)));
@@ -81,7 +81,7 @@ final class ServersCommand implements Callable<Integer> {
             return;
         }
         Document slots = server.get("Slots", Document.class).orElseGet(Document::new);
-        String heard = server.number("LastHeard").isPresent() ? server.number("LastHeard").getAsLong() + " s" : "-";
+        String heard = server.number("LastSeen").isPresent() ? server.number("LastSeen").getAsLong() + " s" : "-";
         out.printf(ROW, Table.value(server, "Url"), Table.value(server, "Zone"), Table.value(server, "Group"),
                 Table.value(server, "State"),
                 Table.value(slots, "Free"), Table.value(server, "Load"), heard, Table.value(server, "Version"));

@@ -161,7 +161,7 @@ final class ConfigReader {
             }
         }
         return new NodeConfig.Protocols(open, ports, flag(SOS_STRICT),
-                new NodeConfig.Dtfc(flag(DTFC_HTTPS), flag(DTFC_DELETED_STAYS),
+                new NodeConfig.Dtfc(flag(DTFC_HTTPS), flag(DTFC_PERMANENT_DELETES),
                 (int) number(DTFC_TRANSFERS, 0, MAX_TRANSFERS), copyRules(), optionalPath(DTFC_PEER_FILE), couchdb()));
     }
 

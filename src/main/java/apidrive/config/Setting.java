@@ -63,7 +63,7 @@ public enum Setting {
     SOS_STRICT("true", "Whether an SOS id of 40 hexadecimal digits must be the SHA-1 of the bytes"),
     DTFC_HTTPS("false", "Whether the dtfc protocol redirects a GET to https; not for health checks, servers of "
             + "dtfc and requests from this machine"),
-    DTFC_DELETED_STAYS("false", "Whether bytes that a dtfc client deleted are refused when a dtfc client stores "
+    DTFC_PERMANENT_DELETES("false", "Whether bytes that a dtfc client deleted are refused when a dtfc client stores "
             + "them again"),
     DTFC_TRANSFERS("32", "dtfc requests of one address (IPv6: one /64) at the same time, up to 10000, 0 for no "
             + "limit; further requests get 429"),

@@ -21,7 +21,7 @@ final class EntryRows {
                     ON CONFLICT (space, parent, key) DO NOTHING
                 RETURNING space, entry),
             owned AS (
-                INSERT INTO apidrive.right (space, entry, subject, is_for_all,
+                INSERT INTO apidrive.right (space, entry, subject, is_recursive,
                                             may_see, may_read, may_add, may_change, may_delete)
                 SELECT space, entry, owner, false, true, true, true, true, true
                   FROM created, (SELECT ?::text) AS given (owner) WHERE owner IS NOT NULL)""";

@@ -60,7 +60,7 @@ final class FolderRows {
                 INSERT INTO apidrive.version (space, entry, version, content, media_type, metadata, modified_at)
                 SELECT space, number, 1, content, media_type, metadata, now
                   FROM given JOIN apidrive.version USING (space) JOIN numbered USING (entry, version))
-            INSERT INTO apidrive.right (space, entry, subject, is_for_all,
+            INSERT INTO apidrive.right (space, entry, subject, is_recursive,
                                         may_see, may_read, may_add, may_change, may_delete)
             SELECT space, number, owner, false, true, true, true, true, true
               FROM given, numbered WHERE owner IS NOT NULL""";

@@ -22,7 +22,7 @@ final class PathLookup {
                 SELECT entry.space, entry.entry, depth + 1
                   FROM found JOIN apidrive.entry ON entry.space = found.space AND entry.parent = found.entry
                                                 AND entry.key = (?::text[])[depth + 1])
-            SELECT found.space, found.entry, depth, is_for_all, may_see, may_read, may_add, may_change, may_delete
+            SELECT found.space, found.entry, depth, is_recursive, may_see, may_read, may_add, may_change, may_delete
               FROM found LEFT JOIN apidrive.right AS granted
                                 ON granted.space = found.space AND granted.entry = found.entry AND subject = ANY (?)
                AND (ends_at IS NULL OR ends_at > now())
@@ -58,7 +58,7 @@ final class PathLookup {
     }
 
     /** A row of {@link #FIND}: an entry of the path, and one right that the caller has to it, if any. */
-    private record Step(int space, long entry, int depth, boolean isForAll, Rights granted) {
+    private record Step(int space, long entry, int depth, boolean isRecursive, Rights granted) {
     }
 
     private PathLookup() {
@@ -79,7 +79,7 @@ final class PathLookup {
         Rights inherited = caller.isAdministrator() ? Rights.ALL : Rights.NONE;
         Rights own = Rights.NONE;
         for (Step step : steps) {
-            if (step.isForAll()) {
+            if (step.isRecursive()) {
                 inherited = inherited.or(step.granted());
             } else if (step.depth() == last) {
                 own = own.or(step.granted());

@@ -37,7 +37,7 @@ public final class Spaces {
                 SELECT space, key, now() FROM created, (VALUES ('/'), ('trash/')) AS folder (key)
                 RETURNING space, entry, key)
             INSERT INTO apidrive.right
-                   (space, entry, subject, is_for_all, may_see, may_read, may_add, may_change, may_delete)
+                   (space, entry, subject, is_recursive, may_see, may_read, may_add, may_change, may_delete)
             SELECT space, entry, ?, true, true, true, true, true, true FROM top WHERE key = '/'""";
     private static final String ANY_ENTRY = """
             SELECT entry FROM apidrive.space JOIN apidrive.entry USING (space)

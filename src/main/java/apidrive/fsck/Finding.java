@@ -30,7 +30,7 @@ public record Finding(Kind kind, String subject, String detail, Optional<Runnabl
         /** The row of a chunk says that it has pins, and it has none, or the other way round. */
         PIN_MARK_WRONG,
         /** The counts of slots and bytes do not match the chunks. */
-        SLOTS_UNEQUAL;
+        SLOT_COUNT_MISMATCH;
 
         /** Returns the name in lower case, with hyphens. */
         public String text() {

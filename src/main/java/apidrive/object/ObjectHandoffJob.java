@@ -106,7 +106,7 @@ public final class ObjectHandoffJob implements Job, PeerRoute {
 
     @Override
     public String path() {
-        return "/api/peer/keep-object";
+        return "/api/peer/handoff-object";
     }
 
     @Override

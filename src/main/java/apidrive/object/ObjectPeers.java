@@ -1,6 +1,6 @@
 package apidrive.object;
 
-import static apidrive.problem.Problem.CHUNK_AWAY;
+import static apidrive.problem.Problem.CHUNK_UNAVAILABLE;
 import static apidrive.problem.Problem.MALFORMED;
 
 import java.net.URI;
@@ -77,7 +77,7 @@ public final class ObjectPeers {
     }
 
     /**
-     * Asks other nodes for the object with this hash or root. Throws CHUNK_AWAY if no node that answers knows it, and
+     * Asks other nodes for the object with this hash or root. Throws CHUNK_UNAVAILABLE if no node that answers knows it, and
      * so many do not answer that they may have all copies of the root.
      */
     public Optional<StoredObject> find(String text) {
@@ -100,7 +100,7 @@ public final class ObjectPeers {
         }
         Optional<StoredObject> found = nodes.isEmpty() ? Optional.empty() : await(first);
         if (found.isEmpty() && unreachable.get() >= copies) {
-            throw CHUNK_AWAY.because(unreachable.get() + " servers that may have the object do not answer", RETRY);
+            throw CHUNK_UNAVAILABLE.because(unreachable.get() + " servers that may have the object do not answer", RETRY);
         }
         return found;
     }
@@ -121,7 +121,7 @@ public final class ObjectPeers {
 
     /**
      * Deletes an object that these uploaders stored without a path, on this node and on all others that answer.
-     * Returns false if they did not store it. Throws CHUNK_AWAY if that is not certain, because a node does not
+     * Returns false if they did not store it. Throws CHUNK_UNAVAILABLE if that is not certain, because a node does not
      * answer.
      *
      * @param isAll whether to delete it for all other uploaders as well, as an administrator may
@@ -138,7 +138,7 @@ public final class ObjectPeers {
                 .toArray(CompletableFuture[]::new)));
         boolean isUncertain = deleted.get() == 0 && unreachable.get() > 0;
         if (isUncertain && exists(root)) {
-            throw CHUNK_AWAY.because("the server through which the object was stored does not answer", RETRY);
+            throw CHUNK_UNAVAILABLE.because("the server through which the object was stored does not answer", RETRY);
         }
         return deleted.get() > 0;
     }
@@ -175,10 +175,10 @@ public final class ObjectPeers {
         try {
             return answer.get(2 * TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            throw CHUNK_AWAY.because("a server does not answer", RETRY, e);
+            throw CHUNK_UNAVAILABLE.because("a server does not answer", RETRY, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw CHUNK_AWAY.because("this node is stopping", RETRY, e);
+            throw CHUNK_UNAVAILABLE.because("this node is stopping", RETRY, e);
         }
     }
 

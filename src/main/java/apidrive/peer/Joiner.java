@@ -82,7 +82,7 @@ final class Joiner {
             }
             return new Membership.JoinResult(url, conversation.partner().map(Announcement::id), Optional.empty());
         } catch (PeerFailure | ProblemException failure) {
-            if (failure instanceof ProblemException refused && refused.problem() == Problem.OTHER_PARTITIONS) {
+            if (failure instanceof ProblemException refused && refused.problem() == Problem.PARTITION_MISMATCH) {
                 rejections.reportMismatch(refused.detail());
             }
             LOG.debug("exchange failed url={} cause={}", url, failure.getMessage());

@@ -45,12 +45,12 @@ public final class PeerStore {
              WHERE network = ? AND declared <> 'left' AND id <> (SELECT node.id FROM apidrive.node)
              ORDER BY observed = 'dead', random() LIMIT ?""";
     private static final String SAVE = """
-            INSERT INTO apidrive.peer AS old (id, network, announcement, sequence, observed, since, url, zone, grouped,
+            INSERT INTO apidrive.peer AS old (id, network, announcement, sequence, observed, since, url, zone, group_name,
                                               declared, slots, weight, preferred, version)
             VALUES (?, ?, ?, ?, ?, now() - ? * interval '1 microsecond', ?, ?, ?, ?, ?, ?, ?, ?)
             ON CONFLICT (id) DO UPDATE
                SET announcement = excluded.announcement, sequence = excluded.sequence, observed = excluded.observed,
-                   since = excluded.since, url = excluded.url, zone = excluded.zone, grouped = excluded.grouped,
+                   since = excluded.since, url = excluded.url, zone = excluded.zone, group_name = excluded.group_name,
                    declared = excluded.declared, slots = excluded.slots, weight = excluded.weight,
                    preferred = excluded.preferred, version = excluded.version
              WHERE excluded.sequence >= old.sequence""";

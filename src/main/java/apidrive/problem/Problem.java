@@ -14,7 +14,7 @@ public enum Problem {
     UNAUTHENTICATED(401, "Sign in first"),
     FORBIDDEN(403, "Not allowed"),
     FOREIGN_NETWORK(403, "Different network"),
-    OTHER_PARTITIONS(403, "Different number of partitions"),
+    PARTITION_MISMATCH(403, "Different number of partitions"),
     /** The call is not signed by its sender, or not with the shared key of its closed network. */
     WRONG_NETWORK_KEY(403, "Not signed for this network"),
     /** An administrator blocked the chunk: no node stores or serves it until it is unblocked. */
@@ -52,7 +52,7 @@ public enum Problem {
     DIGEST_MISMATCH(422, "The bytes do not match the id"),
     UPLOAD_LOCKED(423, "The upload is being written to"),
     /** The call may have been answered before. The sender must sign it again, with the time from this response. */
-    REPEATED_CALL(425, "The call may be a replay"),
+    REPLAYED_CALL(425, "The call may be a replay"),
     RATE_LIMITED(429, "Too many chunks from this address"),
     LOCKED_OUT(429, "Too many failed attempts"),
     /** The tus protocol defines this status (tus 1.0, Checksum). */
@@ -65,9 +65,9 @@ public enum Problem {
     /** A write needs more servers than are reachable. A retry can succeed only after a server is back. */
     TOO_FEW_SERVERS(503, "Too few servers can be reached"),
     /** No reachable server has the chunk, but an unreachable one may have it. */
-    CHUNK_AWAY(503, "A server that may have the chunk is unreachable"),
+    CHUNK_UNAVAILABLE(503, "A server that may have the chunk is unreachable"),
     /** The node that has the directory does not answer; it may have executed the request. */
-    DIRECTORY_AWAY(503, "The directory is unreachable"),
+    DIRECTORY_UNAVAILABLE(503, "The directory is unreachable"),
     QUOTA_EXCEEDED(507, "The quota is used up"),
     NO_FREE_SLOT(507, "No free slot");
 

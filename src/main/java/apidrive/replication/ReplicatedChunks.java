@@ -142,7 +142,7 @@ public final class ReplicatedChunks {
 
     /**
      * Returns a chunk after verifying its bytes, and renews its lease. Throws CHUNK_NOT_FOUND if no server has it,
-     * CHUNK_BLOCKED if an administrator blocked it, CHUNK_DAMAGED if all copies are damaged, CHUNK_AWAY if a server
+     * CHUNK_BLOCKED if an administrator blocked it, CHUNK_DAMAGED if all copies are damaged, CHUNK_UNAVAILABLE if a server
      * that may have it does not answer, and BUSY.
      */
     public StoredChunk retrieve(ChunkId id) {

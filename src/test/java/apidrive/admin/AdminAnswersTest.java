@@ -93,7 +93,7 @@ class AdminAnswersTest {
                 : List.of("session", "tokens", "node", "slots", "settings", "history", "jobs", "chunks?limit=1",
                 "chunks?id=" + chunk.substring(0, 3), "database", "network/repair", "network/partitions",
                 "network/heal",
-                "network/risk", "network/silent", "files", "spaces", "files/public", "hifadhi")) {
+                "network/risk", "network/unreachable-owners", "files", "spaces", "files/public", "hifadhi")) {
             done(done, admin.get(path));
         }
         done(done, admin.send("HEAD", "events", null));
@@ -111,8 +111,8 @@ class AdminAnswersTest {
         done(done, admin.send("PUT", "limits", client.with("Chunks", null)));
         done(done, admin.get("clients"));
         done(done, admin.delete("limits?client=192.0.2.7"));
-        done(done, admin.get("dtfc/verbs"));
-        done(done, admin.put("dtfc/verbs/put", new Document().with("Off", false)));
+        done(done, admin.get("dtfc/methods"));
+        done(done, admin.put("dtfc/methods/put", new Document().with("Off", false)));
         done(done, admin.get("dtfc/tombstones/" + "0f".repeat(64)));
         done(done, admin.put("dtfc/tombstones/" + "0f".repeat(64), new Document().with("Status", 404)));
         done(done, admin.delete("dtfc/tombstones/" + "0f".repeat(64)));

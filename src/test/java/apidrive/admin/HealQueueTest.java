@@ -128,7 +128,7 @@ class HealQueueTest {
     }
 
     private static List<Document> hints(Document page) {
-        return documents(page, "Needs");
+        return documents(page, "Hints");
     }
 
     private static List<Document> documents(Document document, String name) {

@@ -42,14 +42,14 @@ class MissingCopiesIT {
             List<TestNode> survivors = List.of(network.node(0), network.node(1), network.node(2));
             network.stop(3);
 
-            Document waiting = await(admin, copies -> number(copies, "Lacking") >= lost);
-            assertThat(number(waiting, "Lacking")).isEqualTo(lost);
+            Document waiting = await(admin, copies -> number(copies, "UnderReplicated") >= lost);
+            assertThat(number(waiting, "UnderReplicated")).isEqualTo(lost);
             assertThat(number(waiting, "RepairInSeconds")).isBetween(3_000L, 3_600L);
 
             String dead = survivors.get(0).database()
                     .texts("SELECT id::text FROM apidrive_view.peers WHERE state = 'dead'").get(0);
             survivors.forEach(node -> new AdminCaller(node).signedIn().delete("network/servers/" + dead));
-            Document healed = await(admin, copies -> number(copies, "Lacking") == 0);
+            Document healed = await(admin, copies -> number(copies, "UnderReplicated") == 0);
             assertThat(countUnderReplicated(survivors)).isZero();
             assertThat(healed.number("RepairInSeconds")).isEmpty();
         }

@@ -68,7 +68,7 @@ class NetworkPageIT extends NetworkPageFixture {
             admin.send("POST", "network/sync", null);
             List<?> partitions = document(admin.get("network/partitions")).get("Partitions", List.class).orElseThrow();
             assertThat(partitions).hasSize(1_024)
-                    .allMatch(partition -> ((Document) partition).number("Whole").orElse(0) == 3);
+                    .allMatch(partition -> ((Document) partition).number("Complete").orElse(0) == 3);
         });
         browser.show("network");
         assertThat(browser.text()).contains("Complete partitions\n1,024\nof 1,024 stored here");

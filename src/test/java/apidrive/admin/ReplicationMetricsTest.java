@@ -88,12 +88,12 @@ class ReplicationMetricsTest {
         soon(() -> {
             admin.send("POST", "network/sync", null);
             refreshStatus();
-            assertThat(rows("SELECT whole || ' ' || parts FROM apidrive_view.partitions")).containsExactly("3 1024");
+            assertThat(rows("SELECT complete || ' ' || partitions FROM apidrive_view.partitions")).containsExactly("3 1024");
         });
         assertThat(rows("SELECT COALESCE(error, 'done') || ' ' || (now() - at < interval '1 minute') FROM "
                 + "apidrive_view.comparisons"))
                 .containsExactly("done true", "done true");
-        awaitMetric("apidrive_partitions{whole=\"3\"}", 1_024);
+        awaitMetric("apidrive_partitions{complete=\"3\"}", 1_024);
         awaitMetric("apidrive_compared_servers{outcome=\"failed\"}", 0);
         assertThat(rows("SELECT sum(chunks)::text FROM apidrive_view.partitions"))
                 .containsExactly(Long.toString(one.database().number("SELECT count(*) FROM apidrive.chunk")));
@@ -112,11 +112,11 @@ class ReplicationMetricsTest {
         });
         assertThat(rows("SELECT chunks::text FROM apidrive_view.risk WHERE chunks > 0"))
                 .containsExactly(Long.toString(kept));
-        assertThat(rows("SELECT DISTINCT whole::text FROM apidrive_view.partitions")).containsExactly("1");
+        assertThat(rows("SELECT DISTINCT complete::text FROM apidrive_view.partitions")).containsExactly("1");
         String id = document(admin.get("node")).text("Id").orElseThrow();
         awaitMetric("apidrive_risk_chunks{server=\"" + id + "\"}", kept);
-        awaitMetric("apidrive_partitions{whole=\"1\"}", 1_024);
-        assertThat(metrics()).noneMatch(line -> line.startsWith("apidrive_partitions{whole=\"3\"}"));
+        awaitMetric("apidrive_partitions{complete=\"1\"}", 1_024);
+        assertThat(metrics()).noneMatch(line -> line.startsWith("apidrive_partitions{complete=\"3\"}"));
         assertThat(AdminCaller.text(admin.get("network/risk")))
                 .contains("\"Away\":0", "\"Id\":\"" + id + "\",\"Chunks\":" + kept + "}");
     }

@@ -141,7 +141,7 @@ class ClientBasicsTest {
 
         assertThat(notes).hasSize(3);
         assertThat(notes.get(0)).isEqualTo("http://a is busy (status 429): waiting 240 s");
-        assertThat(notes.get(2)).contains("giving up", "longer than --patience allows");
+        assertThat(notes.get(2)).contains("giving up", "longer than --retry-timeout allows");
     }
 
     @Test

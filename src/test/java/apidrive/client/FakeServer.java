@@ -38,7 +38,7 @@ public final class FakeServer implements AutoCloseable {
 
     /** The stored chunks; a test may change them. */
     public final Map<ChunkId, byte[]> chunks = new ConcurrentHashMap<>();
-    /** Chunks that get the answer CHUNK_AWAY, with their Retry-After in seconds. */
+    /** Chunks that get the answer CHUNK_UNAVAILABLE, with their Retry-After in seconds. */
     public final Map<ChunkId, Integer> away = new ConcurrentHashMap<>();
     /** The ids of all retrieve requests, in order. */
     final Queue<ChunkId> retrieved = new ConcurrentLinkedQueue<>();
@@ -175,14 +175,14 @@ public final class FakeServer implements AutoCloseable {
             Document stored = store(Format.BSON.readRequest(body));
             if (network != null) {
                 exchange.getResponseHeaders()
-                        .set("Chunk-Holders", String.join(", ", network.replicas(stored.id("Id").orElseThrow())));
+                        .set("Chunk-Replicas", String.join(", ", network.replicas(stored.id("Id").orElseThrow())));
             }
             answer(exchange, stored);
         } else if (hasBatches && route.equals("POST batch/store")) {
             answer(exchange, 200, Format.BSON.write(Format.BSON.readDocuments(body).stream()
                     .map(requestBody -> store(Format.BSON.readRequest(Format.BSON.write(requestBody))))
                     .map(stored -> network == null ? stored
-                            : stored.with("Holders", network.replicas(stored.id("Id").orElseThrow()))).toList()));
+                            : stored.with("Replicas", network.replicas(stored.id("Id").orElseThrow()))).toList()));
         } else if (hasBatches && route.equals("POST batch/retrieve")) {
             answer(exchange, 200, Format.BSON.write(Format.BSON.readDocuments(body).stream()
                     .map(requestBody -> retrieve(requestBody.id("Id").orElseThrow())).toList()));
@@ -243,7 +243,7 @@ public final class FakeServer implements AutoCloseable {
     }
 
     private static Document away(ChunkId id) {
-        return new Document().with("Id", id).with("type", Problem.CHUNK_AWAY.type()).with("status", 503)
+        return new Document().with("Id", id).with("type", Problem.CHUNK_UNAVAILABLE.type()).with("status", 503)
                 .with("detail", "a replica is unreachable");
     }
 

@@ -466,7 +466,7 @@ class GetCommandTest {
         servers.forEach(server -> server.away.put(id, 1));
         long startNanos = System.nanoTime();
 
-        Cli.Run run = get("--patience", 3);
+        Cli.Run run = get("--retry-timeout", 3);
 
         assertThat(run.code()).isEqualTo(3);
         assertThat(Duration.ofNanos(System.nanoTime() - startNanos))

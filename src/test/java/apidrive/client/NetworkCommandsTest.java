@@ -56,7 +56,7 @@ class NetworkCommandsTest {
         assertThat(joined.code()).isZero();
         assertThat(joined.out()).contains(two.uri("") + " joined, server ");
         soon().untilAsserted(() -> assertThat(Cli.run("servers", "--server", two.uri("")).out())
-                .contains("URL", "GROUP", "HEARD", one.uri("").toString(), two.uri("").toString()));
+                .contains("URL", "GROUP", "SEEN", one.uri("").toString(), two.uri("").toString()));
 
         Cli.Run state = Cli.run("state", "read-only", "--server", one.uri(""), "--token-file", token);
         assertThat(state.code()).as(state.err()).isZero();

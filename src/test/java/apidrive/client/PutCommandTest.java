@@ -261,9 +261,9 @@ class PutCommandTest {
             return refuse(exchange, 429);
         });
 
-        Cli.Run run = put(1, "--patience", 5);
+        Cli.Run run = put(1, "--retry-timeout", 5);
         assertThat(run.code()).isEqualTo(3);
-        assertThat(run.err()).contains("status 429", "120 min", "--patience");
+        assertThat(run.err()).contains("status 429", "120 min", "--retry-timeout");
     }
 
     @Test

@@ -88,7 +88,7 @@ class RealNetworkIT {
 
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(run.file().text("Network")).contains("default");
-        assertThat(run.file().number("FewestHolders").getAsLong()).isGreaterThanOrEqualTo(2);
+        assertThat(run.file().number("MinReplicas").getAsLong()).isGreaterThanOrEqualTo(2);
         Manifest manifest = manifest();
         for (int order = 0; order < CHUNKS; order++) {
             for (URI place : manifest.urls(order)) {

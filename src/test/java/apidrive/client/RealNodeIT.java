@@ -91,9 +91,9 @@ class RealNodeIT {
     void a_throttled_put_fails_after_the_timeout() throws Exception {
         Path file = Files.write(folder.resolve("film.bin"), DATA);
         try (TestNode node = TestNode.start(Map.of("rate-chunks", "50", "rate-period", "PT1H"))) {
-            Cli.Run run = Cli.run("put", file, "--server", node.uri(""), "--patience", 3);
+            Cli.Run run = Cli.run("put", file, "--server", node.uri(""), "--retry-timeout", 3);
             assertThat(run.code()).isEqualTo(3);
-            assertThat(run.err()).contains("429", "--patience");
+            assertThat(run.err()).contains("429", "--retry-timeout");
             assertThat(node.database().number("SELECT count(*) FROM apidrive.chunk")).isEqualTo(50);
         }
     }

@@ -53,7 +53,7 @@ class ReplicateCommandTest {
 
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(servers.get(1).chunks).containsKey(lost);
-        assertThat(run.file().number("ChunksThatLacked")).hasValue(1);
+        assertThat(run.file().number("ChunksUnderReplicated")).hasValue(1);
         assertThat(run.file().number("CopiesMade")).hasValue(1);
     }
 

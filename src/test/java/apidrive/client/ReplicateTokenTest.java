@@ -65,7 +65,7 @@ class ReplicateTokenTest {
 
     @Test
     void makes_copies_only_with_a_write_token() {
-        assertThat(Cli.run("replicate", "--min-copies", 2, manifest, "--patience", 0))
+        assertThat(Cli.run("replicate", "--min-copies", 2, manifest, "--retry-timeout", 0))
                 .satisfies(refused -> assertThat(refused.code()).isEqualTo(4))
                 .satisfies(refused -> assertThat(refused.out() + refused.err()).contains("401"));
 
@@ -83,7 +83,7 @@ class ReplicateTokenTest {
         long others = two.database().number(COUNT);
         assertThat(kept).as("each node has some of the chunks").isBetween(1L, CHUNKS - 1L);
         Object[] all = {"replicate", "--min-copies", 2, "--all", "--server", one.uri(""), "--token-file",
-                administrator, "--patience", 0};
+                administrator, "--retry-timeout", 0};
         assertThat(Cli.run(all).code()).as("the admin token is not sent to peers").isEqualTo(4);
         assertThat(two.database().number(COUNT)).isEqualTo(others);
 

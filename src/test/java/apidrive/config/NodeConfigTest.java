@@ -116,7 +116,7 @@ class NodeConfigTest {
     @Test
     void parses_and_validates_the_dtfc_settings() {
         NodeConfig config = NodeConfig.of(Settings.of(options,
-                Map.of("APIDRIVE_DTFC_HTTPS", "true", "APIDRIVE_DTFC_DELETED_STAYS", "true",
+                Map.of("APIDRIVE_DTFC_HTTPS", "true", "APIDRIVE_DTFC_PERMANENT_DELETES", "true",
                 "APIDRIVE_DTFC_TRANSFERS", "0", "APIDRIVE_DTFC_COPIES", "video/*=2, *.log = 1",
                 "APIDRIVE_DTFC_PEER_FILE", "/etc/peers",
                 "APIDRIVE_DTFC_COUCHDB", "https://couch.example.org/db/", "APIDRIVE_ACCESS_LOG",

@@ -88,7 +88,7 @@ class SchemaTest {
     @ParameterizedTest
     @CsvSource({"heal, attempts", "block_list, version", "object, file_name", "object_pin, ends_at",
             "upload, expires_at", "pin, chunk", "released_pin, is_sent", "pending_release, due_at",
-            "unknown_pin, since", "silent_owner, since", "deferred_delete, expiry_partition",
+            "unknown_pin, since", "unreachable_owner, since", "deferred_delete, expiry_partition",
         "dtfc_tombstone, status", "dtfc_name, sha512"})
     void the_runner_reads_and_writes_the_rows_of(String table, String column) {
         run("SELECT * FROM apidrive." + table);

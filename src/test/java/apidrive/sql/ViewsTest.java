@@ -44,7 +44,7 @@ class ViewsTest {
             entry("under_replicated", "chunk uuid, missing int8, known int4"),
             entry("copies", "wanted int2, known int2, chunks int8, at timestamptz"),
             entry("risk", "server uuid, url text, state text, chunks int8, at timestamptz"),
-            entry("partitions", "whole int2, parts int4, chunks int8, at timestamptz"),
+            entry("partitions", "complete int2, partitions int4, chunks int8, at timestamptz"),
             entry("comparisons", "server uuid, at timestamptz, different int4, error text"),
             entry("consumers",
                     "client cidr, period_start timestamptz, chunks int8, has_own_limit bool, own_limit int8"),
@@ -53,11 +53,11 @@ class ViewsTest {
             entry("objects",
                     "root uuid, size int8, sha1 text, sha256 text, sha512 text, media_type text, file_name text, "
                     + "stored_at timestamptz"),
-            entry("silent_owners", "owner uuid, since timestamptz, url text, chunks int8"),
+            entry("unreachable_owners", "owner uuid, since timestamptz, url text, chunks int8"),
             entry("files", "space text, path text, size int8, versions int8, media_type text, modified_at "
                     + "timestamptz"),
             entry("spaces", "name text, files int8, bytes int8, in_trash int8"),
-            entry("peers", "id uuid, url text, zone text, grouped text, state text, since timestamptz, "
+            entry("peers", "id uuid, url text, zone text, group_name text, state text, since timestamptz, "
                     + "slots int8, weight int8, preferred bool, version text, sequence int8, is_this_node bool"));
     private static TestNode node;
 
@@ -104,7 +104,7 @@ class ViewsTest {
                 .isNotEmpty();
         assertThat(rows("SELECT partition FROM apidrive_view.expiry_partitions WHERE ends_at IS NULL"))
                 .containsExactly("apidrive.chunk_data_0");
-        assertThat(rows("SELECT action FROM apidrive_view.audit")).containsExactly("make-link");
+        assertThat(rows("SELECT action FROM apidrive_view.audit")).containsExactly("create-link");
         Awaitility.await()
                 .untilAsserted(() -> assertThat(rows("SELECT client || ' ' || chunks || ' ' || has_own_limit "
                 + "FROM apidrive_view.consumers")).containsExactly("127.0.0.1/32 2 false"));
@@ -199,17 +199,17 @@ class ViewsTest {
     @Test
     void show_pin_owners_that_do_not_answer() throws SQLException {
         node.database().execute("""
-                INSERT INTO apidrive.silent_owner (owner, since)
+                INSERT INTO apidrive.unreachable_owner (owner, since)
                 VALUES ('11111111-1111-8111-9111-111111111111', now());
                 INSERT INTO apidrive.pin (pin, chunk)
                 SELECT '11111111-1111-8111-a222-222222222222'::uuid, id FROM apidrive.chunk
                  UNION ALL SELECT '11111111-1111-8111-b333-333333333333'::uuid, id FROM apidrive.chunk WHERE size = 3
                  UNION ALL SELECT '11111111-1111-8112-9111-111111111111'::uuid, id FROM apidrive.chunk""");
         try {
-            assertThat(rows("SELECT coalesce(url, 'left') || ' ' || chunks FROM apidrive_view.silent_owners "
+            assertThat(rows("SELECT coalesce(url, 'left') || ' ' || chunks FROM apidrive_view.unreachable_owners "
                     + "WHERE owner = '11111111-1111-8111-9111-111111111111'")).containsExactly("left 2");
         } finally {
-            node.database().execute("DELETE FROM apidrive.silent_owner; DELETE FROM apidrive.pin");
+            node.database().execute("DELETE FROM apidrive.unreachable_owner; DELETE FROM apidrive.pin");
         }
     }
 

@@ -28,7 +28,7 @@ public final class AdminLink {
         Credential.Draft link = new Credential.Draft(Optional.empty(), Credential.Kind.LINK, name, true,
                 Optional.of(endsAt));
         return database.inTransaction(connection -> {
-            Audit.recordSuccess(connection, actor, "make-link", link.name());
+            Audit.recordSuccess(connection, actor, "create-link", link.name());
             return url + "/admin/#" + Credentials.create(connection, link).text();
         });
     }

@@ -76,7 +76,7 @@ public final class TokenResource {
                         MALFORMED.because("Token must be a token of another node, and Kind must be writer")))
                 .orElseGet(TokenText::random);
         database.inTransaction(connection -> {
-            Audit.recordSuccess(connection, AdminAuthFilter.actor(request), "make-" + kind, draft.name());
+            Audit.recordSuccess(connection, AdminAuthFilter.actor(request), "create-" + kind, draft.name());
             return Credentials.insert(connection, token, draft);
         });
         return new Document().with("Name", draft.name()).with("Token", token.text());

@@ -143,7 +143,7 @@ public final class BatchResource {
 
     private Document result(ChunkId id, WriteResult stored, Throwable thrown) {
         return thrown == null ? ChunkDocuments.stored(stored.info())
-                .with("Holders", ReplicaHeader.urls(chunks, stored)) : failed(id, thrown);
+                .with("Replicas", ReplicaHeader.urls(chunks, stored)) : failed(id, thrown);
     }
 
     private static Document failed(ChunkId id, Throwable thrown) {

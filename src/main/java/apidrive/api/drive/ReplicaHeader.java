@@ -10,7 +10,7 @@ import apidrive.replication.write.WriteResult;
 /** Reports the replicas of a stored chunk, so that the client can record them. */
 final class ReplicaHeader {
     /** The comma-separated base URLs of the servers that have the chunk on disk when the answer is sent. */
-    static final String FIELD = "Chunk-Holders";
+    static final String FIELD = "Chunk-Replicas";
 
     private ReplicaHeader() {
     }

@@ -159,7 +159,7 @@ public final class ServersResource {
                 .with("Slots", new Document().with("Total", total).with("Used", used)
                         .with("Free", used == null ? null : Math.max(0, total - used)))
                 .with("Load", vitals.map(now -> Math.round(now.load() * 1_000) / 1_000.0).orElse(null))
-                .with("Version", member.profile().version()).with("LastHeard", heard)
+                .with("Version", member.profile().version()).with("LastSeen", heard)
                 .with("Preferred", member.profile().preferred()).with("Weight", member.profile().weight());
     }
 

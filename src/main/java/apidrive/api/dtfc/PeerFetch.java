@@ -1,7 +1,7 @@
 package apidrive.api.dtfc;
 
 import static apidrive.problem.Problem.BUSY;
-import static apidrive.problem.Problem.CHUNK_AWAY;
+import static apidrive.problem.Problem.CHUNK_UNAVAILABLE;
 import static apidrive.problem.Problem.DIGEST_MISMATCH;
 
 import java.io.IOException;
@@ -49,7 +49,7 @@ public final class PeerFetch {
 
     /**
      * Loads the bytes from a dtfc server, stores them, and returns them; empty if no server has them, or they have a
-     * tombstone. They count against the client's quota. Throws BUSY while another request loads them, CHUNK_AWAY if a
+     * tombstone. They count against the client's quota. Throws BUSY while another request loads them, CHUNK_UNAVAILABLE if a
      * server does not answer, and what a store throws.
      */
     Optional<DtfcFile> load(String sha512, HttpServletRequest request) {
@@ -92,7 +92,7 @@ public final class PeerFetch {
             }
         }
         if (!unreachable.isEmpty()) {
-            throw CHUNK_AWAY.because("dtfc servers that may have these bytes do not answer", RETRY);
+            throw CHUNK_UNAVAILABLE.because("dtfc servers that may have these bytes do not answer", RETRY);
         }
         return Optional.empty();
     }

@@ -1,6 +1,6 @@
 package apidrive.api.forward;
 
-import static apidrive.problem.Problem.DIRECTORY_AWAY;
+import static apidrive.problem.Problem.DIRECTORY_UNAVAILABLE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -51,7 +51,7 @@ import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
 
-/** Sends requests to the node that has the directory. Methods throw DIRECTORY_AWAY and BUSY. Thread-safe. */
+/** Sends requests to the node that has the directory. Methods throw DIRECTORY_UNAVAILABLE and BUSY. Thread-safe. */
 public final class DirectoryProxy implements IdentitySource, AutoCloseable {
     private static final Timeout CONNECT_LIMIT = Timeout.ofSeconds(5);
     private static final Timeout ANSWER_TIMEOUT = Timeout.ofMinutes(2);
@@ -137,7 +137,7 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
 
     private HttpUriRequestBase prepare(HttpServletRequest request, String method, String path) {
         if (Forwarded.of(request).isPresent()) {
-            throw DIRECTORY_AWAY.because("two nodes forward requests for files to each other: the node that has the "
+            throw DIRECTORY_UNAVAILABLE.because("two nodes forward requests for files to each other: the node that has the "
                     + "directory must start without APIDRIVE_DIRECTORY_NODE");
         }
         URI node = url.get();
@@ -212,6 +212,6 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
     }
 
     private static ProblemException away(Exception cause) {
-        return DIRECTORY_AWAY.because("the node that has the directory does not answer", RETRY, cause);
+        return DIRECTORY_UNAVAILABLE.because("the node that has the directory does not answer", RETRY, cause);
     }
 }

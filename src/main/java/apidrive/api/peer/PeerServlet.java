@@ -79,8 +79,8 @@ public final class PeerServlet extends ApiServlet {
             body = Bodies.read(request.getInputStream(), Bodies.contentLength(request), route.maxBytes());
             call.check(body);
         } catch (ProblemException refused) {
-            if (refused.problem() == Problem.OTHER_PARTITIONS) {
-                rejections.count(RejectionReason.OTHER_PARTITIONS, refused.detail());
+            if (refused.problem() == Problem.PARTITION_MISMATCH) {
+                rejections.count(RejectionReason.PARTITION_MISMATCH, refused.detail());
             } else {
                 rejections.count(reason(refused.problem()));
             }
@@ -111,7 +111,7 @@ public final class PeerServlet extends ApiServlet {
             case WRONG_NETWORK_KEY -> RejectionReason.WRONG_KEY;
             case PEER_UNKNOWN -> RejectionReason.UNKNOWN_NODE;
             case WRONG_RECEIVER -> RejectionReason.WRONG_RECEIVER;
-            case REPEATED_CALL -> RejectionReason.REPEATED_CALL;
+            case REPLAYED_CALL -> RejectionReason.REPLAYED_CALL;
             default -> RejectionReason.MALFORMED;
         };
     }

@@ -28,9 +28,9 @@ public final class PostgresPins implements PinOwners {
             SELECT pin FROM page WHERE pin IS NOT NULL ORDER BY pin""";
 
     private static final String MARK_UNREACHABLE =
-            "INSERT INTO apidrive.silent_owner (owner, since) VALUES (?, ?) ON CONFLICT DO NOTHING";
-    private static final String UNREACHABLE_SINCE = "SELECT since FROM apidrive.silent_owner WHERE owner = ?";
-    private static final String MARK_REACHABLE = "DELETE FROM apidrive.silent_owner WHERE owner = ANY (?)";
+            "INSERT INTO apidrive.unreachable_owner (owner, since) VALUES (?, ?) ON CONFLICT DO NOTHING";
+    private static final String UNREACHABLE_SINCE = "SELECT since FROM apidrive.unreachable_owner WHERE owner = ?";
+    private static final String MARK_REACHABLE = "DELETE FROM apidrive.unreachable_owner WHERE owner = ANY (?)";
 
     private final Database database;
 

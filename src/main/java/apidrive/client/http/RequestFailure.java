@@ -23,7 +23,7 @@ public record RequestFailure(Kind kind, String message, Optional<Duration> retry
         ABSENT,
         /** The server is overloaded: 429, 503. */
         BUSY,
-        /** The server lacks the chunk, and a peer that may have it is unreachable: 503 with CHUNK_AWAY. */
+        /** The server lacks the chunk, and a peer that may have it is unreachable: 503 with CHUNK_UNAVAILABLE. */
         CHUNK_UNAVAILABLE,
         /** No free slot: 507. */
         FULL,
@@ -48,7 +48,7 @@ public record RequestFailure(Kind kind, String message, Optional<Duration> retry
         Kind kind = switch (answer.status()) {
             case 404, 410 -> Kind.ABSENT;
             case 429 -> Kind.BUSY;
-            case 503 -> answer.problem().filter(Problem.CHUNK_AWAY::equals).isPresent() ? Kind.CHUNK_UNAVAILABLE
+            case 503 -> answer.problem().filter(Problem.CHUNK_UNAVAILABLE::equals).isPresent() ? Kind.CHUNK_UNAVAILABLE
                     : Kind.BUSY;
             case 507 -> Kind.FULL;
             case 409, 413, 422 -> Kind.REFUSED;

@@ -154,7 +154,7 @@ public final class Server {
             isGivenUp = true;
             pause(now, pause);
             lastError = message + "; it asks to wait " + format(pause) + (busy == 1 ? "" : " more")
-                    + ", longer than --patience allows (" + format(patience) + ")";
+                    + ", longer than --retry-timeout allows (" + format(patience) + ")";
             notes.accept("giving up on " + name + ": " + lastError);
             return;
         }

@@ -21,7 +21,7 @@ public record ServerResponse(int status, HttpHeaders headers, byte[] body, Docum
     private static final int MAX_DETAIL_CHARS = 200;
     private static final int OK = 200;
     private static final int UNAUTHORIZED = 401;
-    private static final String REPLICAS_HEADER = "Chunk-Holders";
+    private static final String REPLICAS_HEADER = "Chunk-Replicas";
     private static final int MAX_REPLICAS = 16;
     private static final byte[] NO_BODY = new byte[0];
 
@@ -56,7 +56,7 @@ public record ServerResponse(int status, HttpHeaders headers, byte[] body, Docum
     /** Returns the servers that have the stored chunk, according to this response. Skips invalid URLs. */
     public List<ServerUrl> replicas() {
         List<String> reported = result != null
-                ? result.get("Holders", List.class).map(ServerResponse::texts).orElse(List.of())
+                ? result.get("Replicas", List.class).map(ServerResponse::texts).orElse(List.of())
                 : headers.firstValue(REPLICAS_HEADER).map(value -> List.of(value.split(","))).orElse(List.of());
         return reported.stream().flatMap(text -> ServerUrl.tryParse(text).stream()).distinct()
                 .limit(MAX_REPLICAS).toList();

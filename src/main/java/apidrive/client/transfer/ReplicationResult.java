@@ -39,9 +39,9 @@ public final class ReplicationResult {
 
     public void addTo(Report report) {
         report.addResult(new Document().with("File", name).with("Chunks", chunks).with("Wanted", wanted)
-                .with("ChunksThatLacked", underReplicated).with("CopiesMade", copiesMade)
-                .with("ChunksWithFewerCopies", stillLacking).with("ChunksWithout", lost)
-                .with("Complaint", lastError.isEmpty() ? null : lastError),
+                .with("ChunksUnderReplicated", underReplicated).with("CopiesMade", copiesMade)
+                .with("ChunksWithFewerCopies", stillLacking).with("ChunksLost", lost)
+                .with("LastError", lastError.isEmpty() ? null : lastError),
                 name + ": " + chunks + " chunks, " + underReplicated + " had fewer than " + wanted
                 + " copies, " + copiesMade + " copies were made; " + (chunks - stillLacking) + " have enough now"
                 + (stillLacking == 0 ? ""

@@ -24,7 +24,7 @@ public final class TransferOptions {
             + "Default: 8 for each server, at least 16.")
     private Integer connections;
 
-    @Option(names = "--patience", paramLabel = "SECONDS", defaultValue = "600", description = "How long to try "
+    @Option(names = "--retry-timeout", paramLabel = "SECONDS", defaultValue = "600", description = "How long to try "
             + "again while a server is busy or cannot be reached. Default: ${DEFAULT-VALUE}.")
     private long patienceSeconds;
 

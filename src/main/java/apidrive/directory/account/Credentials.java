@@ -68,7 +68,7 @@ public final class Credentials {
         }
         return database.inTransaction(connection -> {
             Sessions.lock(connection, session);
-            Audit.recordSuccess(connection, actor, "make-" + draft.kind().text(), draft.name());
+            Audit.recordSuccess(connection, actor, "create-" + draft.kind().text(), draft.name());
             return create(connection, draft);
         });
     }

@@ -84,7 +84,7 @@ public final class Grants {
             Sql.run(connection, INSERT, code.id(), person.requireAccount(), application.name(), binding.hash(code),
                     CODE_LIFETIME.toString(), application.id(), scope);
             Sql.run(connection, DELETE_OLDEST, person.requireAccount(), application.id(), MAX_PER_APPLICATION);
-            Audit.recordSuccess(connection, actor, "make-grant", application.name() + ": " + scope);
+            Audit.recordSuccess(connection, actor, "create-grant", application.name() + ": " + scope);
             return code;
         });
     }

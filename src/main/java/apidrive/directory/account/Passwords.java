@@ -138,7 +138,7 @@ public final class Passwords {
             }
             Instant end = clock.instant().plus(account.hasPassword() ? RESET_LIFETIME : INVITATION_LIFETIME);
             deleteLinks(connection, account.id());
-            Audit.recordSuccess(connection, actor, "make-password-link", account.name());
+            Audit.recordSuccess(connection, actor, "create-password-link", account.name());
             return new Link(Credentials.create(connection, new Credential.Draft(Optional.of(account.id()),
                     Credential.Kind.LINK, account.name(), false, Optional.of(end))), end);
         });

@@ -1,7 +1,7 @@
 package apidrive.object.read;
 
 import static apidrive.problem.Problem.BUSY;
-import static apidrive.problem.Problem.CHUNK_AWAY;
+import static apidrive.problem.Problem.CHUNK_UNAVAILABLE;
 import static apidrive.problem.Problem.NOT_READY;
 
 import java.time.Duration;
@@ -49,7 +49,7 @@ final class RetryingReader {
                 return found;
             }
             boolean isTemporary = refused.problem() == BUSY || refused.problem() == NOT_READY
-                    || refused.problem() == CHUNK_AWAY;
+                    || refused.problem() == CHUNK_UNAVAILABLE;
             if (!isTemporary || System.nanoTime() - start > TIMEOUT.toNanos()) {
                 throw refused;
             }

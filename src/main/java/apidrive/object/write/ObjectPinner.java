@@ -1,6 +1,6 @@
 package apidrive.object.write;
 
-import static apidrive.problem.Problem.CHUNK_AWAY;
+import static apidrive.problem.Problem.CHUNK_UNAVAILABLE;
 import static apidrive.problem.Problem.OBJECT_NOT_FOUND;
 import static apidrive.problem.Problem.TOO_LARGE;
 
@@ -36,7 +36,7 @@ public final class ObjectPinner {
 
     /**
      * Pins all chunks of the object, and has {@code committer} record it. Throws OBJECT_NOT_FOUND if a chunk is
-     * missing, CHUNK_AWAY if that is not certain, TOO_LARGE, and what {@code committer} throws.
+     * missing, CHUNK_UNAVAILABLE if that is not certain, TOO_LARGE, and what {@code committer} throws.
      */
     public <T> T pinAndCommit(OpenObject object, Label label, ObjectCommitter<T> committer) {
         if (object.object().size() > maxBytes) {
@@ -69,7 +69,7 @@ public final class ObjectPinner {
         if (!missing.isEmpty()) {
             ChunkId one = missing.iterator().next();
             throw chunks.info(one).isPresent()
-                    ? CHUNK_AWAY.because("chunk " + one + " of the object could not be pinned", RETRY)
+                    ? CHUNK_UNAVAILABLE.because("chunk " + one + " of the object could not be pinned", RETRY)
                     : OBJECT_NOT_FOUND.because("chunk " + one + " of the object is missing on all servers");
         }
     }

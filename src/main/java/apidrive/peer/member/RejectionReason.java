@@ -11,13 +11,13 @@ public enum RejectionReason {
     /** The call names another network. */
     FOREIGN_NETWORK,
     /** The caller uses a different number of partitions, and so would place chunks elsewhere. */
-    OTHER_PARTITIONS,
+    PARTITION_MISMATCH,
     /** The call is not signed by its sender, or not with the key of this closed network. */
     WRONG_KEY,
     /** The call is meant for another node. */
     WRONG_RECEIVER,
     /** The call is or may be a replay. Expect one from each peer after this node starts. */
-    REPEATED_CALL,
+    REPLAYED_CALL,
     /** The announced URL resolves to an address that peers may not have. */
     FORBIDDEN_ADDRESS,
     /** No room for another member: {@link MemberTable#MAX_MEMBERS}. */

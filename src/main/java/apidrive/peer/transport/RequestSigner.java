@@ -2,8 +2,8 @@ package apidrive.peer.transport;
 
 import static apidrive.problem.Problem.FOREIGN_NETWORK;
 import static apidrive.problem.Problem.MALFORMED;
-import static apidrive.problem.Problem.OTHER_PARTITIONS;
-import static apidrive.problem.Problem.REPEATED_CALL;
+import static apidrive.problem.Problem.PARTITION_MISMATCH;
+import static apidrive.problem.Problem.REPLAYED_CALL;
 import static apidrive.problem.Problem.WRONG_NETWORK_KEY;
 import static apidrive.problem.Problem.WRONG_RECEIVER;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -155,7 +155,7 @@ public final class RequestSigner {
 
     /**
      * Returns the claimed sender after cheap checks; {@link #verify} verifies the claim. Throws FOREIGN_NETWORK,
-     * OTHER_PARTITIONS, WRONG_RECEIVER or MALFORMED. {@code field} returns a header's value, or null if it is missing.
+     * PARTITION_MISMATCH, WRONG_RECEIVER or MALFORMED. {@code field} returns a header's value, or null if it is missing.
      */
     public NodeId sender(UnaryOperator<String> field) {
         String callerNetwork = field.apply(NETWORK);
@@ -165,7 +165,7 @@ public final class RequestSigner {
         }
         String callerPartitions = field.apply(PARTITIONS);
         if (!partitions.equals(callerPartitions)) {
-            throw OTHER_PARTITIONS.because("APIDRIVE_PARTITIONS is " + partitions + " on the node that was called and "
+            throw PARTITION_MISMATCH.because("APIDRIVE_PARTITIONS is " + partitions + " on the node that was called and "
                     + (matches(NUMBER, callerPartitions) ? callerPartitions : "not a number")
                     + " on the one that called: "
                     + "they would look for chunks in different places; all nodes of a network need the same value");
@@ -183,7 +183,7 @@ public final class RequestSigner {
     }
 
     /**
-     * Verifies the headers of a call that passed {@link #sender}. Throws WRONG_NETWORK_KEY, or REPEATED_CALL if it is
+     * Verifies the headers of a call that passed {@link #sender}. Throws WRONG_NETWORK_KEY, or REPLAYED_CALL if it is
      * or may be a replay.
      */
     public VerifiedCall verify(String path, UnaryOperator<String> field) {
@@ -197,7 +197,7 @@ public final class RequestSigner {
         }
         if (!replayGuard.isNew(Long.parseLong(field.apply(TIME)), ByteBuffer.wrap(bytesToSign).getLong())) {
             String time = Long.toString(replayGuard.acceptedTime());
-            throw REPEATED_CALL.because(
+            throw REPLAYED_CALL.because(
                     "the call was answered before, or its time does not match the receiver's clock")
                     .with(TIME, time).with(PROOF, text(mac(List.of(), CLOCK, proof, time)));
         }
@@ -216,7 +216,7 @@ public final class RequestSigner {
                 .orElse(true);
     }
 
-    /** The time to retry with, if these headers are an authentic REPEATED_CALL refusal; otherwise empty. */
+    /** The time to retry with, if these headers are an authentic REPLAYED_CALL refusal; otherwise empty. */
     OptionalLong retryTime(String callProof, UnaryOperator<String> field) {
         String time = field.apply(TIME);
         String proof = field.apply(PROOF);

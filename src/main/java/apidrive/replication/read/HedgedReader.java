@@ -1,6 +1,6 @@
 package apidrive.replication.read;
 
-import static apidrive.problem.Problem.CHUNK_AWAY;
+import static apidrive.problem.Problem.CHUNK_UNAVAILABLE;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -63,7 +63,7 @@ public final class HedgedReader {
 
     /**
      * Fetches a chunk for a client from another node, which renews its lease. Empty if no node that may have the chunk
-     * has it. Fails with CHUNK_AWAY if one of them does not answer.
+     * has it. Fails with CHUNK_UNAVAILABLE if one of them does not answer.
      */
     public CompletableFuture<Optional<Replica>> fetch(ChunkId id) {
         CompletableFuture<Optional<Replica>> fresh = new CompletableFuture<>();
@@ -229,10 +229,10 @@ public final class HedgedReader {
             if (unreachable == 0 && !isCutOff()) {
                 result.complete(Optional.empty());
             } else if (unreachable == 0) {
-                result.completeExceptionally(CHUNK_AWAY.because("chunk " + id + " is not here, and half "
+                result.completeExceptionally(CHUNK_UNAVAILABLE.because("chunk " + id + " is not here, and half "
                         + "of the servers or more have not answered for a long time", RETRY));
             } else {
-                result.completeExceptionally(CHUNK_AWAY.because("chunk " + id + " is not here, and " + unreachable
+                result.completeExceptionally(CHUNK_UNAVAILABLE.because("chunk " + id + " is not here, and " + unreachable
                         + " of the servers that may have it do not answer", RETRY));
             }
         }

@@ -160,7 +160,7 @@ public final class ScrubJob implements Job {
      */
     private Duration pace(Position reached, Instant now) {
         double fraction = (reached.after().uuid().getMostSignificantBits() >>> 1) / (double) Long.MAX_VALUE;
-        progress = Optional.of(new Progress(Math.round(fraction * 100), 100, "hundredths"));
+        progress = Optional.of(new Progress(Math.round(fraction * 100), 100, "percent"));
         if (isRequested) {
             return Duration.ZERO;
         }

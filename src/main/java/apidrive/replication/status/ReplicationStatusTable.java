@@ -30,7 +30,7 @@ public final class ReplicationStatusTable {
             INSERT INTO apidrive.replication_status_risk (server, chunks)
             SELECT * FROM unnest(?::uuid[], ?::bigint[])""";
     private static final String PARTITIONS = """
-            INSERT INTO apidrive.replication_status_partitions (whole, parts, chunks)
+            INSERT INTO apidrive.replication_status_partitions (complete, partitions, chunks)
             SELECT * FROM unnest(?::smallint[], ?::integer[], ?::bigint[])""";
     private static final String DELETE_COMPARISONS = """
             DELETE FROM apidrive.replication_status_comparison WHERE NOT server = ANY (?::uuid[])""";

@@ -97,7 +97,7 @@ class ServersTest {
         Document self = servers(caller.call("GET", "/api/drive/servers?zone=mine", null)).get(0);
         Document other = servers(caller.call("GET", "/api/drive/servers?zone=zone0", null)).get(0);
 
-        assertThat(self.number("LastHeard")).hasValue(0);
+        assertThat(self.number("LastSeen")).hasValue(0);
         assertThat(self.get("Load")).isPresent();
         assertThat(other.get("Load")).isEmpty();
         assertThat(other.get("Slots", Document.class).orElseThrow().number("Total")).hasValue(100);

@@ -61,7 +61,7 @@ class DtfcLimitsTest {
 
     @Test
     void fault_2_a_setting_makes_deletions_permanent() {
-        try (TestNode node = TestNode.start(Map.of("dtfc-deleted-stays", "true"))) {
+        try (TestNode node = TestNode.start(Map.of("dtfc-permanent-deletes", "true"))) {
             Web web = new Web(node);
             String hash = put(web, "/gone.txt", bytes("gone"));
             web.call("DELETE", "/" + hash, null);

@@ -87,15 +87,15 @@ class MethodSwitchesTest {
 
     @Test
     void refuses_an_invalid_method_hash_or_status() {
-        assertThat(admin.put("dtfc/verbs/patch", new Document().with("Off", true)).statusCode()).isEqualTo(404);
-        assertThat(admin.put("dtfc/verbs/put", new Document().with("Off", "yes")).statusCode()).isEqualTo(400);
+        assertThat(admin.put("dtfc/methods/patch", new Document().with("Off", true)).statusCode()).isEqualTo(404);
+        assertThat(admin.put("dtfc/methods/put", new Document().with("Off", "yes")).statusCode()).isEqualTo(400);
         assertThat(admin.put("dtfc/tombstones/abc", new Document().with("Status", 403)).statusCode()).isEqualTo(400);
         assertThat(admin.put("dtfc/tombstones/" + hash, new Document().with("Status", 500)).statusCode())
                 .isEqualTo(400);
     }
 
     private static String set(String method, boolean isOff) {
-        HttpResponse<byte[]> answer = admin.put("dtfc/verbs/" + method, new Document().with("Off", isOff));
+        HttpResponse<byte[]> answer = admin.put("dtfc/methods/" + method, new Document().with("Off", isOff));
         assertThat(answer.statusCode()).isEqualTo(200);
         return new String(Format.JSON.write(Web.document(answer)), UTF_8);
     }

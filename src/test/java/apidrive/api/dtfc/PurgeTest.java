@@ -61,9 +61,9 @@ class PurgeTest {
                 .isEqualTo(List.of(hashes.get(1), hashes.get(2), hashes.get(4), hashes.get(5)));
         assertThat(readable(hashes)).containsExactlyElementsOf(hashes);
 
-        assertThat(purge("?most=3", tracked).number("Removed")).as("the lowest of them").hasValue(3);
+        assertThat(purge("?limit=3", tracked).number("Removed")).as("the lowest of them").hasValue(3);
         assertThat(readable(hashes)).containsExactly(hashes.get(0), hashes.get(3), hashes.get(5));
-        Document rest = purge("?most=100000&age=P29D", tracked);
+        Document rest = purge("?limit=100000&age=P29D", tracked);
         assertThat(rest.number("Untracked")).as("deleted files are not reported again").hasValue(1);
         assertThat(readable(hashes)).containsExactly(hashes.get(0), hashes.get(3));
         assertThat(node.database()
@@ -74,12 +74,12 @@ class PurgeTest {
     @Test
     void keeps_files_that_were_stored_recently() {
         List<String> hashes = store(3);
-        assertThat(purge("?most=10", "").number("Untracked")).hasValue(0);
+        assertThat(purge("?limit=10", "").number("Untracked")).hasValue(0);
         age("P8D");
         byte[] again = random(1_001);
         assertThat(web.call("PUT", "/file1.txt", again).statusCode()).isEqualTo(200);
         assertThat(purge("?age=P9D", "").number("Untracked")).hasValue(0);
-        assertThat(purge("?age=P7D&most=10", "").number("Removed")).hasValue(2);
+        assertThat(purge("?age=P7D&limit=10", "").number("Removed")).hasValue(2);
         assertThat(readable(hashes)).containsExactly(Sha512.of(again));
     }
 
@@ -89,7 +89,7 @@ class PurgeTest {
         List<String> hashes = store(1);
         admin.put("dtfc/tombstones/" + hashes.get(0), new Document().with("Status", 403));
         age("P30D");
-        assertThat(purge("?most=10", "").number("Untracked")).hasValue(0);
+        assertThat(purge("?limit=10", "").number("Untracked")).hasValue(0);
         assertThat(web.call("GET", "/" + Sha512.of(random(5_000)), null).statusCode()).isEqualTo(200);
         assertThat(web.call("GET", "/" + hashes.get(0), null).statusCode()).isEqualTo(403);
     }
@@ -102,7 +102,7 @@ class PurgeTest {
         for (int i = 0; i < 30_000; i++) {
             many.add(String.format("%08x", i * 140_000L).repeat(16));
         }
-        Document report = purge("?most=10", String.join("\n", many));
+        Document report = purge("?limit=10", String.join("\n", many));
         assertThat(report.number("Tracked")).hasValue(many.size());
         assertThat(report.number("Untracked")).hasValue(0);
         assertThat(readable(hashes)).hasSize(2);
@@ -115,7 +115,7 @@ class PurgeTest {
         age("P30D");
         String body = list.equals("UNSORTED") ? "f".repeat(128) + "\n" + hashes.get(0) + "\n"
                 : list.equals("LONG") ? "a".repeat(1_000) : list;
-        HttpResponse<byte[]> refused = call("?most=10", body);
+        HttpResponse<byte[]> refused = call("?limit=10", body);
         assertThat(refused.statusCode()).as(text(refused)).isEqualTo(400);
         assertThat(text(refused)).contains(list.equals("UNSORTED") ? "not sorted"
                 : list.equals("LONG") ? "more than 200 bytes" : "not a SHA-512");
@@ -128,7 +128,7 @@ class PurgeTest {
         age("P30D");
         try (Socket socket = new Socket("127.0.0.1", node.uri("/").getPort())) {
             socket.getOutputStream()
-                    .write(("POST " + PURGE + "?most=10 HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer " + token
+                    .write(("POST " + PURGE + "?limit=10 HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer " + token
                     + "\r\nConnection: close\r\nContent-Length: 1000\r\n\r\n" + hashes.get(0) + "\n")
                     .getBytes(StandardCharsets.US_ASCII));
             socket.shutdownOutput();
@@ -142,7 +142,7 @@ class PurgeTest {
     void requires_an_administrator_and_valid_parameters() {
         assertThat(web.call("POST", PURGE, new byte[0]).statusCode()).isEqualTo(401);
         for (String query
-                : List.of("?most=100001", "?most=-1", "?most=all", "?age=P1Y", "?age=-P1D", "?age=week&most=1")) {
+                : List.of("?limit=100001", "?limit=-1", "?limit=all", "?age=P1Y", "?age=-P1D", "?age=week&limit=1")) {
             assertThat(call(query, "").statusCode()).as(query).isEqualTo(400);
         }
     }

@@ -150,8 +150,8 @@ class PeerServletTest {
         String call = capture(client, SERVER.id());
 
         assertThat(answer(call)).startsWith("HTTP/1.1 200").endsWith("hello");
-        assertThat(answer(call)).startsWith("HTTP/1.1 425").contains("repeated-call");
-        assertThat(rejections.of(RejectionReason.REPEATED_CALL)).isEqualTo(1);
+        assertThat(answer(call)).startsWith("HTTP/1.1 425").contains("replayed-call");
+        assertThat(rejections.of(RejectionReason.REPLAYED_CALL)).isEqualTo(1);
         assertThat(answer(capture(client, STRANGER.id()))).startsWith("HTTP/1.1 421").contains("wrong-receiver");
         assertThat(answer(capture(client, SERVER.id()).replace("hello", "jello"))).startsWith("HTTP/1.1 400");
         assertThat(catchThrowable(() -> client.call(peer, "/api/peer/members", new byte[0], TIMEOUT, MAX_BYTES)))
@@ -163,11 +163,11 @@ class PeerServletTest {
     void a_peer_with_clock_skew_is_refused_only_once() {
         for (Duration off : List.of(Duration.ofDays(9), Duration.ofDays(-9))) {
             PeerClient client = client("net", KEY, MEMBER, InstantSource.offset(InstantSource.system(), off));
-            long refused = rejections.of(RejectionReason.REPEATED_CALL);
+            long refused = rejections.of(RejectionReason.REPLAYED_CALL);
             for (int i = 0; i < 3; i++) {
                 assertThat(client.call(SERVER.id(), peer, "/api/peer/members", NOTHING, TIMEOUT, MAX_BYTES)).isEmpty();
             }
-            assertThat(rejections.of(RejectionReason.REPEATED_CALL)).isEqualTo(refused + 1);
+            assertThat(rejections.of(RejectionReason.REPLAYED_CALL)).isEqualTo(refused + 1);
         }
     }
 

@@ -75,7 +75,7 @@ class NetworkViewTest {
 
         assertThat(run.file().text("Network")).contains("ours");
         assertThat(run.file().number("Copies")).hasValue(3);
-        assertThat(run.file().number("FewestHolders")).hasValue(3);
+        assertThat(run.file().number("MinReplicas")).hasValue(3);
     }
 
     @Test

@@ -147,7 +147,7 @@ class LoginIT {
 
             Files.writeString(manifest, Files.readString(manifest).replace(other.url() + "/api/drive/retrieve",
                     node.uri("/api/drive/files/ada/diary?trash").toString()));
-            failure("ada", "get", manifest, "--out", folder.resolve("again"), "--patience", 0);
+            failure("ada", "get", manifest, "--out", folder.resolve("again"), "--retry-timeout", 0);
         }
         ok("ada", "ls", "drive:/diary");
     }

@@ -66,7 +66,7 @@ class RequestSignerTest {
         RequestSigner other = new RequestSigner("net", 12, KEY, RECEIVER, InstantSource.fixed(NOON));
 
         assertThatThrownBy(() -> other.sender(fields::get)).isInstanceOfSatisfying(ProblemException.class, refused -> {
-            assertThat(refused.problem()).isEqualTo(Problem.OTHER_PARTITIONS);
+            assertThat(refused.problem()).isEqualTo(Problem.PARTITION_MISMATCH);
             assertThat(refused.detail()).contains("APIDRIVE_PARTITIONS", "4096 on the node that was called",
                     "1024 on the one that called");
         });
@@ -98,10 +98,10 @@ class RequestSignerTest {
     void refuses_replayed_and_stale_calls_with_a_retry_time() {
         Map<String, String> fields = call(sender);
         receiver.verify(PATH, fields::get);
-        assertRefused(Problem.REPEATED_CALL, receiver, fields);
-        assertRefused(Problem.REPEATED_CALL, receiver, call(sender, NOON.plusSeconds(60)));
+        assertRefused(Problem.REPLAYED_CALL, receiver, fields);
+        assertRefused(Problem.REPLAYED_CALL, receiver, call(sender, NOON.plusSeconds(60)));
         // perhaps before a restart
-        assertRefused(Problem.REPEATED_CALL, receiver, call(sender, NOON.plusSeconds(29)));
+        assertRefused(Problem.REPLAYED_CALL, receiver, call(sender, NOON.plusSeconds(29)));
 
         Map<String, String> late = call(sender, NOON.minus(Duration.ofDays(3)));
         assertThatThrownBy(() -> receiver.verify(PATH, late::get))

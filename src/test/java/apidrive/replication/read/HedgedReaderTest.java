@@ -159,7 +159,7 @@ class HedgedReaderTest {
             fetch.get();
         } catch (ExecutionException e) {
             ProblemException failure = (ProblemException) e.getCause();
-            assertThat(failure.problem()).isEqualTo(Problem.CHUNK_AWAY);
+            assertThat(failure.problem()).isEqualTo(Problem.CHUNK_UNAVAILABLE);
             assertThat(failure.retryAfter()).contains(Duration.ofSeconds(5));
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);

@@ -88,7 +88,7 @@ class PinCollectorJobTest {
     }
 
     @Test
-    void only_open_networks_release_the_pins_of_silent_owners() {
+    void only_open_networks_release_the_pins_of_unreachable_owners() {
         network.unreachable.add(OWNER);
         round(0);
         round(1_000);
