@@ -97,7 +97,7 @@ class Put {
       if (result.status !== undefined) {
         throw new Failure(`The server refused a chunk: ${result.detail}`);
       }
-      this.replicas.record(chunks[i].order, result.holders);
+      this.replicas.record(chunks[i].order, result.replicas);
       this.report.add(chunks[i].data.length);
     });
   }

@@ -17,7 +17,7 @@ from urllib.parse import urlsplit
 BASE = urlsplit(os.environ["BASE_URL"].rstrip("/"))
 USERNAME, PASSWORD = os.environ["USERNAME"], os.environ["PASSWORD"]
 USER, OTHER = ({"Authorization": "Bearer " + os.environ[name]} for name in ("JWT", "OTHER_JWT"))
-NOBODY = {}
+ANONYMOUS = {}
 DONE, REFUSED, HIDDEN = (200, 201, 204), (400, 401, 403), (403, 404)
 ME, REST_AUTH = "/api/v1/me/", "/api/rest-auth/"
 DIRECTORY_FIELDS = "uid name path mime created tags attrs"
@@ -87,7 +87,7 @@ def upload(target, data, who=USER, head='name="file"; filename="b.txt"', **field
 
 def log_in(password=PASSWORD):
     """Gives the headers of a new session. Guess: the CSRF token comes in Django's usual cookie."""
-    answer = call("POST", REST_AUTH + "login/", NOBODY, {"username": USERNAME, "password": password}).gives(200)
+    answer = call("POST", REST_AUTH + "login/", ANONYMOUS, {"username": USERNAME, "password": password}).gives(200)
     answer.first("key", "token")
     cookies = dict(line.split(";")[0].split("=", 1) for line in answer.headers.get_all("Set-Cookie", []))
     answer.check("csrftoken" in cookies, f"a csrftoken cookie among {list(cookies)}")
@@ -98,7 +98,7 @@ class PlannedServices(unittest.TestCase):
     def test_every_service_validates_the_token(self):
         forged = USER["Authorization"].rpartition(".")[0] + "." + OTHER["Authorization"].rpartition(".")[2]
         for path in "auth/user/me/", "filesystem/info?path=/&depth=1", f"chunk/{uuid.uuid4()}":
-            for who in NOBODY, {"Authorization": "Bearer nonsense"}, {"Authorization": forged}:
+            for who in ANONYMOUS, {"Authorization": "Bearer nonsense"}, {"Authorization": forged}:
                 call("GET", "/api/" + path, who).gives(401)
 
     def test_current_user(self):
@@ -108,7 +108,7 @@ class PlannedServices(unittest.TestCase):
         call("DELETE", f"/api/auth/user/{user}/", OTHER).gives(HIDDEN)
 
     def test_login(self):
-        answer = call("POST", "/api/auth/login/", NOBODY, {"username": USERNAME, "password": PASSWORD})
+        answer = call("POST", "/api/auth/login/", ANONYMOUS, {"username": USERNAME, "password": PASSWORD})
         if answer.status in (404, 405):
             self.skipTest("the login route is a guess")
         token = answer.first("token", "jwt", "access_token", "key")
@@ -117,9 +117,9 @@ class PlannedServices(unittest.TestCase):
     def test_registration(self):
         name = unique()  # Guess: the fields, and that registration may be closed.
         account = {"username": name, "email": name + "@example.org", "password": unique() * 2}
-        answer = call("PUT", "/api/auth/user/", NOBODY, account).gives(DONE + (401, 403))
+        answer = call("PUT", "/api/auth/user/", ANONYMOUS, account).gives(DONE + (401, 403))
         if answer.status in DONE:
-            call("PUT", "/api/auth/user/", NOBODY, account).gives((400, 409))
+            call("PUT", "/api/auth/user/", ANONYMOUS, account).gives((400, 409))
             call("DELETE", f"/api/auth/user/{answer.first('id', 'uid')}/").gives(HIDDEN)
 
     def test_filesystem(self):
@@ -187,7 +187,7 @@ class FirstGeneration(unittest.TestCase):
                            md5=hashlib.md5(b"first").hexdigest(), sha1=hashlib.sha1(b"first").hexdigest())
 
     def test_session_and_csrf_token_are_needed(self):
-        call("GET", ME, NOBODY).gives(403)
+        call("GET", ME, ANONYMOUS).gives(403)
         for who in {"Cookie": self.session["Cookie"]}, {**self.session, "X-CSRFToken": "wrong"}:
             call("POST", f"{ME}dirs/by-path:/{unique()}:", who).gives(403)
 
@@ -199,7 +199,7 @@ class FirstGeneration(unittest.TestCase):
             self.me("GET", "", headers={"Accept": accept}).gives(200).has("Content-Type", "text/html")
 
     def test_statistics(self):
-        public = [call("GET", "/api/v1/clouds/" + rest, NOBODY) for rest in ("", "longer/")]
+        public = [call("GET", "/api/v1/clouds/" + rest, ANONYMOUS) for rest in ("", "longer/")]
         for answer in public + [self.me("GET", "clouds/")]:
             answer.check(isinstance(answer.json(), list), "an array")
             answer.check(all({"name", "size", "used", "chunks"} <= set(row) for row in answer.json()), "four fields")
@@ -279,15 +279,15 @@ class FirstGeneration(unittest.TestCase):
     def test_oauth2_provider_refuses_an_unknown_application(self):
         form = {"Content-Type": "application/x-www-form-urlencoded"}  # Guess: the routes of Django's OAuth toolkit.
         call("GET", "/oauth2/authorize/?response_type=code&client_id=nope", self.session).gives(REFUSED)
-        call("POST", "/oauth2/token/", NOBODY, "grant_type=authorization_code&code=x&client_id=x", form).gives(REFUSED)
-        call("POST", "/oauth2/revoke_token/", NOBODY, "token=x&client_id=x", form).gives(DONE + REFUSED)
+        call("POST", "/oauth2/token/", ANONYMOUS, "grant_type=authorization_code&code=x&client_id=x", form).gives(REFUSED)
+        call("POST", "/oauth2/revoke_token/", ANONYMOUS, "token=x&client_id=x", form).gives(DONE + REFUSED)
 
 
 class RestAuth(unittest.TestCase):
     """Runs last, by the order of the names, because these calls may end the user's tokens."""
 
     def test_login_and_logout(self):
-        call("POST", REST_AUTH + "login/", NOBODY, {"username": USERNAME, "password": "wrong"}).gives(REFUSED)
+        call("POST", REST_AUTH + "login/", ANONYMOUS, {"username": USERNAME, "password": "wrong"}).gives(REFUSED)
         session = log_in()
         call("GET", REST_AUTH + "user/", session).json("email first_name last_name")
         call("POST", REST_AUTH + "logout/", session).gives(200)
@@ -301,9 +301,9 @@ class RestAuth(unittest.TestCase):
 
     def test_password_reset(self):
         # Guess: a node that cannot send mail may say so.
-        call("POST", REST_AUTH + "password/reset/", NOBODY, {"email": "nobody@example.org"}).gives((200, 501, 503))
+        call("POST", REST_AUTH + "password/reset/", ANONYMOUS, {"email": "unknown@example.org"}).gives((200, 501, 503))
         reset = {"uid": "x", "token": "wrong", "new_password1": PASSWORD, "new_password2": PASSWORD}
-        call("POST", REST_AUTH + "password/reset/confirm/", NOBODY, reset).gives(REFUSED)
+        call("POST", REST_AUTH + "password/reset/confirm/", ANONYMOUS, reset).gives(REFUSED)
 
 
 if __name__ == "__main__":

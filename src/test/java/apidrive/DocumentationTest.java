@@ -20,10 +20,12 @@ class DocumentationTest {
     @Test
     void lists_every_setting_with_its_default_and_meaning() throws IOException {
         List<String> rows = Arrays.stream(Setting.values()).map(setting -> "| `" + setting.environmentKey() + "` | "
-                + (setting.defaultValue().isEmpty() ? "" : "`" + setting.defaultValue() + "`") + " | " + setting.meaning()
+                + (setting.defaultValue().isEmpty() ? "" : "`" + setting.defaultValue() + "`") + " | "
+                + setting.meaning()
                 + " |").toList();
 
-        assertThat(DocumentedCommands.page("settings.md").lines().filter(line -> line.startsWith("| `APIDRIVE_")).toList())
+        assertThat(DocumentedCommands.page("settings.md").lines()
+                .filter(line -> line.startsWith("| `APIDRIVE_")).toList())
                 .isEqualTo(rows);
     }
 
@@ -62,7 +64,8 @@ class DocumentationTest {
     void the_index_links_to_every_page() throws IOException {
         String index = DocumentedCommands.page("index.md");
 
-        assertThat(DocumentedCommands.pages()).filteredOn(page -> !Set.of(DocumentedCommands.README, "index.md").contains(page))
+        assertThat(DocumentedCommands.pages())
+                .filteredOn(page -> !Set.of(DocumentedCommands.README, "index.md").contains(page))
                 .allSatisfy(page -> assertThat(index).contains("](" + page + ")"));
     }
 }

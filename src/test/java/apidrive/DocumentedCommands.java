@@ -16,7 +16,10 @@ public final class DocumentedCommands {
     static final String README = "README.md";
     private static final Path PAGES = Path.of("src/site/markdown");
 
-    /** Put before commands whose requests must all succeed. Event streams never end, so curl stops reading them after 3 s. */
+    /**
+     * Put before commands whose requests must all succeed. Event streams never end, so curl stops reading them after 3
+     * s.
+     */
     public static final String STRICT_CURL = """
             curl() {
               case "$*" in
@@ -32,7 +35,8 @@ public final class DocumentedCommands {
     /** Returns the names of all pages, such as {@code api.md}. */
     static List<String> pages() throws IOException {
         try (Stream<Path> files = Files.list(PAGES)) {
-            return Stream.concat(Stream.of(README), files.map(file -> file.getFileName().toString()).sorted()).toList();
+            return Stream.concat(Stream.of(README),
+                    files.map(file -> file.getFileName().toString()).sorted()).toList();
         }
     }
 

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DocumentedCommandsIT {
     /**
-     * How many blocks of shell commands each page has. Tests run all of them: this class, the tests of their subject, or, for
-     * commands that start nodes, the tests of {@code launch} and the scripts {@code ops/*}{@code /try}.
+     * How many blocks of shell commands each page has. Tests run all of them: this class, the tests of their subject,
+     * or, for commands that start nodes, the tests of {@code launch} and the scripts {@code ops/*}{@code /try}.
      */
     private static final Map<String, Integer> TESTED = Map.ofEntries(
             entry("cloudstrype-accounts.md", 3),
@@ -62,7 +62,8 @@ class DocumentedCommandsIT {
             new Web(node).call("POST", "/api/drive/registration", account, "Content-Type", "application/json");
             Files.writeString(Files.createDirectory(folder.resolve("photos")).resolve("cat.jpg"), "a cat");
             String lines = DocumentedCommands.blocks("command-line.md").get(0)
-                    .replace("http://localhost:8080", node.uri("") + " --user ada --password-file - <<<'correct horse'")
+                    .replace("http://localhost:8080",
+                            node.uri("") + " --user ada --password-file - <<<'correct horse'")
                     .replace("apidrive.war", System.getProperty("apidrive-test.war"));
             String out = DocumentedCommands.run(folder, "export XDG_CONFIG_HOME=$PWD", lines);
 
@@ -120,13 +121,17 @@ class DocumentedCommandsIT {
     @Test
     void the_commands_of_the_api_page_work() throws Exception {
         try (TestNode node = TestNode.start()) {
-            String lines = DocumentedCommands.blocks("api.md").get(0).replaceFirst("(?m)^url=.*$", "url=" + node.uri(""));
+            String lines = DocumentedCommands.blocks("api.md").get(0)
+                    .replaceFirst("(?m)^url=.*$", "url=" + node.uri(""));
             String out = DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL, lines);
 
-            assertThat(out).contains("{\"Id\":\"039058c6-f2c0-8b49-ac53-3b0a4d14ef77\",", "\"Data\":\"AQID\"", "Lease-Expires: ",
+            assertThat(out).contains("{\"Id\":\"039058c6-f2c0-8b49-ac53-3b0a4d14ef77\",", "\"Data\":\"AQID\"",
+                    "Lease-Expires: ",
                     "\"Total\":327680", "\"Score\":", "\"PartitionBits\":10", "\"openapi\"", "apidrive_slots_used");
-            assertThat(out.lines().filter(line -> line.matches("[0-9a-f]{8}: .*")).count()).as("of xxd").isGreaterThan(8);
-            assertThat(node.database().number("SELECT count(*) FROM apidrive.chunk")).as("three bytes, and a chunk").isEqualTo(2);
+            assertThat(out.lines().filter(line -> line.matches("[0-9a-f]{8}: .*")).count()).as("of xxd")
+                    .isGreaterThan(8);
+            assertThat(node.database().number("SELECT count(*) FROM apidrive.chunk"))
+                    .as("three bytes, and a chunk").isEqualTo(2);
         }
     }
 
@@ -149,7 +154,8 @@ class DocumentedCommandsIT {
     @Test
     void the_commands_of_the_files_page_work() throws Exception {
         try (TestNode node = TestNode.start()) {
-            String lines = DocumentedCommands.blocks("files.md").get(0).replaceFirst("(?m)^url=.*$", "url=" + node.uri(""));
+            String lines = DocumentedCommands.blocks("files.md").get(0)
+                    .replaceFirst("(?m)^url=.*$", "url=" + node.uri(""));
             String out = DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL, lines);
 
             assertThat(out).contains("apidrive-meta-colour: red", "\"Version\":2", "\"Path\":\"notes/copy.txt\"",
@@ -160,7 +166,8 @@ class DocumentedCommandsIT {
 
     @Test
     void the_commands_of_the_administration_page_work() throws Exception {
-        Path key = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share, and long enough");
+        Path key = Files.writeString(folder.resolve("key"),
+                "a key that the nodes of this test share, and long enough");
         try (TestNetwork network = TestNetwork.start(4, TestNetwork.closed(key))) {
             TestNode node = network.node(0);
             Web web = new Web(node);
@@ -172,18 +179,21 @@ class DocumentedCommandsIT {
             String id = storeOnOtherNodes(node);
             network.stop(3);
             String server = dead(web);
-            List<String> variables = List.of("url=" + node.uri(""), "root=" + root, "id=" + id, "server=" + server, "blob=note");
+            List<String> variables = List.of("url=" + node.uri(""), "root=" + root, "id=" + id, "server=" + server,
+                    "blob=note");
             String lines = DocumentedCommands.blocks("administration.md").get(0)
                     .replaceFirst("token=\\.\\.\\.", "token=" + admin.token("token"))
                     .replace("https://drive.example.org", network.node(1).uri("").toString());
-            String out = DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL, String.join("\n", variables), lines);
+            String out = DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL, String.join("\n", variables),
+                    lines);
 
             assertThat(out).contains("\"Name\":\"expiry\"", "data:", "192.0.2.7", "\"Part\":\"files\"", "/admin/#");
             assertThat(web.call("GET", "/blob/note", null).statusCode()).isEqualTo(404);
             // its chunks are deleted soon afterwards
             Awaitility.await().atMost(Duration.ofSeconds(60)).untilAsserted(() ->
                     assertThat(web.call("GET", "/api/drive/object/" + root, null).statusCode()).isEqualTo(404));
-            assertThat(node.database().number("SELECT count(*) FROM apidrive_view.blocks WHERE chunk = '" + id + "'")).isOne();
+            assertThat(node.database()
+                    .number("SELECT count(*) FROM apidrive_view.blocks WHERE chunk = '" + id + "'")).isOne();
             assertThat(node.database().texts("SELECT action FROM apidrive.audit ORDER BY number")).contains(
                     "run-job", "set-limit", "delete-object", "block-chunk", "release-now", "join-network", "set-state",
                     "forget-server", "delete-blob", "create-token", "create-link");
@@ -204,7 +214,8 @@ class DocumentedCommandsIT {
     /** Stores a chunk whose replicas are all on other nodes, and returns its id. */
     private static String storeOnOtherNodes(TestNode node) {
         return IntStream.range(0, 200).mapToObj(i -> Web.document(new Web(node).call("PUT", "/api/drive/chunk?ack=all",
-                ("a chunk " + i).getBytes(UTF_8))).text("Id").orElseThrow()).filter(id -> copies(node, id) == 0).findFirst().orElseThrow();
+                ("a chunk " + i).getBytes(UTF_8))).text("Id").orElseThrow()).filter(id -> copies(node, id) == 0)
+                .findFirst().orElseThrow();
     }
 
     private static long copies(TestNode node, String id) {
@@ -216,7 +227,8 @@ class DocumentedCommandsIT {
         List<String> dead = new ArrayList<>();
         Awaitility.await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
             dead.clear();
-            for (Document server : Format.JSON.readDocuments(web.call("GET", "/api/drive/servers?state=dead", null).body())) {
+            for (Document server
+                    : Format.JSON.readDocuments(web.call("GET", "/api/drive/servers?state=dead", null).body())) {
                 server.text("Id").ifPresent(dead::add);
             }
             assertThat(dead).hasSize(1);

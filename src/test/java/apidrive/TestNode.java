@@ -38,7 +38,8 @@ public final class TestNode implements AutoCloseable {
      * port unless {@code port} is set. With {@code allow-private-peers}, it announces its real URL.
      */
     public static TestNode start(Map<String, String> settings) {
-        return new TestNode(settings.containsKey("lifetime") ? TestDatabase.migrated() : TestDatabase.withPartitions(), true,
+        return new TestNode(settings.containsKey("lifetime") ? TestDatabase.migrated() : TestDatabase.withPartitions(),
+                true,
                 settings, true);
     }
 

@@ -38,7 +38,8 @@ public final class Audit {
     }
 
     /** Records a successful action in the transaction that performs it, so that both commit or neither does. */
-    public static void recordSuccess(Connection connection, Actor actor, String action, String subject) throws SQLException {
+    public static void recordSuccess(Connection connection, Actor actor, String action, String subject)
+            throws SQLException {
         add(connection, actor, action, subject, DONE);
     }
 

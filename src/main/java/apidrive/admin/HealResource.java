@@ -64,7 +64,8 @@ public final class HealResource {
     @Path("risk")
     public Document risk() {
         ReplicationStatus status = statusCollector.collect(clock.instant());
-        return new Document().with("Away", status.unavailable()).with("Servers", status.soleCopies().entrySet().stream()
+        return new Document().with("Away", status.unavailable())
+                .with("Servers", status.soleCopies().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
                 .map(server -> new Document().with("Id", server.getKey().toString())
                         .with("Chunks", server.getValue())).toList());

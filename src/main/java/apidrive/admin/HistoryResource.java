@@ -36,7 +36,8 @@ public final class HistoryResource {
 
     private final MetricHistory history;
     private final Bulkhead streams =
-            new Bulkhead(MAX_STREAMS, 0, "at most " + MAX_STREAMS + " event streams can be open at the same time", HEARTBEAT);
+            new Bulkhead(MAX_STREAMS, 0, "at most " + MAX_STREAMS + " event streams can be open at the same time",
+                    HEARTBEAT);
 
     public HistoryResource(MetricHistory history) {
         this.history = history;

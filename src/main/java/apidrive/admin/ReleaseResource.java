@@ -25,7 +25,8 @@ import jakarta.ws.rs.core.Context;
 @AdminOnly
 public final class ReleaseResource {
     private static final String SILENT = """
-            SELECT owner::text, url, since, chunks FROM apidrive_view.unreachable_owners WHERE chunks > 0 ORDER BY since""";
+            SELECT owner::text, url, since, chunks FROM apidrive_view.unreachable_owners
+             WHERE chunks > 0 ORDER BY since""";
 
     private final Database database;
     private final Releases releases;

@@ -110,13 +110,14 @@ public final class RepairResource {
         ReplicationStatusCollector.UnderReplicated lacking = statusCollector.lacking(clock.instant());
         return new Document().with("Wanted", Math.min(copies, network.size()))
                 .with("Possible", Math.min(copies, network.placement().size()))
-                .with("UnderReplicated", lacking.chunks()).with("IsCounted", lacking.isCounted()).with("Peak", lacking.peak())
+                .with("UnderReplicated", lacking.chunks()).with("IsCounted", lacking.isCounted())
+                .with("Peak", lacking.peak())
                 .with("RepairInSeconds", network.untilRepair().map(Duration::toSeconds).orElse(null));
     }
 
     /**
-     * Lists the partitions in at most 1,024 rows of {@code Each} partitions. A row has their replicas (as indexes into
-     * {@code Servers}) and their number of chunks on this node.
+     * Lists the partitions in at most 1,024 rows of {@code PartitionsPerRow} partitions. A row has their replicas (as
+     * indexes into {@code Servers}) and their number of chunks on this node.
      *
      * <p>{@code Whole} is the lowest number of complete copies among the row's partitions. It counts this node and the
      * servers that matched it in the last sync, and is null if this node replicates none of them. The network has

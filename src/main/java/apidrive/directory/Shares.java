@@ -39,7 +39,8 @@ public final class Shares {
     private static final String INSERT = """
             WITH granted AS (
                 INSERT INTO apidrive.right
-                       (space, entry, subject, is_recursive, may_see, may_read, may_add, may_change, may_delete, ends_at)
+                       (space, entry, subject, is_recursive, may_see, may_read, may_add, may_change, may_delete,
+                        ends_at)
                 VALUES (?, ?, ?, true, ?, ?, ?, ?, ?, ?) RETURNING space, entry, subject)
             INSERT INTO apidrive.share
                    (space, entry, subject, id, creator, created_at, secret, password, max_downloads)

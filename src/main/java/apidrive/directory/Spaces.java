@@ -115,7 +115,8 @@ public final class Spaces {
             if (Sql.run(connection, SET_QUOTA, quota.orElse(null), quota.isPresent(), name) == 0) {
                 throw unknown(name);
             }
-            Audit.recordSuccess(connection, actor, "set-quota", name + " " + quota.map(Object::toString).orElse("none"));
+            Audit.recordSuccess(connection, actor, "set-quota",
+                    name + " " + quota.map(Object::toString).orElse("none"));
             return null;
         });
     }

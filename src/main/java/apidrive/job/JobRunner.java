@@ -35,7 +35,8 @@ public final class JobRunner implements AutoCloseable {
      * @param lastError why the last step failed; empty if it succeeded
      * @param progress  progress as of the last step; empty while the job is idle
      */
-    public record Status(String name, String description, long steps, long failures, long consecutiveSteps, boolean isRunning,
+    public record Status(String name, String description, long steps, long failures, long consecutiveSteps,
+            boolean isRunning,
             Optional<Instant> lastRun, Optional<Duration> lastDuration, Optional<Instant> nextRun,
             Optional<String> lastError, Optional<Progress> progress) {
         private static Status ofNew(Job job) {
@@ -45,13 +46,15 @@ public final class JobRunner implements AutoCloseable {
         }
 
         private Status withStart(Instant now) {
-            return new Status(name, description, steps, failures, consecutiveSteps, true, Optional.of(now), lastDuration,
+            return new Status(name, description, steps, failures, consecutiveSteps, true, Optional.of(now),
+                    lastDuration,
                     Optional.empty(), lastError,
                     progress);
         }
 
         private Status withSuccess(Duration took, Duration wait, Optional<Progress> reached) {
-            return new Status(name, description, steps + 1, failures, wait.isZero() ? consecutiveSteps + 1 : 0, false, lastRun,
+            return new Status(name, description, steps + 1, failures, wait.isZero() ? consecutiveSteps + 1 : 0, false,
+                    lastRun,
                     Optional.of(took), Optional.empty(), Optional.empty(), reached);
         }
 

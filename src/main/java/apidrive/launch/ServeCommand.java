@@ -52,7 +52,8 @@ final class ServeCommand {
         PATHS.setLevel(Level.SEVERE);
         try {
             NodeConfig config = NodeConfig.ofProcess();
-            JettyServer server = new JettyServer(war, unpacked, config.serve().host(), config.serve().port(), config.protocols().ports().keySet(),
+            JettyServer server = new JettyServer(war, unpacked, config.serve().host(), config.serve().port(),
+                    config.protocols().ports().keySet(),
                     config.serve().accessLog());
             server.start();
             IdleMemory.release();

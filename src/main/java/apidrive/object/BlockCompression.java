@@ -45,7 +45,8 @@ public final class BlockCompression {
         if (block == 0 || block == blocks(size)) {
             return block == 0 ? 0 : index;
         }
-        try (OpenObject.RangeReader entry = stored.openRange(index + block * Long.BYTES, index + (block + 1) * Long.BYTES)) {
+        try (OpenObject.RangeReader entry = stored.openRange(index + block * Long.BYTES,
+                index + (block + 1) * Long.BYTES)) {
             return new DataInputStream(entry.stream()).readLong();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -77,8 +77,8 @@ public final class ObjectPeers {
     }
 
     /**
-     * Asks other nodes for the object with this hash or root. Throws CHUNK_UNAVAILABLE if no node that answers knows it, and
-     * so many do not answer that they may have all copies of the root.
+     * Asks other nodes for the object with this hash or root. Throws CHUNK_UNAVAILABLE if no node that answers knows
+     * it, and so many do not answer that they may have all copies of the root.
      */
     public Optional<StoredObject> find(String text) {
         Collection<NodeId> nodes = network.reachable();
@@ -100,7 +100,8 @@ public final class ObjectPeers {
         }
         Optional<StoredObject> found = nodes.isEmpty() ? Optional.empty() : await(first);
         if (found.isEmpty() && unreachable.get() >= copies) {
-            throw CHUNK_UNAVAILABLE.because(unreachable.get() + " servers that may have the object do not answer", RETRY);
+            throw CHUNK_UNAVAILABLE.because(unreachable.get() + " servers that may have the object do not answer",
+                    RETRY);
         }
         return found;
     }

@@ -248,8 +248,10 @@ public final class Membership implements AutoCloseable {
     private static SwimSettings settings(Duration period) {
         SwimSettings defaults = SwimSettings.DEFAULT;
         double factor = (double) period.toNanos() / defaults.period().toNanos();
-        return new SwimSettings(period, scaled(defaults.timeout(), factor), defaults.helpers(), defaults.suspicionMultiplier(),
-                defaults.maxSuspicionMultiplier(), defaults.confirmations(), defaults.retransmissions(), defaults.rumourBytes(),
+        return new SwimSettings(period, scaled(defaults.timeout(), factor), defaults.helpers(),
+                defaults.suspicionMultiplier(),
+                defaults.maxSuspicionMultiplier(), defaults.confirmations(), defaults.retransmissions(),
+                defaults.rumourBytes(),
                 scaled(defaults.exchange(), factor));
     }
 

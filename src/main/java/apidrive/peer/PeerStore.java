@@ -45,8 +45,9 @@ public final class PeerStore {
              WHERE network = ? AND declared <> 'left' AND id <> (SELECT node.id FROM apidrive.node)
              ORDER BY observed = 'dead', random() LIMIT ?""";
     private static final String SAVE = """
-            INSERT INTO apidrive.peer AS old (id, network, announcement, sequence, observed, since, url, zone, group_name,
-                                              declared, slots, weight, preferred, version)
+            INSERT INTO apidrive.peer AS old
+                   (id, network, announcement, sequence, observed, since, url, zone, group_name,
+                    declared, slots, weight, preferred, version)
             VALUES (?, ?, ?, ?, ?, now() - ? * interval '1 microsecond', ?, ?, ?, ?, ?, ?, ?, ?)
             ON CONFLICT (id) DO UPDATE
                SET announcement = excluded.announcement, sequence = excluded.sequence, observed = excluded.observed,

@@ -50,7 +50,8 @@ final class OtherReplicas {
         Map<ChunkId, Instant> renewed = new HashMap<>();
         callReplicas(ids, (replicaStore, batch) -> {
             replicaStore.renew(batch.stream().map(id -> new LeaseInfo(id, 1, lifetime)).toList());
-            replicaStore.leases(batch).forEach(leased -> renewed.merge(leased.id(), clock.instant().plus(leased.remaining()),
+            replicaStore.leases(batch)
+                    .forEach(leased -> renewed.merge(leased.id(), clock.instant().plus(leased.remaining()),
                     (one, other) -> one.isAfter(other) ? one : other));
         });
         return renewed;

@@ -142,8 +142,8 @@ public final class ReplicatedChunks {
 
     /**
      * Returns a chunk after verifying its bytes, and renews its lease. Throws CHUNK_NOT_FOUND if no server has it,
-     * CHUNK_BLOCKED if an administrator blocked it, CHUNK_DAMAGED if all copies are damaged, CHUNK_UNAVAILABLE if a server
-     * that may have it does not answer, and BUSY.
+     * CHUNK_BLOCKED if an administrator blocked it, CHUNK_DAMAGED if all copies are damaged, CHUNK_UNAVAILABLE if a
+     * server that may have it does not answer, and BUSY.
      */
     public StoredChunk retrieve(ChunkId id) {
         return find(id).orElseThrow(() -> ChunkProblems.of(CHUNK_NOT_FOUND, id));
@@ -185,7 +185,8 @@ public final class ReplicatedChunks {
         Map<ChunkId, GetResult> results = new HashMap<>(local.copies(ids));
         ids.forEach(id -> results.putIfAbsent(id, GetResult.refused(CHUNK_NOT_FOUND)));
         if (!isAlone()) {
-            results.replaceAll((id, here) -> here.refusal().isEmpty() || isBlocked(here) ? here : peekRemote(id, here));
+            results.replaceAll((id, here) -> here.refusal().isEmpty() || isBlocked(here) ? here
+                    : peekRemote(id, here));
         }
         return results;
     }
@@ -247,7 +248,8 @@ public final class ReplicatedChunks {
     }
 
     private Optional<Instant> leasedUntil(Replica replica) {
-        return replica.remaining().isZero() ? Optional.empty() : Optional.of(clock.instant().plus(replica.remaining()));
+        return replica.remaining().isZero() ? Optional.empty()
+                : Optional.of(clock.instant().plus(replica.remaining()));
     }
 
     private static boolean isBlocked(GetResult result) {

@@ -15,7 +15,10 @@ public final class Outage {
     private Outage() {
     }
 
-    /** Logs an outage ({@link SqlFailure#isUnavailable}). Returns false for any other failure, which the caller must log. */
+    /**
+     * Logs an outage ({@link SqlFailure#isUnavailable}). Returns false for any other failure, which the caller must
+     * log.
+     */
     public static boolean logIfOutage(Throwable thrown) {
         boolean isAway = SqlFailure.isUnavailable(thrown);
         long last = LAST.get();

@@ -152,7 +152,8 @@ class FilesPageIT {
     @Test
     void counts_the_chunks_pinned_by_an_unreachable_server() {
         String id = "c41f0c5e-6d1b-8f6e-";  // the prefix of its pins
-        node.database().execute("INSERT INTO apidrive.unreachable_owner VALUES ('" + id + "8000-000000000000', 'epoch')");
+        node.database().execute("INSERT INTO apidrive.unreachable_owner VALUES ('" + id
+                + "8000-000000000000', 'epoch')");
         node.database().execute("INSERT INTO apidrive.pin SELECT '" + id
                 + "8000-000000000001', id FROM apidrive.chunk LIMIT 7");
         browser.show("network");

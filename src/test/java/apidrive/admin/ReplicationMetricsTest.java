@@ -88,7 +88,8 @@ class ReplicationMetricsTest {
         soon(() -> {
             admin.send("POST", "network/sync", null);
             refreshStatus();
-            assertThat(rows("SELECT complete || ' ' || partitions FROM apidrive_view.partitions")).containsExactly("3 1024");
+            assertThat(rows("SELECT complete || ' ' || partitions FROM apidrive_view.partitions"))
+                    .containsExactly("3 1024");
         });
         assertThat(rows("SELECT COALESCE(error, 'done') || ' ' || (now() - at < interval '1 minute') FROM "
                 + "apidrive_view.comparisons"))

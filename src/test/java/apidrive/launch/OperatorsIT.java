@@ -41,7 +41,8 @@ class OperatorsIT {
     @Test
     void sos_17_joins_servers_from_options_and_an_optional_file() throws Exception {
         try (TestNode one = TestNode.start(OWN_NETWORK); TestNode two = TestNode.start(OWN_NETWORK);
-             TestNode listedInFile = TestNode.start(OWN_NETWORK); TestDatabase database = TestDatabase.withPartitions()) {
+             TestNode listedInFile = TestNode.start(OWN_NETWORK);
+                     TestDatabase database = TestDatabase.withPartitions()) {
             Path list = Files.writeString(folder.resolve("sos.conf"), "[default]\n-: " + listedInFile.uri("") + "\n");
             Path settings = Files.writeString(folder.resolve("settings"), "join-file = " + list + "\n");
             int port = freePort();

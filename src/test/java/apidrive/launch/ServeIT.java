@@ -34,7 +34,8 @@ class ServeIT {
         try (WarProcess node = WarProcess.start(folder.resolve("log"), "--config", file.toString(), "--port", "99999",
                 "--slots", "many", "--data", folder.resolve("data").toString())) {
             assertThat(node.awaitExit()).isEqualTo(2);
-            assertThat(node.output()).contains("4 errors", "slotz", "APIDRIVE_LIFETIME", "APIDRIVE_PORT", "APIDRIVE_SLOTS")
+            assertThat(node.output())
+                    .contains("4 errors", "slotz", "APIDRIVE_LIFETIME", "APIDRIVE_PORT", "APIDRIVE_SLOTS")
                     .doesNotContain("\tat ");
         }
         assertThat(folder.resolve("data")).doesNotExist();
@@ -105,7 +106,7 @@ class ServeIT {
             Files.setPosixFilePermissions(war, PosixFilePermissions.fromString("rw-r--r--"));
             Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwxrwxrwx"));
             try (Clients clients = new Clients();
-                 WarProcess node = WarProcess.start(List.of(SETPRIV.toString(), "--reuid=nobody",
+                 WarProcess node = WarProcess.start(List.of(SETPRIV.toString(), "--reuid", "nobody",
                          "--regid=nogroup", "--clear-groups"), home.resolve("log"), war, "--port", "0", "--data",
                          home.resolve("data").toString())) {
                 assertStores(clients, node.awaitUrl());

@@ -211,7 +211,8 @@ final class GossipView implements View {
             answer.accept(swim.answer(call.body(), nanos()));
         } else {
             Relay relay = swim.startRelay(call.body(), nanos());
-            Consumer<byte[]> outcome = reply -> answer.accept(swim.finishRelay(relay, Optional.ofNullable(reply), nanos()));
+            Consumer<byte[]> outcome = reply ->
+                    answer.accept(swim.finishRelay(relay, Optional.ofNullable(reply), nanos()));
             relay.call().ifPresentOrElse(ping ->
                     post(ping.to(), ping.timeout(), (view, respond) -> view.serve(ping, respond), outcome),
                     () -> outcome.accept(null));

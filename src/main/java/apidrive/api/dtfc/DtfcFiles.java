@@ -76,7 +76,8 @@ public final class DtfcFiles {
     /** Returns the bytes that were last stored under a file name. Throws FORBIDDEN if they are forbidden. */
     Optional<DtfcFile> findByName(String fileName, Caller caller) {
         String plain = FileNames.sanitize(fileName);
-        return plain.isEmpty() ? Optional.empty() : tombstones.findByName(plain).flatMap(sha512 -> find(sha512, caller))
+        return plain.isEmpty() ? Optional.empty()
+                : tombstones.findByName(plain).flatMap(sha512 -> find(sha512, caller))
                 .map(found -> new DtfcFile(plain, found.object(), found.storedAt()));
     }
 

@@ -86,7 +86,8 @@ public final class DtfcProtocol implements Protocol {
     private Answer answer(DtfcMethod method, String path, HttpServletRequest request) {
         boolean isRead = method == DtfcMethod.GET || method == DtfcMethod.HEAD;
         if (isRead && path.equals(HEALTH)) {
-            return isReady.getAsBoolean() ? DtfcErrors.withText(Answer.of(200), "All systems go.") : DtfcErrors.of(503);
+            return isReady.getAsBoolean() ? DtfcErrors.withText(Answer.of(200), "All systems go.")
+                    : DtfcErrors.of(503);
         }
         if (method == DtfcMethod.PUT && path.equals(REFRESH)) {
             peerFetch.refresh();

@@ -49,8 +49,8 @@ public final class PeerFetch {
 
     /**
      * Loads the bytes from a dtfc server, stores them, and returns them; empty if no server has them, or they have a
-     * tombstone. They count against the client's quota. Throws BUSY while another request loads them, CHUNK_UNAVAILABLE if a
-     * server does not answer, and what a store throws.
+     * tombstone. They count against the client's quota. Throws BUSY while another request loads them,
+     * CHUNK_UNAVAILABLE if a server does not answer, and what a store throws.
      */
     Optional<DtfcFile> load(String sha512, HttpServletRequest request) {
         List<URI> peers = list.peers();

@@ -137,7 +137,8 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
 
     private HttpUriRequestBase prepare(HttpServletRequest request, String method, String path) {
         if (Forwarded.of(request).isPresent()) {
-            throw DIRECTORY_UNAVAILABLE.because("two nodes forward requests for files to each other: the node that has the "
+            throw DIRECTORY_UNAVAILABLE.because(
+                    "two nodes forward requests for files to each other: the node that has the "
                     + "directory must start without APIDRIVE_DIRECTORY_NODE");
         }
         URI node = url.get();

@@ -70,7 +70,8 @@ public final class BlobProtocol extends SosProtocol {
     }
 
     private static Answer storeError(Exception thrown, HttpServletRequest request) {
-        return SosAnswers.storeError(thrown, request, isClientError(thrown) ? thrown.getMessage() + "\n" : WRITE_FAILED);
+        return SosAnswers.storeError(thrown, request, isClientError(thrown) ? thrown.getMessage() + "\n"
+                : WRITE_FAILED);
     }
 
     /** Whether the request is wrong, so that the answer gives the reason. */

@@ -165,7 +165,8 @@ final class ChunkInserter {
 
     /** The values of {@link #INSERT_HINTS}. */
     private List<Object> hintValues(Collection<PreparedPut> batch) throws SQLException {
-        List<ChunkId> chunks = batch.stream().flatMap(one -> one.put().hints().stream().map(node -> one.id())).toList();
+        List<ChunkId> chunks = batch.stream()
+                .flatMap(one -> one.put().hints().stream().map(node -> one.id())).toList();
         Object[] nodes = batch.stream().flatMap(one -> one.put().hints().stream()).map(NodeId::uuid).toArray();
         return List.of(term.now(), term.now().plus(Put.HINT_DELAY), Columns.uuids(connection, chunks),
                 connection.createArrayOf("uuid", nodes));

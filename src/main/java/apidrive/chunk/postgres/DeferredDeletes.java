@@ -15,8 +15,8 @@ import apidrive.wire.ChunkId;
 
 /**
  * The bytes of chunks whose rows were deleted. Their slots are free; a job deletes the bytes in batches, or a store
- * does if the same chunk comes again. There are about {@link #MAX_QUEUED} of them at most: after that, the transaction that
- * deletes the rows deletes the bytes as well.
+ * does if the same chunk comes again. There are about {@link #MAX_QUEUED} of them at most: after that, the transaction
+ * that deletes the rows deletes the bytes as well.
  */
 public final class DeferredDeletes {
     /** Number of chunks, up to 2 GiB. */

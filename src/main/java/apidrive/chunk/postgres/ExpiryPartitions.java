@@ -76,7 +76,8 @@ final class ExpiryPartitions {
         Instant wanted = now.plus(lease.lifetime()).plus(length().multipliedBy(AHEAD));
         List<Partition> partitions = reload();
         try {
-            for (Instant from = coveredUntil(partitions, now); from.isBefore(wanted); from = coveredUntil(partitions, now)) {
+            for (Instant from = coveredUntil(partitions, now); from.isBefore(wanted);
+                    from = coveredUntil(partitions, now)) {
                 create(from, endOfGap(partitions, from, from.plus(length())));
                 partitions = reload();
             }

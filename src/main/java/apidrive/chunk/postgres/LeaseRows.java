@@ -65,7 +65,8 @@ final class LeaseRows {
     }
 
     /** Extends leases like {@link #merge(Connection, Collection, Instant)}, with values from a peer; adds no pins. */
-    static void mergeEntries(Connection connection, Collection<InventoryEntry> entries, Instant now) throws SQLException {
+    static void mergeEntries(Connection connection, Collection<InventoryEntry> entries, Instant now)
+            throws SQLException {
         merge(connection, entries.stream().map(InventoryEntry::id).toList(),
                 entries.stream().map(InventoryEntry::copies).toList(),
                 entries.stream().map(InventoryEntry::leasedUntil).toList(),

@@ -38,7 +38,8 @@ public final class SlotCheck implements Check {
     @Override
     public Page check(String after) {
         Count count = database.autocommit(SlotCheck::count);
-        List<Finding> findings = count.isEqual() ? List.of() : List.of(new Finding(Finding.Kind.SLOT_COUNT_MISMATCH, "slots",
+        List<Finding> findings = count.isEqual() ? List.of()
+                : List.of(new Finding(Finding.Kind.SLOT_COUNT_MISMATCH, "slots",
                 count.used() + " slots with " + count.usedBytes() + " bytes are counted, " + count.chunks()
                 + " chunks with "
                 + count.bytes() + " bytes are kept", Optional.of(this::repair)));

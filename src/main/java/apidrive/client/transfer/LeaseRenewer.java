@@ -69,7 +69,8 @@ public final class LeaseRenewer {
         for (int place = 0; place < servers.size(); place++) {
             int current = place;
             int[] orders = IntStream.range(0, manifest.count())
-                    .filter(order -> IntStream.of(manifest.endpointsOf(order)).anyMatch(one -> one == current)).toArray();
+                    .filter(order ->
+                            IntStream.of(manifest.endpointsOf(order)).anyMatch(one -> one == current)).toArray();
             for (int from = 0; from < orders.length; from += BATCH_SIZE) {
                 int[] batch = IntStream.of(orders).skip(from).limit(BATCH_SIZE).toArray();
                 if (!renewBatch(place, batch, permits)) {
@@ -162,7 +163,8 @@ public final class LeaseRenewer {
     }
 
     private Candidates only(int place) {
-        return Candidates.leastBusyOf(List.of(new Candidate(servers.get(place), place, manifest.endpoints().get(place))));
+        return Candidates.leastBusyOf(
+                List.of(new Candidate(servers.get(place), place, manifest.endpoints().get(place))));
     }
 
     private synchronized void recordResult(int order, Document result) {

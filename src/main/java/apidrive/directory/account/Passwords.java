@@ -124,7 +124,8 @@ public final class Passwords {
             Sessions.lock(connection, identity.session().orElseThrow());
             UUID id = insert(connection, account, hash);
             Sql.run(connection, MOVE_SESSION, id, identity.session().orElseThrow());
-            Audit.recordSuccess(connection, new Audit.Actor(account.name(), client), "change-password", account.name());
+            Audit.recordSuccess(connection, new Audit.Actor(account.name(), client), "change-password",
+                    account.name());
             return Sql.run(connection, DELETE_OLD, account.id(), id);
         });
     }
@@ -168,7 +169,8 @@ public final class Passwords {
             // The next statement deletes those too.
             Sql.run(connection, DELETE_OLD, account.id(), link.id());
             Sql.run(connection, DELETE_ALL, account.id());
-            Audit.recordSuccess(connection, new Audit.Actor(account.name(), device.client()), "set-password", account.name());
+            Audit.recordSuccess(connection, new Audit.Actor(account.name(), device.client()), "set-password",
+                    account.name());
             return open(connection, account, hash, device);
         });
     }

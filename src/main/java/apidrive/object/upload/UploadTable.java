@@ -135,7 +135,9 @@ final class UploadTable {
                 claim.writer())));
     }
 
-    /** Completes the upload, and records the object with its pin, in one transaction. Throws like {@link #extendLock}. */
+    /**
+     * Completes the upload, and records the object with its pin, in one transaction. Throws like {@link #extendLock}.
+     */
     void finish(Claim claim, Upload upload, StoredObject object, Instant now) {
         database.inTransaction(connection -> {
             require(Sql.run(connection, FINISH, nullable(upload.length()), upload.received(), object.id().uuid(),
@@ -162,7 +164,8 @@ final class UploadTable {
     }
 
     /**
-     * Deletes the upload that a request has locked, and its chunks if it is not complete. Throws like {@link #extendLock}.
+     * Deletes the upload that a request has locked, and its chunks if it is not complete. Throws like
+     * {@link #extendLock}.
      */
     void delete(Claim claim, Instant now) {
         require(delete(now, DELETE_OWN, claim.id().bytes(), claim.writer()));

@@ -20,8 +20,8 @@ public interface ObjectCommitter<T> {
     void release(UUID pin);
 
     /**
-     * Releases the pin after a failure, unless {@link #commit} may have recorded the object: then nodes ask for the pin
-     * later ({@link apidrive.replication.release.PinCollectorJob}).
+     * Releases the pin after a failure, unless {@link #commit} may have recorded the object: then nodes ask for the
+     * pin later ({@link apidrive.replication.release.PinCollectorJob}).
      */
     default void releaseAfter(Throwable failure, UUID pin, boolean isRecording) {
         boolean isRefusal = failure instanceof ProblemException refused && refused.problem().isRefusal();

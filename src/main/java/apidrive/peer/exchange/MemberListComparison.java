@@ -57,7 +57,8 @@ final class MemberListComparison implements MemberExchange.Conversation {
         this.swim = swim;
         this.table = table;
         this.random = new SplittableRandom(swim.nextSeed());
-        this.request = MemberExchange.newRequest(MemberExchange.GREET).putBytes(swim.self().packed()).putCount(table.size())
+        this.request = MemberExchange.newRequest(MemberExchange.GREET).putBytes(swim.self().packed())
+                .putCount(table.size())
                 .put64(MemberDigests.root(table.digests())).toBytes();
     }
 

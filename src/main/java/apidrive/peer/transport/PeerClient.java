@@ -281,7 +281,8 @@ public final class PeerClient implements AutoCloseable {
     }
 
     /** Handles the answer. Releases the connection first, so that the caller's next call can reuse it. */
-    private FutureCallback<BoundedAnswer.Received> answerCallback(Request request, boolean isFirstAttempt, String proof,
+    private FutureCallback<BoundedAnswer.Received> answerCallback(Request request, boolean isFirstAttempt,
+            String proof,
             AsyncClientEndpoint connection) {
         return new ForwardingCallback<>(request.peer(), request.answer()) {
             @Override

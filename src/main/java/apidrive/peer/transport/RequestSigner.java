@@ -155,7 +155,8 @@ public final class RequestSigner {
 
     /**
      * Returns the claimed sender after cheap checks; {@link #verify} verifies the claim. Throws FOREIGN_NETWORK,
-     * PARTITION_MISMATCH, WRONG_RECEIVER or MALFORMED. {@code field} returns a header's value, or null if it is missing.
+     * PARTITION_MISMATCH, WRONG_RECEIVER or MALFORMED. {@code field} returns a header's value, or null if it is
+     * missing.
      */
     public NodeId sender(UnaryOperator<String> field) {
         String callerNetwork = field.apply(NETWORK);
@@ -165,7 +166,8 @@ public final class RequestSigner {
         }
         String callerPartitions = field.apply(PARTITIONS);
         if (!partitions.equals(callerPartitions)) {
-            throw PARTITION_MISMATCH.because("APIDRIVE_PARTITIONS is " + partitions + " on the node that was called and "
+            throw PARTITION_MISMATCH.because("APIDRIVE_PARTITIONS is " + partitions
+                    + " on the node that was called and "
                     + (matches(NUMBER, callerPartitions) ? callerPartitions : "not a number")
                     + " on the one that called: "
                     + "they would look for chunks in different places; all nodes of a network need the same value");

@@ -99,7 +99,8 @@ public final class HedgedReader {
             }
         }
         byNode.forEach((node, wanted) -> LocalReplicaStore.batches(wanted, ReplicaStore.MAX_CHUNKS).forEach(batch -> {
-            CompletableFuture<Map<ChunkId, Replica>> call = fetchFrom(node, batch, true).exceptionally(failed -> Map.of());
+            CompletableFuture<Map<ChunkId, Replica>> call = fetchFrom(node, batch, true)
+                    .exceptionally(failed -> Map.of());
             batch.forEach(id -> results.put(id, call.thenCompose(replicas -> replicas.containsKey(id)
                     ? CompletableFuture.completedFuture(Optional.of(replicas.get(id))) : fetch(id))));
         }));
@@ -232,7 +233,8 @@ public final class HedgedReader {
                 result.completeExceptionally(CHUNK_UNAVAILABLE.because("chunk " + id + " is not here, and half "
                         + "of the servers or more have not answered for a long time", RETRY));
             } else {
-                result.completeExceptionally(CHUNK_UNAVAILABLE.because("chunk " + id + " is not here, and " + unreachable
+                result.completeExceptionally(
+                        CHUNK_UNAVAILABLE.because("chunk " + id + " is not here, and " + unreachable
                         + " of the servers that may have it do not answer", RETRY));
             }
         }

@@ -31,7 +31,8 @@ public final class ReplicaLocator {
      * @param lacking for each chunk that a node has, the nodes that should have it too, and answered that they do not
      * @param unreachable  servers that did not answer, although they may have some of the chunks
      */
-    public record Locations(Map<ChunkId, Set<NodeId>> present, Map<ChunkId, Set<NodeId>> lacking, Set<NodeId> unreachable) {
+    public record Locations(Map<ChunkId, Set<NodeId>> present, Map<ChunkId, Set<NodeId>> lacking,
+            Set<NodeId> unreachable) {
     }
 
     private static final int MAX_COPIES = 8;  // the most that a client can ask for
@@ -57,7 +58,8 @@ public final class ReplicaLocator {
         for (ChunkId id : new HashSet<>(ids)) {
             present.put(id, new HashSet<>());
             for (NodeId node
-                    : network.placement().ranking(network.placement().partition(id)).stream().limit(MAX_COPIES).toList()) {
+                    : network.placement().ranking(network.placement().partition(id)).stream()
+                    .limit(MAX_COPIES).toList()) {
                 idsByNode.computeIfAbsent(node, one -> new ArrayList<>()).add(id);
             }
         }

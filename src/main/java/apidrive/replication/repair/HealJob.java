@@ -266,7 +266,8 @@ public final class HealJob implements Job {
         Map<ChunkId, Replica> replicas = LocalReplicaStore.withPins(LocalReplicaStore.read(lacking, local, now),
                 local);
         List<HealQueue.Task> sent = tasks.stream().filter(task -> replicas.containsKey(task.hint().chunk())).toList();
-        complete(tasks.stream().filter(task -> !replicas.containsKey(task.hint().chunk())  // there already, or gone here
+        // there already, or gone here
+        complete(tasks.stream().filter(task -> !replicas.containsKey(task.hint().chunk())
                 && !incomplete.contains(task.hint().chunk())).toList());
         if (!sent.isEmpty()) {
             List<Optional<Problem>> answers = replicaStore.store(sent.stream()

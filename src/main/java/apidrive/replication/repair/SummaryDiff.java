@@ -46,7 +46,8 @@ final class SummaryDiff {
                 continue;
             }
             Sum localSum = sum(mine.getOrDefault(prefix, List.of()), shared);
-            if (hasMisplacedChunks(theirs.get(prefix), rank, shared) || !sum(theirs.get(prefix), shared).equals(localSum)) {
+            if (hasMisplacedChunks(theirs.get(prefix), rank, shared)
+                    || !sum(theirs.get(prefix), shared).equals(localSum)) {
                 different.add(prefix);
             }
         }

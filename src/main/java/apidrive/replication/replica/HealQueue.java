@@ -47,7 +47,8 @@ public interface HealQueue {
 
     /**
      * Claims at most {@code limit} tasks that are due, those with the fewest known sources first, then those that have
-     * been due longest. They are due again after {@code claim}, unless {@link #remove} or {@link #retryLater} is called.
+     * been due longest. They are due again after {@code claim}, unless {@link #remove} or {@link #retryLater} is
+     * called.
      */
     List<Task> claim(Instant now, int limit, Duration claim);
 

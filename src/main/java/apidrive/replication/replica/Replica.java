@@ -25,7 +25,8 @@ import apidrive.wire.NodeId;
  * @param pins    its pins, at most {@link #MAX_PINS}; the sender sends further ones afterwards
  * @param object  the object whose root it is; empty for other chunks
  */
-public record Replica(Chunk chunk, int copies, Duration remaining, boolean isFresh, Collection<NodeId> hints, Set<UUID> pins,
+public record Replica(Chunk chunk, int copies, Duration remaining, boolean isFresh, Collection<NodeId> hints,
+        Set<UUID> pins,
         Optional<StoredObject> object) {
     public static final int MAX_PINS = 1_024;  // 16 KiB
 

@@ -24,7 +24,8 @@ public interface ReplicaStore {
     /** The largest number of chunks in one {@link #store} or {@link #fetch}: 4 MiB. */
     int MAX_CHUNKS = 64;
     /**
-     * The largest number of ids in one {@link #leases}, {@link #renew}, {@link #block}, {@link #acknowledgeHints} or {@link #list}.
+     * The largest number of ids in one {@link #leases}, {@link #renew}, {@link #block}, {@link #acknowledgeHints} or
+     * {@link #list}.
      */
     int MAX_IDS = 4_096;
 
@@ -35,8 +36,8 @@ public interface ReplicaStore {
     List<Optional<Problem>> store(List<Replica> replicas);
 
     /**
-     * Stores copies like {@link #store}, without waiting. The future fails with the exception that {@link #store} would
-     * throw.
+     * Stores copies like {@link #store}, without waiting. The future fails with the exception that {@link #store}
+     * would throw.
      */
     default CompletableFuture<List<Optional<Problem>>> storeAsync(List<Replica> replicas) {
         try {

@@ -62,7 +62,8 @@ public final class RemoteReplicaStores implements ReplicaStores {
         @Override
         public CompletableFuture<byte[]> send(ReplicaRpc route, List<ByteBuffer> body, int maxBytes) {
             CompletableFuture<byte[]> answer = new CompletableFuture<>();
-            client.send(node, url(node), route.path(), body, timeout(route), maxBytes).whenComplete((bytes, failure) -> {
+            client.send(node, url(node), route.path(), body, timeout(route), maxBytes)
+                    .whenComplete((bytes, failure) -> {
                 if (failure == null) {
                     answer.complete(bytes);
                 } else {

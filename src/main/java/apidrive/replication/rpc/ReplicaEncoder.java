@@ -84,7 +84,8 @@ final class ReplicaEncoder {
     }
 
     ReplicaEncoder leases(Collection<LeaseInfo> leases) {
-        return items(leases, one -> uuid(one.id().uuid()).number(one.copies()).duration(one.remaining()).fixedLong(one.pins()));
+        return items(leases,
+                one -> uuid(one.id().uuid()).number(one.copies()).duration(one.remaining()).fixedLong(one.pins()));
     }
 
     ReplicaEncoder pinsByChunk(Map<ChunkId, Set<UUID>> pinned) {

@@ -54,7 +54,8 @@ public final class ChunkCounts {
      * @param copies  copies that the network should have; empty if this node has no undamaged copy
      * @param chunks  number of chunks
      */
-    public record Group(IdPrefix partition, Set<NodeId> nodes, Set<NodeId> sources, Optional<Integer> copies, long chunks) {
+    public record Group(IdPrefix partition, Set<NodeId> nodes, Set<NodeId> sources, Optional<Integer> copies,
+            long chunks) {
     }
 
     private final Database database;

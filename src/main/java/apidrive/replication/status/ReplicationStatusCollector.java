@@ -75,7 +75,8 @@ public final class ReplicationStatusCollector {
         if (lacking.chunks() == 0 || now.isAfter(placementChangedAt.plus(SyncJob.SECOND_ROUND_DELAY))) {
             double sum = share() + network.lackingElsewhere();
             long chunks = sum == 0 ? 0 : Math.max(1, Math.round(sum));
-            lacking = new UnderReplicated(chunks, chunks == 0 ? 0 : Math.max(lacking.peak(), chunks), network.isCounted());
+            lacking = new UnderReplicated(chunks, chunks == 0 ? 0 : Math.max(lacking.peak(), chunks),
+                    network.isCounted());
         }
         return lacking;
     }

@@ -55,7 +55,8 @@ public final class ReplicationStatusTable {
     public void write(ReplicationStatus status) {
         List<Map.Entry<ReplicationStatus.Copies, Long>> copies = List.copyOf(status.copies().entrySet());
         List<Map.Entry<NodeId, Long>> soleCopies = List.copyOf(status.soleCopies().entrySet());
-        List<Map.Entry<Integer, ReplicationStatus.Partitions>> partitions = List.copyOf(status.partitions().entrySet());
+        List<Map.Entry<Integer, ReplicationStatus.Partitions>> partitions =
+                List.copyOf(status.partitions().entrySet());
         List<Map.Entry<NodeId, SyncJob.Comparison>> compared = List.copyOf(status.comparisons().entrySet());
         Object[] servers = column(compared, one -> one.getKey().toString());
         database.inTransaction(connection -> {

@@ -93,7 +93,8 @@ public final class ReplicatedWriter {
         List<NodeId> ranking = placement.ranking(placement.partition(chunk.id()));
         List<NodeId> replicas = ranking.subList(0, Math.min(writeConcern.copies(), ranking.size()));
         int required = Math.min(writeConcern.ack(), network.size());
-        boolean isOnlyReplica = replicas.isEmpty() ? network.acceptsChunks() : replicas.equals(List.of(network.self()));
+        boolean isOnlyReplica = replicas.isEmpty() ? network.acceptsChunks()
+                : replicas.equals(List.of(network.self()));
         if (isOnlyReplica && required == 1) {
             return storeLocally(chunk, writeConcern, pin, object);
         }

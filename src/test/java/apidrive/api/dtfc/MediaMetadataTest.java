@@ -158,7 +158,8 @@ class MediaMetadataTest {
     /** Counts the temporary folders of probe processes. */
     private static long tempFolders() throws IOException {
         try (var files = Files.list(Path.of(System.getProperty("java.io.tmpdir")))) {
-            return files.filter(file -> file.getFileName().toString().startsWith(MediaMetadata.folderPrefix())).count();
+            return files.filter(file ->
+                    file.getFileName().toString().startsWith(MediaMetadata.folderPrefix())).count();
         }
     }
 

@@ -104,7 +104,8 @@ class KilledUploadIT {
     }
 
     private WarProcess begin(String log) throws IOException {
-        return WarProcess.startOptimized(folder.resolve(log), "--port", "0", "--data", folder.resolve("data").toString(),
+        return WarProcess.startOptimized(folder.resolve(log), "--port", "0", "--data",
+                folder.resolve("data").toString(),
                 "--cache-bytes", "0");
     }
 

@@ -73,7 +73,8 @@ class ObjectLimitsTest {
     void transfers_over_the_concurrency_limit_get_503() throws Exception {
         try (TestNode node = TestNode.start(Map.of("uploads", "1", "downloads", "1"))) {
             Web web = new Web(node);
-            String large = Web.document(web.stream("PUT", PATH, new GeneratedBytes(64 << 20))).text("Root").orElseThrow();
+            String large = Web.document(web.stream("PUT", PATH, new GeneratedBytes(64 << 20))).text("Root")
+                    .orElseThrow();
             try (Socket slow = open(web, "PUT " + PATH + " HTTP/1.1\r\nHost: x\r\nContent-Length: 10\r\n\r\n12345")) {
                 assertThat(slow.isConnected()).isTrue();
                 Awaitility.await().untilAsserted(() ->

@@ -68,7 +68,8 @@ class AccountPagesIT {
 
     @AfterEach
     void noScriptFailed() {
-        assertThat(browser.consoleWarnings()).allMatch(complaint -> complaint.contains("responded with a status of 4"));
+        assertThat(browser.consoleWarnings())
+                .allMatch(complaint -> complaint.contains("responded with a status of 4"));
     }
 
     @Test

@@ -29,7 +29,8 @@ class PageErrorsIT extends PageFixture {
                 } else if (number > 4 && number < 10) {
                     exchange.getResponseHeaders().set("Retry-After", "2");
                     exchange.getResponseHeaders().set("Content-Type", "application/problem+json");
-                    FaultProxy.answer(exchange, 503, "{\"detail\":\"the queue is full\"}".getBytes(StandardCharsets.UTF_8));
+                    FaultProxy.answer(exchange, 503,
+                            "{\"detail\":\"the queue is full\"}".getBytes(StandardCharsets.UTF_8));
                 }
                 return exchange.getResponseCode() != -1 || number == 3 || number == 13;
             });

@@ -232,7 +232,8 @@ class MemberExchangeTest {
 
     @Test
     void rejects_a_decompression_bomb() {
-        Packer bomb = MemberExchange.newRequest(MemberExchange.GIVE).putCount(0).putCount(1L << 40).putBytes(new byte[100]);
+        Packer bomb = MemberExchange.newRequest(MemberExchange.GIVE).putCount(0).putCount(1L << 40)
+                .putBytes(new byte[100]);
 
         assertThatThrownBy(() -> new SingleNode(1).exchange.answer(bomb.toBytes(), 0)).isInstanceOfSatisfying(
                 ProblemException.class, e -> assertThat(e.problem()).isEqualTo(Problem.MALFORMED));

@@ -52,7 +52,8 @@ class ReplicaCodecTest {
         StoredObject object = new StoredObject(root.digest(), 300,
                 ObjectDigests.of(new byte[20], new byte[32], new byte[64]),
                 new Label("text/plain; charset=utf-8", Optional.of("ä b.txt")));
-        Replica kept = Replica.ofStored(root, 3, Duration.ofDays(30)).with(Set.of(uuid(), uuid()), Optional.of(object));
+        Replica kept = Replica.ofStored(root, 3, Duration.ofDays(30))
+                .with(Set.of(uuid(), uuid()), Optional.of(object));
         Replica fresh = fresh(chunk(65_536), Duration.ofSeconds(1), List.of(new NodeId(uuid()), new NodeId(uuid())));
         byte[] body = Buffers.join(new ReplicaEncoder().number(2).replica(kept).replica(fresh).parts());
 
