@@ -55,7 +55,7 @@ public final class Bulkhead {
     /**
      * Creates a bulkhead without a queue for transfers, each of which occupies a thread until its client has finished.
      *
-     * @param transfers their name in errors, such as "uploads"
+     * @param transfers what error messages call them, such as "uploads"
      */
     public Bulkhead(String transfers, int maxRunning) {
         this(maxRunning, 0, "this node serves at most " + maxRunning + " " + transfers + " at the same time",

@@ -18,11 +18,11 @@ import org.slf4j.LoggerFactory;
 /**
  * Commits concurrent writes in shared transactions. Thread-safe.
  *
- * <p>A few threads each take the writes that have arrived while earlier transactions were being committed. A single
- * write is committed at once. If several writes came together a moment ago, the next transaction waits for as many of
- * them, but only for milliseconds. (PostgreSQL's {@code commit_delay} has the same purpose, but shares only the
- * flush.) The more transactions run, the more writes the next one needs to begin, because PostgreSQL is fastest with
- * few large transactions. The queue is bounded, and a write that has waited too long is refused.
+ * <p>Each of a few writer threads takes the writes that arrived while earlier transactions were committing. A lone
+ * write is committed at once. After a batch of several writes, the next transaction waits a few milliseconds for a
+ * batch of the same size. (PostgreSQL's {@code commit_delay} has the same purpose, but shares only the flush.) The
+ * more transactions are running, the larger a batch must be to start another, because PostgreSQL is fastest with a few
+ * large transactions. The queue is bounded, and a write that has waited too long is refused.
  *
  * @param <W> what is written, such as a chunk
  * @param <R> the result of a write
@@ -37,9 +37,9 @@ public final class GroupCommit<W, R> implements AutoCloseable {
     /**
      * How writes share transactions.
      *
-     * @param maxBatch    largest number of writes in a transaction
-     * @param goodBatch number of writes, 2 or more, at which more writes hardly make a transaction more efficient
-     * @param writers largest number of transactions at the same time
+     * @param maxBatch  maximum number of writes in a transaction
+     * @param goodBatch batch size, 2 or more, beyond which a transaction gains little efficiency
+     * @param writers   maximum number of concurrent transactions
      */
     public record Limits(int maxBatch, int goodBatch, int writers) {
     }
@@ -71,8 +71,8 @@ public final class GroupCommit<W, R> implements AutoCloseable {
     }
 
     /**
-     * Starts the threads with a given linger time: how long a transaction waits for more writes after the last one
-     * ended. If that one took longer, the next waits as long as it took, but at most three times {@code linger}.
+     * Starts the threads with a given linger time: how long to wait for more writes after a transaction ends. After a
+     * transaction that took longer than that, the wait equals its duration, up to three times {@code linger}.
      */
     GroupCommit(String name, Function<List<W>, List<R>> transaction, Limits limits, int capacity, Duration maxWait,
             Duration linger) {
@@ -100,7 +100,7 @@ public final class GroupCommit<W, R> implements AutoCloseable {
         return result;
     }
 
-    /** Adds writes that came together, if possible for one transaction. If the queue is full, their futures fail. */
+    /** Adds several writes, in one transaction if possible. If the queue is full, their futures fail. */
     public synchronized List<CompletableFuture<R>> submit(List<W> writes) {
         List<CompletableFuture<R>> results = new ArrayList<>();
         for (W write : writes) {
@@ -208,12 +208,13 @@ public final class GroupCommit<W, R> implements AutoCloseable {
     }
 
     /**
-     * Expects as many writes as this transaction had. This runs before the clients get their answers, because their
-     * next writes come right after these.
+     * Sets the batch size to wait for, based on the batch just committed. Runs before the clients are answered,
+     * because they send their next writes immediately.
      */
-    private synchronized void expect(int written, long took) {
+    private synchronized void expect(int written, long tookNanos) {
         expected = Math.min(Math.min(limits.goodBatch(), limits.maxBatch()), written + queue.size());
-        expectedUntil = System.nanoTime() + Math.max(lingerNanos, Math.min(took, MAX_LINGER_FACTOR * lingerNanos));
+        expectedUntil = System.nanoTime()
+                + Math.max(lingerNanos, Math.min(tookNanos, MAX_LINGER_FACTOR * lingerNanos));
     }
 
     private synchronized void finishTransaction() {

@@ -32,8 +32,8 @@ public final class ReadBatcher<K, V> {
     private static final Duration RETRY = Duration.ofSeconds(1);
 
     /**
-     * A read that waits. {@code turn} completes with the results of another read, or empty when this read must run
-     * itself.
+     * A queued read. {@code turn} completes with the results if another thread has read these keys, or with an empty
+     * value if this thread has been given a permit and must run the statement itself.
      */
     private record QueuedRead<K, V>(Collection<K> ids, CompletableFuture<Optional<Map<K, V>>> turn) {
     }
@@ -93,7 +93,7 @@ public final class ReadBatcher<K, V> {
             if (e instanceof InterruptedException) {
                 Thread.currentThread().interrupt();
             }
-            if (!dequeue(request)) {  // its turn came, or its chunks are being read
+            if (!dequeue(request)) {  // it was just given a permit, or another thread is reading its keys
                 return request.turn().join();
             }
             throw busy(e);
@@ -108,10 +108,10 @@ public final class ReadBatcher<K, V> {
         List<QueuedRead<K, V>> group = new ArrayList<>(List.of(request));
         try {
             Map<K, V> results = statement.apply(gather(group));
-            group.forEach(one -> one.turn().complete(Optional.of(results)));
+            group.forEach(queued -> queued.turn().complete(Optional.of(results)));
             return results;
         } catch (RuntimeException | Error e) {
-            group.forEach(one -> one.turn().completeExceptionally(e));
+            group.forEach(queued -> queued.turn().completeExceptionally(e));
             throw e;
         } finally {
             releasePermit();

@@ -5,9 +5,9 @@ import java.time.Instant;
 import java.util.function.DoubleSupplier;
 
 /**
- * Limits the bytes per second that background jobs, such as heal and scrub, move together. It compares the latency of
- * clients with the lowest recent value. While latency is far higher, the rate is halved; otherwise it slowly rises
- * again (additive increase, multiplicative decrease: Chiu and Jain 1989).
+ * Limits the combined bytes per second of background jobs such as heal and scrub. While client latency is far above
+ * its recent minimum, the rate is halved every second; otherwise it slowly rises again (additive increase,
+ * multiplicative decrease: Chiu and Jain 1989).
  */
 public final class Throttle {
     private static final double MIN_SHARE = 1.0 / 32;  // of the rate: jobs never stop completely

@@ -12,14 +12,14 @@ import com.github.benmanes.caffeine.cache.Expiry;
 import com.github.benmanes.caffeine.cache.Ticker;
 
 /**
- * Caches chunks that clients retrieve often, with a limit for bytes and time. The chunks that are retrieved most also
- * have an {@link OffHeapResponse}, which counts towards the limit.
+ * Caches frequently retrieved chunks, with a size limit and a TTL. The hottest chunks also have an
+ * {@link OffHeapResponse}, which counts towards the size limit.
  */
 final class ChunkCache {
     /** After this time a chunk is read again, because an administrator may have deleted it through another process. */
     static final Duration TTL = Duration.ofMinutes(10);
-    private static final int ENTRY_OVERHEAD = 256;  // bytes of heap an entry takes besides its data, about
-    // one hit in 16 makes a copy, so rarely retrieved chunks seldom get one
+    private static final int ENTRY_OVERHEAD = 256;  // approximate heap bytes per entry, excluding its data
+    // one hit in 16 creates an off-heap copy, so cold chunks seldom get one
     private static final int HITS_PER_COPY = 16;
     private static final int PART_DIRECT = 2;  // half of the limit
 
@@ -53,7 +53,7 @@ final class ChunkCache {
         chunks.put(stored.chunk().id(), stored);
     }
 
-    /** Gives a cached chunk that is alive at {@code now} the later lease and the greater number of copies. */
+    /** Raises a cached chunk's lease and copy count to the given values, unless it has expired at {@code now}. */
     void merge(InventoryEntry lease, Instant now) {
         chunks.asMap().computeIfPresent(lease.id(), (id, stored) -> !stored.isAlive(now) ? stored
                 : new StoredChunk(stored.chunk(), Math.max(stored.copies(), lease.copies()),

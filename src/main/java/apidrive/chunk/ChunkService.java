@@ -31,7 +31,10 @@ import io.micrometer.core.instrument.Timer;
 public final class ChunkService implements LocalChunks, AutoCloseable {
     private static final int GOOD_BATCH = 8;  // chunks in a transaction
 
-    /** The limits of a service; see the settings of the same names. */
+    /**
+     * The service's limits. {@code queue} and {@code maxWait} apply to writes; {@code others} limits concurrent
+     * database calls other than batched reads and writes.
+     */
     public record Limits(int writers, int queue, Duration maxWait, int readers, int others, int readQueue,
             long cacheBytes) {
     }
@@ -55,8 +58,7 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
      * Starts the writers. The caller runs {@link #renewals()} as a job, and closes the service before the database.
      */
     public ChunkService(ChunkStore store, Inventory inventory, BlockList blocks, InstantSource clock, Lease lease,
-            Limits limits,
-            MeterRegistry metrics) {
+            Limits limits, MeterRegistry metrics) {
         this.store = store;
         this.inventory = inventory;
         this.blocks = blocks;
@@ -101,8 +103,8 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
     }
 
     /**
-     * Returns a chunk to a client after verifying its bytes, and renews its lease. Throws CHUNK_NOT_FOUND if it is
-     * unknown or its lease has ended, CHUNK_DAMAGED, BUSY.
+     * Returns a chunk to a client after verifying its bytes, and renews its lease. Throws CHUNK_DAMAGED, BUSY, or
+     * CHUNK_NOT_FOUND if it is unknown or has expired.
      */
     public StoredChunk retrieve(ChunkId id) {
         return find(id).orElseThrow(() -> ChunkProblems.of(CHUNK_NOT_FOUND, id));
@@ -147,8 +149,8 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
     }
 
     /**
-     * Begins or extends leases at once and durably; returns the end of each. Chunks that the node does not have are
-     * left out.
+     * Starts or extends leases, commits them immediately, and returns their expiry times. Omits chunks that this node
+     * does not have.
      */
     public Map<ChunkId, Instant> renew(List<ChunkId> ids) {
         return bulkhead.run(() -> store.renew(ids, lease.from(clock.instant()), false));
@@ -165,8 +167,8 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
     }
 
     /**
-     * Extends leases and increases wanted copies to the values that peers have, like {@link Inventory#merge}. No lease
-     * gets longer than one lifetime from now.
+     * Raises leases and copy counts to the values reported by peers, like {@link Inventory#merge}. Leases are capped
+     * at one lifetime from now.
      */
     @Override
     public void merge(Collection<InventoryEntry> leases) {
@@ -193,7 +195,7 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
         return bulkhead.run(() -> inventory.pin(pins));
     }
 
-    /** Removes chunks that were deleted from the cache and from the waiting renewals. */
+    /** Drops the cache entries and pending renewals of deleted chunks. */
     public void evict(Collection<ChunkId> deleted) {
         deleted.forEach(id -> {
             cache.remove(id);
@@ -299,7 +301,7 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
         return read;
     }
 
-    /** Extends the lease, if it has one that has not ended. */
+    /** Queues a renewal if the chunk has an unexpired lease that is due for one. */
     private GetResult renewIfDue(GetResult found, Lease.Term term) {
         StoredChunk stored = found.stored();
         Instant until = stored.leasedUntil();
@@ -323,9 +325,9 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
                 .description("Retrievals waiting for the database").register(metrics);
         Gauge.builder("apidrive.renewal.queue", renewals, LeaseRenewals::waiting)
                 .description("Renewed leases waiting to be written").register(metrics);
-        FunctionCounter.builder("apidrive.cache.hits", cache, hot -> hot.stats().hitCount())
+        FunctionCounter.builder("apidrive.cache.hits", cache, chunkCache -> chunkCache.stats().hitCount())
                 .description("Retrievals answered from the cache").register(metrics);
-        FunctionCounter.builder("apidrive.cache.misses", cache, hot -> hot.stats().missCount())
+        FunctionCounter.builder("apidrive.cache.misses", cache, chunkCache -> chunkCache.stats().missCount())
                 .description("Retrievals that the cache could not answer").register(metrics);
     }
 }

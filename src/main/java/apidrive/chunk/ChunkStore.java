@@ -10,7 +10,7 @@ import apidrive.wire.ChunkId;
 
 /**
  * Stores the chunks of this node. Thread-safe. Each method is one transaction, which is durable when the method
- * returns. {@link Inventory} deletes chunks before they expire.
+ * returns. To delete chunks before they expire, use {@link Inventory}.
  */
 public interface ChunkStore {
     /** The maximum number of chunks one {@link #put} takes: 64 × 64 KiB = 4 MiB per transaction. */
@@ -20,10 +20,11 @@ public interface ChunkStore {
     int MAX_GET = 16;
 
     /**
-     * Stores at most {@link #MAX_PUT} chunks; returns a result for each, in order. A known chunk gets the later lease,
-     * the greater number of copies and all pins. Damaged bytes are written again, and missing copies are recorded. A
-     * put is refused with ID_TAKEN when other bytes have the id, NO_FREE_SLOT when the node is full, OBJECT_DELETED
-     * when its pins are released, and CHUNK_NOT_FOUND when the lease of a peer's copy has ended and it has no pins.
+     * Stores at most {@link #MAX_PUT} chunks; returns a result for each, in order. A put of an existing chunk is
+     * merged with it: the later lease and the higher copy count win, and the pins are combined. Damaged bytes are
+     * rewritten, and hints are stored for missing copies. A put is refused with ID_TAKEN if different bytes are stored
+     * under the id, NO_FREE_SLOT if the node is full, OBJECT_DELETED if its pins are released, and CHUNK_NOT_FOUND if
+     * it is a peer's copy with an expired lease and no pins.
      */
     List<PutResult> put(List<Put> puts, Lease.Term term);
 
@@ -51,9 +52,8 @@ public interface ChunkStore {
     Slots slots();
 
     /**
-     * Creates partitions in advance, and frees slots of chunks that nothing keeps any more, one batch at a time.
-     * Returns whether there is more to do now. A slot is freed at most a thirtieth of the lifetime after its lease
-     * ended.
+     * Creates partitions in advance, and frees the slots of chunks that have no lease or pin, one batch at a time.
+     * Returns whether there is more to do now. A slot is freed within a thirtieth of the lease lifetime after expiry.
      */
     boolean sweep(Instant now);
 

@@ -7,7 +7,7 @@ import apidrive.problem.ProblemException;
 import apidrive.wire.ChunkId;
 
 /**
- * The result for one requested chunk: its bytes, or the reason why there are none; then {@code stored} is null.
+ * The result of reading one chunk: either the chunk, or a refusal, in which case {@code stored} is null.
  *
  * @param exception an exception with more details than the problem; null if there is none
  */

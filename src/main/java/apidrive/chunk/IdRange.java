@@ -13,7 +13,7 @@ import apidrive.wire.IdPrefix;
 
 /** Ids from {@code first} to {@code last}, both inclusive, in PostgreSQL's order. */
 public record IdRange(UUID first, UUID last) {
-    /** Returns the ranges of prefixes of one length, ascending. Adjacent prefixes are one range. */
+    /** Converts prefixes of equal length to ascending ranges, merging adjacent ones. */
     public static List<IdRange> of(Collection<IdPrefix> within) {
         List<IdRange> ranges = new ArrayList<>();
         IdPrefix begin = null;

@@ -12,8 +12,8 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.IdPrefix;
 
 /**
- * The chunks of this node, for jobs and for comparisons with peers. Lists contain the undamaged chunks that a lease or
- * a pin keeps at {@code now}. If {@link ChunkService} has a method of the same name, call that one, because it also
+ * The chunks of this node, for jobs and for comparisons with peers. Results include only undamaged chunks that have a
+ * lease or a pin at {@code now}. If {@link ChunkService} has a method of the same name, call that one, because it also
  * updates the cache. Thread-safe; each method is one transaction.
  */
 public interface Inventory {
@@ -24,15 +24,15 @@ public interface Inventory {
      * Returns summaries of chunks, grouped by their leading {@code bits}, and ordered by prefix, then by copies. Empty
      * groups are left out.
      *
-     * @param within  prefixes of one length, at most {@code bits}
-     * @param settled chunks stored between this time and {@code now} are left out. Later ones count: they were stored
-     *                before the clock was set back
+     * @param within  prefixes of equal length, no longer than {@code bits}
+     * @param settled chunks stored between this time and {@code now} are omitted. Chunks dated after {@code now} are
+     *                included: they were stored before the clock was set back
      */
     List<Summary> summaries(Collection<IdPrefix> within, int bits, Instant now, Instant settled);
 
     /**
-     * Returns at most {@code limit} (up to {@link #MAX_LIST}) chunks within {@code within} with ids above {@code
-     * after}, ascending.
+     * Returns at most {@code limit} (up to {@link #MAX_LIST}) chunks whose ids have one of these prefixes and are
+     * above {@code after}, ascending.
      */
     List<InventoryEntry> list(Collection<IdPrefix> within, ChunkId after, int limit, Instant now);
 
@@ -40,9 +40,8 @@ public interface Inventory {
     List<InventoryEntry> find(Collection<ChunkId> ids, Instant now);
 
     /**
-     * Extends leases and increases wanted copies to the given values. Ignores chunks that the node does not have, and
-     * those that nothing keeps any more: only a new copy of the bytes brings them back. The caller limits values that
-     * come from a peer.
+     * Raises leases and copy counts to the given values. Ignores unknown chunks, and expired ones, which only storing
+     * the bytes again can revive. The caller must cap values that come from a peer.
      */
     void merge(Collection<InventoryEntry> leases, Instant now);
 
@@ -50,20 +49,20 @@ public interface Inventory {
     void markVerified(Collection<ChunkId> ids, Instant now);
 
     /**
-     * Deletes copies that other nodes have, with their pins, and frees their slots; returns how many. A copy whose
-     * lease, pins or wanted copies differ from the given ones stays, because a client stored or retrieved it since.
+     * Deletes local copies that have been handed off, with their pins, and frees their slots; returns how many. Skips
+     * a copy whose lease, pins or copy count no longer match its entry: a client has stored or retrieved it since.
      */
     int release(Collection<InventoryEntry> copies);
 
     /**
-     * Returns the pins of each chunk above {@code after}, at most {@code max} of each, ascending; chunks without any
-     * are left out.
+     * Returns, for each chunk, at most {@code max} of its pins above {@code after}, ascending. Omits chunks that have
+     * no such pins.
      */
     Map<ChunkId, Set<UUID>> pins(Collection<ChunkId> ids, UUID after, int max);
 
     /** Returns the objects whose roots are among these chunks. */
     Map<ChunkId, StoredObject> objects(Collection<ChunkId> ids);
 
-    /** Adds pins to chunks, except released pins. Returns those of the chunks that this node has. */
+    /** Adds pins to chunks, skipping released pins. Returns the ids that exist on this node. */
     Set<ChunkId> pin(Map<ChunkId, Set<UUID>> pins);
 }

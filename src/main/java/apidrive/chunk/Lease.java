@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * How long a chunk is kept: {@code lifetime} from the time when it was stored or last retrieved. The database is
- * updated at most once a day for this.
+ * How long a chunk is kept: {@code lifetime} after it was stored or last retrieved. Retrievals update a lease in the
+ * database at most once per {@link #step}.
  */
 public record Lease(Duration lifetime) {
     private static final int WRITES_PER_LIFETIME = 30;
     private static final Duration MAX_STEP = Duration.ofDays(1);
-    private static final Duration LATE = Duration.ofDays(3);  // nodes compare all leases within two
+    private static final Duration LATE = Duration.ofDays(3);  // sync compares all leases every two days
 
     /** A lease that begins now. A chunk whose lease ends before {@code renewBelow} is renewed until {@code until}. */
     public record Term(Instant now, Instant until, Instant renewBelow) {
@@ -22,12 +22,12 @@ public record Lease(Duration lifetime) {
         return new Term(now, until, until.minus(step()));
     }
 
-    /** Returns the end of a lease with this remaining time, at most one lifetime from now; 1970 if there is none. */
+    /** Converts remaining time to an expiry time, capped at one lifetime from now. Zero (no lease) becomes 1970. */
     public Instant end(Instant now, Duration remaining) {
         return remaining.isZero() ? Instant.EPOCH : now.plus(remaining.compareTo(lifetime) < 0 ? remaining : lifetime);
     }
 
-    /** Whether other nodes may delete their copies before they find out by themselves that the lease was renewed. */
+    /** Whether a renewal is so close to expiry that peers might delete their copies before sync reports it. */
     public boolean isLate(Duration remaining) {
         return remaining.compareTo(LATE) < 0;
     }

@@ -18,7 +18,7 @@ import apidrive.sql.Sql;
  * database's clock, so neither ends a lease. {@link #tick} must be called every 30 seconds. Thread-safe.
  */
 public final class LeaseClock implements InstantSource {
-    /** After a longer time without a tick, the node was off, or the clock of the database has jumped. */
+    /** A longer gap between ticks means that the node was off, or that the database's clock jumped. */
     static final Duration MAX_PAUSE = Duration.ofMinutes(2);
 
     private static final String LOCK = "SELECT pg_advisory_xact_lock(hashtext('apidrive.running_period'))";
@@ -31,9 +31,7 @@ public final class LeaseClock implements InstantSource {
             INSERT INTO apidrive.running_period (starts_at, real_start, seen_at) VALUES (?, ?, ?)
                 ON CONFLICT (starts_at) DO UPDATE SET real_start = EXCLUDED.real_start, seen_at = EXCLUDED.seen_at""";
 
-    /**
-     * This clock showed {@code time} at {@code real} time, when the monotonic clock of this host showed {@code nanos}.
-     */
+    /** Simultaneous readings of this clock, the wall clock and the host's monotonic clock. */
     private record Reading(Instant time, Instant real, long nanos) {
     }
 
@@ -54,7 +52,7 @@ public final class LeaseClock implements InstantSource {
         return reading.time().plusNanos(passed).truncatedTo(ChronoUnit.MICROS);
     }
 
-    /** Returns the real time at {@code time}, if the node keeps running until then. */
+    /** Converts running time to wall-clock time, assuming that the node keeps running until then. */
     public Instant toRealTime(Instant time) {
         Reading reading = last;
         return time.plus(Duration.between(reading.time(), reading.real()));
@@ -87,7 +85,7 @@ public final class LeaseClock implements InstantSource {
         return startsAt.plus(Duration.between(realStart, now));
     }
 
-    /** Starts a period at {@code time} of this clock, and returns that. */
+    /** Starts a new running period at running time {@code time}, which it returns. */
     private static Instant start(Connection connection, Instant time, Instant now) throws SQLException {
         Sql.run(connection, START, time, now, now);
         return time;

@@ -13,8 +13,8 @@ import apidrive.job.Job;
 import apidrive.wire.ChunkId;
 
 /**
- * Writes the leases that retrievals renew, many in one transaction, so that no retrieval waits for this. A crash loses
- * the renewals of the last second; the next retrieval of the chunk renews its lease again.
+ * Writes lease renewals in batches in the background, so that retrievals do not wait for them. A crash loses the last
+ * second of renewals; the next retrieval of the chunk renews its lease again.
  */
 final class LeaseRenewals implements Job {
     static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -54,9 +54,9 @@ final class LeaseRenewals implements Job {
 
     /** Removes and returns at most {@code max} chunks whose renewal must be sent to other nodes. */
     List<ChunkId> pollLate(int max) {
-        List<ChunkId> some = late.stream().limit(max).toList();
-        some.forEach(late::remove);
-        return some;
+        List<ChunkId> batch = late.stream().limit(max).toList();
+        batch.forEach(late::remove);
+        return batch;
     }
 
     /** Forgets a chunk that was deleted. */

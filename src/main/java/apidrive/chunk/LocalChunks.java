@@ -22,8 +22,8 @@ public interface LocalChunks {
     }
 
     /**
-     * Returns those of at most {@link ChunkStore#MAX_GET} chunks that are kept, after verifying their bytes. Renews no
-     * leases.
+     * Reads and verifies at most {@link ChunkStore#MAX_GET} chunks, without renewing their leases. Omits unknown and
+     * expired chunks.
      */
     Map<ChunkId, GetResult> copies(Collection<ChunkId> ids);
 

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Allocates memory outside of the heap, up to a limit. Memory counts until the garbage collector frees it: if it were
- * freed earlier, it could be overwritten while the system sends it. Thread-safe.
+ * Allocates off-heap memory, up to a limit. A buffer counts towards the limit until it is garbage-collected: if it
+ * were freed earlier, it could be overwritten while the operating system is still sending it. Thread-safe.
  */
 final class OffHeapBudget {
     private static final Cleaner CLEANER = Cleaner.create();
@@ -33,7 +33,8 @@ final class OffHeapBudget {
             CLEANER.register(buffer, () -> count.addAndGet(-bytes));
             return Optional.of(buffer);
         } catch (OutOfMemoryError e) {
-            count.set(NONE_LEFT);  // -XX:MaxDirectMemorySize is lower, and Java collects garbage before each refusal
+            // -XX:MaxDirectMemorySize is below maxBytes. Stop trying, because each failed allocation triggers a GC.
+            count.set(NONE_LEFT);
             return Optional.empty();
         }
     }

@@ -8,8 +8,8 @@ import apidrive.wire.Document;
 import apidrive.wire.Format;
 
 /**
- * The BSON answer to a retrieve request, with the bytes of the chunk, in memory outside of the heap: the system can
- * send it without copying it first. Immutable.
+ * A ready-made BSON response to a retrieve request, including the chunk's bytes. It is held off-heap, so the operating
+ * system can send it without an extra copy. Immutable.
  */
 public final class OffHeapResponse {
     private static final int OVERHEAD_BYTES = Format.BSON.encode(document(new byte[0])).limit();

@@ -21,9 +21,9 @@ import apidrive.wire.NodeId;
  * A chunk to store.
  *
  * @param copies      copies that the network should have, 1 to {@link #MAX_COPIES}
- * @param isFresh     whether a client stores it now; false for a copy that a peer sends
- * @param leasedUntil end of its lease, shortened to one lifetime from now; in the past: no lease
- * @param hints        nodes that still lack a copy; the same transaction stores hints for them in {@code heal}
+ * @param isFresh     true for a new write from a client; false for a copy made by repair
+ * @param leasedUntil end of its lease, capped at one lifetime from now; in the past if it has none
+ * @param hints       nodes that still lack a copy; the same transaction stores hints for them in {@code heal}
  * @param pins        pins of the objects that contain it
  * @param object      the object whose root it is; empty for other chunks
  */
@@ -31,9 +31,9 @@ public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil,
         Set<UUID> pins, Optional<StoredObject> object) {
     /** More copies than this add no useful safety. */
     public static final int MAX_COPIES = 8;
-    /** Copies if the client does not ask for a number: two may be lost. */
+    /** The default number of copies, which survives the loss of two. */
     public static final int DEFAULT_COPIES = 3;
-    /** Time for the storing node to send missing copies itself, before the heal queue does. */
+    /** How long the writing node has to deliver the remaining copies before the heal job takes over. */
     public static final Duration HINT_DELAY = Duration.ofSeconds(30);
     /** If a client stores a chunk twice within this time, the lease is written once. */
     private static final Duration LEASE_TOLERANCE = Duration.ofMinutes(1);
@@ -44,7 +44,7 @@ public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil,
         }
     }
 
-    /** A chunk that a client stores by itself: its lease begins now. */
+    /** A standalone chunk from a client, whose lease begins now. */
     public static Put leased(Chunk chunk, int copies, Collection<NodeId> hints) {
         return new Put(chunk, copies, true, Instant.MAX, hints, Set.of(), Optional.empty());
     }
@@ -65,7 +65,7 @@ public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil,
         return !pins.isEmpty() || leasedUntil.isAfter(now);
     }
 
-    /** Returns the chunk without released pins; empty if nothing else keeps it. */
+    /** Returns this put without the released pins; empty if that leaves it with no pin or lease. */
     public Optional<Put> without(Set<UUID> released, Instant now) {
         if (released.stream().noneMatch(pins::contains)) {
             return Optional.of(this);
@@ -77,8 +77,9 @@ public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil,
     }
 
     /**
-     * Whether this put changes the row of a known chunk. A new lease of a client is written unless the last one began
-     * a moment ago: a node that is about to delete its copy then sees that the chunk was stored again.
+     * Whether this put changes the row of an existing chunk. A client's put always writes a new lease, unless the
+     * previous one has only just begun, so that a node about to delete its copy notices that the chunk was stored
+     * again.
      */
     public boolean changesRow(int knownCopies, Instant knownUntil) {
         boolean extendsLease = knownUntil.isBefore(isFresh ? leasedUntil.minus(LEASE_TOLERANCE) : leasedUntil);
@@ -90,8 +91,8 @@ public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil,
     }
 
     /**
-     * Returns the puts that are alive when {@code term} begins, one for each chunk, ascending, with leases that end no
-     * later than the term. Several puts of one chunk are merged; if their bytes differ, the first one counts.
+     * Returns one put per chunk, sorted by id, with leases capped at the end of {@code term}. Drops puts that have
+     * already expired. Puts of the same chunk are merged; if their bytes differ, the first one wins.
      */
     public static SortedMap<ChunkId, Put> distinct(List<Put> puts, Lease.Term term) {
         SortedMap<ChunkId, Put> distinct = new TreeMap<>();

@@ -6,7 +6,7 @@ import java.util.Optional;
 import apidrive.problem.Problem;
 
 /**
- * The result of storing one chunk: the end of its lease, or the reason why it was refused; then {@code leasedUntil} is
+ * The result of storing one chunk: either the end of its lease, or a refusal, in which case {@code leasedUntil} is
  * null.
  */
 public record PutResult(Instant leasedUntil, Optional<Problem> refusal) {

@@ -10,16 +10,16 @@ import java.util.UUID;
 import apidrive.wire.ChunkId;
 
 /**
- * Released pins. A release is final: the node refuses chunks that are stored with a released pin, and deletes the rows
- * of the pin with all chunks that nothing else keeps. It searches for such rows three times, because a transaction
- * that stores a chunk may have begun before the release. Thread-safe; each method is one transaction.
+ * Released pins. A release is final: the node refuses puts that carry a released pin, and deletes the pin's rows along
+ * with any chunks left without a pin or lease. It searches for these rows three times, because a put that began before
+ * the release may commit after it. Thread-safe; each method is one transaction.
  */
 public interface Releases {
     /** How long a node remembers a released pin. */
     Duration RETENTION = Duration.ofDays(60);
 
     /**
-     * How long a node keeps a pin that begins with its id but that it does not know, such as that of an unfinished
+     * How long a node waits before releasing a pin that it owns but has no record of, such as the pin of an unfinished
      * upload.
      */
     Duration UNKNOWN_PIN_RETENTION = Duration.ofDays(30);
@@ -28,13 +28,13 @@ public interface Releases {
     record Freed(Set<ChunkId> chunks, boolean hasMore) {
     }
 
-    /** Releases pins of this node at that time. */
+    /** Schedules the release of pins that this node owns. */
     void schedule(Collection<UUID> pins, Instant at);
 
-    /** Releases scheduled pins now instead of at their time. */
+    /** Makes all scheduled releases due now. */
     void expedite(Instant now);
 
-    /** Releases no scheduled pin before {@code until}. */
+    /** Delays the scheduled releases that are due before {@code until} to that time. */
     void postpone(Instant until);
 
     /** Releases at most {@code limit} scheduled pins whose time has come. */
@@ -44,8 +44,8 @@ public interface Releases {
     void add(Collection<UUID> pins, Instant now);
 
     /**
-     * Returns those of these pins of this node that are released. A pin that the node does not know is released {@link
-     * #UNKNOWN_PIN_RETENTION} after the first call with it. {@code runningTime} is the clock for this.
+     * Returns which of these pins, all owned by this node, are released. A pin that the node has no record of is
+     * released {@link #UNKNOWN_PIN_RETENTION} after it was first queried, measured in {@code runningTime}.
      */
     Set<UUID> released(Collection<UUID> pins, Instant now, Instant runningTime);
 
@@ -59,13 +59,13 @@ public interface Releases {
     void markSent(Collection<UUID> pins);
 
     /**
-     * Forgets at most {@code limit} pins that were released longer ago than {@link #RETENTION}; returns how many.
-     * Pins that were released at a later time than now, before the clock was set back, are due at once.
+     * Forgets at most {@code limit} pins released more than {@link #RETENTION} ago; returns how many. Releases that
+     * are dated in the future, because the clock was set back, become due at once.
      */
     int purge(Instant now, int limit);
 
     /**
-     * Deletes the pin from at most {@code limit} chunks, and the chunks that nothing else keeps. A chunk that
+     * Removes the pin from at most {@code limit} chunks, and deletes those that have no other pin. A chunk that has
      * ever had a lease is left to {@link ChunkStore#sweep}.
      */
     Freed free(UUID pin, int limit, Instant now);

@@ -12,7 +12,7 @@ import apidrive.wire.Chunk;
  * @param copies      copies that the network should have, 1 to 8
  * @param leasedUntil end of its lease, which retrievals renew; in the past if it has none
  * @param isPinned    whether an object contains it
- * @param offHeap      an answer outside of the heap; empty for a chunk that is not retrieved often
+ * @param offHeap     its ready-made off-heap response; empty unless it is retrieved often
  */
 public record StoredChunk(Chunk chunk, int copies, Instant leasedUntil, boolean isPinned,
         Optional<OffHeapResponse> offHeap) {
@@ -25,7 +25,7 @@ public record StoredChunk(Chunk chunk, int copies, Instant leasedUntil, boolean 
         return isPinned || leasedUntil.isAfter(now);
     }
 
-    /** Returns the chunk with another end of its lease, and without an off-heap response. */
+    /** Returns a copy with a new expiry time and no off-heap response. */
     StoredChunk leasedUntil(Instant until) {
         return new StoredChunk(chunk, copies, until, isPinned, Optional.empty());
     }

@@ -7,7 +7,7 @@ import apidrive.wire.IdPrefix;
  * equal summaries, they have the same chunks there, except with a probability of 1 in 2^64.
  *
  * @param count number of chunks, at least 1
- * @param sum   the exclusive or of PostgreSQL's {@code uuid_hash_extended(id, 0)} of each
+ * @param sum   the XOR of PostgreSQL's {@code uuid_hash_extended(id, pins)} over these chunks
  */
 public record Summary(IdPrefix prefix, int copies, long count, long sum) {
 }

@@ -8,11 +8,11 @@
  * <p><b>Why a stored object cannot vanish.</b>
  * <ol>
  * <li>Each object that is stored gets a pin: a new id, which only the node that created it may release.
- * <li>Beside every copy of each of its chunks is a row (pin, chunk), written in the transaction that stores the chunk.
+ * <li>Every copy of each of its chunks has a (pin, chunk) row, written in the transaction that stores the chunk.
  * <li>These rows never expire, so nothing has to renew them.
  * <li>A foreign key makes PostgreSQL refuse to delete a chunk that has such a row.
- * <li>A row is deleted only when its pin is released, or with its copy (8). A pin is released when the object was
- * deleted, when its upload failed, or when its owner has not known it for 30 days.
+ * <li>A row is deleted only when its pin is released, or along with its copy (rule 8). A pin is released when the
+ * object is deleted, when its upload fails, or when its owner has had no record of it for 30 days.
  * <li>A release is final, and the same bytes stored again get a new pin, so a release that arrives late or twice
  * deletes nothing newer.
  * <li>A copy without all pins of the chunk does not count as a copy, unless its node knows that the missing pins are
@@ -20,8 +20,8 @@
  * <li>A node deletes a copy, or reports that it is drained, only after every node that should have the chunk confirmed
  * a copy that counts.
  * <li>Every ten minutes nodes compare chunks and pins and copy missing ones; every three weeks they verify all bytes.
- * <li>No pin expires: a node may be off for years, or show any date, and still has its objects. Only in an open
- * network are the pins of a node released that has not answered for 60 days.
+ * <li>No pin expires: a node may be off for years, or have its clock set to any date, without losing its objects. The
+ * one exception is an open network, which releases a node's pins once it has been unreachable for 60 days.
  * </ol>
  *
  * <p>{@link apidrive.chunk.ChunkService} is the entry point. Concurrent stores share a transaction
@@ -30,14 +30,14 @@
  * {@link apidrive.chunk.LeaseRenewals} collects the leases that retrievals extend and writes them together.
  * {@link apidrive.chunk.Inventory} lists chunks for peers and jobs.
  *
- * <p>Bytes are in another table than the small rows, partitioned by the day on which leases end
+ * <p>The bytes are kept apart from the metadata, in a table partitioned by the day on which leases end
  * ({@link apidrive.chunk.postgres.ExpiryPartitions}). Dropping a partition deletes a day's chunks with almost no WAL;
- * deleting them one by one would write as much WAL as they have bytes.
+ * deleting them one by one would write as much WAL as the data itself.
  * {@link apidrive.chunk.postgres.PartitionSweepJob} moves the chunks that are still kept out of an expired partition
  * first. Bytes of pinned chunks are in a partition of their own, which is never dropped.
  *
  * <p>Chunks that are deleted before they expire free their slots at once. A job deletes their bytes later
- * ({@link apidrive.chunk.postgres.DeferredDeletes}), because both in one transaction took 5 s for 1 GiB.
+ * ({@link apidrive.chunk.postgres.DeferredDeletes}), because doing both in one transaction took 5 s for 1 GiB.
  * {@link apidrive.chunk.postgres.SlotCounter} counts slots in the transaction that takes them, in several rows: a
  * single one would make each commit wait for the one before.
  *

@@ -13,10 +13,10 @@ public interface Check {
     /**
      * The result of a page.
      *
-     * @param checked number of items that were checked
-     * @param unknown number of items that could not be checked because servers did not answer
-     * @param next    where the next page begins; empty at the end
-     * @param unreachable  servers that did not answer
+     * @param checked     number of items that were checked
+     * @param unknown     number of items that could not be checked because servers did not answer
+     * @param next        where the next page begins; empty at the end
+     * @param unreachable servers that did not answer
      */
     record Page(long checked, long unknown, List<Finding> findings, Optional<String> next, Set<NodeId> unreachable) {
         /** The result of a check that needs no other servers. */
@@ -26,8 +26,8 @@ public interface Check {
     }
 
     /**
-     * Checks the page that begins at {@code after}, which is {@code next} of another page, or empty for the first one.
-     * Throws MALFORMED for other texts.
+     * Checks one page. {@code after} is the previous page's {@code next}, or the empty string for the first page.
+     * Throws MALFORMED for any other value.
      */
     Page check(String after);
 }

@@ -6,13 +6,13 @@ import java.util.Optional;
 /**
  * A fault that a check found.
  *
- * @param subject id of the chunk, or name of the count, that is wrong
+ * @param subject id of the faulty chunk, or name of the faulty counter
  * @param detail  human-readable description
  * @param repair  corrects the fault if it still exists, or lets a job do so; throws ProblemException if that failed.
  *                Empty if the fault cannot be repaired here
  */
 public record Finding(Kind kind, String subject, String detail, Optional<Runnable> repair) {
-    /** Returns the finding with the name of its object before the detail. */
+    /** Returns a copy whose detail is prefixed with the object's name. */
     public Finding of(String object) {
         return new Finding(kind, subject, object + ": " + detail, repair);
     }
@@ -23,11 +23,11 @@ public record Finding(Kind kind, String subject, String detail, Optional<Runnabl
         CHUNK_MISSING,
         /** A chunk of an object has fewer copies than are wanted. */
         COPIES_MISSING,
-        /** A chunk that should be a node of an object's tree is not one. */
+        /** A chunk cannot be read as the tree node that its object expects. */
         TREE_BROKEN,
         /** A chunk of an object is here without the object's pin. */
         PIN_MISSING,
-        /** The row of a chunk says that it has pins, and it has none, or the other way round. */
+        /** A chunk's pin flag or pin checksum does not match its pins. */
         PIN_MARK_WRONG,
         /** The counts of slots and bytes do not match the chunks. */
         SLOT_COUNT_MISMATCH;

@@ -21,7 +21,7 @@ public final class Placement {
     /** The length of a ranking: the maximum number of replicas, plus as many fallback nodes. */
     public static final int MAX_RANKED = 16;
 
-    /** Above this many servers times partitions, weights are not corrected: the cost grows and the benefit shrinks. */
+    /** Weights are not corrected if servers × partitions exceeds this: the cost grows and the benefit shrinks. */
     private static final long MAX_CORRECTED_DRAWS = 1L << 20;
     /**
      * How much of a deviation is corrected, as an exponent. A full correction moves more partitions than it evens out.
@@ -157,8 +157,8 @@ public final class Placement {
     }
 
     /**
-     * Corrects the weights for chance. With few partitions, a server's share differs from its weight by a few percent.
-     * A trial placement measures this, and servers that got too much lose weight.
+     * Adjusts the weights to offset random imbalance. With few partitions, a server's share differs from its weight by
+     * a few percent. A trial placement measures this, and servers that got too many partitions get a lower weight.
      */
     private void correctWeights() {
         int partitions = 1 << bits;
@@ -182,8 +182,8 @@ public final class Placement {
 
     /** An exponentially distributed hash of server and partition. StrictMath makes it equal on every machine. */
     private static double draw(NodeId server, int partition) {
-        long hash = mix(mix(server.uuid().getMostSignificantBits() + GOLDEN * (partition + 1L)) ^ server.uuid()
-                .getLeastSignificantBits());
+        long hash = mix(mix(server.uuid().getMostSignificantBits() + GOLDEN * (partition + 1L))
+                ^ server.uuid().getLeastSignificantBits());
         double uniform = ((hash >>> Long.SIZE - DOUBLE_BITS) + 0.5) * 0x1p-53;  // above 0, below 1
         return -StrictMath.log(uniform);
     }

@@ -43,8 +43,8 @@ final class OtherReplicas {
     }
 
     /**
-     * Renews leases for {@code lifetime} from now. Returns the latest end of the lease of each chunk that one of these
-     * nodes has.
+     * Renews leases for {@code lifetime} from now. Returns, for each chunk found, the latest expiry time that any
+     * replica reports.
      */
     Map<ChunkId, Instant> renew(Collection<ChunkId> ids, Duration lifetime) {
         Map<ChunkId, Instant> renewed = new HashMap<>();
@@ -57,14 +57,11 @@ final class OtherReplicas {
         return renewed;
     }
 
-    /**
-     * Adds the pin to the chunks on each of these nodes. Returns the chunks that at least one node that answers has.
-     */
+    /** Adds the pin to the chunks on their other replicas. Returns the chunks that at least one replica confirmed. */
     Set<ChunkId> pin(Collection<ChunkId> ids, UUID pin) {
         Set<ChunkId> pinned = new HashSet<>();
-        callReplicas(ids, (replicaStore, batch) ->
-                pinned.addAll(replicaStore.pin(batch.stream()
-                        .collect(Collectors.toMap(id -> id, id -> Set.of(pin))))));
+        callReplicas(ids, (replicaStore, batch) -> pinned.addAll(
+                replicaStore.pin(batch.stream().collect(Collectors.toMap(id -> id, id -> Set.of(pin))))));
         return pinned;
     }
 

@@ -69,8 +69,7 @@ public final class ReplicatedChunks {
      * chunks of other nodes.
      */
     public ReplicatedChunks(ChunkService local, ClusterView network, ReplicaStores peers, ReplicatedWriter writer,
-            HedgedReader reader,
-            HealQueue queue, LeaseClock clock, WriteConcern defaultConcern, long cacheBytes) {
+            HedgedReader reader, HealQueue queue, LeaseClock clock, WriteConcern defaultConcern, long cacheBytes) {
         this.local = local;
         this.network = network;
         this.others = new OtherReplicas(network, peers, clock, defaultConcern.copies());
@@ -90,11 +89,11 @@ public final class ReplicatedChunks {
             return defaultConcern;
         }
         boolean isRequested = copies != null;
-        return new WriteConcern(isRequested ? copies : defaultConcern.copies(), ack == null ? defaultConcern.ack()
-                : ack, isRequested);
+        return new WriteConcern(isRequested ? copies : defaultConcern.copies(),
+                ack == null ? defaultConcern.ack() : ack, isRequested);
     }
 
-    /** Returns the URLs of the servers that have a stored chunk, in the order of their ranking. */
+    /** Returns the URLs of the servers that confirmed a write, in the order of {@link WriteResult#replicas}. */
     public List<URI> urls(WriteResult stored) {
         return stored.replicas().stream().map(network::url).flatMap(Optional::stream).toList();
     }
@@ -116,15 +115,15 @@ public final class ReplicatedChunks {
         }
     }
 
-    /** Stores the chunk like {@link #store}, without waiting. Throws BUSY at once. */
+    /** Stores the chunk like {@link #store}, without waiting. May throw BUSY instead of returning a future. */
     public CompletableFuture<WriteResult> submit(Chunk chunk, WriteConcern writeConcern) {
         return submit(chunk, writeConcern, Optional.empty(), Optional.empty());
     }
 
     /**
      * Stores a chunk of an object, which is kept until the pin is released. Without a pin the chunk gets a lease.
-     * {@code object} is given with the root only, so that all nodes find the object by its hashes. Throws BUSY at
-     * once.
+     * {@code object} is passed only with the root chunk, so that its replicas can find the object by hash. May throw
+     * BUSY instead of returning a future.
      */
     public CompletableFuture<WriteResult> submit(Chunk chunk, WriteConcern writeConcern, Optional<UUID> pin,
             Optional<StoredObject> object) {
@@ -232,7 +231,7 @@ public final class ReplicatedChunks {
         return renewed;
     }
 
-    /** Whether the network has no other node, not even one that does not answer. */
+    /** Whether this is the only node in the network, counting unreachable nodes too. */
     private boolean isAlone() {
         return network.size() == 1 && network.reachable().isEmpty();
     }

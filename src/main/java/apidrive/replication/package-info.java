@@ -27,9 +27,9 @@
  * <p>{@link apidrive.replication.status.ReplicationStatusCollector} counts the known copies, for the admin page,
  * metrics and views.
  *
- * <p>A coordinator that repairs for all nodes could fail itself, and its view of them would be out of date. Merkle
- * trees that each store updates would slow down stores; three levels of checksums, computed on request, cost a scan of
- * small rows every ten minutes. Reads need no quorum: the id of a chunk follows from its bytes, so one good answer is
- * enough.
+ * <p>A central repair coordinator was rejected: it could fail too, and its view of the nodes would be stale. So were
+ * Merkle trees, because updating them would slow down every write; three levels of checksums, computed on demand, cost
+ * only a metadata scan every ten minutes. Reads need no quorum: a chunk's id is derived from its bytes, so one valid
+ * answer is enough.
  */
 package apidrive.replication;

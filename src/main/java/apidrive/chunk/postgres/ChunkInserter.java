@@ -18,7 +18,7 @@ import apidrive.sql.Sql;
 import apidrive.wire.ChunkId;
 import apidrive.wire.NodeId;
 
-/** Inserts the rows of new chunks within a transaction: the chunks, their bytes, and the nodes that lack a copy. */
+/** Inserts new chunks within a transaction: their metadata, their bytes, and hints for nodes that lack a copy. */
 final class ChunkInserter {
     private static final String INSERT = """
             INSERT INTO apidrive.chunk
@@ -33,11 +33,11 @@ final class ChunkInserter {
             SELECT hint.chunk, hint.node, ?, ? FROM unnest(?, ?) AS hint (chunk, node)""";
     private static final String UNLESS_KNOWN = " ON CONFLICT DO NOTHING";
     /**
-     * Three statements in one round trip. Each sees what was committed before it began. The second inserts the chunks,
-     * and counts them in a row of slot_shard that no other transaction has locked; if there is none, nothing is
-     * counted, and the shard is null. The third reads the sum, and whether old bytes of these chunks are left. One
-     * generic plan serves all transactions, because planning takes as long as running the statement. OFFSET 0 makes
-     * PostgreSQL search for each chunk: a plan made for an empty table would read all of it.
+     * Three statements in one round trip, each with its own snapshot. The first takes the shared slot lock. The second
+     * inserts the chunks, and counts them in an unlocked row of slot_shard; if all rows are locked, nothing is counted
+     * and the shard is null. The third reads the number of used slots, and whether any of these chunks has a deferred
+     * delete pending. A generic plan is forced because planning takes as long as execution. OFFSET 0 forces an index
+     * lookup per chunk: a plan made while deferred_delete was empty would scan the whole table.
      */
     private static final String INSERT_CONCURRENTLY = """
             SELECT pg_advisory_xact_lock_shared(?), set_config('plan_cache_mode', 'force_generic_plan', true);
@@ -76,8 +76,8 @@ final class ChunkInserter {
     }
 
     /**
-     * Inserts those of the chunks that are new, and returns them. Does not count them; no other transaction may add
-     * chunks meanwhile.
+     * Inserts the chunks that are new, and returns their ids. The caller must hold the exclusive slot lock, and update
+     * the slot count.
      */
     List<ChunkId> insert(List<PreparedPut> batch) throws SQLException {
         List<ChunkId> inserted = Columns.ids(connection, INSERT, rows(batch).toArray());
@@ -98,8 +98,8 @@ final class ChunkInserter {
             values.addAll(hintValues(batch));
         }
         values.add(Columns.uuids(connection, batch.stream().map(PreparedPut::id).toList()));
-        try (PreparedStatement statement = connection.prepareStatement(hasHints ? INSERT_WITH_HINTS
-                : INSERT_WITHOUT_HINTS)) {
+        try (PreparedStatement statement =
+                connection.prepareStatement(hasHints ? INSERT_WITH_HINTS : INSERT_WITHOUT_HINTS)) {
             Sql.bind(statement, values.toArray());
             statement.execute();
             statement.getMoreResults();
@@ -148,7 +148,7 @@ final class ChunkInserter {
         }
     }
 
-    /** The values of {@link #INSERT}. */
+    /** Returns the parameters of {@link #INSERT}. */
     private List<Object> rows(Collection<PreparedPut> batch) throws SQLException {
         return List.of(term.now(), Columns.uuids(connection, batch.stream().map(PreparedPut::id).toList()),
                 connection.createArrayOf("bytea",
@@ -163,7 +163,7 @@ final class ChunkInserter {
                         batch.stream().map(one -> InventoryEntry.checksum(one.put().pins())).toList()));
     }
 
-    /** The values of {@link #INSERT_HINTS}. */
+    /** Returns the parameters of {@link #INSERT_HINTS}. */
     private List<Object> hintValues(Collection<PreparedPut> batch) throws SQLException {
         List<ChunkId> chunks = batch.stream()
                 .flatMap(one -> one.put().hints().stream().map(node -> one.id())).toList();

@@ -12,7 +12,7 @@ import java.util.UUID;
 import apidrive.sql.Sql;
 import apidrive.wire.ChunkId;
 
-/** Converts ids from columns of type {@code uuid}, and values to arrays that a statement can bind. */
+/** Reads ids from {@code uuid} columns, and converts collections to SQL arrays. */
 final class Columns {
     /**
      * Compares with an array of ids. The subquery hides the length of the array from PostgreSQL, so that one plan

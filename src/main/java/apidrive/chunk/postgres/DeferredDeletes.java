@@ -14,12 +14,12 @@ import apidrive.sql.Sql;
 import apidrive.wire.ChunkId;
 
 /**
- * The bytes of chunks whose rows were deleted. Their slots are free; a job deletes the bytes in batches, or a store
- * does if the same chunk comes again. There are about {@link #MAX_QUEUED} of them at most: after that, the transaction
- * that deletes the rows deletes the bytes as well.
+ * A queue of deleted chunks whose bytes have yet to be removed. Their slots are already free. A job deletes the bytes
+ * in batches, unless a new put of the same chunk does so first. The queue holds about {@link #MAX_QUEUED} chunks; when
+ * it is full, the transaction that deletes the rows deletes the bytes as well.
  */
 public final class DeferredDeletes {
-    /** Number of chunks, up to 2 GiB. */
+    /** The capacity of the queue in chunks: up to 2 GiB of data. */
     public static final int MAX_QUEUED = 32_768;
 
     private static final String COUNT =
@@ -74,9 +74,9 @@ public final class DeferredDeletes {
         return Sql.first(connection, COUNT, row -> row.getInt(1), MAX_QUEUED).orElseThrow();
     }
 
-    private static int deleteQueued(Connection connection, String sql, Object which) throws SQLException {
+    private static int deleteQueued(Connection connection, String sql, Object parameter) throws SQLException {
         List<DeferredDelete> batch = Sql.rows(connection, sql,
-                row -> new DeferredDelete(Columns.id(row, 1), row.getInt(2)), which);
+                row -> new DeferredDelete(Columns.id(row, 1), row.getInt(2)), parameter);
         deleteBytes(connection, batch);
         return batch.size();
     }

@@ -22,12 +22,12 @@ final class ExpiryPartitions {
     private static final Logger LOG = LoggerFactory.getLogger(ExpiryPartitions.class);
     /** Number of the partition for pinned chunks. */
     static final int PINNED = 0;
-    private static final int PARTITIONS_PER_LIFETIME = 30;  // a month of days
+    private static final int PARTITIONS_PER_LIFETIME = 30;  // one per day with a 30-day lease
     private static final int AHEAD = 2;  // expiry partitions made before they are needed
 
     private static final String LIST =
             "SELECT expiry_partition, starts_at, ends_at FROM apidrive.expiry_partition ORDER BY starts_at";
-    /** Creating a partition locks chunk_data: while it waits, other transactions that insert must wait behind it. */
+    /** Creating a partition locks chunk_data, and inserts queue up behind it while it waits for that lock. */
     private static final String SHORT_LOCKS = "SET LOCAL lock_timeout = '1s'";
     private static final String CREATE = "SELECT apidrive.create_expiry_partition(?, ?)";
 
@@ -52,7 +52,7 @@ final class ExpiryPartitions {
         return "apidrive.chunk_data_" + partition;
     }
 
-    /** Returns the length of new expiry partitions. */
+    /** Returns the time span that a new expiry partition covers. */
     Duration length() {
         return lease.lifetime().dividedBy(PARTITIONS_PER_LIFETIME);
     }
@@ -69,8 +69,8 @@ final class ExpiryPartitions {
     }
 
     /**
-     * Creates expiry partitions for leases that begin soon after {@code now}. If a transaction such as a dump uses the
-     * table, it creates none; a later call does, and the existing ones last until then.
+     * Creates expiry partitions for leases that begin soon after {@code now}. If the table is locked, for example by a
+     * dump, this is left to a later call; the existing partitions suffice until then.
      */
     void createAhead(Instant now) {
         Instant wanted = now.plus(lease.lifetime()).plus(length().multipliedBy(AHEAD));

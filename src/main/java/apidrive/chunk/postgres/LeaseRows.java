@@ -44,8 +44,8 @@ final class LeaseRows {
     /**
      * Extends leases that end before {@code term.renewBelow()} to the end of the term.
      *
-     * @param checkedAt when a client read the bytes, which extends only leases that have not ended; null if a client
-     *                  requested the lease
+     * @param checkedAt when a client read the bytes, in which case only unexpired leases are extended; null if the
+     *                  client explicitly requested a lease
      */
     static void renew(Connection connection, Collection<ChunkId> ids, Lease.Term term, Instant checkedAt)
             throws SQLException {
@@ -54,14 +54,13 @@ final class LeaseRows {
     }
 
     /**
-     * Gives chunks that a pin or a lease keeps at {@code now} the later lease, the greater number of copies, and the
-     * mark of a pinned chunk. Locks their rows; returns the end of the lease of those that changed.
+     * Merges puts into the chunks that have a pin or a lease at {@code now}: raises the lease and the copy count, and
+     * sets {@code is_pinned} if the put has pins. Locks the updated rows, and returns their expiry times.
      */
     static Map<ChunkId, Instant> merge(Connection connection, Collection<Put> puts, Instant now) throws SQLException {
         return merge(connection, puts.stream().map(put -> put.chunk().id()).toList(),
-                puts.stream().map(Put::copies).toList(),
-                puts.stream().map(Put::leasedUntil).toList(), puts.stream().map(put -> !put.pins().isEmpty()).toList(),
-                now);
+                puts.stream().map(Put::copies).toList(), puts.stream().map(Put::leasedUntil).toList(),
+                puts.stream().map(put -> !put.pins().isEmpty()).toList(), now);
     }
 
     /** Extends leases like {@link #merge(Connection, Collection, Instant)}, with values from a peer; adds no pins. */

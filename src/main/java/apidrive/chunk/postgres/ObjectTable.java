@@ -25,7 +25,7 @@ import apidrive.wire.Digest;
  * such a row; it sends the row with the chunk to the other nodes. Thread-safe.
  */
 public final class ObjectTable {
-    /** If clients store the same bytes again, the last media type and file name count. */
+    /** If clients store the same bytes again, the latest media type and file name win. */
     private static final String SAVE = """
             INSERT INTO apidrive.object (root, size, sha1, sha256, sha512, media_type, file_name)
             SELECT * FROM unnest(?, ?, ?, ?, ?, ?, ?)
@@ -43,7 +43,7 @@ public final class ObjectTable {
         this.database = database;
     }
 
-    /** Adds objects whose root chunks this transaction has stored. {@code stored} ascends by root. */
+    /** Adds objects whose root chunks this transaction has stored. {@code stored} must be sorted by root. */
     static void save(Connection connection, List<StoredObject> stored) throws SQLException {
         if (stored.isEmpty()) {
             return;

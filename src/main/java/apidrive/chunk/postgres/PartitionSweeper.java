@@ -28,8 +28,8 @@ final class PartitionSweeper {
 
     private static final String TRY_LOCK = "SELECT pg_try_advisory_xact_lock(?)";
     /**
-     * Only for the expired partition, which is hardly read: longer than deadlock_timeout, after which autovacuum gives
-     * way.
+     * Longer than deadlock_timeout, so that a blocking autovacuum is cancelled. Used only to lock the expired
+     * partition, which is rarely read.
      */
     private static final String LONG_LOCKS = "SET LOCAL lock_timeout = '3s'";
     private static final String LOCK_PARTITION = "LOCK TABLE %s IN ACCESS EXCLUSIVE MODE";
@@ -37,7 +37,7 @@ final class PartitionSweeper {
     private static final String ANY_LIVE = """
             SELECT is_pinned, leased_until FROM apidrive.chunk
             WHERE expiry_partition = ? AND (is_pinned OR leased_until > ?) LIMIT 1""";
-    /** The ids are one array, so that a partition on another server sends only the bytes of these chunks. */
+    /** Passes the ids as one array, so that a partition on another server sends only the bytes of these chunks. */
     private static final String MOVE = """
             WITH kept AS (
                 SELECT id FROM apidrive.chunk
@@ -77,16 +77,16 @@ final class PartitionSweeper {
     }
 
     /**
-     * Creates partitions in advance, then deletes or moves one batch of the first expired partition that allows it.
-     * Returns whether there is more to do.
+     * Creates partitions in advance, then deletes or moves one batch from the oldest expired partition that is
+     * available. Returns whether there is more to do.
      *
      * <p>If an expiry partition cannot be changed now, because its table is in use or the disk is full, the next one
-     * is tried. The failure is thrown only if no expiry partition could be changed. A step waits long for at most one
-     * table in use, and for the same one again only after a step that could do nothing.
+     * is tried. The failure is thrown only if no expiry partition could be changed. A step sits out the long lock
+     * timeout at most once. The partition that caused it then gets the short timeout until a step makes no progress.
      */
     boolean step(Instant now) {
         partitions.createAhead(now);
-        SqlFailure first = null;
+        SqlFailure firstFailure = null;
         boolean hasWaited = false;
         for (ExpiryPartitions.Partition partition : partitions.expired(now)) {
             boolean mayWait = !hasWaited && !timedOut.contains(partition.number());
@@ -95,7 +95,7 @@ final class PartitionSweeper {
                     return true;
                 }
             } catch (SqlFailure failure) {
-                first = first == null ? failure : first;
+                firstFailure = firstFailure == null ? failure : firstFailure;
                 if (mayWait && failure.is(SqlFailure.LOCK_NOT_AVAILABLE)) {
                     hasWaited = true;
                     timedOut.add(partition.number());
@@ -106,15 +106,15 @@ final class PartitionSweeper {
         if (database.inTransactionByIndex(connection -> deleteUnpinned(connection, now))) {
             return true;
         }
-        if (first != null && !first.is(SqlFailure.LOCK_NOT_AVAILABLE)) {
-            throw first;
+        if (firstFailure != null && !firstFailure.is(SqlFailure.LOCK_NOT_AVAILABLE)) {
+            throw firstFailure;
         }
         return false;
     }
 
     /**
-     * Deletes or moves one batch of this expiry partition. Returns false if another process does this or has done it,
-     * or a row is locked.
+     * Deletes or moves one batch from this partition, or drops it if no chunks remain. Returns false if another
+     * process is sweeping or has already dropped it, or if a row is locked.
      */
     private boolean sweep(Connection connection, ExpiryPartitions.Partition partition, Instant now,
             boolean mayWait) throws SQLException {
@@ -171,8 +171,8 @@ final class PartitionSweeper {
     }
 
     /**
-     * Returns the partition for one of the chunks that are still kept; empty if there is none, or if its expiry
-     * partition does not exist yet.
+     * Picks any live chunk in this partition, and returns the partition to move it to; empty if no live chunk remains
+     * or the target does not exist yet.
      */
     private Optional<ExpiryPartitions.Partition> target(Connection connection,
             ExpiryPartitions.Partition partition, Instant now) throws SQLException {

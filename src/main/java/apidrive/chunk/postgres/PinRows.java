@@ -46,12 +46,12 @@ final class PinRows {
                 connection.createArrayOf("uuid", pins.toArray())));
     }
 
-    /** Adds pins to chunks that this transaction has inserted with them; returns those that were new. */
+    /** Inserts pin rows without updating the chunks' pin flags and checksums; returns the pins that were new. */
     static Map<ChunkId, Set<UUID>> insert(Connection connection, Map<ChunkId, Set<UUID>> pinsByChunk)
             throws SQLException {
         List<UUID> pins = new ArrayList<>();
         List<ChunkId> chunks = new ArrayList<>();
-        pinsByChunk.forEach((id, some) -> some.forEach(pin -> {
+        pinsByChunk.forEach((id, chunkPins) -> chunkPins.forEach(pin -> {
             pins.add(pin);
             chunks.add(id);
         }));

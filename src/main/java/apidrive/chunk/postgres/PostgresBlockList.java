@@ -17,12 +17,12 @@ import apidrive.sql.Sql;
 import apidrive.wire.ChunkId;
 
 /**
- * The rows of {@code block_list}. As a job it deletes the bytes of blocked chunks, and reads what other processes on
- * the same database changed.
+ * The block list, stored in {@code block_list}. It also runs as a job, which deletes the bytes of blocked chunks and
+ * picks up changes made by other processes on the same database.
  *
- * <p>The bytes stay for a day, because a chunk may be unblocked while the entry is on its way: until the day is over,
- * the newer entry restores everything. The row of the chunk and its pins always stay. A client that stores the bytes
- * again after the chunk was unblocked repairs every object that contains it.
+ * <p>The bytes are kept for a day, because a chunk may be unblocked while the block is still propagating; within that
+ * day, unblocking restores everything. The chunk's row and pins are always kept, so storing the bytes again after an
+ * unblock repairs every object that contains the chunk.
  */
 public final class PostgresBlockList implements BlockList, Job {
     public static final Duration GRACE_PERIOD = Duration.ofDays(1);
@@ -121,7 +121,7 @@ public final class PostgresBlockList implements BlockList, Job {
         blocked = Set.copyOf(database.autocommit(connection -> Columns.ids(connection, BLOCKED)));
     }
 
-    /** Returns the number of chunks; their rows stay, marked as damaged. */
+    /** Deletes the bytes of one batch of blocked chunks, and marks their rows as damaged; returns how many. */
     private static int delete(Connection connection, Instant now) throws SQLException {
         List<ChunkId> due = Columns.ids(connection, DUE, now.minus(GRACE_PERIOD), BATCH);
         if (!due.isEmpty()) {

@@ -48,7 +48,7 @@ public final class PostgresChunkStore implements ChunkStore {
     private final ExpiryPartitions partitions;
     private final PartitionSweeper sweeper;
 
-    /** Creates a store with {@code slots} slots. The length of its partitions depends on {@code lease}. */
+    /** Creates a store with {@code slots} slots. The time span of its partitions depends on {@code lease}. */
     public PostgresChunkStore(Database database, long slots, Lease lease) {
         this.database = database;
         this.slotCounter = new SlotCounter(slots);
@@ -113,12 +113,12 @@ public final class PostgresChunkStore implements ChunkStore {
                 Sql.first(connection, COUNT_DUE, row -> row.getLong(1), now).orElseThrow());
     }
 
-    /** Creates the partitions that stores need. A node calls this before it serves requests. */
+    /** Creates the partitions that writes need. A node calls this before it serves requests. */
     public void createPartitionsAhead(Instant now) {
         partitions.createAhead(now);
     }
 
-    /** Whether there is a partition for chunks that are stored at {@code term}. */
+    /** Whether a partition exists for chunks stored with this lease term. */
     public boolean isReady(Lease.Term term) {
         return partitions.at(term.until()).isPresent();
     }

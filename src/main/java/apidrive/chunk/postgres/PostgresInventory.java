@@ -104,9 +104,9 @@ public final class PostgresInventory implements Inventory {
         Set<InventoryEntry> requested = new HashSet<>(copies);
         return database.inTransaction(connection -> {
             PinRows.lock(connection, ids);  // no other transaction can add a pin now
-            List<ChunkId> unchanged = Sql.rows(connection, ANY, PostgresInventory::entry,
-                    Columns.uuids(connection, ids))
-                    .stream().filter(requested::contains).map(InventoryEntry::id).toList();
+            List<InventoryEntry> current =
+                    Sql.rows(connection, ANY, PostgresInventory::entry, Columns.uuids(connection, ids));
+            List<ChunkId> unchanged = current.stream().filter(requested::contains).map(InventoryEntry::id).toList();
             if (unchanged.isEmpty()) {
                 return 0;
             }
@@ -164,10 +164,10 @@ public final class PostgresInventory implements Inventory {
         return database.inTransaction(connection -> {
             List<InventoryEntry> page = new ArrayList<>();
             for (int from = 0, count = 1; from < ranges.size() && page.size() < limit; from += count, count *= 2) {
-                List<IdRange> some = ranges.subList(from, Math.min(ranges.size(), from + count));
+                List<IdRange> batch = ranges.subList(from, Math.min(ranges.size(), from + count));
                 int left = limit - page.size();
-                page.addAll(Sql.rows(connection, LIST, PostgresInventory::entry, IdRange.firsts(connection, some),
-                        IdRange.lasts(connection, some), after.uuid(), now, left, left));
+                page.addAll(Sql.rows(connection, LIST, PostgresInventory::entry, IdRange.firsts(connection, batch),
+                        IdRange.lasts(connection, batch), after.uuid(), now, left, left));
             }
             return page;
         });
@@ -177,7 +177,7 @@ public final class PostgresInventory implements Inventory {
         return new InventoryEntry(Columns.id(row, 1), row.getInt(2), Instants.instant(row, 3), row.getLong(4));
     }
 
-    /** Deletes the rows and frees their slots; the bytes follow later. */
+    /** Deletes the rows, frees their slots, and queues their bytes for deletion. */
     private static Set<ChunkId> deleteRows(Connection connection, Collection<ChunkId> ids) throws SQLException {
         List<DeferredDeletes.DeferredDelete> gone = new ArrayList<>();
         AtomicLong size = new AtomicLong();

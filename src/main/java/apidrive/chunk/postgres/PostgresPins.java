@@ -38,7 +38,7 @@ public final class PostgresPins implements PinOwners {
         this.database = database;
     }
 
-    /** Returns those of {@code ids} that this node has without the pin. */
+    /** Returns which of these chunks are stored on this node but lack the pin. */
     public Set<ChunkId> lacking(UUID pin, Collection<ChunkId> ids) {
         return database.inTransactionByIndex(connection ->
                 Set.copyOf(Columns.ids(connection, LACKING, Columns.uuids(connection, ids), pin)));

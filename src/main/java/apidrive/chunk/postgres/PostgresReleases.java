@@ -20,8 +20,8 @@ import apidrive.sql.Sql;
 import apidrive.wire.ChunkId;
 
 /**
- * The rows of {@code released_pin}, {@code pending_release} and {@code unknown_pin}, and those of {@code pin} and
- * {@code chunk} that are deleted with them.
+ * Stores releases in {@code released_pin}, {@code pending_release} and {@code unknown_pin}, and deletes the
+ * {@code pin} and {@code chunk} rows of released pins.
  */
 public final class PostgresReleases implements Releases {
     /** Time between the release and the second search for rows: more than most transactions take. */
@@ -47,7 +47,7 @@ public final class PostgresReleases implements Releases {
             INSERT INTO apidrive.released_pin (pin, released_at, search_at, is_sent)
             SELECT pin, ?, ?, true FROM unnest(?) AS given (pin)
                 ON CONFLICT DO NOTHING""";
-    /** Each part searches an index, or the small table of uploads. */
+    /** Finds the pins still in use. Each branch uses an index, except for the small {@code upload} table. */
     private static final String NEEDED = """
             SELECT content FROM apidrive.content WHERE content = ANY (?)
              UNION ALL SELECT pin FROM apidrive.object_pin WHERE pin = ANY (?)
@@ -92,7 +92,7 @@ public final class PostgresReleases implements Releases {
         this.database = database;
     }
 
-    /** Releases pins like {@link #schedule(Collection, Instant)}, within the caller's transaction. */
+    /** Schedules releases like {@link #schedule(Collection, Instant)}, within the caller's transaction. */
     public static void schedule(Connection connection, Collection<UUID> pins, Instant at) throws SQLException {
         if (!pins.isEmpty()) {
             Sql.run(connection, SCHEDULE, at, pins(connection, new TreeSet<>(pins)));

@@ -33,7 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One put within its transaction: inserts new chunks, adds leases and pins to known ones, and repairs damaged ones.
+ * Writes a batch of puts in one transaction: inserts new chunks, adds leases and pins to existing ones, and repairs
+ * damaged ones.
  */
 final class PutTransaction {
     private static final Logger LOG = LoggerFactory.getLogger(PutTransaction.class);
@@ -43,7 +44,7 @@ final class PutTransaction {
             FROM apidrive.chunk WHERE id = ANY (?)""";
     private static final String REPAIR = """
             UPDATE apidrive.chunk SET expiry_partition = ?, damaged_at = NULL, digest = ?, size = ? WHERE id = ?""";
-    /** In all partitions: the row of a damaged chunk may name a wrong one, or one that was dropped. */
+    /** Searches all partitions, because a damaged chunk's row may point to a wrong or dropped one. */
     private static final String DELETE_BYTES = "DELETE FROM apidrive.chunk_data WHERE id = ?";
 
     /** The row of a chunk that is stored again. */
@@ -65,8 +66,8 @@ final class PutTransaction {
     }
 
     /**
-     * Stores chunks while other transactions may store some, too. Rows are locked in ascending order, which avoids
-     * deadlocks. Returns false if there may be too few slots; then the caller rolls back the transaction.
+     * Stores chunks concurrently with other transactions. Rows are locked in ascending order, which avoids deadlocks.
+     * Returns false if there may be too few slots, in which case the caller must roll back.
      */
     boolean put(Map<ChunkId, PreparedPut> requested) throws SQLException {
         Map<ChunkId, PreparedPut> batch = new TreeMap<>(unreleased(requested));
@@ -84,7 +85,7 @@ final class PutTransaction {
         return true;
     }
 
-    /** Stores chunks like {@link #put}, but while no other transaction adds any, so that the last slot can be used. */
+    /** Stores chunks like {@link #put}, but under the exclusive slot lock, so that even the last slot can be used. */
     void putExclusively(Map<ChunkId, PreparedPut> requested) throws SQLException {
         Map<ChunkId, PreparedPut> batch = unreleased(requested);
         SlotCounter.Permit permit = slotCounter.acquireExclusive(connection);
@@ -121,7 +122,7 @@ final class PutTransaction {
                 : PutResult.refused(OBJECT_DELETED);
     }
 
-    /** Removes released pins, and chunks that nothing else keeps. */
+    /** Strips released pins from the puts, and drops puts that are left with no pin or lease. */
     private Map<ChunkId, PreparedPut> unreleased(Map<ChunkId, PreparedPut> requested) throws SQLException {
         released = PinRows.released(connection,
                 requested.values().stream().flatMap(one -> one.put().pins().stream()).collect(Collectors.toSet()));
@@ -135,11 +136,11 @@ final class PutTransaction {
     }
 
     private void store(List<ChunkId> inserted, Map<ChunkId, PreparedPut> batch) throws SQLException {
-        List<PreparedPut> some = inserted.stream().map(batch::get).toList();
-        inserter.insertBytes(some);
-        PinRows.insert(connection, pins(some));
-        ObjectTable.save(connection, objects(some));
-        some.forEach(prepared -> results.put(prepared.id(), PutResult.stored(prepared.put().leasedUntil())));
+        List<PreparedPut> puts = inserted.stream().map(batch::get).toList();
+        inserter.insertBytes(puts);
+        PinRows.insert(connection, pins(puts));
+        ObjectTable.save(connection, objects(puts));
+        puts.forEach(prepared -> results.put(prepared.id(), PutResult.stored(prepared.put().leasedUntil())));
     }
 
     /** Updates known chunks. A chunk that was deleted meanwhile gets no result. */
@@ -148,34 +149,34 @@ final class PutTransaction {
             return;
         }
         Map<ChunkId, ExistingRow> known = selectExisting(batch.keySet());
-        List<PreparedPut> adding = new ArrayList<>();
+        List<PreparedPut> toMerge = new ArrayList<>();
         for (Map.Entry<ChunkId, ExistingRow> entry : known.entrySet()) {
             PreparedPut prepared = batch.get(entry.getKey());
             ExistingRow row = entry.getValue();
-            if (row.isDamaged()) {  // the digest may be what is damaged
+            if (row.isDamaged()) {  // checked first, because the stored digest itself may be corrupt
                 repair(prepared, row);
-                adding.add(prepared);
+                toMerge.add(prepared);
             } else if (!row.digest().equals(prepared.chunk().digest())) {
                 results.put(prepared.id(), PutResult.refused(ID_TAKEN));
             } else if (prepared.put().changesRow(row.copies(), row.leasedUntil())) {
-                adding.add(prepared);
+                toMerge.add(prepared);
             } else {
                 results.put(prepared.id(), PutResult.stored(row.leasedUntil()));
             }
         }
-        merge(adding);
+        merge(toMerge);
         Set<ChunkId> left = new HashSet<>(known.keySet());
         left.removeAll(results.keySet());
-        if (!left.isEmpty()) {  // another put added the same meanwhile
+        if (!left.isEmpty()) {  // a concurrent put has already made the same change
             selectExisting(left).forEach((id, row) -> results.put(id, PutResult.stored(row.leasedUntil())));
         }
     }
 
-    private void merge(List<PreparedPut> adding) throws SQLException {
-        if (!adding.isEmpty()) {
-            LeaseRows.merge(connection, adding.stream().map(PreparedPut::put).toList(), Instant.EPOCH)
+    private void merge(List<PreparedPut> toMerge) throws SQLException {
+        if (!toMerge.isEmpty()) {
+            LeaseRows.merge(connection, toMerge.stream().map(PreparedPut::put).toList(), Instant.EPOCH)
                     .forEach((id, until) -> results.put(id, PutResult.stored(until)));
-            List<PreparedPut> known = adding.stream().filter(prepared -> results.containsKey(prepared.id())).toList();
+            List<PreparedPut> known = toMerge.stream().filter(prepared -> results.containsKey(prepared.id())).toList();
             PinRows.add(connection, pins(known));
             ObjectTable.save(connection, objects(known));
         }
@@ -208,8 +209,7 @@ final class PutTransaction {
 
     private void repair(PreparedPut prepared, ExistingRow row) throws SQLException {
         Sql.run(connection, REPAIR, prepared.expiryPartition(), prepared.chunk().digest().bytes(),
-                prepared.chunk().size(),
-                prepared.id().uuid());
+                prepared.chunk().size(), prepared.id().uuid());
         Sql.run(connection, DELETE_BYTES, prepared.id().uuid());
         inserter.insertBytes(List.of(prepared));
         SlotCounter.free(connection, 0, row.size() - prepared.chunk().size());

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /** Reads chunks on one connection, with one statement for the rows and one for the bytes of each expiry partition. */
 final class ReadTransaction {
     private static final Logger LOG = LoggerFactory.getLogger(ReadTransaction.class);
-    /** Between the two statements of a read its bytes may move to another expiry partition, or be repaired. */
+    /** A chunk's bytes may be repaired, or moved to another partition, between the two statements of a read. */
     private static final int ATTEMPTS = 3;
 
     private static final String SELECT_LIVE = """
@@ -99,8 +99,8 @@ final class ReadTransaction {
     }
 
     /**
-     * Returns bytes by id. Leaves out missing bytes, also if the whole partition is missing, and those that PostgreSQL
-     * reports as corrupt.
+     * Returns bytes by id. Omits chunks whose bytes or whole partition are missing, or that PostgreSQL reports as
+     * corrupt.
      */
     private Map<ChunkId, byte[]> bytes(int partition, Collection<ChunkId> ids) throws SQLException {
         Map<ChunkId, byte[]> bytes = new HashMap<>();
@@ -109,7 +109,7 @@ final class ReadTransaction {
                     row -> bytes.put(Columns.id(row, 1), row.getBytes(2)), Columns.uuids(connection, ids));
         } catch (SQLException e) {
             SqlFailure failure = new SqlFailure(e);
-            if (failure.isCorruption() && ids.size() > 1) {  // only some are corrupt
+            if (failure.isCorruption() && ids.size() > 1) {  // retry one by one to find the intact chunks
                 for (ChunkId id : ids) {
                     bytes.putAll(bytes(partition, List.of(id)));
                 }

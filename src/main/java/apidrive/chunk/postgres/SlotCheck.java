@@ -11,9 +11,9 @@ import apidrive.sql.Database;
 import apidrive.sql.Sql;
 
 /**
- * Checks that the counts of {@code slot_shard} match the chunks. One statement reads both at the same moment, so
- * stores can continue; it takes about a third of a second for a million chunks. Only a repair waits for running
- * stores, and delays new ones.
+ * Checks that the counts in {@code slot_shard} match the chunks. One statement reads both from the same snapshot, so
+ * writes can continue; it takes about a third of a second for a million chunks. Only a repair waits for running writes
+ * and blocks new ones.
  */
 public final class SlotCheck implements Check {
     private static final String COUNT = """
@@ -41,8 +41,7 @@ public final class SlotCheck implements Check {
         List<Finding> findings = count.isEqual() ? List.of()
                 : List.of(new Finding(Finding.Kind.SLOT_COUNT_MISMATCH, "slots",
                 count.used() + " slots with " + count.usedBytes() + " bytes are counted, " + count.chunks()
-                + " chunks with "
-                + count.bytes() + " bytes are kept", Optional.of(this::repair)));
+                + " chunks with " + count.bytes() + " bytes are kept", Optional.of(this::repair)));
         return new Page(count.chunks(), findings, Optional.empty());
     }
 

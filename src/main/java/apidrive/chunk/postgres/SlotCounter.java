@@ -9,13 +9,12 @@ import apidrive.chunk.ChunkStore;
 import apidrive.sql.Sql;
 
 /**
- * Counts slots in the transaction that takes or frees them, and never lets more be taken than there are.
+ * Counts used slots, in the transaction that allocates or frees them, and enforces the node's limit.
  *
  * <p>The count is split over the rows of {@code slot_shard}. A transaction that adds chunks locks one of these rows
- * before it reads the sum, until it commits. So at most {@link #SHARDS} transactions can have added chunks that the
- * sum lacks, each at most {@link ChunkStore#MAX_PUT}. While the sum is further than that from the limit, they run in
- * parallel. Otherwise a transaction takes an exclusive lock, which waits for all others and keeps new ones out; then
- * the sum is exact.
+ * before it reads the sum, and holds the lock until it commits. The sum can therefore miss at most {@link #SHARDS}
+ * uncommitted transactions of {@link ChunkStore#MAX_PUT} chunks each. While at least that many slots are free,
+ * transactions run in parallel. Closer to the limit, each takes an exclusive lock, which makes the sum exact.
  */
 final class SlotCounter {
     private static final int SHARDS = 16;  // rows of slot_shard
@@ -86,7 +85,7 @@ final class SlotCounter {
         Sql.run(connection, ADD, slots, bytes, shard);
     }
 
-    /** Waits for every other transaction that adds, and keeps new ones out until this one ends. */
+    /** Waits for all other transactions that add chunks, and blocks new ones until this transaction ends. */
     static void lockExclusively(Connection connection) throws SQLException {
         Sql.run(connection, LOCK_EXCLUSIVE, LOCK);
     }

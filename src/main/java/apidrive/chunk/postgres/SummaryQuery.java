@@ -18,11 +18,11 @@ import apidrive.wire.IdPrefix;
 
 /**
  * Computes summaries of {@code chunk} in one statement. If they cover a small part of the table, it searches the
- * primary key. Because chunks are not stored in the order of their ids, reading the whole table is soon faster: for
- * 640 of 1,024 partitions of 1,000,000 rows it took 0.3 s instead of 1.4 s.
+ * primary key. Otherwise a full scan is faster, because rows are not stored in id order: with 1,000,000 rows,
+ * summarizing 640 of 1,024 partitions took 0.3 s instead of 1.4 s.
  */
 final class SummaryQuery {
-    /** From this fraction of the id space on, the whole table is read: the measured break-even point. */
+    /** The fraction of the id space at which the query switches to a full scan: the measured break-even point. */
     private static final double FULL_SCAN_FRACTION = 1 / 8.0;
     private static final Comparator<Summary> ORDER = Comparator.comparing(Summary::prefix)
             .thenComparing(Summary::copies);

@@ -26,14 +26,14 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.NodeId;
 
 /**
- * Fetches chunks that this node lacks. It asks the nodes that should have a chunk first, beginning with the less busy
- * one of two random ones, then the next nodes of the ranking, then others. If a node is slow, the next one is asked as
- * well. If several clients request a chunk at the same time, it is fetched once.
+ * Fetches chunks that this node lacks. It tries the replicas first, starting with the less busy of two picked at
+ * random, then the rest of the ranking, then other nodes. If a node is slow, the next one is asked in parallel.
+ * Concurrent requests for the same chunk share one fetch.
  */
 public final class HedgedReader {
     /**
-     * How long a node has for its answer before the next one is asked as well: longer than a healthy node takes at
-     * half of its highest load.
+     * How long to wait for a node before also asking the next one: longer than a healthy node takes at half its peak
+     * load.
      */
     public static final Duration HEDGE_DELAY = Duration.ofMillis(200);
     private static final int MAX_CANDIDATES = 32;  // servers that are asked for one chunk
@@ -62,8 +62,8 @@ public final class HedgedReader {
     }
 
     /**
-     * Fetches a chunk for a client from another node, which renews its lease. Empty if no node that may have the chunk
-     * has it. Fails with CHUNK_UNAVAILABLE if one of them does not answer.
+     * Fetches a chunk from another node on behalf of a client, renewing its lease there. The result is empty if no
+     * candidate has the chunk. Fails with CHUNK_UNAVAILABLE if it is not found and a candidate did not answer.
      */
     public CompletableFuture<Optional<Replica>> fetch(ChunkId id) {
         CompletableFuture<Optional<Replica>> fresh = new CompletableFuture<>();
@@ -139,8 +139,8 @@ public final class HedgedReader {
     }
 
     /**
-     * Whether too few nodes answer to be sure that no node has a chunk: half of the network or more does not answer,
-     * and more than one node.
+     * Whether too many nodes are unreachable to conclude that a chunk does not exist: at least two, and at least half
+     * of the network.
      */
     private boolean isCutOff() {
         int unreachable = network.size() - 1 - network.reachable().size();
@@ -173,8 +173,8 @@ public final class HedgedReader {
         }
 
         /**
-         * Asks the next candidate, and after the last one the nodes that should not have the chunk. The last answer
-         * ends the search.
+         * Asks the next candidate. When the ranking is exhausted, moves on to the other nodes. Ends the search once
+         * all have answered.
          */
         private void next() {
             NodeId node;
@@ -233,9 +233,8 @@ public final class HedgedReader {
                 result.completeExceptionally(CHUNK_UNAVAILABLE.because("chunk " + id + " is not here, and half "
                         + "of the servers or more have not answered for a long time", RETRY));
             } else {
-                result.completeExceptionally(
-                        CHUNK_UNAVAILABLE.because("chunk " + id + " is not here, and " + unreachable
-                        + " of the servers that may have it do not answer", RETRY));
+                result.completeExceptionally(CHUNK_UNAVAILABLE.because("chunk " + id + " is not here, and "
+                        + unreachable + " of the servers that may have it do not answer", RETRY));
             }
         }
     }

@@ -27,9 +27,9 @@ public final class ReplicaLocator {
     /**
      * The answers of the nodes.
      *
-     * @param present for each chunk, the nodes that have it; may be empty
-     * @param lacking for each chunk that a node has, the nodes that should have it too, and answered that they do not
-     * @param unreachable  servers that did not answer, although they may have some of the chunks
+     * @param present     for each chunk, the nodes that have it; may be empty
+     * @param lacking     for each chunk that was found, the replicas that reported not having it
+     * @param unreachable servers that may have some of the chunks, but did not answer
      */
     public record Locations(Map<ChunkId, Set<NodeId>> present, Map<ChunkId, Set<NodeId>> lacking,
             Set<NodeId> unreachable) {
@@ -57,9 +57,8 @@ public final class ReplicaLocator {
         Set<NodeId> unreachable = new HashSet<>();
         for (ChunkId id : new HashSet<>(ids)) {
             present.put(id, new HashSet<>());
-            for (NodeId node
-                    : network.placement().ranking(network.placement().partition(id)).stream()
-                    .limit(MAX_COPIES).toList()) {
+            List<NodeId> ranking = network.placement().ranking(network.placement().partition(id));
+            for (NodeId node : ranking.stream().limit(MAX_COPIES).toList()) {
                 idsByNode.computeIfAbsent(node, one -> new ArrayList<>()).add(id);
             }
         }

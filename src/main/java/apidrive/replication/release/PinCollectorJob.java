@@ -24,18 +24,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the owner of each pin here whether it has released the pin, because this node may have missed the message. It
- * asks once a month, after a start, when an owner answers again, and when another node says that an object is deleted.
- * While an owner does not answer, its pins stay. Only in an open network, where any node can store chunks and leave,
- * does this node release them after 60 days. Times are running times of this node.
+ * Catches up on missed releases by asking the owner of each local pin whether it has been released. It asks once a
+ * month, at startup, when an owner becomes reachable again, and when a peer reports that an object is deleted. The
+ * pins of an unreachable owner are kept, except in an open network, where any node can store chunks and leave: there
+ * they are released after 60 days. All periods are measured in this node's running time.
  */
 public final class PinCollectorJob implements Job {
     public static final Duration INTERVAL = Duration.ofDays(30);
     static final Duration UNREACHABLE_RETENTION = Duration.ofDays(60);
     private static final Logger LOG = LoggerFactory.getLogger(PinCollectorJob.class);
-    private static final Duration PAUSE = Duration.ofSeconds(1);  // between pages of some thousand pins
+    private static final Duration PAUSE = Duration.ofSeconds(1);  // between pages of a few thousand pins
     static final Duration IDLE = Duration.ofSeconds(10);
-    private static final int MAX_ATTEMPTS = 3;  // for a page; then the next round begins again with the first one
+    private static final int MAX_ATTEMPTS = 3;  // per page; then the owner is skipped, and starts over next round
 
     private final ClusterView network;
     private final ReplicaStores peers;
@@ -45,7 +45,7 @@ public final class PinCollectorJob implements Job {
     /** When each owner was last asked about all of its pins, by the first 8 bytes of its id. */
     private final Map<Long, Instant> checkedAt = new HashMap<>();
     private UUID after = PinSender.FIRST;
-    private int failures;  // in a row, of the page after {@code after}
+    private int failures;  // consecutive failures of the current page
 
     /**
      * {@code hasMissedRelease} is called once a round: {@link apidrive.replication.repair.HealJob#pollMissedRelease}.
@@ -96,8 +96,8 @@ public final class PinCollectorJob implements Job {
     }
 
     /**
-     * Releases the owner's next pins that it has released, or all of them if the owner is gone. Returns the pin after
-     * which the next step continues.
+     * Checks the next page of an owner's pins, and applies its releases; if the owner is gone, releases the whole
+     * page. Returns the cursor for the next step.
      */
     private UUID collect(UUID first, Optional<NodeId> node, Instant now) {
         long owner = first.getMostSignificantBits();

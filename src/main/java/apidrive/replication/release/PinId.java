@@ -20,7 +20,7 @@ public final class PinId {
         return pin.getMostSignificantBits() == owner.high();
     }
 
-    /** Returns the highest pin of the same owner, in the order of PostgreSQL. */
+    /** Returns the highest possible pin of the same owner, in PostgreSQL's sort order. */
     static UUID last(UUID pin) {
         return new UUID(pin.getMostSignificantBits(), -1);
     }

@@ -32,13 +32,13 @@ import org.slf4j.LoggerFactory;
 public final class PinReleaseJob implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(PinReleaseJob.class);
     private static final Duration IDLE = Duration.ofMillis(500);  // the longest time until a deletion begins
-    private static final Duration PAUSE = Duration.ofMillis(5);  // between batches of small rows, for clients
+    private static final Duration PAUSE = Duration.ofMillis(5);  // between batches, so that clients do not wait
     private static final Duration SEND_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration SEND_RETRY = Duration.ofSeconds(10);
-    private static final int MAX_ATTEMPTS = 30;  // after these, a node that fails no longer delays the next releases
+    private static final int MAX_ATTEMPTS = 30;  // so that a failing node cannot hold up later releases forever
     /**
-     * No pin is released for this long after a start. By then this node knows whether it was replaced by a node with a
-     * restored directory, which may need the deleted files.
+     * How long pending releases are held back at startup. By then this node knows whether it was replaced by a node
+     * with a restored directory, which may still need the deleted files.
      */
     private static final Duration STARTUP_GRACE = Duration.ofMinutes(1);
     private static final Duration PURGE_INTERVAL = Duration.ofHours(1);
@@ -59,15 +59,15 @@ public final class PinReleaseJob implements Job {
     private Instant purgedAt = Instant.MIN;
     private Instant slotsCheckedAt = Instant.MIN;
     private Instant sendAgainAt = Instant.MIN;
-    private int failures;  // in a row, of sending the same releases
+    private int failures;  // consecutive failures to send the current batch
 
     /**
      * {@code onDeleted} gets the ids of deleted chunks. If {@code isFull} is true, few slots are free, and pins are
      * released before their restore window ends. {@code executor} runs calls to peers.
      */
     public PinReleaseJob(Releases releases, ClusterView network, ReplicaStores peers,
-            Consumer<Collection<ChunkId>> onDeleted,
-            BooleanSupplier isFull, InstantSource clock, InstantSource runningTime, Executor executor) {
+            Consumer<Collection<ChunkId>> onDeleted, BooleanSupplier isFull, InstantSource clock,
+            InstantSource runningTime, Executor executor) {
         this.network = network;
         this.peers = peers;
         this.releases = releases;
@@ -78,16 +78,15 @@ public final class PinReleaseJob implements Job {
         this.executor = executor;
     }
 
-    /** Deletes the chunks of pins that other nodes have released: {@link ReplicaStore#release}. */
+    /** Records releases by other nodes; a later step deletes the chunks. See {@link ReplicaStore#release}. */
     public void applyReleases(Collection<UUID> pins) {
         releases.add(pins, clock.instant());
     }
 
-    /** Returns those of these pins that this node has released: {@link ReplicaStore#released}. */
+    /** Returns which of these pins this node has released. See {@link ReplicaStore#released}. */
     public Set<UUID> released(Collection<UUID> pins) {
         return releases.released(pins.stream().filter(pin -> PinId.isOwnedBy(pin, network.self())).toList(),
-                clock.instant(),
-                runningTime.instant());
+                clock.instant(), runningTime.instant());
     }
 
     @Override
@@ -126,7 +125,7 @@ public final class PinReleaseJob implements Job {
         return hasMore ? PAUSE : IDLE;
     }
 
-    /** Deletes one batch of chunks for each of some released pins; returns whether there is more to do now. */
+    /** Deletes one batch of chunks for each of the next due pins; returns whether there is more to do now. */
     private boolean free(Instant now) {
         List<UUID> due = releases.due(now, PINS_PER_STEP);
         boolean hasMore = due.size() == PINS_PER_STEP;

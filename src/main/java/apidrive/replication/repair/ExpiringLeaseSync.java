@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends leases that were renewed on this node shortly before their end to the other nodes with copies. A retrieval
- * renews the lease of one copy. The other copies would expire before {@link SyncJob} compares the leases.
+ * Pushes last-minute lease renewals to the other replicas. A retrieval renews only one copy's lease, so without this
+ * the other copies could expire before {@link SyncJob} compares leases.
  */
 final class ExpiringLeaseSync {
     private static final Logger LOG = LoggerFactory.getLogger(ExpiringLeaseSync.class);
@@ -36,8 +36,8 @@ final class ExpiringLeaseSync {
     }
 
     /**
-     * Sends as many leases as fit into one call. If a node fails, it gets them next time; if it does not answer at
-     * all, it gets them from other nodes later.
+     * Sends as many leases as fit into one call. Failed calls are retried next time. Unreachable nodes are skipped,
+     * and get the leases from a later sync.
      */
     void send(Instant now) {
         List<ChunkId> ids = local.pollLateRenewals(ReplicaStore.MAX_IDS);

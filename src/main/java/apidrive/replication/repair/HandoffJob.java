@@ -31,10 +31,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles chunks on this node that belong on other nodes: it stored them because another node did not answer, or their
- * partition moved, or this node is draining. It records missing copies in the heal queue. When all nodes that
- * should have a chunk have confirmed it, with a lease that is as long, this node deletes its copy. A draining node
- * deletes nothing: it is switched off afterwards. One step is one page.
+ * Hands off local chunks that belong on other nodes. A chunk is misplaced if this node stored it as a fallback, if its
+ * partition has moved, or if this node is draining. The job adds missing copies to the heal queue, and deletes the
+ * local copy once every replica has confirmed the chunk with a lease at least as long. A draining node deletes
+ * nothing, because it is about to be switched off. Each step handles one page.
  */
 public final class HandoffJob implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(HandoffJob.class);
@@ -48,8 +48,7 @@ public final class HandoffJob implements Job {
      * The progress of a drain.
      *
      * @param left   number of chunks that some node had not confirmed at the last check
-     * @param isDone whether a complete check, begun while draining, found none left, so that the node may be switched
-     *               off
+     * @param isDone whether a full pass that began during the drain found none left, so the node may be switched off
      */
     public record Drain(long left, boolean isDone) {
     }
@@ -87,7 +86,7 @@ public final class HandoffJob implements Job {
         return "Sends chunks to the servers that should have them, and deletes them here once all have a copy";
     }
 
-    /** Returns the progress of the drain; if there is none, no chunks are left and it is not done. */
+    /** Returns the progress of the drain, or {@code Drain(0, false)} if the node is not draining. */
     public Drain drain() {
         return drain;
     }
@@ -167,14 +166,14 @@ public final class HandoffJob implements Job {
         for (InventoryEntry entry : misplaced) {
             int replicas = placement.replicas(entry.id(), entry.copies()).size();
             boolean isConfirmedByAll = replicas > 0 && confirmed.getOrDefault(entry.id(), 0) == replicas;
-            // Unreachable nodes may have the other copies.
+            // The placement may have too few replicas only because other nodes are unreachable.
             boolean isSafe = isConfirmedByAll && replicas >= Math.min(entry.copies(), network.size());
             unconfirmed += isSafe ? 0 : 1;
             if (isSafe && replicas == entry.copies() && !network.isDraining()) {
                 released.add(entry);
             }
         }
-        // otherwise this node may have to keep them by now
+        // If the placement has changed, this node may have become a replica of these chunks.
         if (!released.isEmpty() && placement == network.placement()) {
             local.release(released);  // except chunks that a client stored again meanwhile
             LOG.debug("copies released count={}", released.size());
@@ -182,7 +181,8 @@ public final class HandoffJob implements Job {
     }
 
     /**
-     * Returns the chunks that the node has with all leases and pins that they have here; empty if it does not answer.
+     * Brings the replica's leases and pins up to date, and returns the chunks that it now holds in full; empty if it
+     * does not answer.
      */
     private Optional<Set<ChunkId>> confirmedBy(NodeId replica, Collection<InventoryEntry> chunks, Instant now) {
         if (!network.isReachable(replica)) {

@@ -56,13 +56,13 @@ import org.slf4j.LoggerFactory;
 public final class HealJob implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(HealJob.class);
     private static final int MAX_BATCH = 4 * ReplicaStore.MAX_CHUNKS;  // chunks of a batch: 16 MiB of heap
-    private static final int BATCHES_PER_SECOND = 4;  // at most: a client may have to wait for one batch
+    private static final int BATCHES_PER_SECOND = 4;  // keeps batches small, because a client may wait behind one
     private static final Duration IDLE = Duration.ofSeconds(1);
     private static final Duration CLAIM = Duration.ofMinutes(2);  // longer than a call to a peer may take
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
     private static final Duration MAX_PAUSE = Duration.ofMinutes(10);
     private static final int DOUBLINGS = 9;
-    // a lease that is longer by less is not sent
+    // smaller differences between leases are ignored
     private static final Duration LEASE_TOLERANCE = Duration.ofMinutes(1);
 
     /**
@@ -125,8 +125,8 @@ public final class HealJob implements Job {
     }
 
     /**
-     * Whether another node has refused a copy since the last call because its object is deleted. This node has then
-     * missed the release, and such chunks would prevent a drain from ending.
+     * Whether, since the last call, a peer has refused a copy because its object is deleted. If so, this node has
+     * missed a release, and the affected chunks would keep a drain from finishing.
      */
     public boolean pollMissedRelease() {
         return hasMissedRelease.getAndSet(false);
@@ -147,11 +147,11 @@ public final class HealJob implements Job {
         List<HealQueue.Task> tasks = queue.claim(now, batch, CLAIM);
         Map<NodeId, List<HealQueue.Task>> byNode = new LinkedHashMap<>();
         tasks.forEach(task -> byNode.computeIfAbsent(task.hint().node(), node -> new ArrayList<>()).add(task));
-        byNode.forEach((node, some) -> {
+        byNode.forEach((node, nodeTasks) -> {
             if (node.equals(network.self())) {
-                pull(some, now);
+                pull(nodeTasks, now);
             } else {
-                push(node, some, now);
+                push(node, nodeTasks, now);
             }
         });
         return tasks.size() < batch ? IDLE : Duration.ZERO;
@@ -175,7 +175,7 @@ public final class HealJob implements Job {
             }
         }
         Map<HealQueue.Task, PendingCopy> pending = new LinkedHashMap<>();
-        bySource.forEach((source, some) -> LocalReplicaStore.batches(some, ReplicaStore.MAX_CHUNKS)
+        bySource.forEach((source, nodeTasks) -> LocalReplicaStore.batches(nodeTasks, ReplicaStore.MAX_CHUNKS)
                 .forEach(group -> attempt(group, now, () -> pending.putAll(pull(source, group, now)))));
         List<HealQueue.Task> settled = new ArrayList<>();
         pending.forEach((task, copy) -> attempt(List.of(task), now, () -> {
@@ -208,7 +208,7 @@ public final class HealJob implements Job {
         return pending;
     }
 
-    /** Gets all pins of a chunk that has more than a replica carries. */
+    /** Fetches all pins of a chunk that may have more than {@link Replica#MAX_PINS}. */
     private void pullPins(ReplicaStore source, ChunkId id) {
         Set<UUID> page = source.pins(id, PinSender.FIRST);
         while (!page.isEmpty()) {
@@ -239,7 +239,7 @@ public final class HealJob implements Job {
         List<HealQueue.Task> needed = new ArrayList<>();
         for (HealQueue.Task task : tasks) {
             if (placement.rank(placement.partition(task.hint().chunk()), node) < 0) {
-                complete(List.of(task));  // it should not have the chunk any more; its successor fetches it
+                complete(List.of(task));  // the node is no longer a replica; its replacement fetches the chunk
             } else {
                 needed.add(task);
             }
@@ -259,14 +259,13 @@ public final class HealJob implements Job {
         ReplicaStore replicaStore = peers.replicaStore(node);
         Map<ChunkId, LeaseInfo> remote = new HashMap<>();
         replicaStore.leases(chunks(tasks)).forEach(entry -> remote.put(entry.id(), entry));
-        Set<ChunkId> incomplete = remote.isEmpty() ? Set.of()
-                : pins.update(replicaStore, local.inventory().find(remote.keySet(), now), remote, LEASE_TOLERANCE,
-                        now);
+        Set<ChunkId> incomplete = remote.isEmpty() ? Set.of() : pins.update(replicaStore,
+                local.inventory().find(remote.keySet(), now), remote, LEASE_TOLERANCE, now);
         List<ChunkId> lacking = chunks(tasks).stream().filter(id -> !remote.containsKey(id)).toList();
-        Map<ChunkId, Replica> replicas = LocalReplicaStore.withPins(LocalReplicaStore.read(lacking, local, now),
-                local);
+        Map<ChunkId, Replica> replicas =
+                LocalReplicaStore.withPins(LocalReplicaStore.read(lacking, local, now), local);
         List<HealQueue.Task> sent = tasks.stream().filter(task -> replicas.containsKey(task.hint().chunk())).toList();
-        // there already, or gone here
+        // There is nothing to send if the peer already has the chunk, or this node no longer does.
         complete(tasks.stream().filter(task -> !replicas.containsKey(task.hint().chunk())
                 && !incomplete.contains(task.hint().chunk())).toList());
         if (!sent.isEmpty()) {
@@ -310,7 +309,7 @@ public final class HealJob implements Job {
         }
     }
 
-    /** Returns the node to fetch from: another one in each attempt. */
+    /** Returns the node to fetch from; successive attempts rotate through the candidates. */
     private Optional<NodeId> source(HealQueue.Task task) {
         List<NodeId> candidates = candidates(task).stream().filter(network::isReachable).toList();
         return candidates.isEmpty() ? Optional.empty()

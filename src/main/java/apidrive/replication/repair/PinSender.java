@@ -19,10 +19,10 @@ import apidrive.wire.ChunkId;
 
 /** Sends the leases and pins of chunks to a peer that has the chunks as well. */
 public final class PinSender {
-    /** Below all pins. */
+    /** Sorts before every pin, so paging starts here. */
     public static final UUID FIRST = new UUID(0, 0);
     private static final int CHUNKS = 64;
-    private static final int PINS = ReplicaStore.MAX_IDS / CHUNKS;  // of each chunk in one call
+    private static final int PINS = ReplicaStore.MAX_IDS / CHUNKS;  // per chunk and call
 
     private final LocalChunks local;
 
@@ -31,27 +31,24 @@ public final class PinSender {
     }
 
     /**
-     * Sends longer leases, higher numbers of copies, and pins of chunks to a peer that has the chunks, too. Returns
-     * the chunks that still lack pins there. A lease that is longer by at most {@code tolerance} is not sent. Throws
-     * ProblemException.
+     * Brings a peer's leases, copy counts and pins up to date for the chunks that both nodes have. Returns the chunks
+     * that still lack pins there. Ignores lease differences of up to {@code tolerance}. Throws ProblemException.
      */
     Set<ChunkId> update(ReplicaStore replicaStore, Collection<InventoryEntry> chunks, Map<ChunkId, LeaseInfo> remote,
-            Duration tolerance,
-            Instant now) {
+            Duration tolerance, Instant now) {
         List<LeaseInfo> both = chunks.stream().filter(entry -> remote.containsKey(entry.id()))
                 .map(entry -> LeaseInfo.of(entry, now)).toList();
-        List<LeaseInfo> more = both.stream().filter(mine -> mine.exceeds(remote.get(mine.id()), tolerance)).toList();
-        if (!more.isEmpty()) {
-            replicaStore.renew(more);
+        List<LeaseInfo> ahead = both.stream().filter(mine -> mine.exceeds(remote.get(mine.id()), tolerance)).toList();
+        if (!ahead.isEmpty()) {
+            replicaStore.renew(ahead);
         }
         Set<ChunkId> incomplete = both.stream().filter(mine -> mine.hasOtherPins(remote.get(mine.id())))
-                .map(LeaseInfo::id)
-                .collect(Collectors.toSet());
+                .map(LeaseInfo::id).collect(Collectors.toSet());
         incomplete.removeAll(send(replicaStore, incomplete));
         return incomplete;
     }
 
-    /** Returns the chunks that the peer has with all pins that are not released. Throws ProblemException. */
+    /** Sends the pins; returns the chunks that now have all unreleased pins on the peer. Throws ProblemException. */
     Set<ChunkId> send(ReplicaStore replicaStore, Collection<ChunkId> ids) {
         Set<ChunkId> complete = new HashSet<>(ids);
         for (List<ChunkId> batch : LocalReplicaStore.batches(ids, CHUNKS)) {
@@ -66,7 +63,7 @@ public final class PinSender {
         return complete;
     }
 
-    /** Sends the pins of a chunk after these; returns whether the peer still has the chunk. */
+    /** Sends the pins that follow {@code sent}; returns whether the peer still has the chunk. */
     private boolean sendRest(ReplicaStore replicaStore, ChunkId id, Set<UUID> sent) {
         Set<UUID> page = sent;
         while (page.size() == PINS) {
@@ -82,7 +79,7 @@ public final class PinSender {
         return true;
     }
 
-    /** The last of pins that are ascending in the order of PostgreSQL, which is not that of Java. */
+    /** Returns the last pin in iteration order. Comparing would not work: Java sorts UUIDs unlike PostgreSQL. */
     static UUID last(Set<UUID> pins) {
         return List.copyOf(pins).get(pins.size() - 1);
     }

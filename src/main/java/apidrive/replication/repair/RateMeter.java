@@ -3,7 +3,7 @@ package apidrive.replication.repair;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Measures how often something happens per second. Events of a minute ago count a third of new ones. */
+/** An exponentially weighted average of events per second. An event's weight falls to about a third in a minute. */
 final class RateMeter {
     private static final double MINUTE = 60;
 

@@ -28,12 +28,11 @@ public final class RepairJobs {
     private Instant countedAt;
 
     /**
-     * {@code bytesPerSecond} limits what healing and scrub move together while clients do not wait; {@code
-     * latencyMillis} returns the current latency of clients, NaN if there are none.
+     * {@code bytesPerSecond} is the combined rate limit of heal and scrub while client latency is normal.
+     * {@code latencyMillis} returns the current client latency, or NaN if there are no clients.
      */
     public RepairJobs(ClusterView network, ReplicaStores peers, LocalChunks local, HealQueue queue, Lease lease,
-            ScrubJob.Reader reader,
-            ScrubJob.Cursor cursor, double bytesPerSecond, DoubleSupplier latencyMillis) {
+            ScrubJob.Reader reader, ScrubJob.Cursor cursor, double bytesPerSecond, DoubleSupplier latencyMillis) {
         this.queue = queue;
         this.throttle = new Throttle(bytesPerSecond, latencyMillis);
         this.sync = new SyncJob(network, peers, local, queue, lease, new Random());
@@ -47,7 +46,7 @@ public final class RepairJobs {
         return List.of(sync, heal, handoff, scrub);
     }
 
-    /** Returns the size of the heal queue, which is a few seconds old because counting reads the whole queue. */
+    /** Returns the size of the heal queue, cached for a few seconds because counting scans the whole queue. */
     public synchronized HealQueue.Backlog backlog(Instant now) {
         if (backlog == null || now.isBefore(countedAt) || !now.isBefore(countedAt.plus(BACKLOG_TTL))) {
             backlog = queue.backlog(now);

@@ -27,7 +27,7 @@ public final class RepairRequests {
         this.clock = clock;
     }
 
-    /** Whether this node can make a missing copy of a chunk that {@code present} have. */
+    /** Whether this node can take part in the repair: it either needs the chunk or has it. */
     public boolean canRepair(Set<NodeId> lacking, Set<NodeId> present) {
         return lacking.contains(network.self()) || present.contains(network.self());
     }

@@ -134,8 +134,7 @@ public final class ScrubJob implements Job {
         if (!broken.isEmpty()) {
             queue.add(broken, now);
             LOG.error("The scrub found damaged chunks count={}; the view apidrive_view.chunks shows them by "
-                    + "damaged_at",
-                    broken.size());
+                    + "damaged_at", broken.size());
         }
         checked.addAndGet(ids.size());
         damaged.addAndGet(broken.size());
@@ -155,8 +154,8 @@ public final class ScrubJob implements Job {
     }
 
     /**
-     * Returns how long to wait. Ids are spread evenly, so the last id shows how far the pass is, and the time shows
-     * how far it should be.
+     * Returns how long to wait so that the pass does not get ahead of schedule. Ids are uniformly distributed, so the
+     * last id shows what fraction is done.
      */
     private Duration pace(Position reached, Instant now) {
         double fraction = (reached.after().uuid().getMostSignificantBits() >>> 1) / (double) Long.MAX_VALUE;

@@ -12,9 +12,9 @@ import apidrive.chunk.Summary;
 import apidrive.wire.IdPrefix;
 
 /**
- * Finds the partitions in which a peer may have chunks that this node should have and lacks. The first
- * {@code n} nodes in the ranking of a chunk should have its {@code n} copies. So two nodes should have the same chunks
- * among those that both should have. Chunks that only this node should have are always compared.
+ * Finds the partitions in which a peer may have chunks that are missing on this node. A chunk with {@code n} copies
+ * belongs on the first {@code n} nodes of its ranking, so checksums are compared only for chunks that belong on both
+ * nodes. A partition also differs if the peer holds chunks that belong on this node but not on the peer.
  */
 final class SummaryDiff {
     private static final int UNRANKED = Integer.MAX_VALUE;

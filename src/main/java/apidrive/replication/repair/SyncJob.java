@@ -46,18 +46,18 @@ import org.slf4j.LoggerFactory;
  */
 public final class SyncJob implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(SyncJob.class);
-    private static final Duration INTERVAL = Duration.ofMinutes(10);  // between rounds, for every PEERS peers
+    private static final Duration INTERVAL = Duration.ofMinutes(10);  // between rounds, per PEERS_PER_INTERVAL peers
     private static final int PEERS = 30;
     /** Time until a second round after a change of the placement, for chunks that were too new for the first. */
     public static final Duration SECOND_ROUND_DELAY = LocalReplicaStore.SETTLE_TIME.plusSeconds(5);
     private static final Duration IDLE = Duration.ofSeconds(1);
     /**
-     * A partition that differs is divided into 2^6 smaller ones: then few ids have to be compared, and few summaries
-     * sent.
+     * A partition that differs is split into 2^6 ranges, which balances the ids to compare against the summaries to
+     * send.
      */
     private static final int FINER_BITS = 6;
     private static final int PARTITIONS_PER_CALL = 128;  // 8,192 finer summaries, below 200 KB
-    /** Ids are compared at least this often even if the summaries are equal, because of their leases. */
+    /** Summaries do not cover leases, so ids are compared at least this often even if the summaries match. */
     private static final Duration LEASE_SYNC_INTERVAL = Duration.ofDays(2);
 
     private final ClusterView network;
@@ -72,7 +72,7 @@ public final class SyncJob implements Job {
     private final Deque<NodeId> remainingPeers = new ArrayDeque<>();
     private final Map<NodeId, Comparison> comparisons = new HashMap<>();
     private Placement placement;
-    private volatile Placement settled;  // of the last round that ended
+    private volatile Placement settled;  // the placement used by the last completed round
     private List<Summary> localSummaries = List.of();
     private Instant due = Instant.MIN;
     private long round;
@@ -126,7 +126,7 @@ public final class SyncJob implements Job {
         return settled == network.placement();
     }
 
-    /** Returns the result of the last comparison with each peer that answered then or does now. */
+    /** Returns the latest comparison with each peer that was reachable when the most recent round began. */
     public synchronized Map<NodeId, Comparison> comparisons() {
         return Map.copyOf(comparisons);
     }
@@ -193,24 +193,24 @@ public final class SyncJob implements Job {
         }
         List<Summary> remoteSummaries = replicaStore.summaries(List.of(IdPrefix.ALL), bits);
         List<IdPrefix> different = difference(localSummaries, remoteSummaries, peer);
-        Set<IdPrefix> filled = new HashSet<>();
-        localSummaries.forEach(summary -> filled.add(summary.prefix()));
-        Set<IdPrefix> listed = new TreeSet<>();
-        List<IdPrefix> narrowed = new ArrayList<>();
+        Set<IdPrefix> nonEmpty = new HashSet<>();
+        localSummaries.forEach(summary -> nonEmpty.add(summary.prefix()));
+        Set<IdPrefix> toList = new TreeSet<>();
+        List<IdPrefix> toSplit = new ArrayList<>();
         for (IdPrefix prefix : different) {
-            if (filled.contains(prefix) && !isLeaseTurn(prefix)) {
-                narrowed.add(prefix);
+            if (nonEmpty.contains(prefix) && !isLeaseTurn(prefix)) {
+                toSplit.add(prefix);
             } else {
-                listed.add(prefix);
+                toList.add(prefix);
             }
         }
-        for (IdPrefix prefix : filled) {
+        for (IdPrefix prefix : nonEmpty) {
             if (isLeaseTurn(prefix) && placement.rank(prefix, peer) >= 0) {
-                listed.add(prefix);
+                toList.add(prefix);
             }
         }
-        compareIds(replicaStore, peer, listed, now);
-        for (List<IdPrefix> partitions : LocalReplicaStore.batches(narrowed, PARTITIONS_PER_CALL)) {
+        compareIds(replicaStore, peer, toList, now);
+        for (List<IdPrefix> partitions : LocalReplicaStore.batches(toSplit, PARTITIONS_PER_CALL)) {
             Instant settled = now.minus(LocalReplicaStore.SETTLE_TIME);
             compareIds(replicaStore, peer, difference(inventory.summaries(partitions, bits + FINER_BITS, now, settled),
                     replicaStore.summaries(partitions, bits + FINER_BITS), peer), now);
@@ -229,7 +229,7 @@ public final class SyncJob implements Job {
         return partition.value() % roundsOfLeases == round % roundsOfLeases;
     }
 
-    /** Compares ids and leases within these prefixes of one length, a page at a time. */
+    /** Compares ids and leases under these prefixes of equal length, a page at a time. */
     private void compareIds(ReplicaStore replicaStore, NodeId peer, Collection<IdPrefix> within, Instant now) {
         if (within.isEmpty()) {
             return;
@@ -296,7 +296,7 @@ public final class SyncJob implements Job {
 
     /** Returns the position of the node in the ranking of the partition that contains {@code prefix}. */
     private int rank(IdPrefix prefix, NodeId node) {
-        return placement.rank(new IdPrefix(placement.bits(), prefix.value() >> prefix.bits() - placement.bits()),
-                node);
+        IdPrefix partition = new IdPrefix(placement.bits(), prefix.value() >> prefix.bits() - placement.bits());
+        return placement.rank(partition, node);
     }
 }

@@ -15,10 +15,10 @@ public interface ClusterView {
     /** Returns the placement of chunks; the same object as long as it does not change. */
     Placement placement();
 
-    /** Whether the node seems to answer: it is neither dead nor has it left. True for this node. */
+    /** Whether the node is believed to be up: it is not dead and has not left. True for this node. */
     boolean isReachable(NodeId node);
 
-    /** Returns the other nodes that seem to answer, in no order. */
+    /** Returns the other nodes that are believed to be up, in no particular order. */
     Collection<NodeId> reachable();
 
     /** Returns the other nodes that do not answer but may come back, in no order. */
@@ -42,6 +42,6 @@ public interface ClusterView {
     /** Whether the network is closed: its nodes share a key and trust each other. */
     boolean isClosed();
 
-    /** Whether another database with this node's key is in use instead, such as a restored directory. */
+    /** Whether another database with this node's key, such as a restored directory, has taken over from this one. */
     boolean isReplaced();
 }

@@ -14,7 +14,7 @@ import apidrive.wire.NodeId;
  * others by sync and scrub. Thread-safe; several processes on one database take different tasks.
  */
 public interface HealQueue {
-    /** Tasks with more sources than this are not ordered by their number. */
+    /** When tasks are prioritized by their number of sources, that number is capped at this value. */
     int MAX_SOURCES = 8;
     /** Longest error that is stored, in characters. */
     int MAX_ERROR = 200;
@@ -36,7 +36,7 @@ public interface HealQueue {
      *
      * @param chunks  number of chunks that lack copies
      * @param hints   number of missing copies
-     * @param failing number of these that an attempt failed to make
+     * @param failing number of missing copies with at least one failed attempt
      * @param oldest  age of the oldest one; zero if there is none
      */
     record Backlog(long chunks, long hints, long failing, Duration oldest) {
@@ -52,16 +52,16 @@ public interface HealQueue {
      */
     List<Task> claim(Instant now, int limit, Duration claim);
 
-    /** Removes copies that were made or are not needed any more. */
+    /** Removes the hints for copies that now exist or are no longer needed. */
     void remove(Collection<Hint> hints);
 
     /**
-     * Records that these copies could not be made. They are due again at {@code dueAt}. {@code error} is cut at {@link
-     * #MAX_ERROR} characters.
+     * Records that these copies could not be made, and makes them due again at {@code dueAt}. {@code error} is
+     * truncated to {@link #MAX_ERROR} characters.
      */
     void retryLater(Collection<Hint> hints, String error, Instant dueAt);
 
-    /** Sets later due times to {@code latest}, because the clock was set back. */
+    /** Caps all due times at {@code latest}; needed after the clock was set back. */
     void expedite(Instant latest);
 
     Backlog backlog(Instant now);

@@ -9,9 +9,9 @@ import apidrive.wire.ChunkId;
 /**
  * The lease, copies and pins of a chunk, as a node reports them to its peers.
  *
- * @param copies copies that the network should have
- * @param remaining   remaining time of its lease; zero if it has none
- * @param pins   checksum of its pins; see {@link InventoryEntry#pins}
+ * @param copies    copies that the network should have
+ * @param remaining remaining time of its lease; zero if it has none
+ * @param pins      checksum of its pins; see {@link InventoryEntry#pins}
  */
 public record LeaseInfo(ChunkId id, int copies, Duration remaining, long pins) {
     /** A chunk without pins. */
@@ -31,7 +31,7 @@ public record LeaseInfo(ChunkId id, int copies, Duration remaining, long pins) {
         return copies > other.copies() || remaining.compareTo(other.remaining().plus(tolerance)) > 0;
     }
 
-    /** Whether the pins differ. */
+    /** Whether this copy has pins, and they differ from those of {@code other}. */
     public boolean hasOtherPins(LeaseInfo other) {
         return pins != 0 && pins != other.pins();
     }

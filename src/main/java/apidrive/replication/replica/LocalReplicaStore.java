@@ -32,7 +32,7 @@ import apidrive.wire.IdPrefix;
 
 /** Serves the chunks of this node to its peers. Times are sent as durations, because clocks differ. */
 public final class LocalReplicaStore implements ReplicaStore {
-    /** Copies of newer chunks may still be on their way to other nodes, so summaries leave these chunks out. */
+    /** Summaries omit chunks younger than this, because their other copies may still be in flight. */
     public static final Duration SETTLE_TIME = Duration.ofSeconds(10);
 
     private final LocalChunks local;
@@ -43,8 +43,7 @@ public final class LocalReplicaStore implements ReplicaStore {
     private final PinReleaseJob releases;
 
     public LocalReplicaStore(LocalChunks local, ClusterView network, HealQueue queue, PinReleaseJob releases,
-            Lease lease,
-            InstantSource clock) {
+            Lease lease, InstantSource clock) {
         this.local = local;
         this.queue = queue;
         this.releases = releases;
@@ -55,7 +54,7 @@ public final class LocalReplicaStore implements ReplicaStore {
 
     @Override
     public List<Optional<Problem>> store(List<Replica> replicas) {
-        if (!network.acceptsChunks()) {  // some nodes do not know this yet; they send to others
+        if (!network.acceptsChunks()) {  // the sender's view is stale; the refusal makes it try another node
             return replicas.stream().map(replica -> Optional.of(Problem.NO_FREE_SLOT)).toList();
         }
         Instant now = clock.instant();
@@ -76,8 +75,8 @@ public final class LocalReplicaStore implements ReplicaStore {
                 .filter(replica -> !replica.remaining().isZero() && replica.remaining().compareTo(below) < 0).toList();
         if (!due.isEmpty()) {
             local.merge(due.stream()
-                    .map(replica -> new InventoryEntry(replica.chunk().id(), replica.copies(),
-                            term.until())).toList());
+                    .map(replica -> new InventoryEntry(replica.chunk().id(), replica.copies(), term.until()))
+                    .toList());
             local.addLateRenewals(due.stream().filter(replica -> lease.isLate(replica.remaining()))
                     .map(replica -> replica.chunk().id()).toList());
             due.forEach(replica -> found.put(replica.chunk().id(),
@@ -86,7 +85,7 @@ public final class LocalReplicaStore implements ReplicaStore {
         return found;
     }
 
-    /** Returns the undamaged ones of these chunks that this node has, without their pins. */
+    /** Reads local chunks without their pins. Omits missing and damaged ones. */
     public static Map<ChunkId, Replica> read(Collection<ChunkId> ids, LocalChunks local, Instant now) {
         Map<ChunkId, Replica> found = new HashMap<>();
         batches(ids, ChunkStore.MAX_GET).forEach(batch -> local.copies(batch).forEach((id, read) -> {
@@ -100,7 +99,7 @@ public final class LocalReplicaStore implements ReplicaStore {
         return found;
     }
 
-    /** Adds the pins that the chunks have here, and the objects whose roots they are. */
+    /** Attaches the local pins to each chunk, and the object's metadata to each root. */
     public static Map<ChunkId, Replica> withPins(Map<ChunkId, Replica> found, LocalChunks local) {
         Map<ChunkId, StoredObject> objects = local.inventory().objects(found.keySet());
         local.inventory().pins(found.keySet(), PinSender.FIRST, Replica.MAX_PINS).forEach((id, pins) -> found
@@ -138,8 +137,8 @@ public final class LocalReplicaStore implements ReplicaStore {
     public void renew(List<LeaseInfo> leases) {
         Instant now = clock.instant();
         local.merge(leases.stream()
-                .map(remote -> new InventoryEntry(remote.id(), remote.copies(),
-                        lease.end(now, remote.remaining()))).toList());
+                .map(remote -> new InventoryEntry(remote.id(), remote.copies(), lease.end(now, remote.remaining())))
+                .toList());
     }
 
     @Override
@@ -175,7 +174,7 @@ public final class LocalReplicaStore implements ReplicaStore {
         return releases.released(pins);
     }
 
-    /** Ignores copies of this node, which finds out itself what it lacks. */
+    /** Ignores acknowledgements of this node's own copies: it checks those itself. */
     @Override
     public void acknowledgeHints(List<HintAck> copies) {
         queue.remove(copies.stream().filter(copy -> !copy.node().equals(network.self()))

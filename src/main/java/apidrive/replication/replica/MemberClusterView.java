@@ -25,13 +25,13 @@ import apidrive.wire.NodeId;
  * table changes.
  */
 public final class MemberClusterView implements ClusterView {
-    /** Values computed from one revision of the table, and the URLs that were requested since. */
+    /** Values computed from one revision of the table, plus a cache of URL lookups. */
     private record View(long version, long revision, long createdNanos, Placement placement, Set<NodeId> reachable,
-            Set<NodeId> unreachable, int size,
-            Map<NodeId, Optional<URI>> urls) {
-        private View(long version, long revision, Placement placement, Set<NodeId> reachable, Set<NodeId> away,
+            Set<NodeId> unreachable, int size, Map<NodeId, Optional<URI>> urls) {
+        private View(long version, long revision, Placement placement, Set<NodeId> reachable, Set<NodeId> unreachable,
                 int size) {
-            this(version, revision, System.nanoTime(), placement, reachable, away, size, new ConcurrentHashMap<>());
+            this(version, revision, System.nanoTime(), placement, reachable, unreachable, size,
+                    new ConcurrentHashMap<>());
         }
 
         /**
@@ -107,7 +107,7 @@ public final class MemberClusterView implements ClusterView {
 
     @Override
     public double load(NodeId node) {
-        return members.find(node).flatMap(Member::loadReport).map(vitals -> (double) vitals.load()).orElse(0.0);
+        return members.find(node).flatMap(Member::loadReport).map(report -> (double) report.load()).orElse(0.0);
     }
 
     @Override
@@ -130,12 +130,12 @@ public final class MemberClusterView implements ClusterView {
         return isReplaced.getAsBoolean();
     }
 
-    /** Returns the time until other servers replace the first dead one; empty if none is waiting for this. */
+    /** Returns the time until the next dead server is replaced; empty if none is awaiting replacement. */
     public Optional<Duration> untilRepair() {
         return members.untilReplaced();
     }
 
-    /** Returns how many chunks with too few copies the other servers that answer have counted. */
+    /** Returns the number of under-replicated chunks reported by the other reachable servers. */
     public double lackingElsewhere() {
         return members.lacking();
     }
@@ -179,8 +179,8 @@ public final class MemberClusterView implements ClusterView {
             }
             page = members.page(page.get(page.size() - 1).id(), MemberTable.MAX_PAGE);
         }
-        view = new View(version, revision, view.version() == version ? view.placement()
-                : Placement.of(partitionBits, servers),
+        view = new View(version, revision,
+                view.version() == version ? view.placement() : Placement.of(partitionBits, servers),
                 Set.copyOf(reachable), Set.copyOf(unreachable), Math.max(1, counted));
         return view;
     }

@@ -25,8 +25,8 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.NodeId;
 
 /**
- * The rows of {@code heal}. Stores write rows there, too ({@code apidrive.chunk}). A statement locks rows first, and
- * then updates them by their physical position (ctid): with a join, PostgreSQL may read the whole queue for each row.
+ * The heal queue, stored in the {@code heal} table, to which {@code apidrive.chunk} also writes hints. Rows are locked
+ * first and then updated by ctid, because with a join PostgreSQL might scan the whole queue for each row.
  */
 public final class PostgresHealQueue implements HealQueue {
     private static final String ADD = """

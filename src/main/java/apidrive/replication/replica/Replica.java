@@ -18,26 +18,25 @@ import apidrive.wire.NodeId;
 /**
  * A chunk that one node sends to another.
  *
- * @param copies  copies that the network should have, 1 to 8
- * @param remaining    remaining time of its lease; zero for none. It is a duration because clocks of nodes differ
- * @param isFresh whether a client stores it now
- * @param hints    nodes that may not get it from the sender: the receiver stores hints, and sends it to them
- * @param pins    its pins, at most {@link #MAX_PINS}; the sender sends further ones afterwards
- * @param object  the object whose root it is; empty for other chunks
+ * @param copies    copies that the network should have, 1 to 8
+ * @param remaining remaining time of its lease; zero for none. A duration, because the nodes' clocks differ
+ * @param isFresh   true for a new write from a client
+ * @param hints     nodes that the sender might fail to reach; the receiver stores hints to deliver it to them later
+ * @param pins      its pins, at most {@link #MAX_PINS}; any others follow in separate calls
+ * @param object    the object whose root it is; empty for other chunks
  */
 public record Replica(Chunk chunk, int copies, Duration remaining, boolean isFresh, Collection<NodeId> hints,
-        Set<UUID> pins,
-        Optional<StoredObject> object) {
+        Set<UUID> pins, Optional<StoredObject> object) {
     public static final int MAX_PINS = 1_024;  // 16 KiB
 
     /** A copy of a chunk that the sender has. */
-    public static Replica ofStored(Chunk chunk, int copies, Duration left) {
-        return new Replica(chunk, copies, left, false, List.of(), Set.of(), Optional.empty());
+    public static Replica ofStored(Chunk chunk, int copies, Duration remaining) {
+        return new Replica(chunk, copies, remaining, false, List.of(), Set.of(), Optional.empty());
     }
 
     /** A chunk that a client stores now, with a lease or for an object. */
-    public static Replica ofFresh(PendingWrite write, Duration left, Collection<NodeId> hints) {
-        return new Replica(write.chunk(), write.writeConcern().copies(), left, true, hints,
+    public static Replica ofFresh(PendingWrite write, Duration remaining, Collection<NodeId> hints) {
+        return new Replica(write.chunk(), write.writeConcern().copies(), remaining, true, hints,
                 write.pin().map(Set::of).orElse(Set.of()), write.object());
     }
 
@@ -46,7 +45,7 @@ public record Replica(Chunk chunk, int copies, Duration remaining, boolean isFre
         return new Replica(chunk, copies, remaining, isFresh, hints, newPins, root);
     }
 
-    /** Returns the chunk to store for a node that receives it at {@code now}. */
+    /** Converts this to a put on the node that receives it at {@code now}. */
     public Put toPut(Lease lease, Instant now) {
         return new Put(chunk, copies, isFresh, lease.end(now, remaining), hints, pins, object);
     }

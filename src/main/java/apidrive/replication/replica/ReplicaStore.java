@@ -51,8 +51,8 @@ public interface ReplicaStore {
     void acknowledgeHints(List<HintAck> copies);
 
     /**
-     * Returns those of at most {@link #MAX_CHUNKS} chunks that the node has, after verifying their bytes. If {@code
-     * forUser}, a client waits for them, and their leases are renewed.
+     * Reads and verifies at most {@link #MAX_CHUNKS} chunks, omitting those that the node lacks. If {@code forClient}
+     * is true, the read is on behalf of a client and renews their leases.
      */
     Map<ChunkId, Replica> fetch(Collection<ChunkId> ids, boolean forClient);
 
@@ -69,26 +69,27 @@ public interface ReplicaStore {
     }
 
     /**
-     * Returns those of at most {@link #MAX_IDS} chunks that the node has and should have: not expired, blocked or
-     * known to be damaged. Other nodes delete their copies because of this answer.
+     * Returns the leases of at most {@link #MAX_IDS} chunks. Omits chunks that are missing, expired, blocked or known
+     * to be damaged, and those for which the node is not a replica. Callers rely on this answer to delete their own
+     * copies.
      */
     List<LeaseInfo> leases(Collection<ChunkId> ids);
 
     /**
-     * Returns summaries of the chunks within these partitions, all of one length, by their leading {@code
-     * bits}: {@link apidrive.chunk.Inventory#summaries}.
+     * Returns summaries of the chunks under these prefixes of equal length, grouped by their leading {@code bits}. See
+     * {@link apidrive.chunk.Inventory#summaries}.
      */
     List<Summary> summaries(Collection<IdPrefix> within, int bits);
 
     /** Returns at most {@link #MAX_IDS} chunks within these partitions with ids above {@code after}, ascending. */
     List<LeaseInfo> list(Collection<IdPrefix> within, ChunkId after);
 
-    /** Extends leases to the given ends. */
+    /** Raises leases and copy counts to the given values. */
     void renew(List<LeaseInfo> leases);
 
     /**
-     * Adds pins, at most {@link #MAX_IDS} in all, to chunks of the node, except released pins. Returns those of the
-     * chunks that the node has.
+     * Adds at most {@link #MAX_IDS} pins in total to the node's chunks, skipping released pins. Returns the ids that
+     * exist on the node.
      */
     Set<ChunkId> pin(Map<ChunkId, Set<UUID>> pins);
 
@@ -103,9 +104,9 @@ public interface ReplicaStore {
     /** Returns at most {@link #MAX_IDS} entries of the node's block list with ids above {@code after}, ascending. */
     List<BlockList.Entry> blocks(ChunkId after);
 
-    /** Releases pins of the calling node, at most {@link #MAX_IDS}. This node soon deletes their chunks. */
+    /** Releases at most {@link #MAX_IDS} of the caller's pins. The called node soon deletes their chunks. */
     void release(List<UUID> pins);
 
-    /** Returns those of at most {@link #MAX_IDS} pins of the node that it has released. */
+    /** Returns which of these pins, at most {@link #MAX_IDS}, the called node owns and has released. */
     Set<UUID> released(List<UUID> pins);
 }

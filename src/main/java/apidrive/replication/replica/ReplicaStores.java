@@ -4,6 +4,6 @@ import apidrive.wire.NodeId;
 
 /** Returns the replica stores of other nodes. */
 public interface ReplicaStores {
-    /** Returns the replica store of a node. Only its methods show whether the node answers. */
+    /** Returns the replica store of a node, without checking that the node is reachable. */
     ReplicaStore replicaStore(NodeId node);
 }

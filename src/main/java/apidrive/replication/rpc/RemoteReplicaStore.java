@@ -68,8 +68,7 @@ public final class RemoteReplicaStore implements ReplicaStore {
     @Override
     public CompletableFuture<List<Optional<Problem>>> storeAsync(List<Replica> replicas) {
         return call.send(ReplicaRpc.STORE, new ReplicaEncoder().replicas(replicas).parts(),
-                replicas.size() * FRAME + FRAME)
-                .thenApply(answer -> answers(replicas.size(), answer));
+                replicas.size() * FRAME + FRAME).thenApply(answer -> answers(replicas.size(), answer));
     }
 
     @Override
@@ -86,8 +85,7 @@ public final class RemoteReplicaStore implements ReplicaStore {
     @Override
     public CompletableFuture<Map<ChunkId, Replica>> fetchAsync(Collection<ChunkId> ids, boolean forClient) {
         return call.send(ReplicaRpc.FETCH, new ReplicaEncoder().flag(forClient).ids(ids).parts(),
-                maxBytes(ids.size()))
-                .thenApply(answer -> decodeRequested(ids, answer));
+                maxBytes(ids.size())).thenApply(answer -> decodeRequested(ids, answer));
     }
 
     @Override
@@ -137,8 +135,7 @@ public final class RemoteReplicaStore implements ReplicaStore {
     @Override
     public List<BlockList.Entry> blocks(ChunkId after) {
         return new ReplicaDecoder(call.post(ReplicaRpc.BLOCKS, new ReplicaEncoder().ids(List.of(after)).parts(),
-                MAX_IDS * ENTRY + FRAME))
-                .blocks(MAX_IDS);
+                MAX_IDS * ENTRY + FRAME)).blocks(MAX_IDS);
     }
 
     @Override

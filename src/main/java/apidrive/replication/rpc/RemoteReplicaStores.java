@@ -34,7 +34,7 @@ public final class RemoteReplicaStores implements ReplicaStores {
         return new RemoteReplicaStore(new Calls(node));
     }
 
-    /** The job that sends and reads releases deletes chunks as well, so it does not wait long for one server. */
+    /** Calls about releases get a short timeout, so that one slow server does not hold up the deletion of chunks. */
     private static Duration timeout(ReplicaRpc route) {
         return route == ReplicaRpc.RELEASE || route == ReplicaRpc.RELEASED ? SHORT_TIMEOUT : TIMEOUT;
     }

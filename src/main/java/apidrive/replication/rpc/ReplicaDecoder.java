@@ -41,7 +41,7 @@ import apidrive.wire.NodeId;
  * if the body is wrong.
  */
 final class ReplicaDecoder {
-    /** The fields of an object in a body, before its root chunk. */
+    /** An object's metadata, which precedes the bytes of its root chunk in a body. */
     private record ObjectFields(long size, ObjectDigests digests, Label label) {
     }
 

@@ -29,9 +29,9 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.IdPrefix;
 
 /**
- * Writes the body of a call between nodes, or of its answer. It begins with a version byte. Counts and prefixes are
- * variable-length integers with seven bits in each byte, the lowest first; other numbers are big-endian. {@link
- * ReplicaDecoder} reads it.
+ * Encodes the body of a request or response between nodes. A body begins with a version byte. Counts and prefixes are
+ * varints (seven bits per byte, least significant first); fixed-width numbers are big-endian. {@link ReplicaDecoder}
+ * reads it.
  */
 final class ReplicaEncoder {
     static final int VERSION = 1;
@@ -40,7 +40,7 @@ final class ReplicaEncoder {
     private static final int SMALL = 1_024;  // bytes: chunks of this size and more are sent without copying them
 
     private final List<ByteBuffer> parts = new ArrayList<>();
-    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream(SMALL);  // after the last part
+    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream(SMALL);  // not yet added to parts
     private final DataOutputStream out = new DataOutputStream(bytes);
 
     ReplicaEncoder() {

@@ -96,7 +96,7 @@ public enum ReplicaRpc {
         this.call = call;
     }
 
-    /** Returns the path below the context. */
+    /** Returns the path relative to the servlet context. */
     public String path() {
         return "/api/peer/" + name().toLowerCase(Locale.ROOT);
     }
@@ -106,12 +106,15 @@ public enum ReplicaRpc {
         return new PeerRoute.Of(path(), maxBytes, true, (sender, body) -> answer(replicaStore, sender, body));
     }
 
-    /** Returns the answer of {@code replicaStore} to the body. Throws MALFORMED, and what the replica store throws. */
+    /**
+     * Decodes a request, runs it on {@code replicaStore} and encodes the answer. Throws MALFORMED for a bad body, and
+     * passes on the store's exceptions.
+     */
     public List<ByteBuffer> answer(ReplicaStore replicaStore, NodeId sender, byte[] body) {
         ReplicaDecoder reader = new ReplicaDecoder(body, Optional.of(sender));
-        Function<ReplicaStore, ReplicaEncoder> read = call.apply(reader);
+        Function<ReplicaStore, ReplicaEncoder> request = call.apply(reader);
         reader.requireEnd();
-        return read.apply(replicaStore).parts();
+        return request.apply(replicaStore).parts();
     }
 
     private static Function<ReplicaStore, ReplicaEncoder> withEmptyAnswer(Consumer<ReplicaStore> call) {

@@ -20,12 +20,12 @@ import apidrive.sql.Sql;
 import apidrive.wire.IdPrefix;
 import apidrive.wire.NodeId;
 
-/** Reads which chunks this node has, and which chunks are known to lack copies, grouped by equal properties. */
+/** Counts local chunks and chunks in the heal queue, grouped by partition and replication state. */
 public final class ChunkCounts {
     /**
-     * Each table is read once: PostgreSQL would write a table that is named twice to a temporary file. The arrays may
-     * have nodes and sources several times, because sorting them costs more than it saves. A copy that another node
-     * has lacked only for seconds does not count as missing: after each store, the last copy is still on its way.
+     * Each CTE is referenced only once, because PostgreSQL would otherwise materialize it in a temporary file. The
+     * arrays may contain duplicates, because sorting them costs more than it saves. Hints for peers are ignored for
+     * their first few seconds: right after a write, the last copy is still in flight.
      */
     private static final String KNOWN = """
             WITH needed AS (
@@ -40,14 +40,14 @@ public final class ChunkCounts {
               FROM needed FULL JOIN kept USING (id)
              WHERE nodes IS NOT NULL OR is_pinned OR leased_until > ?
              GROUP BY 1, 2, 3, 4""";
-    private static final int PAGE = 1_000;  // groups in memory: there may be as many as chunks
+    private static final int PAGE = 1_000;  // fetch size: there may be as many groups as chunks
     /** The leading 20 bits of an id, to be shifted right to the number of its partition. */
     private static final String PARTITION =
-            "((get_byte(uuid_send(id), 0) << 12) | (get_byte(uuid_send(id), 1) << 4) | (get_byte(uuid_send(id), 2) >> "
-                    + "4)) >> ";
+            "((get_byte(uuid_send(id), 0) << 12) | (get_byte(uuid_send(id), 1) << 4) | "
+                    + "(get_byte(uuid_send(id), 2) >> 4)) >> ";
 
     /**
-     * Chunks with equal properties. Several groups may have the same properties.
+     * Chunks with the same partition and replication state. Such chunks may be spread over several groups.
      *
      * @param nodes   nodes that lack a copy
      * @param sources other nodes known to have one
@@ -68,8 +68,8 @@ public final class ChunkCounts {
     }
 
     /**
-     * Passes all groups to a listener, in partitions of {@code bits} bits. If the transaction is repeated, it gets a
-     * new listener. Reads the whole queue and all rows of chunks once.
+     * Passes every group to a listener, and returns that listener. The leading {@code bits} of an id select its
+     * partition. Each retry of the transaction uses a new listener. Scans the heal queue and the chunk table once.
      */
     public <T extends Consumer<Group>> T scan(int bits, Instant now, Supplier<T> listener) {
         return database.inTransaction(connection -> {

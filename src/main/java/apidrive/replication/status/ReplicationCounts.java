@@ -13,7 +13,7 @@ import apidrive.wire.IdPrefix;
 import apidrive.wire.NodeId;
 
 /**
- * Counts the known copies of chunks on servers that answer, group by group. Its memory depends only on the numbers of
+ * Adds up the known copies of chunks on reachable servers, group by group. Memory use depends only on the number of
  * partitions and servers.
  */
 final class ReplicationCounts implements Consumer<ChunkCounts.Group> {
@@ -25,7 +25,7 @@ final class ReplicationCounts implements Consumer<ChunkCounts.Group> {
     private final long[] localChunks;
     private double lacking;
 
-    /** {@code defaultCopies} is the number of copies that a chunk should have if this node does not have it. */
+    /** {@code defaultCopies} is the copy count assumed for chunks that this node does not have. */
     ReplicationCounts(ClusterView network, Placement placement, int defaultCopies) {
         this.network = network;
         this.placement = placement;
@@ -51,7 +51,7 @@ final class ReplicationCounts implements Consumer<ChunkCounts.Group> {
         return copies;
     }
 
-    /** Returns, by server, the number of chunks of which it has the only copy that counts. */
+    /** Returns, for each server, the number of chunks whose only reachable copy it holds. */
     Map<NodeId, Long> soleCopies() {
         return soleCopies;
     }
@@ -70,9 +70,9 @@ final class ReplicationCounts implements Consumer<ChunkCounts.Group> {
     }
 
     /**
-     * The fraction of a chunk with missing copies that this node counts, so that the fractions of all nodes add up to
-     * 1. While a replica is unreachable, every node that keeps the chunk counts it; when new replicas have replaced
-     * that one, those that lack the chunk count it.
+     * Returns this node's share of an under-replicated chunk. Several nodes count the same chunk, so their shares must
+     * add up to 1. While a replica is unreachable, the nodes that have the chunk count it; once that replica is
+     * replaced, the new replicas that lack the chunk count it instead.
      */
     private double share(ChunkCounts.Group group, int present) {
         int missing = Math.min(group.copies().orElse(defaultCopies), network.size()) - present;

@@ -27,8 +27,8 @@ public final class ReplicationStatusCollector {
     /**
      * Chunks of the whole network that have fewer copies than wanted.
      *
-     * @param peak      the highest number of them since there were none
-     * @param isCounted whether every node has counted its chunks since the last death; until then there may be more
+     * @param peak      the highest count since it was last zero
+     * @param isCounted whether every node has recounted since the last node failure; until then the count may be low
      */
     public record UnderReplicated(long chunks, long peak, boolean isCounted) {
     }
@@ -64,8 +64,8 @@ public final class ReplicationStatusCollector {
     }
 
     /**
-     * Returns the sum of the latest counts of all nodes. After a change of the placement the nodes switch to the new
-     * one at different times, so that the sum is wrong for some seconds; until then this returns the previous result.
+     * Returns the sum of the latest counts of all nodes. Nodes adopt a new placement at different times, which makes
+     * the sum wrong for a few seconds; during that time this returns the previous result.
      */
     public synchronized UnderReplicated lacking(Instant now) {
         if (current != network.placement()) {
@@ -99,7 +99,7 @@ public final class ReplicationStatusCollector {
             OptionalInt number = complete.of(partition);
             if (number.isPresent()) {
                 partitions.merge(number.getAsInt(), new ReplicationStatus.Partitions(1, counts.localChunks(partition)),
-                        (some, one) -> some.plus(one.chunks()));
+                        (total, one) -> total.plus(one.chunks()));
             }
         }
         return partitions;

@@ -20,8 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes the hints for confirmed copies in batches, from the heal queue of this node or of a peer. If a crash or a
- * failed call loses some confirmations, {@link apidrive.replication.repair.HealJob} finds that the copies exist.
+ * Removes the hints for confirmed copies in batches, from the heal queue of this node or of a peer. Losing an
+ * acknowledgement to a crash or a failed call is harmless: {@link apidrive.replication.repair.HealJob} later finds
+ * that the copy exists.
  */
 final class HintAckJob implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(HintAckJob.class);

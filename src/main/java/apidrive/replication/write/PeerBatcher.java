@@ -21,12 +21,12 @@ import apidrive.wire.NodeId;
 
 /**
  * Sends new chunks to other nodes. Chunks that arrive while a call to their node is running share the next call.
- * Chunks that no client waits for are sent together with others. Each queue is bounded, so that a slow node does not
- * delay the others.
+ * Chunks that no client is waiting for are held back briefly to form a batch. Each node's queue is bounded, so that a
+ * slow node does not delay the others.
  */
 final class PeerBatcher {
     private static final int MAX_IN_FLIGHT = 2;  // calls to one node: one is sent while the other is being committed
-    private static final int MIN_BATCH = 4;  // chunks: a call and its transaction cost as much as several
+    private static final int MIN_BATCH = 4;  // the overhead of a call and its transaction equals several chunks
     private static final int MAX_WAITING = 1_024;  // chunks for one node: 64 MiB
     private static final Duration RETRY = Duration.ofSeconds(1);
 
@@ -53,7 +53,7 @@ final class PeerBatcher {
         return queues.computeIfAbsent(node, PeerQueue::new).send(replica, isAwaited);
     }
 
-    /** Sends the chunks that wait for this node now, because a client waits for them. */
+    /** Sends the chunks queued for {@code node} without further delay, because a client is now waiting for them. */
     void flush(NodeId node) {
         Optional.ofNullable(queues.get(node)).ifPresent(PeerQueue::flush);
     }
@@ -76,18 +76,18 @@ final class PeerBatcher {
 
         private CompletableFuture<Optional<Problem>> send(Replica replica, boolean awaited) {
             QueuedCopy copy = new QueuedCopy(replica, new CompletableFuture<>());
-            boolean isFirst;
+            boolean needsTimer;
             synchronized (this) {
                 if (queue.size() >= MAX_WAITING) {
-                    return CompletableFuture.failedFuture(BUSY.because("too many chunks wait for server " + node,
-                            RETRY));
+                    return CompletableFuture.failedFuture(
+                            BUSY.because("too many chunks wait for server " + node, RETRY));
                 }
                 queue.add(copy);
                 isAwaited |= awaited;
-                isFirst = !isAwaited && !isTimerSet;
-                isTimerSet |= isFirst;
+                needsTimer = !isAwaited && !isTimerSet;
+                isTimerSet |= needsTimer;
             }
-            if (isFirst) {
+            if (needsTimer) {
                 lingerTimer.execute(this::onLingerEnd);
             }
             begin();
@@ -118,7 +118,7 @@ final class PeerBatcher {
             executor.execute(this::sendNextBatch);
         }
 
-        /** Whether a call can begin. While another one is running, this needs several chunks. */
+        /** Whether a call can begin: a batch has built up, or a client is waiting and no call is in flight. */
         private boolean isBatchReady() {
             return queue.size() >= MIN_BATCH || isAwaited && inFlight == 0;
         }
@@ -152,7 +152,7 @@ final class PeerBatcher {
         }
 
         /**
-         * Returns the chunks for the next call. If there are none, or too few, the number of running calls decreases.
+         * Removes the chunks for the next call. If no batch is ready, returns none and decrements {@code inFlight}.
          */
         private synchronized List<QueuedCopy> pollBatch() {
             List<QueuedCopy> batch = new ArrayList<>();

@@ -10,7 +10,7 @@ import apidrive.wire.Chunk;
 /**
  * A chunk that a client stores.
  *
- * @param pin    pin of the object that contains it; empty if the client stores the chunk by itself
+ * @param pin    pin of the object that contains it; empty for a standalone chunk
  * @param object the object whose root it is; empty for other chunks
  * @param began  when the client sent it
  */

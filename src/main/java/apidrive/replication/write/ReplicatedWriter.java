@@ -40,7 +40,7 @@ import apidrive.wire.NodeId;
  * too few other nodes answer.
  */
 public final class ReplicatedWriter {
-    /** How long a copy outside of the quorum waits to share a call with others; up to an eighth longer. */
+    /** How long a copy outside the quorum waits to share a call. The timer may fire up to an eighth late. */
     public static final Duration LINGER = Duration.ofMillis(100);
     /** How long the replicas have to answer before fallback nodes get the chunk, too. */
     public static final Duration HEDGE_DELAY = Duration.ofSeconds(2);

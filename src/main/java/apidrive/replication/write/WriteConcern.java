@@ -1,10 +1,10 @@
 package apidrive.replication.write;
 
 /**
- * The write concern of a store.
+ * How many copies a write needs, and how many of them it waits for.
  *
- * @param copies copies that the network should have in the end, 1 to 8
- * @param ack    copies that must be durable before the store is confirmed, 1 to {@code copies}
+ * @param copies      copies that the network should eventually have, 1 to 8
+ * @param ack         copies that must be durable before the write is confirmed, 1 to {@code copies}
  * @param isRequested whether the client asked for this number of copies
  */
 public record WriteConcern(int copies, int ack, boolean isRequested) {

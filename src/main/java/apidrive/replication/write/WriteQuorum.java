@@ -49,7 +49,7 @@ final class WriteQuorum {
         this.fallbacks = new ArrayDeque<>(fallbacks);
     }
 
-    /** Records that the copy on this node is durable. */
+    /** Records that the copy on {@code node} is durable. */
     void onStored(NodeId node) {
         List<NodeId> copies;
         synchronized (this) {
@@ -93,8 +93,8 @@ final class WriteQuorum {
     }
 
     /**
-     * Returns a fallback node for each required copy that is not durable yet, as far as there are any. Never fails the
-     * write, because slow nodes may still answer.
+     * Returns a fallback node for each required copy that is not yet durable, or fewer if the fallbacks run out. Never
+     * fails the write, because slow nodes may still answer.
      */
     synchronized List<NodeId> hedge() {
         int missing = acknowledged.isDone() ? 0 : required - stored.size();
