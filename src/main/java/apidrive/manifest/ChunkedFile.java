@@ -43,7 +43,7 @@ public final class ChunkedFile implements Closeable {
         return (int) ((length + Chunk.MAX_BYTES - 1) / Chunk.MAX_BYTES);
     }
 
-    /** Bytes of the chunk, 1 to 65,536. */
+    /** The chunk's size in bytes, 1 to 65,536. */
     public int size(int order) {
         return (int) Math.min(Chunk.MAX_BYTES, length - (long) Chunk.MAX_BYTES * order);
     }

@@ -15,7 +15,10 @@ import java.util.UUID;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Digest;
 
-/** The chunks of one file, numbered from 0 without gaps. Immutable; uses about 80 bytes per chunk. */
+/**
+ * The chunks of one file. A chunk's {@code order} is its index, from 0 without gaps. Immutable; uses about 80 bytes
+ * per chunk.
+ */
 public final class Manifest {
     static final int UNKNOWN_SIZE = -1;
     private static final int ID_VERSION_OF_DERIVED = 8;
@@ -25,7 +28,7 @@ public final class Manifest {
     private final int[] sizes;        // UNKNOWN_SIZE if not given
     private final byte[] digests;     // Digest.BYTES per chunk; zeros if not given
     private final BitSet digested;
-    private final int[] firstUrl;     // where a chunk's urls begin in urls; one more at the end
+    private final int[] firstUrl;     // each chunk's start index in urls, followed by the total count
     private final int[] urls;         // indices into the list of endpoints
     private final List<URI> endpoints;
 
@@ -55,7 +58,7 @@ public final class Manifest {
         return new ChunkId(new UUID(ids[2 * order], ids[2 * order + 1]));
     }
 
-    /** Bytes of the chunk, 0 to 65,536; empty when the manifest does not say. */
+    /** The chunk's size in bytes, 0 to 65,536; empty if the manifest omits it. */
     public OptionalInt size(int order) {
         return sizes[order] == UNKNOWN_SIZE ? OptionalInt.empty() : OptionalInt.of(sizes[order]);
     }

@@ -37,7 +37,7 @@ public final class TreeBuilder {
         }
     }
 
-    /** Bytes of the leaves so far. */
+    /** The total size of the leaves added so far. */
     public long bytes() {
         return bytes;
     }

@@ -26,7 +26,7 @@ import apidrive.wire.Digest;
  *  32        per child: the SHA-256 of its chunk, from which its id is derived
  * </pre>
  *
- * <p>The object digests in a root are only claims of its creator; everything else can be verified.
+ * <p>The object digests in a root are merely claimed by its creator; everything else can be verified.
  */
 public final class TreeNode {
     static final int HEADER_BYTES = 32;

@@ -42,7 +42,7 @@ public record TreeShape(int leafBytes, int fanOut) {
         throw MALFORMED.because("an object cannot have " + bytes + " bytes");
     }
 
-    /** Children of a node of that level with {@code bytes} below it. */
+    /** The number of children of a node at this level that covers {@code bytes} bytes. */
     public int children(int level, long bytes) {
         long bytesPerChild = capacity(level - 1);
         return Math.toIntExact(bytes / bytesPerChild + (bytes % bytesPerChild == 0 ? 0 : 1));

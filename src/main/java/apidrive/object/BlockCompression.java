@@ -16,8 +16,8 @@ import java.util.zip.InflaterInputStream;
 import apidrive.object.read.OpenObject;
 
 /**
- * The format of compressed contents. Each MiB is compressed by itself, so that a reader can begin anywhere. A block is
- * its length (4 bytes) and a zlib stream (RFC 1950). An index at the end has the offset of each block (8 bytes each).
+ * The format of compressed contents. Each MiB is compressed separately, which allows random access. A block consists
+ * of its length (4 bytes) and a zlib stream (RFC 1950). A trailing index lists the block offsets (8 bytes each).
  */
 public final class BlockCompression {
     private static final int BLOCK_BYTES = 1 << 20;
@@ -29,7 +29,7 @@ public final class BlockCompression {
         return new BlockStream(new Compressor(plain));
     }
 
-    /** Reads the plain bytes from {@code from}, inclusive, to {@code to}, exclusive, of {@code size} in all. */
+    /** Reads the uncompressed range [{@code from}, {@code to}); {@code size} is the total uncompressed size. */
     public static OpenObject.RangeReader read(OpenObject stored, long size, long from, long to) {
         OpenObject.RangeReader blocks = stored.openRange(offset(stored, size, from / BLOCK_BYTES),
                 offset(stored, size, blocks(to)));

@@ -12,7 +12,7 @@ import apidrive.wire.Chunk;
 public final class BlockStream extends InputStream {
     @FunctionalInterface
     public interface Blocks {
-        /** Returns the next block; null at the end, also when it is called again. */
+        /** Returns the next block, or null at the end and on every later call. */
         byte[] next() throws IOException;
     }
 
@@ -23,7 +23,7 @@ public final class BlockStream extends InputStream {
         this.blocks = blocks;
     }
 
-    /** Returns a stream that passes the bytes of {@code in} through {@code map}, in blocks that are not empty. */
+    /** Returns a stream that applies {@code map} to each block read from {@code in}, never to an empty one. */
     public static InputStream map(InputStream in, UnaryOperator<byte[]> map) {
         return new BlockStream(() -> {
             byte[] buffer = new byte[Chunk.MAX_BYTES / 4];

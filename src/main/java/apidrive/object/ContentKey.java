@@ -17,9 +17,9 @@ import apidrive.manifest.StoredObject;
 import apidrive.wire.Digest;
 
 /**
- * The key of one private content: AES-256 in counter mode (NIST SP 800-38A §6.5), which keeps sizes and lets a reader
- * begin at any byte. The counter starts at zero, so a key must encrypt one content only. No MAC is needed, because the
- * directory has the root, which verifies all stored bytes.
+ * The key of one private content: AES-256 in counter mode (NIST SP 800-38A §6.5), which preserves the length and
+ * allows random access. The counter starts at zero, so a key must never be reused. No MAC is needed, because the root
+ * hash in the directory authenticates all stored bytes.
  */
 public final class ContentKey {
     private static final String CIPHER = "AES/CTR/NoPadding";
@@ -30,7 +30,7 @@ public final class ContentKey {
 
     private final byte[] bytes;
 
-    /** The key has 32 bytes. */
+    /** Wraps a 32-byte key. */
     public ContentKey(byte[] bytes) {
         this.bytes = bytes;
     }
@@ -58,17 +58,17 @@ public final class ContentKey {
         return HexFormat.of().formatHex(bytes);
     }
 
-    /** The label of a private upload's object. It has a hash of the key, because a wrong key would go unnoticed. */
+    /** The label of a private upload's object. It includes a hash of the key, so that a wrong key is detected. */
     public Label label() {
         return Label.of(ENCRYPTED + "; key-hash=" + Digest.of(bytes), null);
     }
 
     /** Throws MALFORMED unless the object was encrypted with this key, or is not encrypted and there is no key. */
     public static void requireMatch(Optional<ContentKey> key, StoredObject object) {
-        boolean matches = key.map(one -> one.label().equals(object.label()))
+        boolean matches = key.map(contentKey -> contentKey.label().equals(object.label()))
                 .orElse(!object.label().plainType().equals(ENCRYPTED));
-        if (!matches && object.size() >= BLOCK) {  // a few bytes can equal another object, and have its label
-            throw MALFORMED.because("the header Apidrive-Key is missing, or is not that of this upload");
+        if (!matches && object.size() >= BLOCK) {  // a tiny ciphertext may equal another object and share its label
+            throw MALFORMED.because("the header Apidrive-Key is missing or does not match this upload");
         }
     }
 

@@ -42,16 +42,16 @@ public final class ObjectHandoffJob implements Job, PeerRoute {
     private final ObjectPins pins;
     private final ObjectReader reader;
     private final ObjectPinner pinner;
-    private final ClusterView network;
+    private final ClusterView cluster;
     private final PeerClient client;
     private UUID after = FIRST;
 
-    public ObjectHandoffJob(ObjectPins pins, ObjectReader reader, ObjectPinner pinner, ClusterView network,
+    public ObjectHandoffJob(ObjectPins pins, ObjectReader reader, ObjectPinner pinner, ClusterView cluster,
             PeerClient client) {
         this.pins = pins;
         this.reader = reader;
         this.pinner = pinner;
-        this.network = network;
+        this.cluster = cluster;
         this.client = client;
     }
 
@@ -62,12 +62,12 @@ public final class ObjectHandoffJob implements Job, PeerRoute {
 
     @Override
     public String description() {
-        return "While this server is drained, moves the objects that clients stored through it to other servers";
+        return "While this server is draining, moves the objects that clients stored through it to other servers";
     }
 
     @Override
     public Duration step(Instant now) {
-        List<ObjectPins.Owned> batch = network.isDraining() ? pins.owned(after, BATCH) : List.of();
+        List<ObjectPins.Owned> batch = cluster.isDraining() ? pins.owned(after, BATCH) : List.of();
         if (batch.isEmpty()) {
             after = FIRST;
             return IDLE;
@@ -82,11 +82,12 @@ public final class ObjectHandoffJob implements Job, PeerRoute {
     }
 
     /**
-     * Moves the object; returns whether it succeeded. A blocked or damaged one stays until it is usable or deleted.
+     * Moves the object; returns whether that succeeded. A blocked or damaged object stays on this node until it is
+     * readable again or deleted.
      */
     private boolean handOff(ObjectPins.Owned object, Instant now) {
-        Optional<NodeId> node = network.placement().ranking(network.placement().partition(object.root())).stream()
-                .filter(one -> !one.equals(network.self()) && network.isReachable(one)).findFirst();
+        Optional<NodeId> node = cluster.placement().ranking(cluster.placement().partition(object.root())).stream()
+                .filter(peer -> !peer.equals(cluster.self()) && cluster.isReachable(peer)).findFirst();
         if (node.isEmpty()) {
             return false;
         }
@@ -94,12 +95,11 @@ public final class ObjectHandoffJob implements Job, PeerRoute {
                 .with("Seconds",
                         object.endsAt().map(end -> Math.max(1, Duration.between(now, end).toSeconds())).orElse(null));
         try {
-            client.call(node.get(), network.url(node.get()).orElseThrow(), path(),
-                    List.of(ByteBuffer.wrap(Format.BSON.write(body))), TIMEOUT,
-                    MAX_BYTES);
+            client.call(node.get(), cluster.url(node.get()).orElseThrow(), path(),
+                    List.of(ByteBuffer.wrap(Format.BSON.write(body))), TIMEOUT, MAX_BYTES);
             return true;
         } catch (ProblemException | PeerFailure | CompletionException e) {
-            LOG.info("object not moved yet from this drained node root={} cause={}", object.root(), e.getMessage());
+            LOG.info("object not moved yet from this draining node root={} cause={}", object.root(), e.getMessage());
             return false;
         }
     }
@@ -114,7 +114,7 @@ public final class ObjectHandoffJob implements Job, PeerRoute {
         return MAX_BYTES;
     }
 
-    /** Takes over an object from a node that is drained. */
+    /** Takes over an object from a draining node. */
     @Override
     public List<ByteBuffer> handle(NodeId sender, byte[] body) {
         Document request = Format.BSON.readDocument(body);
@@ -123,7 +123,7 @@ public final class ObjectHandoffJob implements Job, PeerRoute {
         String proof = request.text("Uploader").flatMap(Digest::parse).map(Digest::toString)
                 .orElseThrow(() -> MALFORMED.because("Uploader is missing"));
         OpenObject object = reader.open(root);
-        pinner.pinAndCommit(object, object.object().label(), pins.committer(lifetime, same -> proof));
+        pinner.pinAndCommit(object, object.object().label(), pins.committer(lifetime, ignored -> proof));
         return List.of(ByteBuffer.wrap(Format.BSON.write(new Document())));
     }
 }

@@ -45,7 +45,7 @@ public final class ObjectHasher {
         }
     }
 
-    /** Returns the digests of all bytes. The object cannot be used afterwards. */
+    /** Returns the digests of all bytes. The hasher must not be used afterwards. */
     public ObjectDigests digests() {
         return ObjectDigests.of(sha1.digest(), sha256.digest(), sha512.digest());
     }

@@ -40,20 +40,20 @@ public final class ObjectPeers {
 
     private final ObjectTable table;
     private final ObjectPins pins;
-    private final ClusterView network;
+    private final ClusterView cluster;
     private final PeerClient client;
     private final int copies;
 
     /** {@code copies} is the default number of copies of a chunk. */
-    public ObjectPeers(ObjectTable table, ObjectPins pins, ClusterView network, PeerClient client, int copies) {
+    public ObjectPeers(ObjectTable table, ObjectPins pins, ClusterView cluster, PeerClient client, int copies) {
         this.table = table;
         this.pins = pins;
-        this.network = network;
+        this.cluster = cluster;
         this.client = client;
         this.copies = copies;
     }
 
-    /** The calls that other nodes make. In an open network, their administrators cannot delete objects here. */
+    /** The routes that peers call. In an open network, a peer's administrator cannot delete objects on this node. */
     public List<PeerRoute> routes() {
         PeerRoute find = route(FIND, body -> {
             String text = body.text("Object").orElse("");
@@ -77,14 +77,14 @@ public final class ObjectPeers {
     }
 
     /**
-     * Asks other nodes for the object with this hash or root. Throws CHUNK_UNAVAILABLE if no node that answers knows
-     * it, and so many do not answer that they may have all copies of the root.
+     * Asks the peers for the object with this hash or root. Throws CHUNK_UNAVAILABLE if it is not found and enough
+     * peers are unreachable that every copy of the root could be on them.
      */
     public Optional<StoredObject> find(String text) {
-        Collection<NodeId> nodes = network.reachable();
+        Collection<NodeId> nodes = cluster.reachable();
         CompletableFuture<Optional<StoredObject>> first = new CompletableFuture<>();
-        AtomicInteger left = new AtomicInteger(nodes.size());
-        AtomicInteger unreachable = new AtomicInteger(network.unreachable().size());
+        AtomicInteger pending = new AtomicInteger(nodes.size());
+        AtomicInteger unreachable = new AtomicInteger(cluster.unreachable().size());
         for (NodeId node : nodes) {
             call(node, FIND, new Document().with("Object", text)).thenApply(ObjectPeers::object)
                     .whenComplete((found, failure) -> {
@@ -93,7 +93,7 @@ public final class ObjectPeers {
                 } else if (found.filter(object -> matches(object, text)).isPresent()) {
                     first.complete(found);
                 }
-                if (left.decrementAndGet() == 0) {
+                if (pending.decrementAndGet() == 0) {
                     first.complete(Optional.empty());
                 }
             });
@@ -115,25 +115,24 @@ public final class ObjectPeers {
         return List.of(object.id().toString(), digests.sha1(), digests.sha256(), digests.sha512()).contains(text);
     }
 
-    /** Whether this node can trust the answers of others: in a closed network, all nodes have its key. */
+    /** Whether peers can be trusted, which is the case in a closed network: they all have the shared key. */
     public boolean areTrusted() {
-        return network.isClosed();
+        return cluster.isClosed();
     }
 
     /**
-     * Deletes an object that these uploaders stored without a path, on this node and on all others that answer.
-     * Returns false if they did not store it. Throws CHUNK_UNAVAILABLE if that is not certain, because a node does not
-     * answer.
+     * Deletes an object that these uploaders stored without a path, on this node and all reachable peers. Returns
+     * false if none of the uploaders stored it. Throws CHUNK_UNAVAILABLE if an unreachable peer leaves that uncertain.
      *
      * @param isAll whether to delete it for all other uploaders as well, as an administrator may
      */
     public boolean delete(ChunkId root, List<Uploader> uploaders, boolean isAll) {
         ObjectPins.Selection selected = new ObjectPins.Selection(root, isAll,
                 uploaders.stream().map(uploader -> uploader.proof(root)).toList());
-        AtomicInteger unreachable = new AtomicInteger(network.unreachable().size());
+        AtomicInteger unreachable = new AtomicInteger(cluster.unreachable().size());
         AtomicInteger deleted = new AtomicInteger();
         pins.storedAt(selected).ifPresent(time -> deleted.addAndGet(pins.delete(selected, time)));
-        await(CompletableFuture.allOf(network.reachable().stream().map(node -> deleteOn(node, selected)
+        await(CompletableFuture.allOf(cluster.reachable().stream().map(node -> deleteOn(node, selected)
                 .handle((isDeleted, failure) -> failure != null ? unreachable.incrementAndGet()
                         : deleted.addAndGet(isDeleted ? 1 : 0)))
                 .toArray(CompletableFuture[]::new)));
@@ -149,8 +148,8 @@ public final class ObjectPeers {
     }
 
     /**
-     * Deletes what the node has now, so that a late call does not delete the same bytes when a client stores them
-     * again.
+     * Asks the peer for the time of the latest upload, then deletes only the uploads up to that time. A delayed
+     * request therefore cannot delete a later upload of the same bytes.
      */
     private CompletableFuture<Boolean> deleteOn(NodeId node, ObjectPins.Selection selected) {
         Document request = new Document().with("Root", selected.root()).with("IsAll", selected.isAll())
@@ -163,13 +162,12 @@ public final class ObjectPeers {
     }
 
     private CompletableFuture<Document> call(NodeId node, String path, Document body) {
-        Optional<URI> url = network.url(node);
+        Optional<URI> url = cluster.url(node);
         if (url.isEmpty()) {
             return CompletableFuture.failedFuture(new IllegalStateException("the server has left"));
         }
-        return client.send(node, url.get(), path, List.of(ByteBuffer.wrap(Format.BSON.write(body))), TIMEOUT,
-                MAX_BYTES)
-                .thenApply(Format.BSON::readDocument);
+        List<ByteBuffer> request = List.of(ByteBuffer.wrap(Format.BSON.write(body)));
+        return client.send(node, url.get(), path, request, TIMEOUT, MAX_BYTES).thenApply(Format.BSON::readDocument);
     }
 
     private static <T> T await(CompletableFuture<T> answer) {

@@ -49,9 +49,7 @@ public final class ObjectPins implements PinnedObjects {
     public record Stored(UUID pin, StoredObject object, Optional<Instant> endsAt) {
     }
 
-    /**
-     * The uploads of an object that a client deletes: all, or those that have one of these {@link Uploader#proof}s.
-     */
+    /** Selects which uploads of an object to delete: all, or those with one of these {@link Uploader#proof}s. */
     record Selection(ChunkId root, boolean isAll, List<String> proofs) {
     }
 
@@ -93,8 +91,7 @@ public final class ObjectPins implements PinnedObjects {
 
     /** Adds an object within the caller's transaction. */
     public static Stored add(Connection connection, StoredObject object, UUID pin, String proof,
-            Optional<Duration> lifetime,
-            Instant now) throws SQLException {
+            Optional<Duration> lifetime, Instant now) throws SQLException {
         Optional<Instant> endsAt = lifetime.map(now::plus);
         Sql.run(connection, INSERT, pin, object.id().uuid(), proof, now, endsAt.orElse(null));
         return new Stored(pin, object, endsAt);
@@ -107,25 +104,25 @@ public final class ObjectPins implements PinnedObjects {
                 selected.root().uuid(), selected.isAll(), selected.proofs().toArray(String[]::new))).orElseThrow();
     }
 
-    /** Deletes the selected uploads that were stored until that time; returns how many. */
+    /** Deletes the selected uploads that were stored at or before {@code until}; returns how many. */
     int delete(Selection selected, Instant until) {
         return delete(DELETE, selected.root().uuid(), selected.isAll(),
                 selected.proofs().toArray(String[]::new), until);
     }
 
-    /** An object and the end of its lifetime; empty if it stays until a client deletes it. */
+    /** An object stored through this node; {@code endsAt} is empty if it stays until a client deletes it. */
     record Owned(UUID pin, ChunkId root, Optional<Instant> endsAt, String proof) {
     }
 
     /** Returns at most {@code limit} objects after this pin, in the order of their pins. */
     List<Owned> owned(UUID after, int limit) {
-        return database.autocommit(connection ->
-                Sql.rows(connection, OWNED, row -> new Owned(row.getObject(1, UUID.class),
-                new ChunkId(row.getObject(2, UUID.class)), Instants.nullable(row, 3), row.getString(4)), after,
-                limit));
+        return database.autocommit(connection -> Sql.rows(connection, OWNED,
+                row -> new Owned(row.getObject(1, UUID.class), new ChunkId(row.getObject(2, UUID.class)),
+                        Instants.nullable(row, 3), row.getString(4)),
+                after, limit));
     }
 
-    /** Returns how many objects and releases of this node other nodes do not know yet. */
+    /** Counts the objects and pin releases that this node has not yet passed on to its peers. */
     public long unsettled() {
         return database.autocommit(connection -> Sql.first(connection, UNSETTLED, row -> row.getLong(1)))
                 .orElseThrow();

@@ -14,17 +14,17 @@
  *
  * <p>All chunks of an object get a new pin. An {@link apidrive.object.write.ObjectCommitter} then records the object
  * with its pin: as a file in the directory, or as a row of {@link apidrive.object.ObjectPins} if it has no path. If
- * that is refused, the pin is released. If its result is unknown, the pin stays, and
- * {@link apidrive.replication.release.PinCollectorJob} asks for it later.
+ * the commit is refused, the pin is released. If the outcome is unknown, the pin stays, and
+ * {@link apidrive.replication.release.PinCollectorJob} later checks whether it is in use.
  *
- * <p>Next to each copy of a root chunk is a row with the object's hashes, media type and file name. {@link
- * apidrive.object.read.ObjectLookup} searches the rows of this node, then {@link apidrive.object.ObjectPeers} asks the
- * other nodes. The hashes in the root chunk itself are not searched, because any client can store a chunk that claims
- * the hashes of other bytes.
+ * <p>Each copy of a root chunk is stored with a row that holds the object's hashes, media type and file name.
+ * {@link apidrive.object.read.ObjectLookup} searches this node's rows, then {@link apidrive.object.ObjectPeers} asks
+ * the other nodes. The hashes in the root chunk itself are not searched, because any client can store a chunk that
+ * claims the hashes of other bytes.
  *
  * <p>An upload is a row with the unfinished tree and the bytes after the last full chunk, so it survives a restart.
- * The state of Java's hash functions cannot be stored. So a node keeps it in memory, and reads the stored chunks again
- * if it lacks it. Bouncy Castle's state can be stored, but its functions took 11.4 ms for a MB where Java's took 2.4
- * ms.
+ * The state of Java's hash functions cannot be serialised, so a node caches it in memory and rehashes the stored
+ * chunks after a cache miss. Bouncy Castle's state can be serialised, but its functions took 11.4 ms per MB, compared
+ * with 2.4 ms for Java's.
  */
 package apidrive.object;

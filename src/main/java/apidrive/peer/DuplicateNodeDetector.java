@@ -25,9 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds another database that is in use with this node's key: a copy that runs beside the original. Of the two, the
- * node that started later stops talking to other nodes until it is started again. A node that was restored from a dump
- * counts as the earlier one.
+ * Detects a second database that uses this node's key, such as a clone running alongside the original. Whichever
+ * node started later stops talking to peers until it is restarted. A node restored from a dump counts as the
+ * earlier one.
  *
  * <p>The database stores when its node last started; this time never decreases. The node requests this time from every
  * URL announced with its own key. An earlier time than its own must come from another database. An announcement alone
@@ -101,7 +101,10 @@ final class DuplicateNodeDetector implements PeerRoute {
         return List.of(ByteBuffer.allocate(ANSWER_BYTES).putLong(own).put(key.sign(bytesToSign(body, own))).flip());
     }
 
-    /** If the other node started later, a second request proves it, with a start time read after the first answer. */
+    /**
+     * Fences this node if the other started earlier. If the other started later, sends a second request so that it
+     * fences itself; that request carries a start time read after the first answer.
+     */
     private void check(URI url) {
         long own = store.startedAt();
         long theirs = requestStartTime(url, own, 0);

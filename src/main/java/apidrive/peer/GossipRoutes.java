@@ -30,8 +30,7 @@ final class GossipRoutes {
     private final MemberExchange exchange;
     private final PeerClient client;
     private final Runnable admitPending;
-    private final Bulkhead relays =
-            new Bulkhead(MAX_RELAYS, 0, "too many pings are being relayed", RETRY);
+    private final Bulkhead relays = new Bulkhead(MAX_RELAYS, 0, "too many pings are being relayed", RETRY);
 
     /** Creates the routes; {@code admitPending} asynchronously admits the announcements received. */
     GossipRoutes(Swim swim, MemberExchange exchange, PeerClient client, Runnable admitPending) {

@@ -111,8 +111,8 @@ public final class Membership implements AutoCloseable {
         SignedAnnouncementPolicy signed = new SignedAnnouncementPolicy(network.name(), client::mayCall, rejections);
         AnnouncementPolicy policy = announcement -> {
             Optional<Announcement> admitted = signed.admit(announcement);
-            admitted.filter(one -> one.id().equals(own.key().id()))
-                    .ifPresent(one -> duplicates.add(one.profile().url()));
+            admitted.filter(accepted -> accepted.id().equals(own.key().id()))
+                    .ifPresent(accepted -> duplicates.add(accepted.profile().url()));
             return admitted;
         };
         LocalMember self = new LocalMember(own.key(), network.name(), profile.withState(own.declared()),
@@ -213,7 +213,7 @@ public final class Membership implements AutoCloseable {
         announce(state);
     }
 
-    /** Forgets a server that is dead or has left; false when it is unknown or neither. */
+    /** Forgets a server that is dead or has left; returns false for any other id. */
     public boolean forget(NodeId id) {
         return table.forget(id);
     }
@@ -249,10 +249,8 @@ public final class Membership implements AutoCloseable {
         SwimSettings defaults = SwimSettings.DEFAULT;
         double factor = (double) period.toNanos() / defaults.period().toNanos();
         return new SwimSettings(period, scaled(defaults.timeout(), factor), defaults.helpers(),
-                defaults.suspicionMultiplier(),
-                defaults.maxSuspicionMultiplier(), defaults.confirmations(), defaults.retransmissions(),
-                defaults.rumourBytes(),
-                scaled(defaults.exchange(), factor));
+                defaults.suspicionMultiplier(), defaults.maxSuspicionMultiplier(), defaults.confirmations(),
+                defaults.retransmissions(), defaults.rumourBytes(), scaled(defaults.exchange(), factor));
     }
 
     private static Duration scaled(Duration duration, double factor) {

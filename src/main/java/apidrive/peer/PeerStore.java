@@ -32,7 +32,7 @@ public final class PeerStore {
     private static final String START = """
             UPDATE apidrive.node
             SET started_at = greatest(clock_timestamp(), started_at + interval '1 microsecond')""";
-    /** A node restored from a dump counts as started before every start of the node it replaces. */
+    /** Subtracting the epoch makes a node restored from a dump appear to have started before the one it replaces. */
     private static final String STARTED = """
             SELECT (extract(epoch FROM started_at) * 1000000)::bigint - node.epoch * 10000000000000000
             FROM apidrive.node""";
@@ -100,12 +100,15 @@ public final class PeerStore {
         database.autocommit(connection -> Sql.run(connection, SAVE_SEQUENCE, sequence, sequence));
     }
 
-    /** Records that a server of this node is starting. */
+    /** Records that one of this node's processes is starting. */
     void recordStart() {
         database.autocommit(connection -> Sql.run(connection, START));
     }
 
-    /** When a server of this node started last, in microseconds since 1970. It only grows. */
+    /**
+     * The latest start of any of this node's processes, in microseconds since 1970, minus an offset for each restore.
+     * Between restores it only increases.
+     */
     long startedAt() {
         return database.autocommit(connection -> Sql.first(connection, STARTED, row -> row.getLong(1)).orElseThrow());
     }

@@ -10,11 +10,11 @@
  * <p>{@link Membership} runs them in real time over {@link apidrive.peer.transport}, and joins through the URLs in the
  * settings and the {@link SeedFile}. {@link PeerStore} saves the node key and the member list.
  * {@link DuplicateNodeDetector} finds a second database with the same key. All WARs on one database gossip: peers see
- * them as one node, and their announcements differ only in sequence. A lease to elect one of them could expire at the
- * wrong time.
+ * them as one node, and their announcements differ only in sequence. Electing one of them was rejected, because its
+ * lease could expire at the wrong time.
  *
- * <p>A death alone moves no data. A dead member stays in the placement for the heal delay, so a false report is
- * refuted before it costs anything.
+ * <p>Declaring a member dead moves no data by itself. The member stays in the placement for the heal delay, so a false
+ * report is refuted before it costs anything.
  *
  * <p>All-to-all heartbeats were rejected: a thousand nodes would send a million messages per period. A leader or
  * consensus group was rejected too: the list must be able to grow in both halves of a split network, its entries need

@@ -72,7 +72,7 @@ final class BsonBody {
         }
     }
 
-    /** Large enough for the bytes it carries, so that the buffer of a full chunk is not grown by doubling. */
+    /** An initial buffer size that fits the body's data, so that writing a full chunk needs no reallocation. */
     private static int capacity(Object body) {
         return body instanceof Document document && document.members().get("Data") instanceof byte[] data
                 ? data.length + OVERHEAD_BYTES : OVERHEAD_BYTES;

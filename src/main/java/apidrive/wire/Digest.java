@@ -22,9 +22,9 @@ public final class Digest {
     }
 
     /**
-     * Hashes for less than a second, so that the JIT compiler switches to the processor's SHA instructions. Database
-     * logins hash first, with inputs too small to trigger this, and under load the compiler may need minutes. Until
-     * then, hashing a chunk takes ten times as long. Only the first call in a process does anything.
+     * Hashes dummy data for under a second, so that the JIT compiler switches to the processor's SHA instructions.
+     * Otherwise SHA-256 is first used by database logins, whose inputs are too small to trigger the switch, and under
+     * load it may then take minutes. Until then, hashing a chunk is ten times slower. Runs only once per process.
      */
     public static void warmUp() {
         if (WARM.getAndSet(true)) {

@@ -16,7 +16,7 @@ import java.util.function.BiConsumer;
 public final class Document {
     private final Map<String, Object> members = new LinkedHashMap<>();
 
-    /** Adds a member, null included: members with a null value are written. Returns this. */
+    /** Adds a member and returns this document. A null value is written as null, not omitted. */
     public Document with(String name, Object value) {
         members.put(name, value);
         return this;

@@ -18,7 +18,7 @@ public final class Lifetime {
     private Lifetime() {
     }
 
-    /** Throws MALFORMED unless it is from {@link #MIN} to {@link #MAX}. */
+    /** Parses a lifetime; throws MALFORMED unless it is between {@link #MIN} and {@link #MAX}. */
     public static Duration parse(String text) {
         Duration lifetime = duration(text.strip());
         if (lifetime.compareTo(MIN) < 0 || lifetime.compareTo(MAX) > 0) {

@@ -18,8 +18,8 @@ import apidrive.replication.read.ReplicaLocator;
 import apidrive.wire.ChunkId;
 
 /**
- * Checks that all chunks of the objects of a database exist, and have the pins that keep them. A fault counts only if
- * the object still exists afterwards, because a client may have deleted it.
+ * Checks that every chunk of a database's objects exists and is pinned. A finding is reported only if the object still
+ * exists after the check, because a client may have deleted it in the meantime.
  */
 public final class TreeCheck implements Check {
     private static final int PAGE = 512;  // chunks
@@ -48,9 +48,9 @@ public final class TreeCheck implements Check {
         TreeScan scan = new TreeScan(reader, PAGE, TIME_LIMIT);
         boolean isEnd = false;
         while (!isEnd && scan.hasRoom()) {
-            List<PinnedObjects.PinnedObject> some = objects.after(cursor.after(), OBJECTS);
-            isEnd = some.size() < OBJECTS;
-            for (PinnedObjects.PinnedObject object : some) {
+            List<PinnedObjects.PinnedObject> batch = objects.after(cursor.after(), OBJECTS);
+            isEnd = batch.size() < OBJECTS;
+            for (PinnedObjects.PinnedObject object : batch) {
                 if (!scan.hasRoom()) {
                     isEnd = false;
                     break;
@@ -64,18 +64,19 @@ public final class TreeCheck implements Check {
 
     private Page page(TreeScan scan, Optional<String> next) {
         Set<ChunkId> all = new HashSet<>();
-        scan.byObject().values().forEach(some -> all.addAll(some.keySet()));
+        scan.byObject().values().forEach(positions -> all.addAll(positions.keySet()));
         ReplicaLocator.Locations locations = locator.locate(all);
         Instant now = clock.instant();
         List<Finding> findings = new ArrayList<>();
         long unknown = scan.unknown();
-        for (Map.Entry<PinnedObjects.PinnedObject, Map<ChunkId, String>> one : scan.byObject().entrySet()) {
-            TreeFindings.Result some = treeFindings.check(one.getKey(), one.getValue(), scan.broken(), locations, now);
-            unknown += some.unknown();
-            if (!some.findings().isEmpty()) {
-                String name = objects.name(one.getKey().pin());
+        for (Map.Entry<PinnedObjects.PinnedObject, Map<ChunkId, String>> entry : scan.byObject().entrySet()) {
+            TreeFindings.Result result =
+                    treeFindings.check(entry.getKey(), entry.getValue(), scan.broken(), locations, now);
+            unknown += result.unknown();
+            if (!result.findings().isEmpty()) {
+                String name = objects.name(entry.getKey().pin());
                 if (!name.isEmpty()) {
-                    some.findings().forEach(finding -> findings.add(finding.of(name)));
+                    result.findings().forEach(finding -> findings.add(finding.of(name)));
                 }
             }
         }

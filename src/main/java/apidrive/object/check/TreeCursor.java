@@ -12,7 +12,7 @@ import apidrive.wire.ChunkId;
 /**
  * How far the objects and their trees have been checked.
  *
- * @param leaf  number of checked leaves of the object after {@code after}; 0 if it was not begun
+ * @param leaf  how many leaves of the next object have been checked; 0 if its check has not started
  * @param root  root of that object, if {@code leaf} is above 0
  * @param after pin of the last object that was checked completely; the lowest UUID if there is none
  */

@@ -30,9 +30,9 @@ public final class TreeFindings {
     private static final Duration SETTLE_TIME = Duration.ofMinutes(1);
 
     /**
-     * Findings that are right if the object still exists.
+     * Findings that are valid only if the object still exists.
      *
-     * @param unknown number of chunks that may be missing: a node that may have them does not answer
+     * @param unknown the number of chunks whose existence is unknown because a node is unreachable
      */
     record Result(List<Finding> findings, long unknown) {
     }
@@ -52,8 +52,7 @@ public final class TreeFindings {
      * chunks that are not valid in their position.
      */
     Result check(PinnedObjects.PinnedObject object, Map<ChunkId, String> positions, Set<ChunkId> broken,
-            ReplicaLocator.Locations locations,
-            Instant now) {
+            ReplicaLocator.Locations locations, Instant now) {
         boolean isSettled = object.storedAt().isBefore(now.minus(SETTLE_TIME));
         Set<ChunkId> unpinned = isSettled ? pins.lacking(object.pin(), positions.keySet()) : Set.of();
         List<Finding> findings = new ArrayList<>();

@@ -20,7 +20,7 @@ import apidrive.object.read.OpenObject;
 import apidrive.problem.ProblemException;
 import apidrive.wire.ChunkId;
 
-/** The chunks of some trees, as many as one call checks. Chunks below a node that cannot be read are skipped. */
+/** Collects the chunk ids for one page of a {@link TreeCheck}. Skips the subtree of an unreadable tree node. */
 final class TreeScan {
     private static final TreeShape SHAPE = TreeShape.STANDARD;
 
@@ -34,7 +34,7 @@ final class TreeScan {
     private long unknown;
     private ChunkId last;  // root or node that was read last
 
-    /** Collects about {@code maxChunks} chunks, and begins no further ones after {@code limit}. */
+    /** Collects about {@code maxChunks} chunks, stopping early once {@code limit} has elapsed. */
     TreeScan(ObjectReader reader, int maxChunks, Duration limit) {
         this.reader = reader;
         this.maxChunks = maxChunks;
@@ -45,12 +45,12 @@ final class TreeScan {
         return checked < maxChunks && System.nanoTime() - startNanos < limitNanos;
     }
 
-    /** The chunks of each object, and the place of each chunk in the tree, in words. */
+    /** The chunks of each object, each with a description of its position, such as "leaf 3". */
     Map<PinnedObjects.PinnedObject, Map<ChunkId, String>> byObject() {
         return byObject;
     }
 
-    /** Chunks that are not the root or node that the tree should have in this place; some may be missing instead. */
+    /** Roots and inner nodes that are invalid for their position in the tree; may include missing ones. */
     Set<ChunkId> broken() {
         return broken;
     }
@@ -59,7 +59,7 @@ final class TreeScan {
         return checked;
     }
 
-    /** Number of nodes that could not be read for other reasons. */
+    /** The number of tree nodes that could not be read, but are not known to be invalid or missing. */
     long unknown() {
         return unknown;
     }
@@ -106,7 +106,7 @@ final class TreeScan {
 
     private void add(PinnedObjects.PinnedObject pinned, ChunkId chunk, String position) {
         checked++;
-        byObject.computeIfAbsent(pinned, one -> new LinkedHashMap<>()).putIfAbsent(chunk, position);
+        byObject.computeIfAbsent(pinned, key -> new LinkedHashMap<>()).putIfAbsent(chunk, position);
     }
 
     private void fail(ProblemException failure) {

@@ -9,7 +9,7 @@ import apidrive.manifest.StoredObject;
 import apidrive.object.ObjectPeers;
 import apidrive.wire.ChunkId;
 
-/** Finds objects, and the media type and file name that clients gave, on this node or on others. Thread-safe. */
+/** Looks up objects, including their media type and file name, on this node or its peers. Thread-safe. */
 public final class ObjectLookup {
     private final ObjectTable table;
     private final ObjectPeers peers;
@@ -25,18 +25,12 @@ public final class ObjectLookup {
                 ? Optional.of(text.toLowerCase(Locale.ROOT)) : Optional.empty();
     }
 
-    /**
-     * Finds an object by the SHA-1, SHA-256 or SHA-512 of its bytes, in lower case. Throws what {@link
-     * ObjectPeers#find} throws.
-     */
+    /** Finds an object by its lower-case SHA-1, SHA-256 or SHA-512. Fails like {@link ObjectPeers#find}. */
     public Optional<StoredObject> find(String hash) {
         return table.find(hash).or(() -> peers.find(hash));
     }
 
-    /**
-     * Finds an object like {@link #find(String)}, but in an open network only on this node: others may give false
-     * answers.
-     */
+    /** Finds an object by its hash, but does not ask peers in an open network, where they might lie. */
     public Optional<StoredObject> findTrusted(String hash) {
         return peers.areTrusted() ? find(hash) : table.find(hash);
     }

@@ -36,10 +36,9 @@ public final class ObjectReader {
     private final Executor executor;
     private final VerifiedDigests verified = new VerifiedDigests();
     private final Cache<ChunkId, Label> labels = Caffeine.newBuilder().maximumSize(MAX_LABELS)
-            .expireAfterWrite(LABEL_TTL)
-            .executor(Runnable::run).build();
+            .expireAfterWrite(LABEL_TTL).executor(Runnable::run).build();
 
-    /** {@code executor} fetches leaves before the reader needs them, at most {@code readAhead} of an object. */
+    /** {@code executor} prefetches up to {@code readAhead} leaves per object. */
     public ObjectReader(ChunkSource chunks, ObjectLookup lookup, int readAhead, Executor executor) {
         this.chunks = chunks;
         this.nodes = new TreeNodeCache(chunks);
@@ -50,7 +49,7 @@ public final class ObjectReader {
 
     /**
      * Opens an object by its root, or by the SHA-1, SHA-256 or SHA-512 of its bytes. Throws MALFORMED for any other
-     * text, OBJECT_NOT_FOUND, and the errors of a retrieval.
+     * text, OBJECT_NOT_FOUND, or any error from reading a chunk.
      */
     public OpenObject open(String text) {
         Optional<String> hash = ObjectLookup.hash(text);
@@ -77,17 +76,14 @@ public final class ObjectReader {
     }
 
     /**
-     * Opens an object by its root. Throws OBJECT_NOT_FOUND if the chunk is missing or is not a root, and what a
-     * retrieval throws.
+     * Opens an object by its root. Throws OBJECT_NOT_FOUND if the chunk is missing or is not a root, or any error from
+     * reading a chunk.
      */
     public OpenObject open(ChunkId id) {
         return open(id, root -> label(id));
     }
 
-    /**
-     * Opens an object that the directory or another node knows. Throws OBJECT_NOT_FOUND, and the errors of a
-     * retrieval.
-     */
+    /** Opens an object described by the directory or a peer. Throws OBJECT_NOT_FOUND or any chunk read error. */
     public OpenObject open(StoredObject object) {
         OpenObject open = open(object.id(), root -> object.label());
         if (!open.object().equals(object)) {
@@ -134,7 +130,7 @@ public final class ObjectReader {
         }));
     }
 
-    /** Returns the bytes of a node of a tree. Throws the errors of a retrieval. */
+    /** Returns the bytes of a tree node; throws if its chunk cannot be read. */
     public static byte[] node(ChunkSource chunks, Digest digest) {
         ChunkId id = ChunkId.of(digest);
         return new RetryingReader(chunks, () -> true).read(List.of(id)).get(id).data();

@@ -21,7 +21,7 @@ import apidrive.object.ContentKey;
 import apidrive.object.ObjectHasher;
 import apidrive.wire.Digest;
 
-/** An object whose root chunk was read: its description, and its bytes. */
+/** An object whose root chunk has been read. Gives access to its metadata and bytes. */
 public final class OpenObject {
     /** A range of the object's bytes that is being read. */
     public static final class RangeReader implements AutoCloseable {
@@ -39,7 +39,7 @@ public final class OpenObject {
             return this;
         }
 
-        /** Writes the bytes, leaf by leaf. After an exception some of them have been written. */
+        /** Writes the bytes, leaf by leaf. An exception may leave the output incomplete. */
         public void writeTo(OutputStream out) throws IOException {
             for (byte[] data = blocks.get(); data != null; data = blocks.get()) {
                 out.write(data);
@@ -51,7 +51,7 @@ public final class OpenObject {
             return new BlockStream(blocks::get);
         }
 
-        /** Returns a range with other bytes, which {@code decoded} computes from those of this one. */
+        /** Returns a reader of the blocks that {@code decoded} produces from this reader's bytes. */
         public RangeReader decodedAs(Supplier<byte[]> decoded) {
             return new RangeReader(leaves, decoded);
         }
@@ -77,8 +77,7 @@ public final class OpenObject {
     }
 
     private OpenObject(ChunkSource chunks, StoredObject object, TreeNode root, TreeWalk.Nodes nodes, int readAhead,
-            Executor executor,
-            Supplier<Consumer<byte[]>> verifiers, Optional<ContentEncoding> encoding) {
+            Executor executor, Supplier<Consumer<byte[]>> verifiers, Optional<ContentEncoding> encoding) {
         this.chunks = chunks;
         this.object = object;
         this.root = root;
@@ -90,21 +89,20 @@ public final class OpenObject {
     }
 
     /**
-     * Returns the same object, whose bytes are verified when all of them are read: if they do not have this SHA-1,
-     * SHA-256 or SHA-512, the reader gets DIGEST_MISMATCH instead of the last leaf. {@code onVerified} runs each time
-     * they have it.
+     * Returns a view that verifies every full read against this SHA-1, SHA-256 or SHA-512. On a mismatch, the reader
+     * gets DIGEST_MISMATCH instead of the last leaf; on a match, {@code onVerified} runs.
      */
     OpenObject withVerification(String hash, Runnable onVerified) {
         return new OpenObject(chunks, object, root, nodes, readAhead, executor,
                 () -> new DigestVerifier(root.bytes(), hash, onVerified)::update, encoding);
     }
 
-    /** Returns the plain bytes of this encrypted object. {@code plain} has their hashes and label. */
+    /** Returns a decrypted view of this object. {@code plain} holds the plaintext's hashes and label. */
     private OpenObject withKey(ContentKey key, StoredObject plain) {
         return withEncoding(new ContentEncoding(key, false), plain);
     }
 
-    /** Returns the plain bytes of this private object. {@code plain} has their size, hashes and label. */
+    /** Returns a decoded view of this private object. {@code plain} holds the plaintext's size, hashes and label. */
     OpenObject withEncoding(ContentEncoding encoding, StoredObject plain) {
         return new OpenObject(chunks, plain, root, nodes, readAhead, executor, verifiers, Optional.of(encoding));
     }
@@ -125,9 +123,7 @@ public final class OpenObject {
         return object;
     }
 
-    /**
-     * Begins to read the bytes from {@code from}, inclusive, to {@code to}, exclusive. The caller closes the result.
-     */
+    /** Starts reading the range [{@code from}, {@code to}). The caller must close the result. */
     public RangeReader openRange(long from, long to) {
         if (encoding.filter(ContentEncoding::isCompressed).isPresent()) {
             StoredObject compressed = new StoredObject(object.root(), root.bytes(), root.digests(), object.label());
@@ -143,7 +139,7 @@ public final class OpenObject {
             }
             verifier.accept(next.data());
             long offset = next.leaf().offset();
-            byte[] plain = encoding.map(one -> one.key().decrypt(next.data(), offset)).orElse(next.data());
+            byte[] plain = encoding.map(used -> used.key().decrypt(next.data(), offset)).orElse(next.data());
             return slice(plain, offset, from, to);
         });
     }

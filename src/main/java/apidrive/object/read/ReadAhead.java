@@ -22,9 +22,8 @@ import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 
 /**
- * Fetches leaves in order, before the reader needs them: in groups, two at a time. The first group is a single leaf,
- * so that the first byte comes soon. The others are as large as allowed, because each group costs a call to other
- * servers.
+ * Prefetches leaves in order, with two groups in flight at a time. The first group is a single leaf, to minimise the
+ * time to first byte. Later groups are as large as allowed, because each costs a round trip to peers.
  */
 public final class ReadAhead implements AutoCloseable {
     private static final int GROUPS = 2;
@@ -46,7 +45,7 @@ public final class ReadAhead implements AutoCloseable {
     private int groupSize = 1;
     private volatile boolean isClosed;
 
-    /** {@code executor} fetches at most {@code max} leaves, and at least one, before the reader needs them. */
+    /** {@code executor} prefetches up to {@code max} leaves, and always at least one. */
     public ReadAhead(ChunkSource chunks, Iterator<Leaf> leaves, int max, Executor executor) {
         this.reader = new RetryingReader(chunks, () -> !isClosed);
         this.leaves = leaves;

@@ -18,7 +18,7 @@ import apidrive.problem.ProblemException;
 import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 
-/** Retrieves chunks of an object that is being read. Retries for some seconds if servers are busy or down. */
+/** Retrieves chunks of an object that is being read. Retries for a few seconds if servers are busy or down. */
 final class RetryingReader {
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
     private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
@@ -34,10 +34,7 @@ final class RetryingReader {
         this.isWanted = isWanted;
     }
 
-    /**
-     * Returns the chunks, at most {@link apidrive.chunk.ChunkStore#MAX_GET}. Throws if one of them cannot be
-     * retrieved.
-     */
+    /** Returns up to {@link apidrive.chunk.ChunkStore#MAX_GET} chunks; throws if any cannot be retrieved. */
     Map<ChunkId, Chunk> read(Collection<ChunkId> ids) {
         Map<ChunkId, Chunk> found = new HashMap<>();
         long start = System.nanoTime();
@@ -59,7 +56,7 @@ final class RetryingReader {
         return found;
     }
 
-    /** Adds the chunks that it gets to {@code found}. Returns why it did not get another one; null if it got all. */
+    /** Adds the retrieved chunks to {@code found}. Returns the first failure, or null if there was none. */
     private ProblemException retrieve(List<ChunkId> ids, Map<ChunkId, Chunk> found) {
         try {
             ProblemException first = null;

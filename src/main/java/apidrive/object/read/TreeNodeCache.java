@@ -15,7 +15,7 @@ import com.github.benmanes.caffeine.cache.Ticker;
  * again. Thread-safe.
  */
 final class TreeNodeCache implements TreeWalk.Nodes {
-    private static final int MAX_NODES = 64;  // of 64 KiB each, which have 8 GiB of objects below them
+    private static final int MAX_NODES = 64;  // 64 KiB each; together they cover 8 GiB of data
     private static final Duration TTL = Duration.ofMinutes(1);
 
     private final ChunkSource chunks;
@@ -31,7 +31,7 @@ final class TreeNodeCache implements TreeWalk.Nodes {
                 .executor(Runnable::run).build();
     }
 
-    /** Retrieves a node from the network. Throws the errors of a retrieval. */
+    /** Retrieves a tree node's chunk, bypassing the cache; throws if it cannot be read. */
     @Override
     public byte[] chunk(Digest digest) {
         return ObjectReader.node(chunks, digest);

@@ -14,7 +14,7 @@ final class VerifiedDigests {
     private final Cache<Key, Boolean> verified = Caffeine.newBuilder().maximumSize(MAX_ENTRIES)
             .executor(Runnable::run).build();
 
-    /** Returns the object; unless this is done already, the next read of all its bytes verifies the hash. */
+    /** Returns a view that verifies the hash on a full read, or the object itself if it is already verified. */
     OpenObject withVerification(OpenObject object, String hash) {
         Key key = new Key(object.object().id(), hash);
         return verified.getIfPresent(key) != null ? object

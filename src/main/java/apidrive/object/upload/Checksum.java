@@ -16,8 +16,8 @@ import java.util.Map;
  * @param algorithm as Java names it
  */
 public record Checksum(String algorithm, byte[] expected) {
-    private static final Map<String, String> ALGORITHMS = Map.of("sha1", "SHA-1", "sha256", "SHA-256", "sha512",
-            "SHA-512");
+    private static final Map<String, String> ALGORITHMS =
+            Map.of("sha1", "SHA-1", "sha256", "SHA-256", "sha512", "SHA-512");
     /** The supported algorithms, as clients name them. */
     public static final List<String> NAMES = List.of("sha1", "sha256", "sha512");
 
@@ -44,7 +44,7 @@ public record Checksum(String algorithm, byte[] expected) {
         }
     }
 
-    /** Throws CHECKSUM_MISMATCH unless {@code digest} has seen these bytes. */
+    /** Throws CHECKSUM_MISMATCH unless {@code digest} yields the expected value. */
     void require(MessageDigest digest) {
         if (!MessageDigest.isEqual(digest.digest(), expected)) {
             throw CHECKSUM_MISMATCH.because("the bytes do not have this " + algorithm + ", and were discarded");

@@ -35,12 +35,9 @@ import com.github.benmanes.caffeine.cache.Cache;
 
 /** One request that appends bytes to an upload. */
 public final class UploadAppend {
-    /**
-     * How long a request locks an upload without extending the lock; longer than a container waits for a silent
-     * client.
-     */
+    /** How long an upload's lock lasts unless it is extended; longer than the servlet container's read timeout. */
     static final Duration LOCK_TIME = Duration.ofMinutes(1);
-    private static final long CHECKPOINT_BYTES = 16 << 20;  // lost at most when the node crashes
+    private static final long CHECKPOINT_BYTES = 16 << 20;  // the most that a crash can lose
     private static final Duration CHECKPOINT_INTERVAL = Duration.ofSeconds(10);
 
     /** Reads stored leaves again, at most {@code readAhead} at a time. */
@@ -59,10 +56,9 @@ public final class UploadAppend {
     private Instant savedAt;
     private long savedBytes;
 
-    /** {@code expiry} returns when an upload expires that receives no more bytes after the given time. */
+    /** {@code expiry} maps the time of an upload's last write to its expiry time. */
     UploadAppend(UploadTable table, UploadTable.Claim claim, OptionalLong length, long maxBytes,
-            ChunkUploader uploader,
-            Cache<Digest, ObjectHasher> hashes, LeafSource leafSource, InstantSource clock,
+            ChunkUploader uploader, Cache<Digest, ObjectHasher> hashes, LeafSource leafSource, InstantSource clock,
             UnaryOperator<Instant> expiry) {
         this.table = table;
         this.claim = claim;
@@ -78,18 +74,18 @@ public final class UploadAppend {
     }
 
     Upload run(InputStream in, Optional<Checksum> checksum, Optional<ContentKey> key) throws IOException {
-        UnaryOperator<InputStream> stored = plain ->
-                key.map(one -> one.encrypt(plain, claim.row().upload().received())).orElse(plain);
+        UnaryOperator<InputStream> encrypt = plain ->
+                key.map(contentKey -> contentKey.encrypt(plain, claim.row().upload().received())).orElse(plain);
         ObjectHasher hash = restoreHash();
         hashes.put(claim.id(), hash.copy());
         ObjectChunker chunker = new ObjectChunker(uploader, hash, claim.row().state());
         if (checksum.isPresent()) {
             MessageDigest digest = checksum.get().digest();
-            receive(chunker, hash, stored.apply(new DigestInputStream(in, digest)), false);
+            receive(chunker, hash, encrypt.apply(new DigestInputStream(in, digest)), false);
             checksum.get().require(digest);
         } else {
             try {
-                receive(chunker, hash, stored.apply(in), true);
+                receive(chunker, hash, encrypt.apply(in), true);
             } catch (IOException broken) {
                 save(chunker, hash);
                 throw broken;
@@ -155,7 +151,7 @@ public final class UploadAppend {
                 Optional.empty());
     }
 
-    /** Returns the hash of all full leaves so far. Reads leaves again that another process received. */
+    /** Returns the hash state after all full leaves so far. Rereads any that the cached state does not cover. */
     private ObjectHasher restoreHash() throws IOException {
         ObjectChunker.State state = claim.row().state();
         long bytes = claim.row().upload().received() - state.tail().length;
@@ -166,8 +162,7 @@ public final class UploadAppend {
             return hash;
         }
         try (ReadAhead leaves = new ReadAhead(leafSource.chunks()::retrieve, storedLeaves(state, hash.bytes(), bytes),
-                leafSource.readAhead(),
-                leafSource.executor())) {
+                leafSource.readAhead(), leafSource.executor())) {
             for (ReadAhead.Fetched next = leaves.next(); next != null; next = leaves.next()) {
                 hash.update(next.data());
                 if (isDue(savedBytes)) {
@@ -181,10 +176,11 @@ public final class UploadAppend {
 
     /** Returns the leaves of an unfinished tree, beginning at byte {@code from}. */
     private Iterator<TreeWalk.Leaf> storedLeaves(ObjectChunker.State state, long from, long to) {
-        Map<Digest, byte[]> last = new HashMap<>();
-        TreeBuilder tree = new TreeBuilder(TreeShape.STANDARD, node -> last.put(Digest.of(node), node), state.tree());
+        Map<Digest, byte[]> unstoredNodes = new HashMap<>();
+        TreeBuilder tree =
+                new TreeBuilder(TreeShape.STANDARD, node -> unstoredNodes.put(Digest.of(node), node), state.tree());
         TreeNode root = TreeNode.decodeRoot(TreeShape.STANDARD, tree.root(new ObjectHasher().digests()));
-        return new TreeWalk(TreeShape.STANDARD, root, from, to, digest -> last.containsKey(digest) ? last.get(digest)
-                : ObjectReader.node(leafSource.chunks()::retrieve, digest));
+        return new TreeWalk(TreeShape.STANDARD, root, from, to, digest -> unstoredNodes.containsKey(digest)
+                ? unstoredNodes.get(digest) : ObjectReader.node(leafSource.chunks()::retrieve, digest));
     }
 }

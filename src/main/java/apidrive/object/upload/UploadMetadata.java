@@ -22,7 +22,7 @@ public final class UploadMetadata {
     private static final List<String> TYPES = List.of("filetype", "type", "contentType", "content-type");
     private static final List<String> NAMES = List.of("filename", "name");
     private static final String LIFETIME = "lifetime";
-    /** The object of a private upload is needed only until the client has made a file of it. */
+    /** The object of a private upload is needed only until the client has saved it as a file. */
     private static final Duration PRIVATE_LIFETIME = Duration.ofDays(1);
 
     private UploadMetadata() {
@@ -34,16 +34,13 @@ public final class UploadMetadata {
         return Label.of(first(TYPES, values), first(NAMES, values));
     }
 
-    /**
-     * Returns the lifetime of the object, which is written like {@link Lifetime}; empty if there is none. Throws
-     * MALFORMED.
-     */
+    /** Returns the object's {@link Lifetime}; empty if it has none. Throws MALFORMED. */
     static Optional<Duration> lifetime(String field) {
         return Optional.ofNullable(values(field).get(LIFETIME)).map(Lifetime::parse)
                 .or(() -> isPrivate(field) ? Optional.of(PRIVATE_LIFETIME) : Optional.empty());
     }
 
-    /** Whether the field has the name {@code private}, which asks the node to encrypt the bytes. */
+    /** Whether the header contains the key {@code private}, which asks the node to encrypt the bytes. */
     static boolean isPrivate(String field) {
         return values(field).containsKey("private");
     }

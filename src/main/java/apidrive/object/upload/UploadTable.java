@@ -29,9 +29,9 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.Digest;
 
 /**
- * The rows of uploads. A request that writes to an upload locks it for a while with a random id in its row: a
- * transaction would need a database connection for as long as the client sends. If the lock ends and another request
- * takes it, the first can change nothing more.
+ * The table of uploads. A request takes a time-limited lock on an upload by writing a random id to its row; a row lock
+ * would tie up a database connection for the whole transfer. If the lock expires and another request acquires it,
+ * further writes by the first request fail.
  */
 final class UploadTable {
     private static final Duration RETRY = Duration.ofSeconds(2);
@@ -74,8 +74,7 @@ final class UploadTable {
      * @param pin pin of the chunks; empty once the upload is complete
      */
     record Row(Upload upload, Label label, WriteConcern writeConcern, ObjectChunker.State state, Instant createdAt,
-            Optional<UUID> pin,
-            Uploader uploader) {
+            Optional<UUID> pin, Uploader uploader) {
     }
 
     /** The lock of one request on one upload. */
@@ -93,10 +92,8 @@ final class UploadTable {
         Upload upload = row.upload();
         database.autocommit(connection -> Sql.run(connection, CREATE, id.bytes(), nullable(upload.length()),
                 upload.metadata(), row.label().mediaType(), row.label().fileName().orElse(null),
-                row.writeConcern().copies(),
-                row.writeConcern().ack(), row.state().tree(), row.state().tail(), row.createdAt(), upload.expiresAt(),
-                row.pin().orElse(null),
-                row.uploader().subject()));
+                row.writeConcern().copies(), row.writeConcern().ack(), row.state().tree(), row.state().tail(),
+                row.createdAt(), upload.expiresAt(), row.pin().orElse(null), row.uploader().subject()));
     }
 
     /** Throws UPLOAD_NOT_FOUND if the upload is unknown or has expired. */
@@ -105,10 +102,7 @@ final class UploadTable {
                 .orElseThrow(UploadTable::unknown).upload();
     }
 
-    /**
-     * Locks an upload. Throws UPLOAD_NOT_FOUND, UPLOAD_LOCKED, and OFFSET_MISMATCH if it does not have {@code offset}
-     * bytes.
-     */
+    /** Locks an upload. Throws UPLOAD_NOT_FOUND, UPLOAD_LOCKED, or OFFSET_MISMATCH if it is not at {@code offset}. */
     Claim claim(Digest id, long offset, Instant now, Instant until) {
         UUID writer = UUID.randomUUID();
         return database.inTransaction(connection -> {
@@ -143,7 +137,6 @@ final class UploadTable {
             require(Sql.run(connection, FINISH, nullable(upload.length()), upload.received(), object.id().uuid(),
                     upload.expiresAt(), claim.id().bytes(), claim.writer()));
             return ObjectPins.add(connection, object, claim.row().pin().orElseThrow(),
-
                     claim.row().uploader().proof(object.id()), UploadMetadata.lifetime(upload.metadata()), now);
         });
     }
@@ -153,10 +146,7 @@ final class UploadTable {
         database.autocommit(connection -> Sql.run(connection, RELEASE, claim.id().bytes(), claim.writer()));
     }
 
-    /**
-     * Deletes an upload, and its chunks if it is not complete. Throws UPLOAD_NOT_FOUND if it is unknown or has
-     * expired.
-     */
+    /** Deletes an upload and, if it is incomplete, its chunks. Throws UPLOAD_NOT_FOUND if unknown or expired. */
     void delete(Digest id, Instant now) {
         if (delete(now, DELETE_ONE, id.bytes(), now) == 0) {
             throw unknown();
@@ -188,7 +178,7 @@ final class UploadTable {
     private static Row lock(Connection connection, Digest id, Instant now) throws SQLException {
         return Sql.first(connection, LOCK, row -> {
             if (row.getBoolean(15)) {
-                throw UPLOAD_LOCKED.because("another request writes to this upload", RETRY);
+                throw UPLOAD_LOCKED.because("another request is writing to this upload", RETRY);
             }
             return row(row);
         }, now, id.bytes(), now).orElseThrow(UploadTable::unknown);
@@ -197,8 +187,8 @@ final class UploadTable {
     private static Row row(ResultSet row) throws SQLException {
         Long length = row.getObject(1, Long.class);
         Upload upload = new Upload(row.getLong(2), length == null ? OptionalLong.empty() : OptionalLong.of(length),
-                row.getString(3),
-                Instants.instant(row, 4), Optional.ofNullable(row.getObject(5, UUID.class)).map(ChunkId::new));
+                row.getString(3), Instants.instant(row, 4),
+                Optional.ofNullable(row.getObject(5, UUID.class)).map(ChunkId::new));
         return new Row(upload, new Label(row.getString(6), Optional.ofNullable(row.getString(7))),
                 new WriteConcern(row.getInt(8), row.getInt(9)),
                 new ObjectChunker.State(row.getBytes(10), row.getBytes(11)),
@@ -212,7 +202,7 @@ final class UploadTable {
 
     private static void require(int rows) {
         if (rows == 0) {
-            throw UPLOAD_LOCKED.because("another request writes to this upload now, or it was deleted", RETRY);
+            throw UPLOAD_LOCKED.because("another request is writing to this upload, or it was deleted", RETRY);
         }
     }
 

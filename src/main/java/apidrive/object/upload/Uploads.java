@@ -39,7 +39,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 
 /**
  * Resumable uploads: objects whose bytes come in several requests, each of which continues where the last one ended.
- * The bytes so far are in chunks and a row, so any process on the database can serve the next request. Thread-safe.
+ * Progress is stored in chunks and a row, so any process on the database can serve the next request. Thread-safe.
  */
 public final class Uploads {
     private static final int ID_BYTES = 16;  // 128 random bits cannot be guessed
@@ -59,16 +59,14 @@ public final class Uploads {
     private final long maxBytes;
     private final Duration lifetime;
     private final Cache<Digest, ObjectHasher> hashes = Caffeine.newBuilder().maximumSize(MAX_HASHES)
-            .expireAfterAccess(HASH_TTL)
-            .executor(Runnable::run).build();
+            .expireAfterAccess(HASH_TTL).executor(Runnable::run).build();
 
     /**
      * {@code bulkhead} limits how many requests run at the same time; an object has at most {@code maxBytes} bytes. An
      * upload expires when it has received nothing for {@code lifetime}.
      */
     public Uploads(Database database, ReplicatedChunks chunks, NodeId self, UploadAppend.LeafSource leafSource,
-            InstantSource clock,
-            Bulkhead bulkhead, long maxBytes, Duration lifetime) {
+            InstantSource clock, Bulkhead bulkhead, long maxBytes, Duration lifetime) {
         this.table = new UploadTable(database);
         this.chunks = chunks;
         this.self = self;
@@ -116,17 +114,15 @@ public final class Uploads {
 
     /**
      * Appends the bytes that the client sends, and returns the state of the upload. If the connection breaks, the
-     * bytes so far are kept, unless the request has a checksum. Throws UPLOAD_NOT_FOUND, also if stored chunks of the
-     * upload were deleted meanwhile, UPLOAD_LOCKED, OFFSET_MISMATCH, CHECKSUM_MISMATCH, TOO_LARGE, and what a store
-     * throws.
+     * bytes so far are kept, unless the request has a checksum. Throws UPLOAD_NOT_FOUND (also if the upload's chunks
+     * have been deleted), UPLOAD_LOCKED, OFFSET_MISMATCH, CHECKSUM_MISMATCH, TOO_LARGE, or any chunk write error.
      *
-     * @param offset   number of bytes that the upload must have before
+     * @param offset   must equal the number of bytes received so far
      * @param length   size of the object in bytes, if no earlier request had it
      * @param declared number of bytes in this request; -1 if unknown
      */
     public Upload append(String secret, long offset, OptionalLong length, InputStream in, long declared,
-            Optional<Checksum> checksum,
-            Runnable admission) throws IOException {
+            Optional<Checksum> checksum, Runnable admission) throws IOException {
         requireSize(length.orElse(0));
         Digest id = key(secret);
         Bulkhead.Permit permit = bulkhead.acquire();
@@ -143,8 +139,7 @@ public final class Uploads {
                 ChunkUploader uploader = new ChunkUploader(chunks, claim.row().writeConcern(), admission,
                         claim.row().pin().orElseThrow());
                 return new UploadAppend(table, claim, total, maxBytes, uploader, hashes, leafSource, clock,
-                        this::expiry)
-                        .run(in, checksum, contentKey(secret, before));
+                        this::expiry).run(in, checksum, contentKey(secret, before));
             } catch (ProblemException failure) {
                 if (!GONE.contains(failure.problem())) {
                     throw failure;
@@ -180,7 +175,7 @@ public final class Uploads {
 
     private void requireSize(long bytes) {
         if (bytes > maxBytes) {
-            throw TOO_LARGE.because("an object has at most " + maxBytes + " bytes here");
+            throw TOO_LARGE.because("an object may have at most " + maxBytes + " bytes here");
         }
     }
 

@@ -24,7 +24,7 @@ import apidrive.wire.Chunk;
 
 /**
  * Stores the chunks of one object, several at a time. If the network is slower than the client, {@link #put} waits. If
- * servers are busy for a moment, a chunk is sent again, so that an upload of hours does not fail.
+ * servers are briefly busy, the chunk is retried, so that an hours-long upload does not fail.
  */
 public final class ChunkUploader {
     private static final int MAX_IN_FLIGHT = 32;  // chunks that are being stored: 2 MiB for each upload
@@ -43,10 +43,7 @@ public final class ChunkUploader {
     private final Deque<PendingChunk> inFlight = new ArrayDeque<>();
     private boolean hasStoredAny;
 
-    /**
-     * {@code admission} runs before each chunk, and throws if the client exceeds its limits; all chunks get {@code
-     * pin}.
-     */
+    /** All chunks get {@code pin}. {@code admission} runs before each, and throws if the client exceeds a limit. */
     public ChunkUploader(ReplicatedChunks chunks, WriteConcern writeConcern, Runnable admission, UUID pin) {
         this.chunks = chunks;
         this.writeConcern = writeConcern;
@@ -59,7 +56,7 @@ public final class ChunkUploader {
         put(chunk, Optional.empty());
     }
 
-    /** Begins to store a chunk, with the object whose root it is. Throws like {@link #put(Chunk)}. */
+    /** Begins to store a chunk; {@code object} is present if it is a root. Throws like {@link #put(Chunk)}. */
     void put(Chunk chunk, Optional<StoredObject> object) {
         admission.run();
         if (inFlight.size() == MAX_IN_FLIGHT) {

@@ -33,7 +33,7 @@ public final class ObjectChunker {
     private byte[] leaf = new byte[Chunk.MAX_BYTES];
     private int filled;
 
-    /** Continues from {@code state}. {@code hash} contains all full leaves so far, and gets all that follow. */
+    /** Resumes from {@code state}. {@code hash} must cover all full leaves so far, and is updated with the rest. */
     public ObjectChunker(ChunkUploader uploader, ObjectHasher hash, State state) {
         this.uploader = uploader;
         this.tree = new TreeBuilder(TreeShape.STANDARD, node -> uploader.put(Chunk.of(node)), state.tree());
@@ -47,10 +47,7 @@ public final class ObjectChunker {
         return tree.bytes() + filled;
     }
 
-    /**
-     * Reads at most {@code max} bytes, and returns how many there were. After an IOException, the bytes before it
-     * count.
-     */
+    /** Reads up to {@code max} bytes and returns the count. Bytes read before an IOException are kept. */
     public long readFrom(InputStream in, long max) throws IOException {
         long total = 0;
         while (total < max) {
@@ -97,14 +94,11 @@ public final class ObjectChunker {
         return finish(null, tree.bytes(), label, check);
     }
 
-    /**
-     * {@code only} are the bytes of an object that is smaller than a full chunk, which is its own root; null for
-     * others.
-     */
-    private StoredObject finish(byte[] only, long size, Label label, Consumer<ObjectDigests> check) {
+    /** Stores the root. {@code inlineData} is the whole object if it is its own root chunk, otherwise null. */
+    private StoredObject finish(byte[] inlineData, long size, Label label, Consumer<ObjectDigests> check) {
         ObjectDigests digests = hash.digests();
         check.accept(digests);
-        Chunk root = Chunk.of(only == null ? tree.root(digests) : only);
+        Chunk root = Chunk.of(inlineData == null ? tree.root(digests) : inlineData);
         StoredObject object = new StoredObject(root.digest(), size, digests, label);
         uploader.put(root, Optional.of(object));
         uploader.drain();

@@ -11,8 +11,8 @@ public interface ObjectCommitter<T> {
     UUID newPin();
 
     /**
-     * Records the object, durably. If it throws a refusal ({@link apidrive.problem.Problem#isRefusal}), it has
-     * recorded nothing; after other failures that is not known.
+     * Records the object durably. A refusal ({@link apidrive.problem.Problem#isRefusal}) means that nothing was
+     * recorded; after any other failure the outcome is unknown.
      */
     T commit(StoredObject object, UUID pin);
 
@@ -20,12 +20,12 @@ public interface ObjectCommitter<T> {
     void release(UUID pin);
 
     /**
-     * Releases the pin after a failure, unless {@link #commit} may have recorded the object: then nodes ask for the
-     * pin later ({@link apidrive.replication.release.PinCollectorJob}).
+     * Releases the pin after a failure, unless {@link #commit} may have recorded the object. In that case
+     * {@link apidrive.replication.release.PinCollectorJob} later checks whether the pin is in use.
      */
-    default void releaseAfter(Throwable failure, UUID pin, boolean isRecording) {
+    default void releaseAfter(Throwable failure, UUID pin, boolean isCommitting) {
         boolean isRefusal = failure instanceof ProblemException refused && refused.problem().isRefusal();
-        if (!isRecording || isRefusal) {
+        if (!isCommitting || isRefusal) {
             try {
                 release(pin);
             } catch (RuntimeException e) {

@@ -18,9 +18,7 @@ import apidrive.object.read.OpenObject;
 import apidrive.replication.ReplicatedChunks;
 import apidrive.wire.ChunkId;
 
-/**
- * Gives a new pin to an object that is stored already, so that it stays when its other pins are released. Thread-safe.
- */
+/** Adds a pin to an existing object, so that it survives the release of its other pins. Thread-safe. */
 public final class ObjectPinner {
     private static final int PAGE = 1_000;  // chunks pinned at once
     private static final Duration RETRY = Duration.ofSeconds(2);
@@ -40,10 +38,10 @@ public final class ObjectPinner {
      */
     public <T> T pinAndCommit(OpenObject object, Label label, ObjectCommitter<T> committer) {
         if (object.object().size() > maxBytes) {
-            throw TOO_LARGE.because("an object has at most " + maxBytes + " bytes here");
+            throw TOO_LARGE.because("an object may have at most " + maxBytes + " bytes here");
         }
         UUID pin = committer.newPin();
-        boolean isRecording = false;
+        boolean isCommitting = false;
         try {
             Set<ChunkId> page = new HashSet<>(Set.of(object.object().id()));
             Iterator<TreeWalk.Leaf> leaves = object.leaves(0, node -> page.add(ChunkId.of(node)));
@@ -55,11 +53,11 @@ public final class ObjectPinner {
                 }
             }
             pin(page, pin);
-            isRecording = true;
+            isCommitting = true;
             StoredObject found = object.object();
             return committer.commit(new StoredObject(found.root(), found.size(), found.digests(), label), pin);
         } catch (RuntimeException | Error e) {
-            committer.releaseAfter(e, pin, isRecording);
+            committer.releaseAfter(e, pin, isCommitting);
             throw e;
         }
     }
@@ -67,10 +65,10 @@ public final class ObjectPinner {
     private void pin(Collection<ChunkId> page, UUID pin) {
         Set<ChunkId> missing = chunks.pin(page, pin);
         if (!missing.isEmpty()) {
-            ChunkId one = missing.iterator().next();
-            throw chunks.info(one).isPresent()
-                    ? CHUNK_UNAVAILABLE.because("chunk " + one + " of the object could not be pinned", RETRY)
-                    : OBJECT_NOT_FOUND.because("chunk " + one + " of the object is missing on all servers");
+            ChunkId id = missing.iterator().next();
+            throw chunks.info(id).isPresent()
+                    ? CHUNK_UNAVAILABLE.because("chunk " + id + " of the object could not be pinned", RETRY)
+                    : OBJECT_NOT_FOUND.because("chunk " + id + " of the object is missing on all servers");
         }
     }
 }

@@ -53,15 +53,13 @@ public final class ObjectWriter {
 
     /**
      * Stores all bytes of {@code in}, and returns when {@code committer} has recorded the object durably. After a
-     * refusal the chunks are deleted. Throws TOO_LARGE, DIGEST_MISMATCH, PRECONDITION_FAILED, what storing a chunk
-     * throws, and what {@code committer} and {@code admission} throw.
+     * refusal the chunks are deleted. Throws TOO_LARGE, DIGEST_MISMATCH or PRECONDITION_FAILED, and propagates errors
+     * from chunk writes, {@code committer} and {@code admission}.
      *
      * @param admission runs before each chunk
      */
     public <T> T write(InputStream in, StorePreconditions condition, Label label, WriteConcern writeConcern,
-            Runnable admission,
-            ObjectCommitter<T> committer)
-            throws IOException {
+            Runnable admission, ObjectCommitter<T> committer) throws IOException {
         return write(in, writeConcern, admission, committer,
                 chunker -> chunker.finish(label, digests -> require(digests, condition)));
     }
@@ -71,8 +69,7 @@ public final class ObjectWriter {
      * the hashes of the plain bytes.
      */
     public <T> T writeEncrypted(InputStream in, ContentEncoding encoding, StorePreconditions condition, Label label,
-            WriteConcern writeConcern,
-            Runnable admission, ObjectCommitter<T> committer) throws IOException {
+            WriteConcern writeConcern, Runnable admission, ObjectCommitter<T> committer) throws IOException {
         ObjectHasher plain = new ObjectHasher();
         InputStream hashed = BlockStream.map(in, data -> {
             plain.update(data);
@@ -88,9 +85,9 @@ public final class ObjectWriter {
     }
 
     /**
-     * Returns the plain bytes of an object that a client wants to make a file of. The object of a private upload is
-     * read once, within the limits of uploads. Throws MALFORMED for a wrong or missing key, DIGEST_MISMATCH, and
-     * OBJECT_NOT_FOUND. {@code observer} gets the bytes that are read.
+     * Returns a plaintext view of an object that a client wants to save as a file. A private upload is read once to
+     * hash it, which counts against the limit on concurrent uploads; {@code observer} receives those bytes. Throws
+     * MALFORMED for a wrong or missing key, DIGEST_MISMATCH or OBJECT_NOT_FOUND.
      */
     public OpenObject plain(OpenObject stored, Optional<ContentKey> key, StorePreconditions condition,
             Consumer<byte[]> observer) {
@@ -100,7 +97,7 @@ public final class ObjectWriter {
         ContentKey.requireMatch(key, stored.object());
         Bulkhead.Permit permit = bulkhead.acquire();
         try (permit) {
-            OpenObject plain = key.map(one -> stored.decryptAndHash(one, observer)).orElse(stored);
+            OpenObject plain = key.map(contentKey -> stored.decryptAndHash(contentKey, observer)).orElse(stored);
             require(plain.object().digests(), condition);
             return plain;
         }
@@ -118,7 +115,7 @@ public final class ObjectWriter {
     private <T> T write(InputStream in, ChunkUploader uploader, UUID pin, ObjectCommitter<T> committer,
             Function<ObjectChunker, StoredObject> finish) throws IOException {
         long start = System.nanoTime();
-        boolean isRecording = false;
+        boolean isCommitting = false;
         try {
             ObjectChunker chunker = new ObjectChunker(uploader, new ObjectHasher(), ObjectChunker.State.EMPTY);
             chunker.readFrom(in, maxBytes);
@@ -127,20 +124,20 @@ public final class ObjectWriter {
             }
             StoredObject object = finish.apply(chunker);
             if (System.nanoTime() - start > MAX_DURATION.toNanos()) {
-                throw TOO_LARGE.because("an upload takes at most " + MAX_DURATION.toDays() + " days in one request");
+                throw TOO_LARGE.because("an upload may take at most " + MAX_DURATION.toDays() + " days per request");
             }
-            isRecording = true;
+            isCommitting = true;
             return committer.commit(object, pin);
         } catch (IOException | RuntimeException | Error e) {
             uploader.abandon();  // otherwise the pin would be released before all chunks have it
-            committer.releaseAfter(e, pin, isRecording);
+            committer.releaseAfter(e, pin, isCommitting);
             throw e;
         }
     }
 
     /**
-     * Throws TOO_LARGE or PRECONDITION_FAILED if the object is certain to be refused, before the client sends the
-     * bytes.
+     * Fails early, before the client sends the body: throws TOO_LARGE or PRECONDITION_FAILED if the object is certain
+     * to be refused.
      *
      * @param declared size in bytes; -1 if unknown
      */
@@ -185,6 +182,6 @@ public final class ObjectWriter {
     }
 
     private RuntimeException tooLarge() {
-        return TOO_LARGE.because("an object has at most " + maxBytes + " bytes here");
+        return TOO_LARGE.because("an object may have at most " + maxBytes + " bytes here");
     }
 }

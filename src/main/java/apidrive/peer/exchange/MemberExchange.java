@@ -239,8 +239,9 @@ public final class MemberExchange {
                 MemberPageCodec.fitting(table.entries(after, HIGHEST, MemberPageCodec.MAX_ENTRIES));
         NodeId last = entries.isEmpty() ? HIGHEST : entries.get(entries.size() - 1).announcement().id();
         Packer out = new Packer().put8(FORMAT).putId(last);
-        MemberPageCodec.pack(entries.stream().filter(entry -> entry.observed() != ObservedState.FORGOTTEN).toList(),
-                out);
+        List<MemberEntry> listed =
+                entries.stream().filter(entry -> entry.observed() != ObservedState.FORGOTTEN).toList();
+        MemberPageCodec.pack(listed, out);
         return out.toBytes();
     }
 

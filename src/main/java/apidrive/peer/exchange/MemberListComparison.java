@@ -58,8 +58,7 @@ final class MemberListComparison implements MemberExchange.Conversation {
         this.table = table;
         this.random = new SplittableRandom(swim.nextSeed());
         this.request = MemberExchange.newRequest(MemberExchange.GREET).putBytes(swim.self().packed())
-                .putCount(table.size())
-                .put64(MemberDigests.root(table.digests())).toBytes();
+                .putCount(table.size()).put64(MemberDigests.root(table.digests())).toBytes();
     }
 
     @Override

@@ -15,7 +15,7 @@ final class IdIndex {
     static final int NONE = -1;
     private static final int FIRST_CAPACITY = 8;
     private static final int FIRST_BITS = 3;
-    /** Chains of two are as fast as any and halve the array of heads. */
+    /** The load factor. Chains of two are no slower than shorter ones, and need half as many buckets. */
     private static final int IDS_PER_HEAD = 2;
 
     private long[] high = new long[FIRST_CAPACITY];

@@ -5,8 +5,8 @@ package apidrive.peer.member;
  *
  * @param slotsUsed slots in use, from 0
  * @param load the share of its capacity in use, 0 for idle; above 1 it is overloaded
- * @param lacking chunks with fewer copies than wanted. A chunk that several nodes count is a fraction on each: the
- *         sum over all nodes is the number of chunks
+ * @param lacking the number of under-replicated chunks. If several nodes count a chunk, each reports a fraction of it,
+ *         so the sum over all nodes is the true total
  */
 public record LoadReport(long slotsUsed, float load, float lacking) {
     /** The report of a node that has measured nothing. */

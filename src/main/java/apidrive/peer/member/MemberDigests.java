@@ -5,9 +5,9 @@ import java.util.List;
 import apidrive.wire.NodeId;
 
 /**
- * Digests of the member list, one for each of the 256 leading bytes of an id. They are updated with XOR, so a change
- * takes constant time. Suspects count as alive, because gossip resolves a suspicion within seconds; forgotten members
- * do not count. Equal digests let two nodes skip a comparison; they are not secure against an attacker.
+ * Digests of the member list, one for each of the 256 values of an id's first byte. They are updated with XOR, so a
+ * change takes constant time. Suspects count as alive, because gossip resolves a suspicion within seconds; forgotten
+ * members do not count. Equal digests let two nodes skip a comparison; they are not secure against an attacker.
  */
 public final class MemberDigests {
     public static final int RANGES = 256;

@@ -76,7 +76,8 @@ public final class MemberTable {
     }
 
     /**
-     * At most {@code limit} (up to {@link #MAX_PAGE}) members above {@code after}, ascending by id; none forgotten.
+     * Returns at most {@code limit} members (capped at {@link #MAX_PAGE}) with ids above {@code after}, in ascending
+     * order. Skips forgotten members.
      */
     public synchronized List<Member> page(NodeId after, int limit) {
         List<Member> page = new ArrayList<>();
@@ -113,8 +114,8 @@ public final class MemberTable {
     }
 
     /**
-     * Whether the load report of each reachable peer arrived at least {@code delay} after the last death in the
-     * placement.
+     * Whether every reachable peer's load report arrived at least {@code delay} after the most recent death of a
+     * member that is still in the placement.
      */
     public synchronized boolean allReportedSinceDeath(Duration delay) {
         OptionalInt death = deadInPlacement().map(columns::since).max();
@@ -255,9 +256,7 @@ public final class MemberTable {
         return slot == NONE ? Optional.empty() : Optional.of(entry(slot));
     }
 
-    /**
-     * At most {@code limit} entries above {@code after} and not above {@code last}, ascending, even forgotten ones.
-     */
+    /** Up to {@code limit} entries with ids in ({@code after}, {@code last}], ascending, including forgotten ones. */
     public synchronized List<MemberEntry> entries(NodeId after, NodeId last, int limit) {
         return Arrays.stream(index.between(after, last, limit)).mapToObj(this::entry).toList();
     }

@@ -70,7 +70,7 @@ public final class NodeKey {
         return publicKey.clone();
     }
 
-    /** Secret: the seed and the raw public key, 64 bytes, for {@link #ofEncoded}. */
+    /** The seed and the raw public key (64 bytes), for {@link #ofEncoded}. Must be kept secret. */
     public byte[] encoded() {
         byte[] encoded = Arrays.copyOf(secret.getEncoded(), ENCODED_BYTES);
         System.arraycopy(publicKey, 0, encoded, Ed25519PrivateKeyParameters.KEY_SIZE, PUBLIC_BYTES);

@@ -18,7 +18,7 @@ public enum RejectionReason {
     WRONG_RECEIVER,
     /** The call is or may be a replay. Expect one from each peer after this node starts. */
     REPLAYED_CALL,
-    /** The announced URL resolves to an address that peers may not have. */
+    /** The announced URL resolves to an address that is not allowed for peers. */
     FORBIDDEN_ADDRESS,
     /** No room for another member: {@link MemberTable#MAX_MEMBERS}. */
     TABLE_FULL,

@@ -10,8 +10,8 @@ import java.util.TreeSet;
 import apidrive.wire.NodeId;
 
 /**
- * The queue of rumours to spread, with only the newest one for each member. The least sent go first, and among those
- * the newest.
+ * The queue of rumours to spread, holding only the newest one about each member. Rumours with the fewest transmissions
+ * are sent first; ties go to the newest.
  */
 final class Rumours {
     /** Beyond this size, the rumour sent most often is dropped. */

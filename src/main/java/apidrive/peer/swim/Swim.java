@@ -84,7 +84,7 @@ public final class Swim {
         return prober.tick(now);
     }
 
-    /** How long until {@link #tick} has something to do; zero when it has now. */
+    /** The time until {@link #tick} has work to do; zero if work is already due. */
     public synchronized Duration untilDue() {
         return Duration.ofNanos(Math.max(0, Math.min(gossip.due(), prober.due()) - clock.now()));
     }

@@ -10,17 +10,15 @@ import apidrive.peer.member.Announcement;
  * @param period the time between two probes sent by a healthy node
  * @param timeout how long to wait for an ack before asking helpers; at most half the period
  * @param helpers how many nodes are asked to relay a ping: SWIM's k
- * @param suspicionMultiplier the minimum suspicion timeout in periods, times log10 of the network size: Lifeguard's
- *                            alpha
+ * @param suspicionMultiplier Lifeguard's alpha: the minimum suspicion timeout is alpha × log10(nodes) periods
  * @param maxSuspicionMultiplier the maximum suspicion timeout as a multiple of the minimum: Lifeguard's beta
  * @param confirmations how many more accusers reduce that timeout to the minimum: Lifeguard's k
- * @param retransmissions how often a rumour is sent, times log2 of the network size: SWIM's lambda
+ * @param retransmissions SWIM's lambda: a rumour is sent lambda × log2(nodes) times
  * @param rumourBytes the maximum bytes of rumours in a message
  * @param exchange the time between two exchanges of the whole member list
  */
 public record SwimSettings(Duration period, Duration timeout, int helpers, int suspicionMultiplier,
-        int maxSuspicionMultiplier,
-                           int confirmations, int retransmissions, int rumourBytes, Duration exchange) {
+        int maxSuspicionMultiplier, int confirmations, int retransmissions, int rumourBytes, Duration exchange) {
     /** Two seconds leave room for a TLS handshake at 200 ms latency; 4 KiB carry two dozen announcements. */
     public static final SwimSettings DEFAULT = new SwimSettings(Duration.ofSeconds(2), Duration.ofMillis(900), 3, 3, 6,
             3, 3, 4_096, Duration.ofSeconds(30));

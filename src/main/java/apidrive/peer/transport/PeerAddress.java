@@ -24,8 +24,8 @@ public final class PeerAddress {
             "fd00:ec2::254");
 
     /**
-     * Not globally reachable (IANA's special-purpose registries, RFC 6890), or leading to IPv4 addresses that may not
-     * be.
+     * Ranges that are not globally reachable (IANA's special-purpose registries, RFC 6890), and IPv6 ranges that can
+     * embed a private IPv4 address.
      */
     private static final List<AddressRange> PRIVATE = ranges("10.0.0.0/8", "100.64.0.0/10", "127.0.0.0/8",
             "169.254.0.0/16", "172.16.0.0/12", "192.0.0.0/24", "192.0.2.0/24", "192.88.99.0/24", "192.168.0.0/16",

@@ -73,7 +73,7 @@ public final class PeerClient implements AutoCloseable {
     private static final int MAX_HOSTS = 10_000;
     private static final int RESOLVERS = 4;
     private static final int MAX_CONNECTIONS = 64;  // to one peer
-    private static final int SOCKET_BUFFER = 65_536;  // a chunk in a read or two
+    private static final int SOCKET_BUFFER = 65_536;  // a chunk takes only one or two reads
 
     private final RequestSigner signer;
     private final PeerAddress addresses;
@@ -149,8 +149,8 @@ public final class PeerClient implements AutoCloseable {
     private CompletableFuture<byte[]> send(Optional<NodeId> node, URI peer, String path, List<ByteBuffer> body,
             Duration timeout, int maxBytes) {
         if (signer.fence().isPresent()) {
-            return CompletableFuture.failedFuture(new PeerFailure(PeerFailure.Kind.REFUSED, signer.fence().get(),
-                    null));
+            return CompletableFuture.failedFuture(
+                    new PeerFailure(PeerFailure.Kind.REFUSED, signer.fence().get(), null));
         }
         CompletableFuture<byte[]> answer = new CompletableFuture<>();
         Future<?> timeoutTask;
@@ -282,8 +282,7 @@ public final class PeerClient implements AutoCloseable {
 
     /** Handles the answer. Releases the connection first, so that the caller's next call can reuse it. */
     private FutureCallback<BoundedAnswer.Received> answerCallback(Request request, boolean isFirstAttempt,
-            String proof,
-            AsyncClientEndpoint connection) {
+            String proof, AsyncClientEndpoint connection) {
         return new ForwardingCallback<>(request.peer(), request.answer()) {
             @Override
             public void completed(BoundedAnswer.Received received) {

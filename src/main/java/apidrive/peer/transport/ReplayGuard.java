@@ -8,7 +8,7 @@ import java.time.InstantSource;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 
-/** Prevents answering a call twice: remembers those of the last minute and refuses older ones. Thread-safe. */
+/** Rejects replayed calls: remembers the calls of the last minute and refuses older ones. Thread-safe. */
 final class ReplayGuard {
     private static final long TOLERANCE = Duration.ofSeconds(30).toMillis();
     private static final int MAX_CALLS = 500_000;  // per minute; uses 50 MB
@@ -19,14 +19,14 @@ final class ReplayGuard {
     private final Cache<Long, Boolean> calls = Caffeine.newBuilder().expireAfterWrite(Duration.ofMillis(2 * TOLERANCE))
             .executor(Runnable::run).build();
 
-    /** Reads {@code clock} once: if its time went back later, forgotten calls would be new again. */
+    /** Reads {@code clock} only once, so that setting it back cannot make expired calls acceptable again. */
     ReplayGuard(InstantSource clock) {
         this.startedMillis = clock.millis();
         // calls with earlier times may have been answered before this start
         this.earliest = startedMillis + TOLERANCE;
     }
 
-    /** Milliseconds of this node's clock. */
+    /** This node's current time in milliseconds. */
     long time() {
         return startedMillis + Duration.ofNanos(System.nanoTime() - startedNanos).toMillis();
     }

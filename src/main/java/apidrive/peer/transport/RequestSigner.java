@@ -44,7 +44,7 @@ public final class RequestSigner {
     public static final String SENDER = "Apidrive-Node";
     /** The id of the node that is called; missing when the sender knows only a URL. */
     public static final String RECEIVER = "Apidrive-Receiver";
-    /** Milliseconds of the receiver's clock. */
+    /** The time of the call by the receiver's clock, in milliseconds. */
     static final String TIME = "Apidrive-Time";
     static final String NONCE = "Apidrive-Nonce";
     static final String DIGEST = "Apidrive-Digest";
@@ -84,7 +84,7 @@ public final class RequestSigner {
      * Creates the signer of a node that uses {@code 2^partitionBits} partitions.
      *
      * @param key   the shared key of a closed network; empty in an open one
-     * @param clock the same on all servers of this node, since a call may reach any of them
+     * @param clock must agree across all processes of this node, since a call may reach any of them
      */
     public RequestSigner(String network, int partitionBits, Optional<byte[]> key, NodeKey self, InstantSource clock) {
         this.network = network;
@@ -115,7 +115,7 @@ public final class RequestSigner {
         return self.id();
     }
 
-    /** Milliseconds of this node's clock. */
+    /** This node's current time in milliseconds. */
     public long time() {
         return replayGuard.time();
     }
@@ -134,9 +134,9 @@ public final class RequestSigner {
     /**
      * Signs a call and returns its header fields.
      *
-     * @param path     below the peer's context
+     * @param path     relative to the peer's context root
      * @param receiver empty when the peer's id is not known
-     * @param time     of the receiver's clock
+     * @param time     in milliseconds, by the receiver's clock
      */
     public Map<String, String> sign(String path, Optional<NodeId> receiver, long time, String digest) {
         byte[] nonce = new byte[NONCE_BYTES];
@@ -177,8 +177,7 @@ public final class RequestSigner {
             throw WRONG_RECEIVER.because("the call is meant for another node, not for " + self.id());
         }
         if (!matches(MILLIS, field.apply(TIME)) || !matches(BASE64, field.apply(NONCE))
-                || !matches(BASE64, field.apply(DIGEST))
-                || !matches(BASE64, field.apply(PROOF))) {
+                || !matches(BASE64, field.apply(DIGEST)) || !matches(BASE64, field.apply(PROOF))) {
             throw MALFORMED.because("the call is not signed");
         }
         return NodeId.of(bytes(field.apply(SENDER), NodeKey.PUBLIC_BYTES));
