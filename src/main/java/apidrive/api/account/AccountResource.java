@@ -116,7 +116,7 @@ public final class AccountResource {
         Identity identity = signedIn(request);
         Fields fields = new Fields(body);
         Credential.Kind kind = Credential.Kind.parse(fields.required("Kind")).filter(Credential.Kind::isToken)
-                .orElseThrow(() -> MALFORMED.because("Kind is token, app-password or access-key"));
+                .orElseThrow(() -> MALFORMED.because("Kind must be token, app-password or access-key"));
         Credential.Draft draft = new Credential.Draft(identity.account(), kind, fields.required("Name"),
                 kind == Credential.Kind.TOKEN, fields.future("EndsAt", clock.instant()));
         TokenText secret = credentials.create(identity.session().orElseThrow(), draft,

@@ -14,7 +14,7 @@ import apidrive.wire.Document;
 
 /**
  * Reads the members of a request's JSON body. Methods throw MALFORMED for a value of the wrong type: ignoring it could
- * create a link without the password or the end that the client wanted.
+ * create a link without the password or expiry that the client asked for.
  */
 public record Fields(Document document) {
     private static final Instant LATEST = Instant.parse("9999-12-31T23:59:59Z");
@@ -32,7 +32,7 @@ public record Fields(Document document) {
     Fields only(String... names) {
         for (String member : document.members().keySet()) {
             if (Stream.of(names).noneMatch(member::equalsIgnoreCase)) {
-                throw MALFORMED.because(member + " is unknown; the body can have " + String.join(", ", names));
+                throw MALFORMED.because(member + " is unknown; the allowed members are " + String.join(", ", names));
             }
         }
         return this;
@@ -55,9 +55,9 @@ public record Fields(Document document) {
         return typed(name, document.get(name, Boolean.class), "true or false");
     }
 
-    public Optional<Long> number(String name, long least, long most) {
-        return typed(name, document.number(name).stream().filter(value -> value >= least && value <= most).boxed()
-                .findFirst(), "a whole number from " + least + " to " + most);
+    public Optional<Long> number(String name, long min, long max) {
+        return typed(name, document.number(name).stream().filter(value -> value >= min && value <= max).boxed()
+                .findFirst(), "a whole number from " + min + " to " + max);
     }
 
     Optional<List<String>> texts(String name) {

@@ -65,8 +65,7 @@ public final class ShareResource {
         Rights rights = new Rights(fields.texts("Rights").orElse(List.of(Right.READ.text())).stream().map(Right::parse)
                 .collect(Collectors.toSet()));
         Shares.Grant grant = new Shares.Grant(FilePath.parse(fields.required("Space"), fields.required("Path")),
-                rights,
-                fields.future("EndsAt", clock.instant()));
+                rights, fields.future("EndsAt", clock.instant()));
         Optional<String> password = fields.text("Password");
         Optional<Integer> limit = fields.number("MaxDownloads", 1, Integer.MAX_VALUE).map(Long::intValue);
         String kind = fields.text("Kind").orElse(fields.text("With").isPresent() ? "account" : LINK);
@@ -74,7 +73,7 @@ public final class ShareResource {
             throw MALFORMED.because("Password is empty; leave it out for a link without a password");
         }
         if (fields.text("With").isPresent() && (kind.equals(LINK) || kind.equals(Subjects.EVERYBODY))) {
-            throw MALFORMED.because("With needs the Kind account or address");
+            throw MALFORMED.because("With is allowed only if Kind is account or address");
         }
         if (kind.equals(LINK)) {
             return describe(shares.createLink(grant, password, limit, caller), caller);
@@ -133,7 +132,7 @@ public final class ShareResource {
                     .flatMap(ClientAddresses::canonical)
                     .orElseThrow(() -> MALFORMED.because("With must be a single IP address")));
             case Subjects.EVERYBODY -> Subjects.EVERYBODY;
-            default -> throw MALFORMED.because("Kind is link, account, address or everybody");
+            default -> throw MALFORMED.because("Kind must be link, account, address or everybody");
         };
     }
 

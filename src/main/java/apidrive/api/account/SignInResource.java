@@ -67,7 +67,7 @@ public final class SignInResource {
         return signedIn(open(new Fields(body), authenticator.device(request, Sessions.Kind.BROWSER)), request);
     }
 
-    /** Ends the session of the request, or revokes the token of an account that it was sent with. */
+    /** Ends the client's session, or revokes the account token that it sent. */
     @DELETE
     @Path("session")
     public Response signOut(@Context HttpServletRequest request) {
@@ -81,7 +81,7 @@ public final class SignInResource {
         return Response.noContent().header(HttpHeaders.SET_COOKIE, cookie(request, "")).build();
     }
 
-    /** Returns a JWT and a refresh token, for a name and password or for the last refresh token. */
+    /** Exchanges a name and password, or the latest refresh token, for a JWT and a new refresh token. */
     @POST
     @Path("jwt")
     @Consumes(Format.JSON_TYPE)
@@ -109,7 +109,7 @@ public final class SignInResource {
                 authenticator.device(request, Sessions.Kind.BROWSER)), request);
     }
 
-    /** Returns the account of an invitation or reset link. The token is in the body, so that no log has it. */
+    /** Returns the account of an invitation or reset link. The token is in the body to keep it out of logs. */
     @POST
     @Path("password-link/check")
     @Consumes(Format.JSON_TYPE)

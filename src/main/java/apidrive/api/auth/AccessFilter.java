@@ -15,14 +15,14 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
 /**
- * Applies the node's public access to all routes, except those listed here, which check their callers themselves or
- * have no data. So new routes are protected by default.
+ * Applies the node's public access setting to all routes, so new routes are protected by default. The routes listed
+ * here are exempt: they check their callers themselves or expose no data.
  */
 public final class AccessFilter extends HttpFilter {
     /** The routes of accounts and shares. */
     public static final Set<String> ACCOUNTS = Set.of("/api/drive/session", "/api/drive/jwt",
-            "/api/drive/registration",
-            "/api/drive/password-link", "/api/drive/account", "/api/drive/people", "/api/drive/shares");
+            "/api/drive/registration", "/api/drive/password-link", "/api/drive/account", "/api/drive/people",
+            "/api/drive/shares");
     /** The routes of files, whose rights the directory checks. */
     public static final Set<String> FILES = Set.of("/api/drive/files", "/s");
 
@@ -35,9 +35,9 @@ public final class AccessFilter extends HttpFilter {
     private final transient Authenticator authenticator;
     private final transient RequestMetrics traffic;
 
-    public AccessFilter(Authenticator authenticator, RequestMetrics traffic) {
+    public AccessFilter(Authenticator authenticator, RequestMetrics requestMetrics) {
         this.authenticator = authenticator;
-        this.traffic = traffic;
+        this.traffic = requestMetrics;
     }
 
     @Override

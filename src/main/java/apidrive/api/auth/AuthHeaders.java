@@ -18,7 +18,7 @@ import apidrive.problem.ProblemException;
 import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
 
-/** Reads credentials from the header of a request, and writes cookies and challenges. */
+/** Reads credentials from request headers, and writes authentication challenges. */
 public final class AuthHeaders {
     /** The header with the secret of an uploader that has no account. */
     public static final String SECRET = "Apidrive-Secret";
@@ -57,7 +57,7 @@ public final class AuthHeaders {
     public static Optional<String> secret(HttpServletRequest request) {
         Optional<String> secret = Optional.ofNullable(request.getHeader(SECRET)).map(String::strip);
         if (secret.filter(text -> !text.matches("[\\w-]{43,128}")).isPresent()) {
-            throw MALFORMED.because(SECRET + " has 43 to 128 letters, digits, underscores and hyphens");
+            throw MALFORMED.because(SECRET + " must have 43 to 128 letters, digits, underscores and hyphens");
         }
         return secret;
     }
@@ -67,12 +67,12 @@ public final class AuthHeaders {
                 .filter(cookie -> cookie.getName().equals(name)).map(Cookie::getValue).findFirst();
     }
 
-    /** Returns what a page must send with a session's cookie to change something. Other sites cannot know it. */
+    /** Returns the token that a page must send with its session cookie on writes. Other sites cannot know it. */
     public static String csrfToken(String cookie) {
         return Secret.derive(cookie, "csrf");
     }
 
-    /** Whether a browser sent the request for a page of another origin (RFC 6454 §7). */
+    /** Whether a page from another origin made the browser send this request (RFC 6454 §7). */
     public static boolean isCrossOrigin(HttpServletRequest request) {
         String origin = request.getHeader("Origin");
         return origin != null && !origin.replaceFirst("^https?://", "").equalsIgnoreCase(request.getHeader("Host"));
@@ -80,9 +80,9 @@ public final class AuthHeaders {
 
     /** Returns a 401 error. Our pages get no Basic challenge, for which the browser would show its own dialog. */
     public static ProblemException unauthenticated(HttpServletRequest request, String detail) {
-        boolean isOfPage = request.getHeader(CSRF) != null || RequestPath.of(request).startsWith("/api/admin/");
+        boolean isFromPage = request.getHeader(CSRF) != null || RequestPath.of(request).startsWith("/api/admin/");
         return UNAUTHENTICATED.because(detail)
-                .with("WWW-Authenticate", (isOfPage ? "" : BASIC_CHALLENGE + ", ") + BEARER_CHALLENGE);
+                .with("WWW-Authenticate", (isFromPage ? "" : BASIC_CHALLENGE + ", ") + BEARER_CHALLENGE);
     }
 
     /**

@@ -24,8 +24,8 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
- * Authenticates requests. A token that is not valid causes UNAUTHENTICATED, and LOCKED_OUT after five times. A session
- * that has ended counts as no session. Thread-safe.
+ * Authenticates requests. An invalid token causes UNAUTHENTICATED, and LOCKED_OUT after five failures. A session that
+ * has ended is ignored. Thread-safe.
  */
 public final class Authenticator {
     private static final Duration CACHED_FOR = Duration.ofSeconds(5);
@@ -35,15 +35,15 @@ public final class Authenticator {
     private final PublicAccess publicAccess;
     private final LoginThrottle lock;
     private final ClientAddresses addresses;
-    /** By the SHA-256 of the token or cookie. A query for each request would cost as much as storing a chunk. */
+    /** Keyed by the SHA-256 of the token or cookie. A query per request would cost as much as storing a chunk. */
     private final Cache<String, Identity> recent = Caffeine.newBuilder().maximumSize(MAX_CACHED)
             .expireAfterWrite(CACHED_FOR).executor(Runnable::run).build();
 
-    public Authenticator(IdentitySource source, PublicAccess publicAccess, LoginThrottle lock,
+    public Authenticator(IdentitySource source, PublicAccess publicAccess, LoginThrottle throttle,
             ClientAddresses addresses) {
         this.source = source;
         this.publicAccess = publicAccess;
-        this.lock = lock;
+        this.lock = throttle;
         this.addresses = addresses;
     }
 
@@ -71,7 +71,7 @@ public final class Authenticator {
     }
 
     /**
-     * Checks that the client may read or write public data, as the method of the request says. Throws like
+     * Checks that the client may read or write public data, depending on the HTTP method. Throws like
      * {@link #require}. A revoked credential passes this check for up to five seconds.
      */
     public void requireSignInUnlessPublic(HttpServletRequest request) {
@@ -88,22 +88,22 @@ public final class Authenticator {
     private void requireCached(HttpServletRequest request, String credential) {
         recent.get(Secret.hash(credential), hash -> {
             Identity identity = require(request);
-            boolean isOfApplication = identity.token().isPresent() && TokenText.parse(credential).isEmpty();
-            return isOfApplication ? null : identity;
+            boolean isApplicationToken = identity.token().isPresent() && TokenText.parse(credential).isEmpty();
+            return isApplicationToken ? null : identity;
         });
     }
 
-    /** Returns the client with the subjects whose rights it has. {@code secret} is that of an uploader. */
+    /** Returns the client as a {@link Caller} for rights checks. {@code secret} identifies an anonymous uploader. */
     public Caller caller(HttpServletRequest request, Optional<String> secret) {
         return caller(request, find(request), secret);
     }
 
-    /** Returns a client that is signed in, with the subjects whose rights it has. Throws like {@link #require}. */
+    /** Returns the signed-in client as a {@link Caller} for rights checks. Throws like {@link #require}. */
     public Caller requireCaller(HttpServletRequest request) {
         return caller(request, Optional.of(require(request)), Optional.empty());
     }
 
-    /** What clients may do without signing in. For a forwarded request, the stricter of both nodes decides. */
+    /** Returns what anonymous clients may do. A forwarded request gets the stricter of the two nodes' settings. */
     public PublicAccess publicAccess(HttpServletRequest request) {
         return Forwarded.of(request).map(Forwarded::publicAccess).filter(publicAccess::includes).orElse(publicAccess);
     }
@@ -122,12 +122,12 @@ public final class Authenticator {
                 Optional.ofNullable(request.getHeader("User-Agent")).orElse(""));
     }
 
-    /** Returns the header Set-Cookie for a path below the context. An empty value deletes the cookie. */
+    /** Returns a Set-Cookie header for a path below the context. An empty value deletes the cookie. */
     public String cookie(HttpServletRequest request, String name, String value, String path) {
         return cookie(request, name, value, path, "; HttpOnly");
     }
 
-    /** Like {@link #cookie}, for a cookie that the scripts of all pages can read. */
+    /** Returns a Set-Cookie header without HttpOnly, so scripts on all our pages can read the cookie. */
     public String readableCookie(HttpServletRequest request, String name, String value) {
         return cookie(request, name, value, "/", "");
     }
@@ -138,7 +138,7 @@ public final class Authenticator {
                 + (ClientAddressResolver.isSecure(addresses, request) ? "; Secure" : "");
     }
 
-    /** Returns a client that has been authenticated already, with the subjects whose rights it has. */
+    /** Returns an already authenticated client as a {@link Caller} for rights checks. */
     public Caller caller(HttpServletRequest request, Optional<Identity> identity, Optional<String> secret) {
         String client = client(request);
         String address = Subjects.address(client);

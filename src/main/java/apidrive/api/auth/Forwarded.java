@@ -18,8 +18,8 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
 /**
- * What a node says about the client whose request it forwards. It travels as a JWT that is signed with the network's
- * key, so clients cannot forge it. It is valid for one method, path and query.
+ * The client's details that a node attaches to a forwarded request. They are sent as a JWT signed with the network
+ * key, so clients cannot forge them. The JWT is valid for one method, path and query.
  *
  * @param client       address of the client
  * @param isSecure     whether the client uses TLS
@@ -33,7 +33,7 @@ public record Forwarded(String client, boolean isSecure, PublicAccess publicAcce
         return new MasterKey(networkKey).signer("forwarded requests", clock);
     }
 
-    /** Returns what {@link #verifier} found in the request; empty if the client sent it to this node. */
+    /** Returns the details that {@link #verifier} checked; empty if the request came directly from the client. */
     public static Optional<Forwarded> of(HttpServletRequest request) {
         return Optional.ofNullable((Forwarded) request.getAttribute(HEADER));
     }

@@ -52,20 +52,20 @@ public final class Call {
         return identity;
     }
 
-    /** Returns the name of the client's account, which is also that of its space. Throws FORBIDDEN if it has none. */
+    /** Returns the client's account name, which is also its space's name. Throws FORBIDDEN if it has no account. */
     public String account() {
         identity().requireAccount();
         return identity().name();
     }
 
-    /** Returns the client with the subjects whose rights it has. */
+    /** Returns the client as a {@link Caller} for rights checks. */
     public Caller caller() {
         return authenticator.caller(request, Optional.of(identity()), Optional.empty());
     }
 
     /**
-     * Throws FORBIDDEN for a form on another site. It could sign a browser in to the attacker's account, or use the
-     * browser's address to register, to request e-mails and to cause lock-outs.
+     * Throws FORBIDDEN for a cross-origin request. A form on another site could otherwise sign a browser in to the
+     * attacker's account, or use the browser's IP address to register, request e-mails and cause lockouts.
      */
     public void requireSameOrigin() {
         if (AuthHeaders.isCrossOrigin(request)) {

@@ -25,7 +25,7 @@ import jakarta.servlet.http.HttpServletResponse;
 /**
  * Answers each request with the first route that matches its method and path. Thread-safe.
  *
- * @param prefixes matches the beginning of all paths of these routes, and of no path of another protocol
+ * @param prefixes matches the start of every path of these routes; must not match other protocols' paths
  */
 public record CloudstrypeProtocol(ProtocolName name, Pattern prefixes, List<Route> routes, Authenticator authenticator)
         implements Protocol {
@@ -38,7 +38,7 @@ public record CloudstrypeProtocol(ProtocolName name, Pattern prefixes, List<Rout
     }
 
     @Override
-    public boolean claims(String verb, String path) {
+    public boolean claims(String method, String path) {
         return prefixes.matcher(path).lookingAt();
     }
 
@@ -57,8 +57,8 @@ public record CloudstrypeProtocol(ProtocolName name, Pattern prefixes, List<Rout
     }
 
     @Override
-    public Answer refusal(RuntimeException why, HttpServletRequest request) {
-        return failure(why, request);
+    public Answer refusal(RuntimeException cause, HttpServletRequest request) {
+        return failure(cause, request);
     }
 
     private Answer dispatch(HttpServletRequest request, Target target) throws IOException {

@@ -23,7 +23,7 @@ public record Input(Form form) {
         return text(names).orElseThrow(() -> InvalidField.missing(names[0]));
     }
 
-    /** Reads a JSON array of strings, or a string with commas. Throws {@link InvalidField}. */
+    /** Reads a JSON array of strings, or a comma-separated string. Throws {@link InvalidField}. */
     public Optional<List<String>> texts(String name) {
         return form.document().get(name).map(value -> {
             if (value instanceof String text) {
@@ -36,7 +36,7 @@ public record Input(Form form) {
         });
     }
 
-    /** Throws {@link InvalidField} for other values. */
+    /** Reads a number. Throws {@link InvalidField} if it is not one of {@code choices}. */
     public Optional<Integer> choice(String name, List<Integer> choices) {
         return text(name).map(text -> choices.stream().filter(choice -> choice.toString().equals(text)).findFirst()
                 .orElseThrow(() -> new InvalidField(name, "must be one of " + choices)));

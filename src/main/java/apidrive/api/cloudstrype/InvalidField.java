@@ -24,7 +24,7 @@ public final class InvalidField extends RuntimeException {
         return new InvalidField(field, "This field is required.");
     }
 
-    /** Runs {@code action}, and reports the problems in {@code fields} as errors of these fields. */
+    /** Runs {@code action}. A problem that is a key of {@code fields} is rethrown as an error in the mapped field. */
     public static <T> T translate(Map<Problem, String> fields, Supplier<T> action) {
         try {
             return action.get();

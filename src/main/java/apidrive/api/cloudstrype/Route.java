@@ -26,7 +26,7 @@ public record Route(List<String> methods, Pattern path, boolean needsSignIn, Han
                 Pattern.compile("(?:" + path + ")/?", Pattern.DOTALL), true, handler);
     }
 
-    /** Like {@link #of}, for all clients. The handler must check the node's public access if it returns data. */
+    /** A route that needs no sign-in. If the handler returns data, it must check the public access setting. */
     public static Route open(String methods, String path, Handler handler) {
         Route route = of(methods, path, handler);
         return new Route(route.methods, route.path, false, handler);

@@ -6,6 +6,6 @@
  * The first ({@code /api/v1}, {@code /api/rest-auth}) answers with a page unless the client asks for JSON, and with
  * 403 if the client is not signed in. The second answers with JSON and 401. Both accept all credentials of an account.
  *
- * <p>JAX-RS resources were rejected: settings could not turn them off or give them a port, like the other protocols.
+ * <p>JAX-RS resources were rejected: unlike protocols, they cannot be turned off or given a port in the settings.
  */
 package apidrive.api.cloudstrype;

@@ -12,8 +12,8 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
 /**
- * Forwards API paths in lower case and without a trailing slash, because the original API Drive accepts both variants.
- * Paths that contain file names are not changed.
+ * Converts API paths to lower case and removes a trailing slash, because the original API Drive ignores both case and
+ * trailing slashes. Paths that contain file names are not changed.
  */
 public final class ApiPathFilter extends HttpFilter {
     private static final long serialVersionUID = 1L;

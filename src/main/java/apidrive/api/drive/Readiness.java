@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 public final class Readiness {
     private static final Logger LOG = LoggerFactory.getLogger(Readiness.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
-    private static final long VALID_NANOS = Duration.ofSeconds(1).toNanos();  // one request for metrics checks once
+    private static final long VALID_NANOS = Duration.ofSeconds(1).toNanos();  // so a metrics scrape checks only once
 
     private final Map<String, BooleanSupplier> checks;
     private final Map<String, Boolean> passed = new ConcurrentHashMap<>();
@@ -26,7 +26,7 @@ public final class Readiness {
     private Map<String, Boolean> last = Map.of();
     private long lastNanos;
 
-    /** {@code checks} name what a node needs to do its work; each may throw {@link SqlFailure}. */
+    /** {@code checks} holds the readiness checks by name; each may throw {@link SqlFailure}. */
     public Readiness(Map<String, BooleanSupplier> checks) {
         this.checks = checks;
     }

@@ -40,7 +40,7 @@ import jakarta.ws.rs.core.Response;
 @Produces({Format.JSON_TYPE, Format.TEXT_JSON_TYPE, Format.BSON_TYPE})
 public final class ServersResource {
     private static final int MAX_ROWS = 10_000;
-    private static final int MAX_SCANNED = 200_000;  // members for each page: limits the work if few match the filter
+    private static final int MAX_SCANNED = 200_000;  // members per page; limits the work if few match the filter
     private static final int MAX_NEAR = 100;
     private static final int MAX_LINKS = 20;
     private static final int MAX_CACHED_ZONES = 100;
@@ -146,19 +146,19 @@ public final class ServersResource {
 
     private Document describe(Member member) {
         boolean isSelf = member.id().equals(membership.id());
-        Optional<LoadReport> vitals = isSelf
+        Optional<LoadReport> loadReport = isSelf
                 ? Optional.of(new LoadReport(chunks.slots().used(), (float) load.score(),
                         membership.loadReport().lacking()))
                 : member.loadReport();
         long total = member.profile().slots();
-        Long used = vitals.map(LoadReport::slotsUsed).orElse(null);
+        Long used = loadReport.map(LoadReport::slotsUsed).orElse(null);
         Long heard = isSelf ? Long.valueOf(0) : member.heard().map(Duration::toSeconds).orElse(null);
         return new Document().with("Id", member.id().toString()).with("Url", member.profile().url().toString())
                 .with("Zone", member.profile().zone()).with("Group", member.profile().group())
                 .with("State", ServerState.of(member).text())
                 .with("Slots", new Document().with("Total", total).with("Used", used)
                         .with("Free", used == null ? null : Math.max(0, total - used)))
-                .with("Load", vitals.map(now -> Math.round(now.load() * 1_000) / 1_000.0).orElse(null))
+                .with("Load", loadReport.map(now -> Math.round(now.load() * 1_000) / 1_000.0).orElse(null))
                 .with("Version", member.profile().version()).with("LastSeen", heard)
                 .with("Preferred", member.profile().preferred()).with("Weight", member.profile().weight());
     }

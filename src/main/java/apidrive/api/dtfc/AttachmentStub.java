@@ -7,7 +7,7 @@ import apidrive.manifest.Label;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 
-/** Describes files in JSON, in the form of an attachment stub of CouchDB. */
+/** Describes files in JSON, in the format of a CouchDB attachment stub. */
 final class AttachmentStub {
     private static final String TYPE = "text/plain";
     private static final String TYPE_IN_UTF8 = "text/plain; charset=utf-8";
@@ -29,9 +29,9 @@ final class AttachmentStub {
     }
 
     /** Describes a file together with the metadata in it, for which dtfc defines no format. */
-    static Answer withMetadata(DtfcFile file, Map<String, Object> facts) {
+    static Answer withMetadata(DtfcFile file, Map<String, Object> values) {
         Document metadata = new Document();
-        facts.forEach(metadata::with);
+        values.forEach(metadata::with);
         return answer(Format.JSON_TYPE, describe(new Document(), file, file.mediaType()).with("metadata", metadata));
     }
 

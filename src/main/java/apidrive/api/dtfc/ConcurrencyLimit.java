@@ -13,14 +13,14 @@ final class ConcurrencyLimit {
     private final int most;
     private final Map<String, Integer> underWay = new ConcurrentHashMap<>();
 
-    /** {@code most} is the limit; 0 for none. */
-    ConcurrencyLimit(int most) {
-        this.most = most;
+    /** A {@code limit} of 0 means unlimited. */
+    ConcurrencyLimit(int limit) {
+        this.most = limit;
     }
 
     /**
-     * Begins a request of an address, as {@link apidrive.access.ClientAddresses} returns it, or of a user. {@link
-     * #leave} must follow. Throws RATE_LIMITED.
+     * Counts a running request; the caller must then call {@link #leave}. {@code client} is a user, or an address from
+     * {@link apidrive.access.ClientAddresses}. Throws RATE_LIMITED.
      */
     void enter(String client) {
         if (underWay.merge(client, 1, Integer::sum) > most && most > 0) {
@@ -30,6 +30,6 @@ final class ConcurrencyLimit {
     }
 
     void leave(String client) {
-        underWay.computeIfPresent(client, (same, count) -> count == 1 ? null : count - 1);
+        underWay.computeIfPresent(client, (key, count) -> count == 1 ? null : count - 1);
     }
 }

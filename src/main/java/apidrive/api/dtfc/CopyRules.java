@@ -19,8 +19,8 @@ public final class CopyRules {
     }
 
     /**
-     * Returns the number of copies from the first rule that fits the file name as dtfc writes it, or the media type
-     * without parameters; null for the usual number.
+     * Returns the number of copies from the first rule that matches the sanitized file name or the media type (without
+     * parameters); null for the default.
      */
     Integer of(String fileName, String type) {
         return rules.stream()
@@ -30,7 +30,6 @@ public final class CopyRules {
 
     private static Pattern pattern(String glob) {
         return Pattern.compile(Arrays.stream(glob.split("\\*", -1)).map(Pattern::quote)
-                .collect(Collectors.joining(".*")),
-                Pattern.CASE_INSENSITIVE);
+                .collect(Collectors.joining(".*")), Pattern.CASE_INSENSITIVE);
     }
 }

@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the user of a request by the session cookie of a CouchDB. It sends the cookie to that CouchDB ({@code GET
- * /_session}), and remembers the answer for a minute. Thread-safe.
+ * Identifies a request's user by a CouchDB session cookie. It sends the cookie to CouchDB ({@code GET /_session}), and
+ * caches the answer for a minute. Thread-safe.
  */
 final class CouchSessions {
     private static final Logger LOG = LoggerFactory.getLogger(CouchSessions.class);
@@ -34,7 +34,7 @@ final class CouchSessions {
     private static final int MAX_BYTES = 64 * 1024;
     private static final int MAX_NAME_LENGTH = 256;
     private static final int MAX_CACHED = 10_000;
-    private static final int MAX_CONCURRENT_LOOKUPS = 4;  // for one address, which may send invented cookies
+    private static final int MAX_CONCURRENT_LOOKUPS = 4;  // per address, since a client may send bogus cookies
     private static final Duration CACHE_TTL = Duration.ofMinutes(1);
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -50,8 +50,8 @@ final class CouchSessions {
     }
 
     /**
-     * Returns a text that is the same for all requests of a user, and differs from all addresses. It is empty if the
-     * request has no session, or CouchDB does not answer.
+     * Returns a key that identifies the user and cannot collide with an address; empty if the request has no session,
+     * or CouchDB does not answer.
      */
     Optional<String> user(HttpServletRequest request, String address) {
         if (session.isEmpty() || request.getCookies() == null) {

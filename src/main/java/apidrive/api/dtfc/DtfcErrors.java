@@ -13,11 +13,17 @@ final class DtfcErrors {
     private static final String TYPE = "text/plain; charset=utf-8";
     private static final int BUSY = 503;
     private static final String TWO_MINUTES = "120";  // as the text of the 503 says
-    private static final Map<Integer, String> TEXTS = Map.of(401, "401 Unauthorized.\n", 403, "403 Forbidden.\n",
-            404, "404 Not Found.\n", 410, "410 Gone.\n", 413, "413 Too Large.\n", 416,
-            "invalid range: failed to overlap\n",
-            429, "429 Too Many Requests.\n", 500, "Internal server error.\n",
-            BUSY, "Service Unavailable. Try again in 2 minutes.\n", 507, "507 No Room.\n");
+    private static final Map<Integer, String> TEXTS = Map.of(
+            401, "401 Unauthorized.\n",
+            403, "403 Forbidden.\n",
+            404, "404 Not Found.\n",
+            410, "410 Gone.\n",
+            413, "413 Too Large.\n",
+            416, "invalid range: failed to overlap\n",
+            429, "429 Too Many Requests.\n",
+            500, "Internal server error.\n",
+            BUSY, "Service Unavailable. Try again in 2 minutes.\n",
+            507, "507 No Room.\n");
 
     private DtfcErrors() {
     }

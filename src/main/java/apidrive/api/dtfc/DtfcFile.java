@@ -8,7 +8,7 @@ import apidrive.manifest.StoredObject;
 /**
  * The file that clients of dtfc get for a SHA-512.
  *
- * @param fileName the last file name of the bytes, as dtfc writes it; empty if there is none
+ * @param fileName the sanitized name under which the bytes were last stored; empty if there is none
  * @param storedAt when the bytes were last stored; {@link Instant#EPOCH} if another protocol stored them
  */
 record DtfcFile(String fileName, StoredObject object, Instant storedAt) {
@@ -17,12 +17,12 @@ record DtfcFile(String fileName, StoredObject object, Instant storedAt) {
         return object.digests().sha512();
     }
 
-    /** Returns the media type of the file name; if that has none, the one that the client gave. */
+    /** Returns the media type for the file's extension or, if that is unknown, the one that the client gave. */
     String mediaType() {
         return FileNames.type(fileName).orElse(object.label().mediaType());
     }
 
-    /** Returns the media type without a file name. */
+    /** Returns a label with the media type but no file name. */
     Label downloadLabel() {
         return Label.of(mediaType(), null);
     }

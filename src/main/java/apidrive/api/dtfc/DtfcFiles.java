@@ -38,15 +38,15 @@ public final class DtfcFiles {
     private final Tombstones tombstones;
     private final boolean deletedStays;
 
-    /** If {@code deletedStays}, bytes that were deleted cannot be stored again. */
+    /** If {@code isDeleteFinal}, bytes that were deleted cannot be stored again. */
     public DtfcFiles(Files files, Directory directory, Listing listing, ObjectReader reader, Tombstones tombstones,
-            boolean deletedStays) {
+            boolean isDeleteFinal) {
         this.files = files;
         this.directory = directory;
         this.listing = listing;
         this.reader = reader;
         this.tombstones = tombstones;
-        this.deletedStays = deletedStays;
+        this.deletedStays = isDeleteFinal;
     }
 
     /**
@@ -75,15 +75,15 @@ public final class DtfcFiles {
 
     /** Returns the bytes that were last stored under a file name. Throws FORBIDDEN if they are forbidden. */
     Optional<DtfcFile> findByName(String fileName, Caller caller) {
-        String plain = FileNames.sanitize(fileName);
-        return plain.isEmpty() ? Optional.empty()
-                : tombstones.findByName(plain).flatMap(sha512 -> find(sha512, caller))
-                .map(found -> new DtfcFile(plain, found.object(), found.storedAt()));
+        String sanitized = FileNames.sanitize(fileName);
+        return sanitized.isEmpty() ? Optional.empty()
+                : tombstones.findByName(sanitized).flatMap(sha512 -> find(sha512, caller))
+                .map(found -> new DtfcFile(sanitized, found.object(), found.storedAt()));
     }
 
     /**
-     * Stores bytes, whose metadata has {@link #FILE_NAME}. Throws FORBIDDEN and OBJECT_DELETED if no client could read
-     * them, and what {@link Files#put} throws.
+     * Stores an upload, whose metadata must contain {@link #FILE_NAME}. Throws FORBIDDEN or OBJECT_DELETED if a
+     * tombstone prevents this, and whatever {@link Files#put} throws.
      */
     DtfcFile put(Caller caller, Files.Upload upload) throws IOException {
         WrittenVersion written = files.put(object -> {
@@ -113,8 +113,8 @@ public final class DtfcFiles {
     }
 
     /**
-     * Deletes the bytes like a client, unless they were stored again since {@code before}. Returns whether they were
-     * deleted.
+     * Deletes the bytes as a client's DELETE would, unless they have been stored again since {@code before}. Returns
+     * whether they were deleted.
      */
     boolean purge(String sha512, Instant before, Caller caller) {
         boolean isDeleted = delete(sha512, caller, current -> {

@@ -14,7 +14,7 @@ public enum DtfcMethod {
         this.action = action;
     }
 
-    /** Returns the method of a request; empty for others. */
+    /** Parses an HTTP method; empty if dtfc does not use it. */
     static Optional<DtfcMethod> of(String text) {
         return Arrays.stream(values()).filter(method -> method.name().equals(text)).findFirst();
     }

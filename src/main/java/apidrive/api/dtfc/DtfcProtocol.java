@@ -34,8 +34,7 @@ public final class DtfcProtocol implements Protocol {
 
     /** {@code isReady} reports whether the node can serve requests. */
     public DtfcProtocol(UploadHandler uploads, DownloadHandler downloads, PeerFetch peerFetch, DtfcFiles files,
-            MethodSwitches switches, BooleanSupplier isReady,
-            NodeConfig.Dtfc settings, ClientAddresses addresses) {
+            MethodSwitches switches, BooleanSupplier isReady, NodeConfig.Dtfc settings, ClientAddresses addresses) {
         this.uploads = uploads;
         this.downloads = downloads;
         this.peerFetch = peerFetch;
@@ -53,7 +52,7 @@ public final class DtfcProtocol implements Protocol {
         return ProtocolName.DTFC;
     }
 
-    /** Claims each PUT of a single name, and each request for a hash. */
+    /** Claims every PUT to a single-segment path, every request for a hash, and reads of the health page. */
     @Override
     public boolean claims(String method, String path) {
         boolean isSingleName = path.length() > 1 && path.indexOf('/', 1) < 0;
@@ -143,7 +142,7 @@ public final class DtfcProtocol implements Protocol {
             return DtfcErrors.notFound();
         }
         if (target.has(METADATA)) {
-            return downloads.metadata(found.get()).map(facts -> AttachmentStub.withMetadata(found.get(), facts))
+            return downloads.metadata(found.get()).map(values -> AttachmentStub.withMetadata(found.get(), values))
                     .orElseGet(() -> DtfcErrors.of(422));
         }
         return downloads.download(found.get(), target.isLocalOnly(), request).orElseGet(DtfcErrors::notFound);

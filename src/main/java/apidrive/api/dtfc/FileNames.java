@@ -12,14 +12,14 @@ import org.apache.tika.metadata.TikaCoreProperties;
 import org.apache.tika.mime.MediaType;
 import org.apache.tika.mime.MimeTypes;
 
-/** Changes file names as dtfc does, and finds their media types. */
+/** Sanitizes file names as dtfc does, and finds their media types. */
 final class FileNames {
     /** Replacements for letters that do not decompose into a base letter and an accent. */
     private static final Map<String, String> LETTERS =
             Map.of("ß", "ss", "æ", "ae", "œ", "oe", "ø", "o", "ł", "l", "đ", "d", "ð", "d", "þ", "th", "ı", "i");
-    /** Media types by file extension for which dtfc differs from the usual ones. */
-    private static final Map<String, String> TYPES = Map.of("md", "text/x-markdown; charset=utf-8", "mkv",
-            "video/webm");
+    /** The file extensions for which dtfc uses an unusual media type. */
+    private static final Map<String, String> TYPES =
+            Map.of("md", "text/x-markdown; charset=utf-8", "mkv", "video/webm");
     private static final String TEXT = "text";
     private static final String CHARSET = "; charset=utf-8";
 
@@ -38,13 +38,13 @@ final class FileNames {
 
     /** Returns the media type for a file name; empty if its extension is unknown. */
     static Optional<String> type(String name) {
-        String plain = sanitize(name);
-        String own = TYPES.get(plain.substring(plain.lastIndexOf('.') + 1));
+        String sanitized = sanitize(name);
+        String own = TYPES.get(sanitized.substring(sanitized.lastIndexOf('.') + 1));
         if (own != null) {
             return Optional.of(own);
         }
         Metadata metadata = new Metadata();
-        metadata.set(TikaCoreProperties.RESOURCE_NAME_KEY, plain);
+        metadata.set(TikaCoreProperties.RESOURCE_NAME_KEY, sanitized);
         try {
             MediaType type = MimeTypes.getDefaultMimeTypes().detect(null, metadata);
             return type.equals(MediaType.OCTET_STREAM) ? Optional.empty()

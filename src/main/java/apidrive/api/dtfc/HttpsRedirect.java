@@ -23,7 +23,7 @@ final class HttpsRedirect {
         this.addresses = addresses;
     }
 
-    /** Returns the redirect; empty if the client uses TLS, also to a trusted proxy, or runs on this host. */
+    /** Returns the redirect; empty if the client uses TLS (directly or via a trusted proxy), or calls localhost. */
     Optional<Answer> of(HttpServletRequest request) {
         if (!isOn || ClientAddressResolver.isSecure(addresses, request)) {
             return Optional.empty();

@@ -44,17 +44,15 @@ final class MediaMetadata {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_BYTES = 64 << 10;  // of metadata
     private static final long MAX_CACHED_FILES = 1_000;
-    private static final List<String> COMMAND = List.of(Path.of(System.getProperty("java.home"), "bin", "java")
-            .toString(), "-Xmx64m",
-            "-Xss1m", "-XX:MaxMetaspaceSize=64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
-            "-XX:+ExitOnOutOfMemoryError",
-            "-Djava.awt.headless=true");
+    private static final List<String> COMMAND = List.of(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-Xmx64m", "-Xss1m", "-XX:MaxMetaspaceSize=64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
+            "-XX:+ExitOnOutOfMemoryError", "-Djava.awt.headless=true");
     /** One class from each library that the process needs. */
     private static final List<String> LIBRARIES = List.of(MediaProbe.class.getName(), "org.apache.tika.Tika",
             "org.apache.tika.parser.mp4.MP4Parser", "org.apache.tika.parser.image.JpegParser",
-            "org.apache.tika.parser.xmp.JempboxExtractor",
-            "com.drew.imaging.ImageMetadataReader", "com.adobe.internal.xmp.XMPException",
-            "org.apache.jempbox.xmp.XMPMetadata",
+            "org.apache.tika.parser.xmp.JempboxExtractor", "com.drew.imaging.ImageMetadataReader",
+            "com.adobe.internal.xmp.XMPException", "org.apache.jempbox.xmp.XMPMetadata",
             "org.apache.xmpbox.XMPMetadata", "org.apache.commons.io.IOUtils", "org.apache.commons.logging.Log",
             "org.slf4j.Logger");
 
@@ -113,16 +111,15 @@ final class MediaMetadata {
     }
 
     private static void write(OpenObject object, long from, long to, OutputStream out) throws IOException {
-        try (OpenObject.RangeReader passage = object.openRange(from, to)) {
-            passage.writeTo(out);
+        try (OpenObject.RangeReader range = object.openRange(from, to)) {
+            range.writeTo(out);
         }
     }
 
     private static Optional<Map<String, Object>> run(Path folder, Path file, String fileName) throws IOException {
         List<String> command = new ArrayList<>(COMMAND);
         command.addAll(List.of("-Djava.io.tmpdir=" + folder, "-cp", classPath(), MediaProbe.class.getName(),
-                file.toString(), fileName,
-                Long.toString(TIMEOUT.toSeconds())));
+                file.toString(), fileName, Long.toString(TIMEOUT.toSeconds())));
         ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile())
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
         builder.environment().clear();

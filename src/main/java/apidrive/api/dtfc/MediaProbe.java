@@ -17,8 +17,8 @@ import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
 /**
- * A separate program that {@link MediaMetadata} starts. It prints the metadata of a file, which may be malicious: a
- * name and a value in each line, separated by a tab. If it runs out of memory or time, it ends without output.
+ * A separate program that {@link MediaMetadata} starts to read a possibly malicious file. It prints the metadata, one
+ * tab-separated name and value per line. If it runs out of memory or time, it exits without output.
  */
 public final class MediaProbe {
     private static final int MAX_NAMES = 300;
@@ -55,7 +55,7 @@ public final class MediaProbe {
         return text.substring(0, Math.min(text.length(), MAX_CHARACTERS)).replaceAll("\\p{Cntrl}", " ");
     }
 
-    /** Ends the program after the limit, because the process that started it may have ended. */
+    /** Halts the program after the time limit, in case its parent process has died and cannot kill it. */
     private static void haltAfter(Duration time) {
         Thread watchdog = new Thread(() -> {
             try {

@@ -31,13 +31,14 @@ final class PeerDownload extends InputStream {
     private long received;
     private int resumes;
 
-    PeerDownload(PeerReader.Reply reply, Resumer rest, PeerReader.Timeouts timeouts, String peer) throws IOException {
+    PeerDownload(PeerReader.Reply reply, Resumer resumer, PeerReader.Timeouts timeouts, String peer)
+            throws IOException {
         this.reply = reply;
         this.body = reply.answer().getEntity().getContent();
         this.length = reply.answer().getEntity().getContentLength();
         this.fileName = Optional.ofNullable(reply.answer().getFirstHeader("Content-Disposition")).map(Header::getValue)
                 .flatMap(PeerDownload::name);
-        this.rest = rest;
+        this.rest = resumer;
         this.timeouts = timeouts;
         this.peer = peer;
     }

@@ -40,8 +40,7 @@ public final class PeerList {
     }
 
     /**
-     * Returns the URLs in the order of the file, without a slash at their ends. If the file cannot be read, returns
-     * the last ones.
+     * Returns the URLs in file order, without trailing slashes. If the file cannot be read, returns the previous list.
      */
     synchronized List<URI> peers() {
         if (file.isPresent()) {

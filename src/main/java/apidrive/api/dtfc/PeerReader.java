@@ -37,9 +37,9 @@ public final class PeerReader implements AutoCloseable {
     /**
      * The time limits.
      *
-     * @param idle   for a connection, for the header of the answer, and between parts of the body
-     * @param grace     time before {@code leastRate} applies
-     * @param minRate bytes a second
+     * @param idle    the longest wait for a connection, for the response headers, or between parts of the body
+     * @param grace   time before {@code minRate} applies
+     * @param minRate the lowest average speed, in bytes per second
      */
     public record Timeouts(Duration idle, Duration grace, long minRate) {
         public static final Timeouts DEFAULT = new Timeouts(Duration.ofSeconds(10), Duration.ofSeconds(30), 64L << 10);
@@ -63,20 +63,19 @@ public final class PeerReader implements AutoCloseable {
         this.addresses = addresses;
         this.timeouts = timeouts;
         this.maxBytes = maxBytes;
-        Timeout silence = Timeout.of(timeouts.idle());
+        Timeout idle = Timeout.of(timeouts.idle());
         this.http = HttpClients.custom().setUserAgent(AGENT).disableRedirectHandling().disableAutomaticRetries()
-                .disableCookieManagement()
-                .disableContentCompression().disableAuthCaching()
+                .disableCookieManagement().disableContentCompression().disableAuthCaching()
                 .setConnectionReuseStrategy((request, response, context) -> false)
-                .setDefaultRequestConfig(RequestConfig.custom().setResponseTimeout(silence)
-                        .setConnectionRequestTimeout(silence).build())
+                .setDefaultRequestConfig(RequestConfig.custom().setResponseTimeout(idle)
+                        .setConnectionRequestTimeout(idle).build())
                 .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create()
                         .setDnsResolver(new CheckingResolver())
                         .setConnectionFactory(ManagedHttpClientConnectionFactory.builder()
                                 .http1Config(Http1Config.custom()
                                 .setMaxLineLength(MAX_LINE_BYTES).setMaxHeaderCount(MAX_FIELDS).build()).build())
-                        .setDefaultConnectionConfig(ConnectionConfig.custom().setConnectTimeout(silence)
-                                .setSocketTimeout(silence).build())
+                        .setDefaultConnectionConfig(ConnectionConfig.custom().setConnectTimeout(idle)
+                                .setSocketTimeout(idle).build())
                         .setMaxConnTotal(MAX_CONNECTIONS).setMaxConnPerRoute(MAX_CONNECTIONS).build()).build();
     }
 

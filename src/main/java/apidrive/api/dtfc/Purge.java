@@ -18,7 +18,7 @@ import apidrive.directory.right.Caller;
 
 /**
  * Deletes the files of dtfc clients whose hashes are not in a list. The list and the files are read side by side, both
- * in ascending order, so neither has to fit in memory. Files that an administrator marked stay.
+ * in ascending order, so neither has to fit in memory. Files that an administrator hid or forbade are kept.
  */
 public final class Purge {
     /** The maximum number of files that one call deletes. */
@@ -32,7 +32,7 @@ public final class Purge {
      * @param tracked   number of hashes in the list
      * @param untracked number of files that are not in the list and old enough
      * @param removed   how many of these were deleted
-     * @param first     the lowest hashes of these, at most 100
+     * @param first     the lowest untracked hashes, at most 100
      */
     public record Outcome(long tracked, long untracked, long removed, List<String> first) {
     }
@@ -46,9 +46,9 @@ public final class Purge {
     }
 
     /**
-     * Deletes at most {@code limit} files that are not in the list and were stored longer than {@code age} ago, in the
-     * order of their hashes. Deletes nothing before the whole list was read. Throws MALFORMED if the list is not
-     * sorted, and IOException if the connection breaks.
+     * Deletes at most {@code limit} files that are not in the list and are older than {@code age}, in hash order.
+     * Deletes nothing until the whole list has been read. Throws MALFORMED if the list is not sorted, and IOException
+     * if the connection breaks.
      */
     public Outcome run(InputStream list, Duration age, int limit, Caller administrator) throws IOException {
         if (limit < 0 || limit > MAX_DELETES) {

@@ -62,8 +62,8 @@ public final class Tombstones {
     }
 
     /**
-     * Notes that bytes were stored, so they no longer count as deleted. {@code fileName} is written as dtfc writes it;
-     * empty if there is none.
+     * Notes that bytes were stored, so they no longer count as deleted. {@code fileName} is the sanitized name; empty
+     * if there is none.
      */
     void recordStore(String sha512, String fileName) {
         database.inTransaction(connection -> {
@@ -72,7 +72,7 @@ public final class Tombstones {
         });
     }
 
-    /** Returns the SHA-512 of the bytes that were last stored under a file name, as dtfc writes it. */
+    /** Returns the SHA-512 of the bytes that were last stored under this sanitized file name. */
     Optional<String> findByName(String fileName) {
         return database.autocommit(connection ->
                 Sql.first(connection, FIND_NAME, row -> HexFormat.of().formatHex(row.getBytes(1)), fileName));

@@ -29,8 +29,7 @@ public final class UploadHandler {
     private final ClientAddresses addresses;
 
     public UploadHandler(ObjectWriter writer, ReplicatedChunks chunks, DtfcFiles files, StoreRateLimit rateLimit,
-            CopyRules rules,
-            ClientAddresses addresses) {
+            CopyRules rules, ClientAddresses addresses) {
         this.writer = writer;
         this.chunks = chunks;
         this.files = files;
@@ -63,9 +62,9 @@ public final class UploadHandler {
 
     private DtfcFile write(InputStream in, StorePreconditions condition, Label label, String fileName,
             HttpServletRequest request) throws IOException {
-        String plain = FileNames.sanitize(fileName);
-        WriteConcern writeConcern = chunks.writeConcern(rules.of(plain, label.plainType()), null);
-        return files.put(caller(request), new Files.Upload(in, -1, label, Map.of(DtfcFiles.FILE_NAME, plain),
+        String sanitized = FileNames.sanitize(fileName);
+        WriteConcern writeConcern = chunks.writeConcern(rules.of(sanitized, label.plainType()), null);
+        return files.put(caller(request), new Files.Upload(in, -1, label, Map.of(DtfcFiles.FILE_NAME, sanitized),
                 condition, writeConcern, () -> rateLimit.admit(request)));
     }
 

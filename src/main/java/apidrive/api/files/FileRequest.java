@@ -66,7 +66,7 @@ final class FileRequest {
         return has("version") ? Optional.of((int) number("version", Integer.MAX_VALUE)) : Optional.empty();
     }
 
-    /** Reads a parameter that is a path in this space, or in the parameter {@code space}. Ignores a first slash. */
+    /** Reads a parameter as a path, ignoring a leading slash. The parameter {@code space} can name another space. */
     FilePath path(String parameter) {
         String text = text(parameter);
         return FilePath.parse(query.getOrDefault("space", path.space()),
@@ -86,9 +86,9 @@ final class FileRequest {
         return Answer.of(status, document, ContentNegotiation.type(http));
     }
 
-    private long number(String parameter, long most) {
-        if (!text(parameter).matches("\\d{1,18}") || Long.parseLong(text(parameter)) > most) {
-            throw MALFORMED.because(parameter + " is not a whole number up to " + most);
+    private long number(String parameter, long max) {
+        if (!text(parameter).matches("\\d{1,18}") || Long.parseLong(text(parameter)) > max) {
+            throw MALFORMED.because(parameter + " is not a whole number up to " + max);
         }
         return Long.parseLong(text(parameter));
     }

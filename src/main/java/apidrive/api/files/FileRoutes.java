@@ -41,8 +41,8 @@ public abstract class FileRoutes extends ApiServlet {
 
     final transient Parts parts;
 
-    FileRoutes(Parts parts, RequestMetrics traffic, StoreRateLimit admission) {
-        super(traffic, admission);
+    FileRoutes(Parts parts, RequestMetrics requestMetrics, StoreRateLimit rateLimit) {
+        super(requestMetrics, rateLimit);
         this.parts = parts;
     }
 
@@ -72,7 +72,7 @@ public abstract class FileRoutes extends ApiServlet {
                 request.http());
     }
 
-    /** Returns the body of a PUT, and what its header says about it. */
+    /** Builds an upload from the body and headers of a PUT. */
     final Files.Upload upload(FileRequest request) {
         HttpServletRequest http = request.http();
         StoreRequest sent = StoreRequest.of(http, null);
@@ -92,7 +92,7 @@ public abstract class FileRoutes extends ApiServlet {
         return answer.with("Cache-Control", "private, " + CACHE_CONTROL);
     }
 
-    /** Opens the body at the first read. Jetty then sends 100 Continue, which must wait for the check of rights. */
+    /** Opens the body on first read: Jetty sends 100 Continue on opening, so rights must be checked before that. */
     private static final class LazyBody extends InputStream {
         private final HttpServletRequest request;
 

@@ -17,8 +17,8 @@ import jakarta.servlet.http.HttpServletRequest;
 import apidrive.directory.FilePath;
 
 /**
- * Reads and writes the path of a file in a URL. It decodes the URL itself, because Tomcat and Jetty remove empty names
- * and everything after a semicolon.
+ * Reads and writes the path of a file in a URL. It decodes the URL itself, because Tomcat and Jetty remove empty
+ * segments and everything after a semicolon.
  */
 public final class FileUrl {
     static final String PATH = "/api/drive/files";
@@ -27,7 +27,7 @@ public final class FileUrl {
     private FileUrl() {
     }
 
-    /** The path that a request names below {@code route}; its first name is the space. Throws MALFORMED. */
+    /** Returns the request's path below {@code route}; its first segment is the space. Throws MALFORMED. */
     static FilePath path(HttpServletRequest request, String route) {
         String prefix = request.getContextPath() + route + "/";
         String uri = request.getRequestURI();
@@ -36,8 +36,8 @@ public final class FileUrl {
         }
         String path = decoded(uri.substring(prefix.length()));
         int slash = path.indexOf('/');
-        return slash < 0 ? FilePath.parse(path, "") : FilePath.parse(path.substring(0, slash),
-                path.substring(slash + 1));
+        return slash < 0 ? FilePath.parse(path, "")
+                : FilePath.parse(path.substring(0, slash), path.substring(slash + 1));
     }
 
     /** The URL of a file or folder, without scheme and host. */

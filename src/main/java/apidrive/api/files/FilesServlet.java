@@ -36,8 +36,8 @@ public final class FilesServlet extends FileRoutes {
     /** Stands for the entity tag that folders lack, so that {@code If-None-Match: *} fails if the folder exists. */
     private static final String FOLDER_TAG = "\"folder\"";
 
-    public FilesServlet(Parts parts, RequestMetrics traffic, StoreRateLimit admission) {
-        super(parts, traffic, admission);
+    public FilesServlet(Parts parts, RequestMetrics requestMetrics, StoreRateLimit rateLimit) {
+        super(parts, requestMetrics, rateLimit);
     }
 
     @Override

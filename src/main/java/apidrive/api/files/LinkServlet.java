@@ -38,8 +38,8 @@ public final class LinkServlet extends FileRoutes {
 
     private final transient Links links;
 
-    public LinkServlet(Parts parts, Links links, RequestMetrics traffic, StoreRateLimit admission) {
-        super(parts, traffic, admission);
+    public LinkServlet(Parts parts, Links links, RequestMetrics requestMetrics, StoreRateLimit rateLimit) {
+        super(parts, requestMetrics, rateLimit);
         this.links = links;
     }
 
@@ -86,7 +86,7 @@ public final class LinkServlet extends FileRoutes {
         }
     }
 
-    /** Gives a browser a cookie for the password, because pictures and downloads cannot send a header. */
+    /** Exchanges the password for a cookie, because a page cannot add a header to image requests and downloads. */
     private Answer unlock(Links.Open link, HttpServletRequest http) throws IOException {
         if (!FileUrl.query(http).containsKey("unlock")) {
             throw MALFORMED.because("POST needs the parameter unlock; add files with PUT");
@@ -128,7 +128,7 @@ public final class LinkServlet extends FileRoutes {
                         link.link().maxDownloads().map(limit -> limit - link.link().downloads()).orElse(null));
     }
 
-    /** Each answer with bytes counts as a download: if ranges did not, a client could read without a limit. */
+    /** Counts every answer with file data as a download, even a range; otherwise ranges would bypass the limit. */
     private Answer get(FileRequest request, Links.Open link, Caller caller) {
         if (request.path().isFolder()) {
             return list(request, caller);

@@ -138,7 +138,7 @@ final class MultipartReader {
         return MALFORMED.because("the multipart body is incomplete or invalid", cause);
     }
 
-    /** Reads the rest of the form before it reports the end of the file, so that half a request stores nothing. */
+    /** Reads the rest of the form before it reports the end of the file, so a truncated request stores nothing. */
     private final class FileBytes extends InputStream {
         private final InputStream part = tokens.getInputStream();
         private boolean isEnded;

@@ -55,7 +55,7 @@ import org.apache.hc.core5.util.Timeout;
 public final class DirectoryProxy implements IdentitySource, AutoCloseable {
     private static final Timeout CONNECT_LIMIT = Timeout.ofSeconds(5);
     private static final Timeout ANSWER_TIMEOUT = Timeout.ofMinutes(2);
-    private static final Timeout COPY_TIMEOUT = Timeout.ofHours(1);  // a large copy answers only at its end
+    private static final Timeout COPY_TIMEOUT = Timeout.ofHours(1);  // a large copy sends nothing until it is done
     private static final Pattern SLOW = Pattern.compile("[?&](copy|move|root)=|/dtfc/|/hifadhi/");
     private static final Duration RETRY = Duration.ofSeconds(5);
     private static final int MAX_CONNECTIONS = 100;  // half of a container's threads, in case the directory hangs
@@ -87,13 +87,13 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
         this.signer = signer;
     }
 
-    /** Asks the directory whose token or cookie the request has. */
+    /** Asks the directory node to authenticate the request's token or cookie. */
     @Override
     public Optional<Identity> find(HttpServletRequest request) {
         HttpUriRequestBase sent = prepare(request, "GET", "/api/drive/session");
         copyFields(request, sent, List.of("Authorization", "Cookie"));
-        Bulkhead.Permit place = places.acquire();
-        try (place; ClassicHttpResponse answer = http.executeOpen(null, sent, null)) {
+        Bulkhead.Permit permit = places.acquire();
+        try (permit; ClassicHttpResponse answer = http.executeOpen(null, sent, null)) {
             if (List.of(Problem.UNAUTHENTICATED.status(), Problem.LOCKED_OUT.status()).contains(answer.getCode())) {
                 return Optional.empty();
             }
@@ -118,14 +118,14 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
             sent.removeHeaders("Origin");  // the other node would compare it with its own host
         }
         addBody(request, sent);
-        Bulkhead.Permit place = places.acquire();
+        Bulkhead.Permit permit = places.acquire();
         try {
             return answer(request, http.executeOpen(null, sent, null)).onComplete(() -> {
-                place.close();
+                permit.close();
                 sent.cancel();  // closes the connection if the client did not read the whole answer
             });
         } catch (IOException | RuntimeException e) {
-            place.close();
+            permit.close();
             throw away(e);
         }
     }
@@ -204,7 +204,7 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
         try {
             return in.read(buffer);
         } catch (IOException e) {
-            throw away(e);  // after an IOException, CutOff would let an incomplete answer end as if it were complete
+            throw away(e);  // AbortedResponseFilter would treat an IOException as a client disconnect, and not abort
         }
     }
 

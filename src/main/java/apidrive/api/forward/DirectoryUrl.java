@@ -12,8 +12,8 @@ import apidrive.sql.Sql;
 import apidrive.wire.NodeId;
 
 /**
- * The URL of the node that has the directory. This node remembers the id of that node, so it finds the directory again
- * after it was restored at another URL. Thread-safe.
+ * The URL of the node that has the directory. That node's id is saved, so it can still be found after it has been
+ * restored at a different URL. Thread-safe.
  */
 public final class DirectoryUrl implements Supplier<URI> {
     private static final String SAVED = "SELECT directory FROM apidrive.node";

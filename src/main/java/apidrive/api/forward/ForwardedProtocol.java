@@ -6,7 +6,7 @@ import apidrive.api.route.Protocol;
 import apidrive.config.ProtocolName;
 import jakarta.servlet.http.HttpServletRequest;
 
-/** Forwards the requests of another protocol. {@code protocol} decides which these are, and words the errors. */
+/** Forwards a protocol's requests to the directory node. {@code protocol} still claims them and formats errors. */
 public record ForwardedProtocol(Protocol protocol, DirectoryProxy proxy) implements Protocol {
     @Override
     public ProtocolName name() {
@@ -19,13 +19,13 @@ public record ForwardedProtocol(Protocol protocol, DirectoryProxy proxy) impleme
     }
 
     @Override
-    public boolean claims(String verb, String path) {
-        return protocol.claims(verb, path);
+    public boolean claims(String method, String path) {
+        return protocol.claims(method, path);
     }
 
     @Override
-    public Answer refusal(RuntimeException why, HttpServletRequest request) {
-        return protocol.refusal(why, request);
+    public Answer refusal(RuntimeException cause, HttpServletRequest request) {
+        return protocol.refusal(cause, request);
     }
 
     /** Adds the prefix of the protocol, such as {@code /sos}: no other protocol uses paths that begin with it. */

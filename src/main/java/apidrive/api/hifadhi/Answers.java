@@ -15,7 +15,7 @@ import apidrive.api.http.Answer;
 import apidrive.wire.Document;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 
-/** Writes answers as Hifadhi does. All texts have the media type of HTML, so a sandbox keeps scripts from running. */
+/** Writes answers as Hifadhi does. All text is sent as HTML, so a CSP sandbox keeps scripts from running. */
 final class Answers {
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("uuuuMMddHHmmss").withZone(ZoneOffset.UTC);

@@ -1,5 +1,5 @@
 package apidrive.api.hifadhi;
 
-/** The bytes that files can have in total, and how many of them are free. */
+/** The total and free storage for files, in bytes. */
 public record Capacity(long total, long free) {
 }

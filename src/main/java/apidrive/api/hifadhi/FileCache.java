@@ -46,7 +46,7 @@ final class FileCache {
         this.configuredLimit = configuredLimit;
     }
 
-    /** Whether the owner sent the copy with this metadata without a signature or grant. */
+    /** Whether a copy's metadata marks it as public: its owner sent it without asking for a signature or grant. */
     static boolean isPublic(Map<String, String> metadata) {
         return Boolean.parseBoolean(metadata.get(PUBLIC));
     }

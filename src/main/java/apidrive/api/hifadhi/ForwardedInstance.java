@@ -20,8 +20,8 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
 
 /**
- * The protocol on a node that forwards to the directory. It adds a header with its address and its instance, so that
- * the node with the directory answers as this instance.
+ * Forwards Hifadhi requests to the directory node. It adds a header with this node's address and instance name, so
+ * that the directory node answers on behalf of this instance.
  *
  * @param instance empty to use the instance of the node with the directory
  */
@@ -51,13 +51,13 @@ record ForwardedInstance(ForwardedProtocol protocol, Optional<String> instance) 
     }
 
     @Override
-    public boolean claims(String verb, String path) {
-        return protocol.claims(verb, path);
+    public boolean claims(String method, String path) {
+        return protocol.claims(method, path);
     }
 
     @Override
-    public Answer refusal(RuntimeException why, HttpServletRequest request) {
-        return protocol.refusal(why, request);
+    public Answer refusal(RuntimeException cause, HttpServletRequest request) {
+        return protocol.refusal(cause, request);
     }
 
     @Override

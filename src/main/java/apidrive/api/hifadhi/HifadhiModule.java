@@ -26,8 +26,7 @@ public final class HifadhiModule implements AutoCloseable {
     /** What the protocol needs of the drive. */
     public record Parts(Files files, Directory directory, HifadhiSpace space, HifadhiInstances instances,
             ObjectResponder handout, Bulkhead downloads, WriteConcern writeConcern, StoreRateLimit admission,
-            Authenticator authenticator,
-            Supplier<Capacity> capacity) {
+            Authenticator authenticator, Supplier<Capacity> capacity) {
     }
 
     private final Shard shard;
@@ -39,8 +38,8 @@ public final class HifadhiModule implements AutoCloseable {
         LocalFiles local = new LocalFiles(parts, config.ownName());
         FileCache cache = new FileCache(local, parts.space(), parts.capacity(), config.cacheBytes());
         ShardClient client = new ShardClient(config.key());
-        InstanceStatistics figures = new InstanceStatistics(parts.space(), parts.capacity());
-        Registration registration = new Registration(config, client, parts.instances(), local, figures);
+        InstanceStatistics statistics = new InstanceStatistics(parts.space(), parts.capacity());
+        Registration registration = new Registration(config, client, parts.instances(), local, statistics);
         RemoteFiles remote = new RemoteFiles(client, cache, parts.handout(), parts.downloads());
         RequestLog log = new RequestLog(clock);
         this.shard = new Shard(parts.instances(), registration, client, local);
@@ -49,8 +48,8 @@ public final class HifadhiModule implements AutoCloseable {
                 new WriteRoutes(local, cache, shard, parts.capacity()).routes(),
                 new AccessRoutes(local, parts.space(), shard).routes(),
                 new CacheRoutes(local, remote, cache, shard).routes(),
-                new ShardRoutes(shard, registration, parts.instances(), local, figures).routes(),
-                new StatusRoutes(parts.space(), registration, figures, parts.capacity(), log).routes())
+                new ShardRoutes(shard, registration, parts.instances(), local, statistics).routes(),
+                new StatusRoutes(parts.space(), registration, statistics, parts.capacity(), log).routes())
                 .flatMap(List::stream).toList();
         Protocol own = new HifadhiProtocol(routes, config, parts.authenticator(), log);
         this.protocol = proxy.<Protocol>map(to ->

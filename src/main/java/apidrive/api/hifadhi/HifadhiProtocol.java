@@ -54,7 +54,7 @@ final class HifadhiProtocol implements Protocol {
     }
 
     @Override
-    public boolean claims(String verb, String path) {
+    public boolean claims(String method, String path) {
         Matcher parts = PATH.matcher(path);
         return parts.matches() ? routes.containsKey(parts.group(1)) || routes.containsKey(parts.group(1) + "/")
                 : config.isHomePage() && path.equals("/");
@@ -75,16 +75,17 @@ final class HifadhiProtocol implements Protocol {
     }
 
     @Override
-    public Answer refusal(RuntimeException why, HttpServletRequest http) {
-        Answer answer = why instanceof HifadhiError refusal ? Answer.of(refusal.status())
-                : ProblemAnswers.of(why, http);
-        boolean isForClient = why instanceof HifadhiError || why instanceof ProblemException;
-        return withCors(Answers.withText(answer, isForClient ? Answers.escape(why.getMessage())
+    public Answer refusal(RuntimeException cause, HttpServletRequest http) {
+        Answer answer = cause instanceof HifadhiError refusal ? Answer.of(refusal.status())
+                : ProblemAnswers.of(cause, http);
+        boolean isForClient = cause instanceof HifadhiError || cause instanceof ProblemException;
+        return withCors(Answers.withText(answer, isForClient ? Answers.escape(cause.getMessage())
                 : "Not available now"));
     }
 
     private Answer dispatch(HttpServletRequest http, String path) throws IOException {
-        // An original instance adds the key to a client's file name. With "%2F..", that could select another route.
+        // An original instance puts a client's file name into a URL that it calls with the key. A name with "%2F.."
+        // could thus reach another route.
         boolean hasEncodedSlash = http.getRequestURI().toUpperCase(Locale.ROOT).contains("%2F");
         List<Route> candidates = find(path).filter(found -> !hasEncodedSlash)
                 .orElseThrow(() -> new HifadhiError(404, "Not Found"));

@@ -66,7 +66,7 @@ final class HifadhiRequest {
         return signed(authenticator.caller(http, Optional.empty()));
     }
 
-    /** The client of the instance that sent this request. Use it only after the key has been checked. */
+    /** The client on whose behalf another instance sent this request. Use it only after checking the key. */
     Caller remoteReader() {
         List<String> subjects = new ArrayList<>();
         header(ShardClient.CLIENT).flatMap(ClientAddresses::canonical).map(Subjects::address).ifPresent(subjects::add);

@@ -8,7 +8,7 @@ import apidrive.config.HifadhiConfig;
 import apidrive.directory.HifadhiSpace;
 import apidrive.wire.Document;
 
-/** The figures that instances send each other. Hifadhi says "memory" for disk space, and counts it in GiB here. */
+/** The statistics that instances exchange. Hifadhi says "memory" for disk space, and counts it in GiB here. */
 final class InstanceStatistics {
     static final String NAME = "instance_name";
 
@@ -27,26 +27,26 @@ final class InstanceStatistics {
         this.capacity = capacity;
     }
 
-    /** Returns the figures in what another instance sent; empty if one is missing or invalid. */
+    /** Parses the statistics that another instance sent; empty if a value is missing or invalid. */
     static Optional<Document> parse(Document sent) {
-        Document figures = new Document();
+        Document statistics = new Document();
         for (String member : MEMBERS) {
             Optional<?> value = member.equals(NAME) ? sent.text(NAME).filter(HifadhiConfig::isInstanceName)
                     : sent.get(member, Number.class).filter(number -> Double.isFinite(number.doubleValue()));
             if (value.isEmpty()) {
                 return Optional.empty();
             }
-            figures.with(member, value.get());
+            statistics.with(member, value.get());
         }
-        return Optional.of(figures);
+        return Optional.of(statistics);
     }
 
-    static double freeBytes(Document figures) {
-        return GIB * (figures.get(TOTAL, Number.class).orElseThrow().doubleValue()
-                - figures.get(USED, Number.class).orElseThrow().doubleValue());
+    static double freeBytes(Document statistics) {
+        return GIB * (statistics.get(TOTAL, Number.class).orElseThrow().doubleValue()
+                - statistics.get(USED, Number.class).orElseThrow().doubleValue());
     }
 
-    /** Returns the figures of an instance in this directory. */
+    /** Returns the statistics of an instance in this directory. */
     Document of(String instance) {
         Capacity room = capacity.get();
         HifadhiSpace.Total stored = space.total(QueryString.folder(instance));

@@ -52,7 +52,7 @@ final class LocalFiles {
     }
 
     /**
-     * Opens a file, or throws {@link HifadhiError}. A concurrent override hides the file for a moment, so access is
+     * Opens a file, or throws {@link HifadhiError}. A concurrent overwrite hides the file for a moment, so access is
      * denied only if the same entry existed before and after an attempt.
      */
     Files.Open open(QueryString file, Caller caller) {
@@ -78,10 +78,9 @@ final class LocalFiles {
         }
     }
 
-    /** Stores the bytes, and then asks {@code target} for their path. The chunks count for the client's rate limit. */
+    /** Stores the bytes, then asks {@code target} for their path. The chunks count against the client's rate limit. */
     WrittenVersion write(HifadhiRequest request, InputStream bytes, StorePreconditions condition,
-            Map<String, String> metadata,
-            Supplier<HifadhiSpace.Target> target) throws IOException {
+            Map<String, String> metadata, Supplier<HifadhiSpace.Target> target) throws IOException {
         space.create();
         Files.Upload upload = new Files.Upload(bytes, -1, Label.NONE, metadata, condition, parts.writeConcern(),
                 () -> parts.admission().admit(request.http()));

@@ -22,7 +22,7 @@ import org.apache.hc.client5.http.utils.DateUtils;
 import org.apache.hc.core5.http.Header;
 
 /**
- * A file that its owner has begun to send.
+ * A download in progress from the instance that owns the file.
  *
  * @param isPublic whether the owner sends it without a signature or grant
  */
@@ -73,7 +73,7 @@ record OwnerDownload(ShardClient.OpenReply reply, boolean isPublic) implements A
         reply.close();
     }
 
-    /** Skips the bytes before the range, because original instances ignore ranges in calls of other instances. */
+    /** Skips the bytes before the range, because original instances ignore Range in requests from other instances. */
     private void copy(ByteRanges.Span span, OutputStream out) throws IOException {
         for (long sent = 0; sent < span.length(); sent += Chunk.MAX_BYTES) {
             out.write(read(sent == 0 ? span.first() : 0, (int) Math.min(Chunk.MAX_BYTES, span.length() - sent)));

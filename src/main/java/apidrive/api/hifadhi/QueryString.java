@@ -15,10 +15,10 @@ import org.apache.tika.Tika;
 import org.apache.tika.mime.MimeTypes;
 import org.apache.tika.parser.EmptyParser;
 
-/** What Hifadhi calls the id of a file: {@code instance@name}. The constructor refuses names that could be paths. */
+/** A file id, {@code instance@name}, which Hifadhi calls a "query string". Names that could be paths are refused. */
 record QueryString(String instance, String name) {
     private static final Pattern NAME = Pattern.compile("(?!\\.\\.?$)[^/\\\\\\p{Cc}]+");
-    private static final int MAX_NAME_BYTES = 255;  // original instances use names as names of files on disk
+    private static final int MAX_NAME_BYTES = 255;  // original instances store the file on disk under this name
 
     QueryString {
         if (!HifadhiConfig.isInstanceName(instance)) {

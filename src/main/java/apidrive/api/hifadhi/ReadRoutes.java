@@ -18,7 +18,7 @@ import apidrive.wire.Disposition;
 final class ReadRoutes {
     private static final int MAX_REMOTE_READS = 64;  // each holds a thread while another instance is slow
     private static final String DISPOSITION = "Content-Disposition";
-    /** Rights end, and depend on the client's address and origin, so caches must ask each time. */
+    /** Rights expire, and depend on the client's address and origin, so caches must always revalidate. */
     private static final String CACHE_CONTROL = "private, no-cache";
 
     private final LocalFiles local;
@@ -28,11 +28,11 @@ final class ReadRoutes {
     private final HotFiles hotFiles;
     private final Bulkhead remoteReads = new Bulkhead("reads from other instances", MAX_REMOTE_READS);
 
-    ReadRoutes(LocalFiles local, RemoteFiles remote, Shard shard, ObjectResponder handout) {
+    ReadRoutes(LocalFiles local, RemoteFiles remote, Shard shard, ObjectResponder responder) {
         this.local = local;
         this.remote = remote;
         this.shard = shard;
-        this.handout = handout;
+        this.handout = responder;
         this.hotFiles = new HotFiles(shard);
     }
 
@@ -49,7 +49,7 @@ final class ReadRoutes {
                     local.owns(file, request) ? readLocal(file, request, isDownload) : readRemote(file, request);
             return answer.with("Cache-Control", CACHE_CONTROL);
         } catch (HifadhiError e) {
-            // a closed node does not reveal what exists
+            // a node without public access does not reveal which files exist
             throw request.mayReadPublic() ? e : HifadhiError.denied(file);
         }
     }
@@ -62,8 +62,8 @@ final class ReadRoutes {
     }
 
     private Answer readRemote(QueryString file, HifadhiRequest request) {
-        Bulkhead.Permit place = remoteReads.acquire();
-        try (place) {
+        Bulkhead.Permit permit = remoteReads.acquire();
+        try (permit) {
             Instance owner = shard.find(file.instance())
                     .orElseThrow(() -> new HifadhiError(shard.isAlone() ? 500 : 404, "Instance Not In Shard"));
             return asStream(file, remote.read(owner, file, request));
@@ -94,7 +94,7 @@ final class ReadRoutes {
                 request.http());
     }
 
-    /** A stream has no disposition, unless a browser could run scripts in it. */
+    /** Removes Content-Disposition from a stream, unless a browser could run scripts in it. */
     private static Answer asStream(QueryString file, Answer answer) {
         String type = file.label().plainType();
         return ContentHeaders.isSafeInline(type) || type.equals(Label.OCTETS) ? answer.without(DISPOSITION) : answer;

@@ -39,12 +39,12 @@ final class Registration {
     private volatile long attempts;
 
     Registration(HifadhiConfig config, ShardClient client, HifadhiInstances instances, LocalFiles files,
-            InstanceStatistics figures) {
+            InstanceStatistics statistics) {
         this.config = config;
         this.client = client;
         this.instances = instances;
         this.files = files;
-        this.figures = figures;
+        this.figures = statistics;
         this.gossip = config.gossip();
     }
 
@@ -115,7 +115,7 @@ final class Registration {
         return new Status(false, failure);
     }
 
-    /** Saves the list of instances; returns false if the text is no JSON object. */
+    /** Saves the list of instances; returns false if the text is not a JSON object. */
     private boolean save(String text, String gossipUrl) {
         Document list;
         try {
@@ -126,7 +126,7 @@ final class Registration {
         List<String> local = files.instances();
         list.members().forEach((name, value) -> {
             if (value instanceof Document listed && HifadhiConfig.isInstanceName(name) && !local.contains(name)) {
-                // The gossip instance lists itself without a scheme, also if it needs https.
+                // The gossip instance lists itself without a scheme, even if it needs https.
                 listed.text("ipv4").filter(HifadhiConfig::isAddress)
                         .map(address -> gossipUrl.equals("https://" + address) ? gossipUrl : address)
                         .ifPresent(address -> InstanceStatistics.parse(listed)

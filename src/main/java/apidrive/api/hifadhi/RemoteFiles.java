@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the files of other instances through the cache. The owner decides about each request. While it is unreachable,
+ * Reads the files of other instances through the cache. The owner authorizes each request. While it is unreachable,
  * only public copies are served, because only the owner can check signatures and grants. Thread-safe.
  */
 final class RemoteFiles {
@@ -42,10 +42,10 @@ final class RemoteFiles {
     private final ObjectResponder handout;
     private final Bulkhead downloads;
 
-    RemoteFiles(ShardClient client, FileCache cache, ObjectResponder handout, Bulkhead downloads) {
+    RemoteFiles(ShardClient client, FileCache cache, ObjectResponder responder, Bulkhead downloads) {
         this.client = client;
         this.cache = cache;
-        this.handout = handout;
+        this.handout = responder;
         this.downloads = downloads;
     }
 
@@ -71,9 +71,8 @@ final class RemoteFiles {
     /** Copies a public or private file, unless the cache has it already. */
     Files.Open copy(Instance owner, QueryString file, HifadhiRequest request) {
         try (OwnerDownload download = download(owner, file, Entitlement.INTERNAL)) {
-            return freshCopy(file, download, request)
-                    .orElseThrow(() ->
-                            new HifadhiError(409, "The cache has no room for the file, or is copying it now"));
+            return freshCopy(file, download, request).orElseThrow(() ->
+                    new HifadhiError(409, "The cache has no room for the file, or is copying it now"));
         } catch (IOException e) {
             throw HifadhiError.unreachable(file);
         }
@@ -97,9 +96,9 @@ final class RemoteFiles {
         OwnerDownload download = downloadForClient(owner, file, request);
         try {
             Answer answer = download.passOn(request.http(), file.label());
-            Bulkhead.Permit place = downloads.acquire();
+            Bulkhead.Permit permit = downloads.acquire();
             return answer.onComplete(() -> {
-                place.close();
+                permit.close();
                 download.close();
             });
         } catch (RuntimeException e) {

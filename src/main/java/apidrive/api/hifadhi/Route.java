@@ -5,9 +5,9 @@ import java.io.IOException;
 import apidrive.api.http.Answer;
 
 /**
- * A call of the protocol.
+ * One endpoint of the protocol.
  *
- * @param path below {@code /api/v1/}; a slash at its end stands for a slash and a query string
+ * @param path below {@code /api/v1/}; a trailing slash means that a file id ({@link QueryString}) follows
  */
 record Route(String method, String path, Guard guard, Handler handler) {
     /** What a client needs. */

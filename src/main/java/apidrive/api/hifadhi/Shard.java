@@ -96,7 +96,7 @@ final class Shard implements AutoCloseable {
         client.close();
     }
 
-    /** While the gossip instance is down, only the job waits for it. */
+    /** Renews the registration unless the last attempt failed; then only {@link ShardJob} retries, not requests. */
     private void refresh() {
         if (!registration.hasFailed()) {
             registration.renew();

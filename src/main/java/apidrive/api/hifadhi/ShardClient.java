@@ -27,13 +27,13 @@ import org.apache.hc.core5.util.Timeout;
 /** Calls other instances with the shard's key. It follows no redirects, which would reveal the key. Thread-safe. */
 final class ShardClient implements AutoCloseable {
     static final String KEY = "SHARD-KEY";
-    /** The header with the address of the client for which an instance asks. */
+    /** The header with the address of the client on whose behalf an instance calls. */
     static final String CLIENT = "HTTP-X-FORWARDED-FOR";
     static final String RELAYED = "Apidrive-Relayed";
 
-    /** For simple calls. A deletion makes them, and an original instance waits only five seconds for it. */
+    /** For simple calls. They must fit within a delete, for which an original instance waits only five seconds. */
     static final Timeout SHORT = Timeout.ofSeconds(3);
-    /** For downloads, and for calls that make short calls. */
+    /** For downloads, and for calls whose receiver makes short calls in turn. */
     static final Timeout MEDIUM = Timeout.ofSeconds(10);
     /** For calls that copy a file before they answer. */
     static final Timeout LONG = Timeout.ofHours(1);

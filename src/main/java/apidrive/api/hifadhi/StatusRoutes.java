@@ -10,8 +10,7 @@ import apidrive.wire.Document;
 
 /** Describes the instance: its health, its files and its latest requests. */
 record StatusRoutes(HifadhiSpace space, Registration registration, InstanceStatistics figures,
-        Supplier<Capacity> capacity,
-        RequestLog log) {
+        Supplier<Capacity> capacity, RequestLog log) {
     private static final int MAX_FILES = 10_000;
     private static final String LANDING_PAGE = """
             <!DOCTYPE html>

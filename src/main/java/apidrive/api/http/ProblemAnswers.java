@@ -106,6 +106,6 @@ public final class ProblemAnswers {
         Format format = ContentNegotiation.of(request);
         return Answer.of(problem.status())
                 .body(format == Format.BSON ? Format.BSON_TYPE + Answer.CHARSET : PROBLEM_JSON,
-                format.encode(document));
+                        format.encode(document));
     }
 }

@@ -52,8 +52,8 @@ public final class StoreRateLimit implements ContainerResponseFilter {
         if (!(request.getAttribute(ALLOWANCE) instanceof Allowance left)) {
             return Map.of();
         }
-        return Map.of("RateLimit-Policy",
-                "\"chunks\";q=" + left.limit() + ";w=" + Math.max(1, left.period().toSeconds()),
+        return Map.of(
+                "RateLimit-Policy", "\"chunks\";q=" + left.limit() + ";w=" + Math.max(1, left.period().toSeconds()),
                 "RateLimit", "\"chunks\";r=" + left.remaining() + ";t=" + left.resetSeconds());
     }
 

@@ -39,7 +39,7 @@ public final class ContentHeaders {
 
     /** Whether a browser can safely show this media type, which has no parameters. */
     public static boolean isSafeInline(String type) {
-        return INLINE_TYPES.contains(type) || INLINE_PREFIXES.stream().anyMatch(type::startsWith)
-                && !type.endsWith(SCRIPTABLE);
+        return INLINE_TYPES.contains(type)
+                || INLINE_PREFIXES.stream().anyMatch(type::startsWith) && !type.endsWith(SCRIPTABLE);
     }
 }

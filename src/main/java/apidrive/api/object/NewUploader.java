@@ -12,7 +12,7 @@ import jakarta.servlet.http.HttpServletRequest;
 /**
  * The client that stores an object.
  *
- * @param newSecret the secret that the answer gives to a client that sent neither an account nor a secret; else null
+ * @param newSecret a secret generated for the client; null if the client is signed in or sent its own
  */
 record NewUploader(Uploader uploader, String newSecret) {
     static NewUploader of(HttpServletRequest request, Authenticator authenticator) {

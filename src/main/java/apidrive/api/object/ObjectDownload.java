@@ -41,9 +41,9 @@ public final class ObjectDownload {
             Optional<String> fileName = Label.of(null, name).fileName();
             ContentHeaders.fields(object.label(), isDownload, fileName).forEach(answer::header);
             return answer.tag(tag(object)).header("Accept-Ranges", "bytes")
-                    .header(HttpHeaders.CACHE_CONTROL, CACHE_CONTROL).header(StoreRequest.REPR_DIGEST, "sha-256=:"
-                            + base64(object.digests().sha256()) + ":, sha-512=:" + base64(object.digests().sha512())
-                            + ":");
+                    .header(HttpHeaders.CACHE_CONTROL, CACHE_CONTROL)
+                    .header(StoreRequest.REPR_DIGEST, "sha-256=:" + base64(object.digests().sha256())
+                            + ":, sha-512=:" + base64(object.digests().sha512()) + ":");
         }
     }
 
@@ -56,8 +56,8 @@ public final class ObjectDownload {
         }
         String ifRange = request.getHeader("If-Range");
         Response.ResponseBuilder answer = options.describe(object.object(), Response.ok());
-        RangeResponse ranges = RangeResponse.of(object, request, ifRange == null
-                || ifRange.strip().equals(quoted(tag)), downloadLimit);
+        RangeResponse ranges = RangeResponse.of(object, request,
+                ifRange == null || ifRange.strip().equals(quoted(tag)), downloadLimit);
         ranges.fields().forEach((field, value) -> answer.header(field, null).header(field, value));
         return answer.status(ranges.status()).entity((StreamingOutput) ranges::writeTo);
     }

@@ -77,8 +77,7 @@ public final class ObjectResource {
     @Produces({Format.JSON_TYPE, Format.TEXT_JSON_TYPE, Format.BSON_TYPE})
     public Response put(InputStream body, @QueryParam("name") String name, @QueryParam("copies") String copies,
             @QueryParam("ack") String ack, @QueryParam("lifetime") String lifetime,
-            @Context HttpServletRequest httpRequest)
-            throws IOException {
+            @Context HttpServletRequest httpRequest) throws IOException {
         return store(body, name, writeConcern(chunks, copies, ack), lifetime(lifetime), httpRequest);
     }
 
@@ -86,8 +85,7 @@ public final class ObjectResource {
     @Produces({Format.JSON_TYPE, Format.TEXT_JSON_TYPE, Format.BSON_TYPE})
     public Response post(InputStream body, @QueryParam("name") String name, @QueryParam("copies") String copies,
             @QueryParam("ack") String ack, @QueryParam("lifetime") String lifetime,
-            @Context HttpServletRequest httpRequest)
-            throws IOException {
+            @Context HttpServletRequest httpRequest) throws IOException {
         return store(body, name, writeConcern(chunks, copies, ack), lifetime(lifetime), httpRequest);
     }
 
@@ -98,25 +96,24 @@ public final class ObjectResource {
     @Path("{root}")
     @Produces(MediaType.WILDCARD)
     public Response get(@PathParam("root") String root, @QueryParam("download") String download,
-            @QueryParam("name") String name,
-            @Context HttpServletRequest request, @Context Request conditions) {
+            @QueryParam("name") String name, @Context HttpServletRequest request, @Context Request conditions) {
         return downloads.get(reader.open(root), new ObjectDownload.Options(download, name), request,
                 conditions).build();
     }
 
-    /** Returns the header of the answer to a GET without ranges. */
+    /** Returns the headers that a GET without ranges would return. */
     @HEAD
     @Path("{root}")
     @Produces(MediaType.WILDCARD)
     public Response head(@PathParam("root") String root, @QueryParam("download") String download,
-            @QueryParam("name") String name,
-            @Context Request conditions) {
+            @QueryParam("name") String name, @Context Request conditions) {
         return downloads.head(reader.open(root).object(), new ObjectDownload.Options(download, name),
                 conditions).build();
     }
 
     /**
-     * Deletes the caller's object on all servers that answer. Files, and uploads of the same bytes by others, stay.
+     * Deletes the caller's object on all reachable servers. Files and other clients' uploads with the same bytes are
+     * kept.
      */
     @DELETE
     @Path("{root}")
@@ -148,8 +145,8 @@ public final class ObjectResource {
 
     /** Returns the write concern that a client asks for; null stands for the default. */
     static WriteConcern writeConcern(ReplicatedChunks chunks, String copies, String ack) {
-        return chunks.writeConcern(copies == null ? null : DriveRequest.copies(copies), ack == null ? null
-                : DriveRequest.ack(ack));
+        return chunks.writeConcern(copies == null ? null : DriveRequest.copies(copies),
+                ack == null ? null : DriveRequest.ack(ack));
     }
 
     /** Returns how long to keep an object; empty: until a client deletes it. */
@@ -163,8 +160,7 @@ public final class ObjectResource {
     }
 
     private Response store(InputStream body, String name, WriteConcern writeConcern, Optional<Duration> lifetime,
-            HttpServletRequest httpRequest)
-            throws IOException {
+            HttpServletRequest httpRequest) throws IOException {
         StoreRequest request = StoreRequest.of(httpRequest, name);
         writer.requireAllowed(request.length(), request.condition());
         rateLimit.requireRemaining(httpRequest, ObjectWriter.chunks(Math.max(0, request.length())));

@@ -53,8 +53,8 @@ final class RangeBody {
             try (permit) {
                 for (ByteRanges.Span span : spans) {
                     out.write(partHeader(span));
-                    try (OpenObject.RangeReader passage = span == spans.get(0) ? first : passage(span)) {
-                        passage.writeTo(out);
+                    try (OpenObject.RangeReader range = span == spans.get(0) ? first : passage(span)) {
+                        range.writeTo(out);
                     }
                 }
                 if (spans.size() > 1) {
@@ -74,8 +74,7 @@ final class RangeBody {
         }
         String line = span == spans.get(0) ? "" : "\r\n";
         return bytes(line + "--" + boundary + "\r\nContent-Type: " + object.object().label().mediaType()
-                + "\r\nContent-Range: "
-                + span.of(object.object().size()) + "\r\n\r\n");
+                + "\r\nContent-Range: " + span.of(object.object().size()) + "\r\n\r\n");
     }
 
     private byte[] closingBoundary() {

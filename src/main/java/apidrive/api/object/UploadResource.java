@@ -131,8 +131,7 @@ public final class UploadResource {
         long offset = number(request, OFFSET)
                 .orElseThrow(() -> MALFORMED.because("the field " + OFFSET + " is missing"));
         Upload upload = uploads.append(id, offset, number(request, LENGTH), body, request.getContentLengthLong(),
-                checksum(request),
-                () -> rateLimit.admit(request));
+                checksum(request), () -> rateLimit.admit(request));
         return describe(id, upload, Response.noContent(), request).build();
     }
 

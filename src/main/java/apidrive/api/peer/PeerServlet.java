@@ -41,8 +41,7 @@ public final class PeerServlet extends ApiServlet {
 
     /** {@code members} tests whether a node is in the member list. */
     public PeerServlet(RequestSigner signer, Collection<PeerRoute> routes, Predicate<NodeId> members,
-            RejectionCounts rejections,
-            RequestMetrics requestMetrics, StoreRateLimit rateLimit) {
+            RejectionCounts rejections, RequestMetrics requestMetrics, StoreRateLimit rateLimit) {
         super(requestMetrics, rateLimit);
         this.signer = signer;
         this.routes = routes.stream().collect(Collectors.toUnmodifiableMap(PeerRoute::path, Function.identity()));

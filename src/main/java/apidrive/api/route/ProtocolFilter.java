@@ -54,8 +54,7 @@ public final class ProtocolFilter extends HttpFilter {
      * paths.
      */
     public ProtocolFilter(Collection<Protocol> protocols, NodeConfig.Protocols settings,
-            Predicate<HttpServletRequest> isNative,
-            Authenticator authenticator, RequestMetrics requestMetrics) {
+            Predicate<HttpServletRequest> isNative, Authenticator authenticator, RequestMetrics requestMetrics) {
         this.shared = new ProtocolGroup(select(protocols, settings.open()));
         this.fallback = shared.protocols().stream()
                 .filter(protocol -> protocol.name() == ProtocolName.DTFC).findFirst();

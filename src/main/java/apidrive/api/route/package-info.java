@@ -7,8 +7,9 @@
  * there get that system's error. A port that the settings assign to protocols serves nothing else, so a firewall can
  * separate uploads from downloads, as with the original systems.
  *
- * <p>At the shared root, an unclaimed request that is not for a native route gets the error of dtfc. Each request
- * passes the {@link apidrive.api.auth.Authenticator} before its protocol sees it; the protocol formats a refusal.
+ * <p>At the shared root, an unclaimed request that is not for a native route gets dtfc's error. Unless a protocol does
+ * its own authentication, each request first passes the {@link apidrive.api.auth.Authenticator}; the protocol formats
+ * any refusal.
  *
  * <p>Servlet mappings cannot match HTTP methods or path patterns. A path that two systems share (one takes a PUT of
  * any name, another a GET of some names) would need a servlet that does the same as this filter. Virtual hosts or one

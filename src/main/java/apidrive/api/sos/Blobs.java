@@ -84,8 +84,8 @@ public final class Blobs {
         WrittenVersion written = services.files()
                 .put(object -> path(id.orElse(object.digests().sha1())), caller(request), Precondition.NONE,
                 new Files.Upload(request.getInputStream(), request.getContentLengthLong(), Metadata.label(metadata),
-                        metadata, condition,
-                        services.chunks().writeConcern(null, null), () -> rateLimit.admit(request)));
+                        metadata, condition, services.chunks().writeConcern(null, null),
+                        () -> rateLimit.admit(request)));
         StoredObject object = written.version().object();
         return new Stored(id.orElse(object.digests().sha1()), object.size());
     }

@@ -11,7 +11,7 @@ import apidrive.directory.Listing;
 
 /** Writes ids as a JSON array. It reads them page by page, so there may be any number of them. */
 final class IdList {
-    /** Ids of a page. */
+    /** The number of ids per page. */
     static final int PAGE = 1_000;
 
     private final Function<String, Listing.Page> pages;

@@ -25,8 +25,8 @@ final class Metadata {
     /** The header field with the media type of the blob. */
     static final String MIME_TYPE = "X-Mime-Type";
     /**
-     * Limit for all names and values: half of what servlet containers allow for the header of an answer, which has
-     * other fields, too.
+     * The size limit for all names and values together. It is half of the container's limit for response headers,
+     * which leaves room for the other headers.
      */
     static final int MAX_BYTES = 4_096;
     /** A field name in lower case. */
@@ -34,23 +34,18 @@ final class Metadata {
 
     /** Fields that proxies and load balancers add, such as the address of the client, and credentials. */
     private static final List<String> PROXY_HEADERS = List.of("x-forwarded", "x-forwarded-", "x-original-",
-            "x-real-ip", "x-client-ip",
-            "x-cluster-client-ip", "x-true-client-ip", "x-remote-", "x-proxyuser-", "x-proxy-", "x-nginx-proxy",
-            "x-varnish", "x-via", "x-scheme",
-            "x-url-scheme", "x-ssl-", "x-request-id", "x-request-start", "x-correlation-id", "x-trace-id", "x-b3-",
-            "x-cloud-trace-context",
-            "x-amzn-", "x-amz-cf-", "x-azure-", "x-arr-", "x-appengine-", "x-goog-", "x-envoy-", "x-auth-",
-            "x-api-key", "x-csrf-token",
-            "x-xsrf-token");
+            "x-real-ip", "x-client-ip", "x-cluster-client-ip", "x-true-client-ip", "x-remote-", "x-proxyuser-",
+            "x-proxy-", "x-nginx-proxy", "x-varnish", "x-via", "x-scheme", "x-url-scheme", "x-ssl-", "x-request-id",
+            "x-request-start", "x-correlation-id", "x-trace-id", "x-b3-", "x-cloud-trace-context", "x-amzn-",
+            "x-amz-cf-", "x-azure-", "x-arr-", "x-appengine-", "x-goog-", "x-envoy-", "x-auth-", "x-api-key",
+            "x-csrf-token", "x-xsrf-token");
     /** Fields that browsers obey. This node sets them itself. */
     private static final List<String> BROWSER_HEADERS = List.of("x-content-type-options", "x-content-security-policy",
             "x-content-security-policy-", "x-frame-options", "x-xss-protection", "x-webkit-", "x-ua-compatible",
-            "x-dns-prefetch-control",
-            "x-download-options", "x-permitted-cross-domain-policies");
+            "x-dns-prefetch-control", "x-download-options", "x-permitted-cross-domain-policies");
     /** Fields that a web server in front of this node obeys: it would send one of its own files, or wait. */
     private static final List<String> SERVER_HEADERS = List.of("x-accel-", "x-sendfile", "x-sendfile-", "x-lighttpd-",
-            "x-litespeed-",
-            "x-reproxy-");
+            "x-litespeed-", "x-reproxy-");
     private static final List<List<String>> IGNORED = List.of(PROXY_HEADERS, BROWSER_HEADERS, SERVER_HEADERS);
 
     private Metadata() {
@@ -75,7 +70,7 @@ final class Metadata {
         return metadata;
     }
 
-    /** Returns the metadata as header fields; values are in UTF-8, each byte a character. */
+    /** Returns the metadata as headers. Each UTF-8 byte of a value becomes one ISO 8859-1 character. */
     static Map<String, String> fields(Map<String, String> metadata) {
         Map<String, String> fields = new LinkedHashMap<>();
         metadata.forEach((name, value) -> {

@@ -8,7 +8,7 @@ import apidrive.api.http.ProblemAnswers;
 import apidrive.problem.ProblemException;
 import jakarta.servlet.http.HttpServletRequest;
 
-/** Creates answers as SOS sends them: plain text, with exactly the same bytes where SOS has a text for the case. */
+/** Creates plain-text answers. Where SOS has a message for the case, they match it byte for byte. */
 final class SosAnswers {
     static final String TYPE = "text/plain; charset=utf-8";
     private static final String UNREADABLE = "failed to read body\n";
@@ -20,7 +20,7 @@ final class SosAnswers {
         return withText(Answer.of(status), text);
     }
 
-    /** Answers a store that failed, with the status of its problem and {@code text}, the text of SOS. */
+    /** Answers a failed store with the problem's status and the SOS message {@code text}. */
     static Answer storeError(Exception thrown, HttpServletRequest request, String text) {
         return thrown instanceof IOException ? of(500, UNREADABLE)
                 : withText(ProblemAnswers.of(thrown, request), text);

@@ -31,7 +31,7 @@ abstract class SosProtocol implements Protocol {
         return name;
     }
 
-    /** Claims all methods, so that unsupported ones get the error of SOS. A PUT of a single name belongs to dtfc. */
+    /** Claims all methods, so unsupported ones get SOS's error. A PUT to a single-segment path is left to dtfc. */
     @Override
     public final boolean claims(String method, String path) {
         int end = path.indexOf('/', 1);

@@ -25,7 +25,7 @@ import jakarta.servlet.http.HttpServletResponse;
  */
 public final class PageFilter extends HttpFilter {
     private static final long serialVersionUID = 1L;
-    /** The libraries of the pages: for each path a WebJar, and the file in it. */
+    /** Maps the URL path of each JavaScript library to its WebJar and the file in that jar. */
     private static final Map<String, List<String>> LIBRARIES = Map.of(
             "/lib/js-sha256.js", List.of("js-sha256", "build/sha256.min.js"),
             "/lib/chart.js", List.of("chart.js", "dist/chart.umd.min.js"));
@@ -56,7 +56,7 @@ public final class PageFilter extends HttpFilter {
         return Set.of("/page", "/view", "/admin", "/account", "/link", "/lib", "/docs");
     }
 
-    /** Whether the request is for the API, or for a page, which may be unknown: a browser gets a page that says so. */
+    /** Whether the request is for the API or a page. Unknown pages count too, so that browsers get our 404 page. */
     public static boolean isNative(HttpServletRequest request) {
         String path = RequestPath.of(request);
         return path.startsWith(DRIVE) || path.startsWith(LINKS)
@@ -90,7 +90,7 @@ public final class PageFilter extends HttpFilter {
         }
     }
 
-    /** Whether a person opens a shared link. Other clients get its file. */
+    /** Whether a browser is navigating to a shared link, and so gets the link page. Other clients get the file. */
     private static boolean isLinkPage(HttpServletRequest request) {
         String query = Objects.requireNonNullElse(request.getQueryString(), "");  // mail programs may add parameters
         return wantsPage(request) && RequestPath.of(request).matches(LINKS + "[^/]+")
@@ -146,7 +146,7 @@ public final class PageFilter extends HttpFilter {
     }
 
     /**
-     * Links of the page are relative, as on all pages, so that it works behind a proxy that adds a prefix to paths.
+     * Sends the 404 page. As on all pages, its links are relative, so they work behind a proxy that adds a prefix.
      */
     private void sendNotFound(String path, HttpServletResponse response) throws IOException {
         long depth = path.chars().filter(character -> character == '/').count() - 1;

@@ -20,7 +20,7 @@ import apidrive.directory.right.Subjects;
  * Writes the e-mails about an account. Thread-safe.
  *
  * @param mailer empty if the node has no mail server
- * @param url    the beginning of links; not taken from a request, whose header Host an attacker chooses
+ * @param url    the base URL of links; not taken from the request, because an attacker can forge its Host header
  */
 public record AccountMail(Optional<Mailer> mailer, Accounts accounts, Passwords passwords, LoginThrottle lock,
         URI url) {
@@ -35,8 +35,8 @@ public record AccountMail(Optional<Mailer> mailer, Accounts accounts, Passwords 
     }
 
     /**
-     * Sends a reset link. The account is looked up later, so neither the answer nor its time shows whether there is
-     * one. Throws NOT_READY without a mail server, LOCKED_OUT and BUSY.
+     * Sends a reset link. The account is looked up later, so neither the answer nor its timing reveals whether it
+     * exists. Throws NOT_READY (no mail server), LOCKED_OUT or BUSY.
      */
     void sendReset(String email, String client) {
         Mailer sender = mailer.orElseThrow(() ->
@@ -51,7 +51,9 @@ public record AccountMail(Optional<Mailer> mailer, Accounts accounts, Passwords 
         }
     }
 
-    /** Empty if the address changed before the link was created; a later change ends the link. */
+    /**
+     * Returns the e-mail; empty if the address changed before the link was created. A later change revokes the link.
+     */
     private Optional<Mailer.Mail> reset(Account account, String client) {
         String token = passwords.createLink(account.name(), new Audit.Actor(Subjects.EVERYBODY, client))
                 .token().text();

@@ -66,7 +66,7 @@ public final class Mailer implements AutoCloseable {
     public void close() {
         int unsent = executor.shutdownNow().size();
         if (unsent > 0) {
-            LOG.warn("e-mails not sent because the node stops count={}", unsent);
+            LOG.warn("e-mails not sent because the node is stopping count={}", unsent);
         }
     }
 

@@ -45,7 +45,7 @@ record RestAuthRoutes(AuthParts parts) {
         try {
             new TokenRoutes(parts).signOut(call);
         } catch (ProblemException e) {
-            if (e.problem() != Problem.UNAUTHENTICATED) {  // a client that is not signed in has what it wants
+            if (e.problem() != Problem.UNAUTHENTICATED) {  // being signed out already is not an error
                 throw e;
             }
         }

@@ -68,7 +68,7 @@ record TokenRoutes(AuthParts parts) {
         return Answer.of(HttpServletResponse.SC_NO_CONTENT);
     }
 
-    /** A token in the body is checked even if it is empty; otherwise a service would get its own user back. */
+    /** Validates the token in the body, even an empty one; otherwise a service would validate its own token. */
     private Answer validate(Call call) {
         String name = Input.of(call).form().text("token").map(jwt -> parts.tokens().verify(jwt)
                 .orElseThrow(() -> UNAUTHENTICATED.because("the token is not valid")).name()).orElseGet(call::account);

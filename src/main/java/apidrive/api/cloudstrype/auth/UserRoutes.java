@@ -68,7 +68,7 @@ record UserRoutes(AuthParts parts) {
         return Users.user(account);
     }
 
-    /** Users of the original had only an e-mail address, but a space needs a name. */
+    /** Derives an unused name from an e-mail address: Cloudstrype's users had no names, but a space needs one. */
     private String freeName(String email) {
         String letters = email.toLowerCase(Locale.ROOT).replaceAll("@.*|[^a-z0-9]", "");
         String stem = letters.substring(0, Math.min(letters.length(), MAX_STEM));

@@ -22,7 +22,8 @@ final class Users {
     }
 
     /**
-     * Returns the account or group with this id, uid or name. An id never counts as a name, which any user can choose.
+     * Returns the account or group with this id, uid or name. A key that looks like an id is never looked up as a
+     * name, because any user could choose that name.
      */
     static Optional<Account> find(Accounts accounts, String key) {
         Matcher id = ID.matcher(key);
@@ -51,7 +52,7 @@ final class Users {
         return contact(new Document().with("pk", uid(account.id())).with("username", account.name()), account);
     }
 
-    /** Returns the display name that the fields make of {@code current}; empty if it would be blank. */
+    /** Returns the display name after applying the name fields to {@code current}; empty if it would be blank. */
     static Optional<String> displayName(Input input, String current) {
         String joined = input.form().text("first_name").orElse(firstName(current)) + " "
                 + input.form().text("last_name").orElse(lastName(current));

@@ -3,6 +3,6 @@
  * {@code /api/rest-auth}. Its users and groups are the accounts and groups of the directory.
  *
  * <p>The original returned the same key at each login. That was rejected, because the database would have to store the
- * key readably. Here each login opens a session, whose secret is the key.
+ * key in recoverable form. Here each login opens a session, whose secret is the key.
  */
 package apidrive.api.cloudstrype.auth;

@@ -13,7 +13,7 @@ import apidrive.wire.Document;
 
 /** The chunk service: stores bytes under a new random id. */
 record ChunkRoutes(FilesProtocol.Parts parts, Transfers transfers) {
-    /** Cloudstrype's introduction has the chunks at the root of the service, its code below {@code /chunk}. */
+    /** Cloudstrype's documentation puts chunks at the service's root, but its code puts them below {@code /chunk}. */
     private static final String SERVICE = "/api/chunk(?:/chunk)?";
     private static final String CHUNK = SERVICE + "/([0-9a-f-]{36})";
 

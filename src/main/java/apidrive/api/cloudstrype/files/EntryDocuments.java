@@ -11,7 +11,7 @@ import apidrive.wire.Document;
 
 /** Writes Cloudstrype's objects for directories, files and versions. */
 final class EntryDocuments {
-    /** The network, as the provider that stores a file. */
+    /** The name under which the network appears as a storage provider. */
     static final String PROVIDER = "API Drive";
 
     private EntryDocuments() {
@@ -38,7 +38,7 @@ final class EntryDocuments {
         return entries.stream().filter(entry -> entry.path().isFolder() == isFolder).map(EntryDocuments::of).toList();
     }
 
-    /** Returns a path with a slash at its beginning, and none after the last name. */
+    /** Returns the path with a leading slash and no trailing slash. */
     static String path(FilePath path) {
         return path.isTop() ? "/" : "/" + path.parent() + path.name();
     }

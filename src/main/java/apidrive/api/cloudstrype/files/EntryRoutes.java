@@ -46,7 +46,7 @@ record EntryRoutes(FilesProtocol.Parts parts, Locator locator, Transfers transfe
         return describe(call, folder);
     }
 
-    /** This deletion is final, so it must not hit another file that was moved to the path of a uid meanwhile. */
+    /** Deletes a file permanently, unless another file has taken its path since its uid was resolved. */
     private Answer deleteFile(Call call) {
         EntryDetails file = locator.entry(call);
         parts.directory().delete(file.path(), call.caller(), current -> {

@@ -22,7 +22,7 @@ import apidrive.wire.Document;
 record FilesystemRoutes(FilesProtocol.Parts parts, Locator locator, Transfers transfers) {
     private static final String INFO = "/api/filesystem/info";
     private static final String ID = "/([^/]+)";
-    /** {@code file} is the spelling of the first generation's command {@code fs}. */
+    /** The first generation's {@code fs} command says {@code file} instead of {@code data}. */
     private static final String DATA = "/api/filesystem/(?:data|file)";
 
     List<Route> routes() {
@@ -40,7 +40,7 @@ record FilesystemRoutes(FilesProtocol.Parts parts, Locator locator, Transfers tr
         FilePath path = Locator.parse(locator.space(call), call.query("path").orElse("/"));
         String depth = call.query("depth").orElse("1");
         if (!depth.matches("\\d{1,9}")) {
-            throw new InvalidField("depth", "send a whole number from 0");
+            throw new InvalidField("depth", "send a whole number, 0 or greater");
         }
         EntryDetails top = parts.catalog().find(path.asFolder(), call.caller())
                 .orElseGet(() -> parts.catalog().get(path, call.caller()));

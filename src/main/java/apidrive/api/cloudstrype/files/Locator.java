@@ -30,7 +30,7 @@ record Locator(Catalog catalog) {
     /** Returns the path of a file in a folder. */
     static FilePath child(FilePath folder, String name) {
         if (name.isEmpty() || name.contains("/")) {
-            throw new InvalidField("name", "a name is not empty and contains no slash");
+            throw new InvalidField("name", "a name must not be empty or contain a slash");
         }
         return folder.resolve(name);
     }
@@ -76,8 +76,8 @@ record Locator(Catalog catalog) {
     }
 
     /**
-     * Returns the path of a file or folder that is to be written. Throws FILE_EXISTS if an entry of the other kind has
-     * its name: the drive allows that, but Cloudstrype would show both with one path.
+     * Checks a path before a write, and returns it. Throws FILE_EXISTS if a file and a folder would get the same name:
+     * the drive allows that, but Cloudstrype would show both under one path.
      */
     FilePath requireUnambiguous(Call call, FilePath path) {
         if (!path.name().isEmpty()) {

@@ -24,7 +24,7 @@ record StorageRoutes(FilesProtocol.Parts parts) {
     /** Counts the copies besides the first. */
     private static final String REPLICAS = "raid_replicas";
     private static final List<Integer> REPLICA_COUNTS = IntStream.range(0, DriveRequest.MAX_COPIES).boxed().toList();
-    /** Cloudstrype's default, which is reported while the network's default gives at least as many. */
+    /** Cloudstrype's default. It is reported unless the network's default is lower. */
     private static final int DEFAULT_COPIES = 2;
 
     List<Route> routes() {

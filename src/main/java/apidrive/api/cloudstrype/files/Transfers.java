@@ -20,12 +20,12 @@ import apidrive.wire.Disposition;
 record Transfers(FilesProtocol.Parts parts) {
     /** Writes a file, or a new version of it. */
     EntryDetails upload(Call call, FilePath path, UploadBody body) throws IOException {
-        // The precondition runs again at the commit, when the fields after the bytes are known.
+        // The precondition runs again at commit, when the form fields that follow the file have been read.
         parts.files().put(path, call.caller(), current -> body.checkFields(), content(call, body, path.name()));
         return parts.catalog().get(path, call.caller());
     }
 
-    /** Writes a file whose path may follow its bytes. */
+    /** Writes a file whose path may come after its bytes in the form. */
     EntryDetails uploadNamedLater(Call call, String space, Supplier<FilePath> path, UploadBody body)
             throws IOException {
         parts.files().putNamedLater(FilePath.parse(space, ""), path, call.caller(), current -> body.checkFields(),

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import apidrive.directory.EntryId;
 import apidrive.directory.FileVersion;
 
-/** Writes and reads uids: in hexadecimal digits the space (8), the entry (16), and for a version its number (8). */
+/** Formats and parses uids: 8 hexadecimal digits for the space, 16 for the entry, and optionally 8 for a version. */
 final class Uids {
     private static final HexFormat HEX = HexFormat.of();
     private static final Pattern ENTRY = Pattern.compile("([0-9a-f]{8})([0-9a-f]{16})");

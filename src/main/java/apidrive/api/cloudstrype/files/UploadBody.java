@@ -82,7 +82,7 @@ final class UploadBody {
         return new SequenceInputStream(new ByteArrayInputStream(head), file.bytes());
     }
 
-    /** Throws {@link InvalidField} if the fields that have been read so far ask for something that is not done. */
+    /** Throws {@link InvalidField} if the fields read so far ask for something unsupported, or arrived too late. */
     void checkFields() {
         if (!ENCRYPTION.matcher(field("encryption").orElse("none").strip()).matches()) {
             throw new InvalidField("encryption", "only AES-256 is supported, for example as aes256-md5");
@@ -92,7 +92,7 @@ final class UploadBody {
         }
     }
 
-    /** Returns the type that the client gave, else that of the name, else that of the bytes. */
+    /** Returns the declared media type; without one, detects it from the name, and then from the bytes. */
     String mediaType(String name) {
         String declared = Label.of(file.mediaType().orElse(null), null).mediaType();
         if (!declared.equals(Label.OCTETS)) {

@@ -20,7 +20,7 @@ import apidrive.directory.account.Credentials;
 import apidrive.wire.Document;
 import jakarta.servlet.http.HttpServletResponse;
 
-/** Registers applications, and lists and ends the access that a person gave them. All routes need a session. */
+/** Registers applications, and lists and revokes the access that a user granted them. All routes need a session. */
 public record ApplicationRoutes(Applications applications, Credentials credentials) {
     private static final String ALL = "/oauth2/applications";
     private static final String ONE = ALL + "/([0-9a-f-]{36})";

@@ -14,8 +14,8 @@ import apidrive.directory.account.Identity;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
- * Authenticates the access tokens of applications. They count only on the routes listed here, so they cannot create
- * credentials or shares, which would outlast their grant. Throws FORBIDDEN if the grant lacks the scope.
+ * Authenticates the access tokens of applications. They are valid only on the routes listed here, so they cannot
+ * create credentials or shares, which would outlast their grant. Throws FORBIDDEN if the grant lacks the scope.
  */
 public record ApplicationTokens(Grants grants) implements IdentitySource {
     static final List<String> SCOPES = List.of("read", "write", "groups");

@@ -56,7 +56,7 @@ public record ClientRoutes(Applications applications, Grants grants, Credentials
                 .flatMap(applications::find).filter(application -> application.accepts(secret));
     }
 
-    /** Clients encode their id and secret for Basic (RFC 6749 §2.3.1), some even hyphens and underscores. */
+    /** Clients URL-encode their id and secret for Basic (RFC 6749 §2.3.1); some even encode "-" and "_". */
     private static String decode(String text) {
         try {
             return URLDecoder.decode(text, UTF_8);
@@ -75,7 +75,7 @@ public record ClientRoutes(Applications applications, Grants grants, Credentials
         });
     }
 
-    /** Ends the whole grant. An unknown token is no error (RFC 7009 §2.2). */
+    /** Revokes the whole grant. An unknown token is not an error (RFC 7009 §2.2). */
     private Answer revoke(Call call, Input input, Application application) {
         return withField(call, input, "token", text -> {
             grants.findToken(application, text).map(Grants.Token::grant).ifPresent(grant -> credentials.revoke(
@@ -104,7 +104,7 @@ public record ClientRoutes(Applications applications, Grants grants, Credentials
                         .with("token_type", "Bearer").with("expires_in", JwtSigner.LIFETIME.toSeconds())
                         .with("refresh_token", tokens.refreshToken().text()).with("scope", tokens.scope())))
                 .orElseGet(() -> error(call, "invalid_grant",
-                        "the code or token is used or has ended, or redirect_uri or code_verifier is wrong"));
+                        "the code or token is already used or expired, or redirect_uri or code_verifier is wrong"));
     }
 
     private static Answer withField(Call call, Input input, String name, Function<String, Answer> action) {

@@ -38,7 +38,7 @@ public record ConsentRoutes(Applications applications, Grants grants) {
                 .with("scopes", request.scopes()).with("error", request.error().orElse(null)));
     }
 
-    /** Only the body can consent, because the application writes the query. */
+    /** Reads the user's consent from the body only, because the application controls the query. */
     private Answer decide(Call call) {
         call.identity().requireSession();
         Input body = Input.of(call);
