@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
 final class FsckCommand implements Callable<Integer> {
     /** The order matters: repairing files and objects changes pins, which "chunks" then checks. */
     private static final List<String> PARTS = List.of("files", "objects", "chunks", "slots");
-    private static final Duration TIMEOUT = Duration.ofMinutes(10);  // for a page in which everything is repaired
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);  // enough to repair every item of a page
 
     @Spec
     private CommandSpec spec;
@@ -56,8 +56,7 @@ final class FsckCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         PrintWriter out = spec.commandLine().getOut();
         try (Progress progress = new Progress(spec.commandLine().getErr(), isQuiet, Progress.isTerminal(),
-                "fsck " + admin.server(),
-                PARTS.size(), Progress.PLAIN_COUNT)) {
+                "fsck " + admin.server(), PARTS.size(), Progress.PLAIN_COUNT)) {
             for (String part : PARTS) {
                 check(part, out);
                 progress.advance(1);

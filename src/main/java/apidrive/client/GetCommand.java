@@ -46,8 +46,8 @@ final class GetCommand implements Callable<Integer> {
     private Path manifestPath;
 
     @Option(names = "--out", paramLabel = "PATH",
-            description = "Where to write: a file, or a folder. Default: the names in "
-            + "the manifest, in the current folder.")
+            description = "Where to write: a file, or a folder. "
+                    + "Default: the names in the manifest, in the current folder.")
     private Path out;
 
     @Option(names = "--force", description = "Overwrite existing files.")

@@ -41,8 +41,7 @@ final class JoinCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         Document answer = admin.send("POST", "join",
-                new Document().with("Urls", urls.stream().map(ServerUrl::toString).toList()),
-                TIMEOUT);
+                new Document().with("Urls", urls.stream().map(ServerUrl::toString).toList()), TIMEOUT);
         List<?> listed = answer.get("Servers", List.class).orElseGet(List::of);
         List<Document> servers = listed.stream()
                 .filter(Document.class::isInstance).map(Document.class::cast).toList();

@@ -249,21 +249,21 @@ final class PutCommand implements Callable<Integer> {
 
     private void reportStored(Done done, Report report) {
         Optional<NetworkView> network = target.network();
-        int times = network.map(this::requestedCopies).orElse(target.destination().acknowledgements());
+        int copyCount = network.map(this::requestedCopies).orElse(target.destination().acknowledgements());
         Manifest manifest = done.manifest();
         ManifestUpload upload = done.upload();
         if (upload.underReplicated() > 0) {
             transfer.note("warning: " + upload.underReplicated() + " of " + manifest.count()
                     + " chunks have fewer copies than "
-                    + times + ": servers gave the same chunk different ids, and a manifest can list only one");
+                    + copyCount + ": servers gave the same chunk different ids, and a manifest can list only one");
         }
         String copied = network.map(known -> " chunks stored in the network " + known.name() + ", so far on at least "
-                + upload.minReplicas() + " of " + times + " servers each, in ")
-                .orElse(" chunks stored " + times + (times == 1 ? " time in " : " times in "));
+                + upload.minReplicas() + " of " + copyCount + " servers each, in ")
+                .orElse(" chunks stored " + copyCount + (copyCount == 1 ? " time in " : " times in "));
         report.addResult(new Document().with("File", done.file().toString())
                 .with("Manifest", done.manifestPath().toString())
                 .with("Bytes", manifest.length()).with("Chunks", manifest.count())
-                .with("Network", network.map(NetworkView::name).orElse(null)).with("Copies", times)
+                .with("Network", network.map(NetworkView::name).orElse(null)).with("Copies", copyCount)
                 .with("MinReplicas", upload.minReplicas())
                 .with("CopiesStoredBefore", upload.resumedCopies())
                 .with("ChunksWithFewerCopies", upload.underReplicated())

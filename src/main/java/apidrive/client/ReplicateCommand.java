@@ -92,13 +92,13 @@ final class ReplicateCommand implements Callable<Integer> {
         validate();
         Optional<String> token = Optional.ofNullable(tokenFile).map(AdminToken::read);
         Optional<String> writer = isAll ? Optional.ofNullable(writerTokenFile).map(AdminToken::read) : token;
-        Tokens named = Tokens.forServers(isAll ? options.serversOrDefault() : options.servers(), token);
-        try (Http reading = transfer.http(named); Http writing = transfer.http(Tokens.forAll(writer))) {
+        Tokens readTokens = Tokens.forServers(isAll ? options.serversOrDefault() : options.servers(), token);
+        try (Http reading = transfer.http(readTokens); Http writing = transfer.http(Tokens.forAll(writer))) {
             HttpClients clients = new HttpClients(reading, writing);
-            int code = runRound(named, clients);
+            int code = runRound(readTokens, clients);
             while (pauseSeconds != null) {
                 TimeUnit.SECONDS.sleep(pauseSeconds);
-                code = runRound(named, clients);
+                code = runRound(readTokens, clients);
             }
             return code;
         }
@@ -137,7 +137,7 @@ final class ReplicateCommand implements Callable<Integer> {
         }
     }
 
-    /** Replicates all chunks of a server. Fails if the list breaks off, so a partial run never looks complete. */
+    /** Replicates all chunks of a server. Throws if listing them fails, so a partial run never looks complete. */
     private void replicate(NodeQuery query, HttpClients clients, Report report) throws InterruptedException {
         ServerUrl server = query.server();
         ReplicationResult result = new ReplicationResult(server.toString(), copies);
@@ -173,9 +173,10 @@ final class ReplicateCommand implements Callable<Integer> {
     }
 
     private Replicator replicate(Manifest manifest, HttpClients clients, Report report) throws InterruptedException {
-        long named = IntStream.range(0, manifest.count()).mapToLong(order -> manifest.endpointsOf(order).length).sum();
+        long listedCopies = IntStream.range(0, manifest.count())
+                .mapToLong(order -> manifest.endpointsOf(order).length).sum();
         Replicator replicator;
-        try (Progress progress = transfer.counting("replicate " + manifest.name(), named)) {
+        try (Progress progress = transfer.counting("replicate " + manifest.name(), listedCopies)) {
             replicator = replicate(manifest, clients, progress, true);
         }
         ReplicationResult result = new ReplicationResult(manifest.name(), copies);
@@ -187,8 +188,7 @@ final class ReplicateCommand implements Callable<Integer> {
     private Replicator replicate(Manifest manifest, HttpClients clients, Progress progress, boolean warns)
             throws InterruptedException {
         Replicator replicator = new Replicator(clients.reading(), clients.writing(), manifest, copies,
-                options.servers(), transfer,
-                progress);
+                options.servers(), transfer, progress);
         if (warns && replicator.servers() < copies) {
             transfer.note("warning: " + copies + " copies requested, but only " + replicator.servers()
                     + (replicator.servers() == 1 ? " server is known" : " servers are known"));

@@ -38,13 +38,11 @@ final class ServersCommand implements Callable<Integer> {
     private String zone;
 
     @Option(names = "--state", paramLabel = "STATE",
-            description = "Only servers in this state: active, read-only, draining, "
-            + "suspect, dead or left.")
+            description = "Only servers in this state: active, read-only, draining, suspect, dead or left.")
     private String state;
 
     @Option(names = "--near", paramLabel = "ZONE", arity = "0..1", fallbackValue = "",
-            description = "Only some servers of this "
-            + "zone and a few of other zones. Default: the zone of --server.")
+            description = "Only some servers of this zone and a few of other zones. Default: the zone of --server.")
     private String near;
 
     @Option(names = "--json", description = "Print the answer as JSON.")
@@ -81,10 +79,10 @@ final class ServersCommand implements Callable<Integer> {
             return;
         }
         Document slots = server.get("Slots", Document.class).orElseGet(Document::new);
-        String heard = server.number("LastSeen").isPresent() ? server.number("LastSeen").getAsLong() + " s" : "-";
+        String lastSeen = server.number("LastSeen").isPresent() ? server.number("LastSeen").getAsLong() + " s" : "-";
         out.printf(ROW, Table.value(server, "Url"), Table.value(server, "Zone"), Table.value(server, "Group"),
                 Table.value(server, "State"),
-                Table.value(slots, "Free"), Table.value(server, "Load"), heard, Table.value(server, "Version"));
+                Table.value(slots, "Free"), Table.value(server, "Load"), lastSeen, Table.value(server, "Version"));
     }
 
     private static String parameter(String name, String value) {

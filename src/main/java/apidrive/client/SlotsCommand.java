@@ -29,9 +29,9 @@ final class SlotsCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         Document slots = options.query().get(options.server().slots());
         spec.commandLine().getOut().println(isJson ? new String(Format.JSON.write(slots), StandardCharsets.UTF_8)
-                : "total " + value(slots, "Total") + "\nused " + value(slots, "Used") + "\nfree "
-                + value(slots, "Free")
-                + "\nchunk size " + value(slots, "ChunkSize") + "\nlifetime " + value(slots, "Lifetime"));
+                : "total " + value(slots, "Total") + "\nused " + value(slots, "Used")
+                        + "\nfree " + value(slots, "Free") + "\nchunk size " + value(slots, "ChunkSize")
+                        + "\nlifetime " + value(slots, "Lifetime"));
         spec.commandLine().getOut().flush();
         return ExitCode.DONE;
     }

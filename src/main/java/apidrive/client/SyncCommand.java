@@ -59,10 +59,10 @@ final class SyncCommand implements Callable<Integer> {
         return pendingCopies(status) == 0 && lastSyncs(status).stream().noneMatch(before::contains);
     }
 
-    /** Returns one text per peer, with its id and the time of the last sync. Each sync changes the text. */
+    /** Returns one string per peer: its id and the time of its last sync. A changed string means a new sync. */
     private static List<String> lastSyncs(Document status) {
         return status.get("Sync", List.class).map(all -> ((List<?>) all).stream().map(Document.class::cast)
-                .map(one -> Table.value(one, "Id") + " " + Table.value(one, "At")).toList()).orElse(List.of());
+                .map(peer -> Table.value(peer, "Id") + " " + Table.value(peer, "At")).toList()).orElse(List.of());
     }
 
     private static long pendingCopies(Document status) {

@@ -9,11 +9,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Runs each task after the same delay, or up to an eighth later, on one thread. Adding a task is cheap and seldom
- * wakes the thread, because most of these tasks find nothing to do.
+ * Runs tasks on one thread after a fixed delay, which it may exceed by up to an eighth. Most of these tasks find
+ * nothing to do, so adding one must be cheap: it seldom wakes the thread.
  */
 public final class DelayedExecutor implements Executor, AutoCloseable {
-    private static final int TICKS = 8;  // checks in each delay
+    private static final int TICKS = 8;  // queue checks per delay period
 
     private record Waiting(Runnable task, long dueNanos) {
     }

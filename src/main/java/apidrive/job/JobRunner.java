@@ -26,48 +26,41 @@ public final class JobRunner implements AutoCloseable {
     /**
      * The state and statistics of a job.
      *
-     * @param steps     successful steps since the start
-     * @param failures  failed steps since the start
-     * @param consecutiveSteps    steps since the job was last idle; 0 while it is idle
-     * @param lastRun   when the last step began; empty before the first
-     * @param lastDuration  duration of the last step; empty before the first has ended
-     * @param nextRun   when the next step is due; empty while a step runs
-     * @param lastError why the last step failed; empty if it succeeded
-     * @param progress  progress as of the last step; empty while the job is idle
+     * @param steps            successful steps since the start
+     * @param failures         failed steps since the start
+     * @param consecutiveSteps steps since the job was last idle; 0 while it is idle
+     * @param lastRun          when the last step began; empty before the first
+     * @param lastDuration     duration of the last step; empty before the first has ended
+     * @param nextRun          when the next step is due; empty while a step runs
+     * @param lastError        why the last step failed; empty if it succeeded
+     * @param progress         progress as of the last step; empty while the job is idle
      */
     public record Status(String name, String description, long steps, long failures, long consecutiveSteps,
-            boolean isRunning,
-            Optional<Instant> lastRun, Optional<Duration> lastDuration, Optional<Instant> nextRun,
+            boolean isRunning, Optional<Instant> lastRun, Optional<Duration> lastDuration, Optional<Instant> nextRun,
             Optional<String> lastError, Optional<Progress> progress) {
         private static Status ofNew(Job job) {
             return new Status(job.name(), job.description(), 0, 0, 0, false, Optional.empty(), Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty(), Optional.empty());
+                    Optional.empty(), Optional.empty(), Optional.empty());
         }
 
         private Status withStart(Instant now) {
             return new Status(name, description, steps, failures, consecutiveSteps, true, Optional.of(now),
-                    lastDuration,
-                    Optional.empty(), lastError,
-                    progress);
+                    lastDuration, Optional.empty(), lastError, progress);
         }
 
         private Status withSuccess(Duration took, Duration wait, Optional<Progress> reached) {
             return new Status(name, description, steps + 1, failures, wait.isZero() ? consecutiveSteps + 1 : 0, false,
-                    lastRun,
-                    Optional.of(took), Optional.empty(), Optional.empty(), reached);
+                    lastRun, Optional.of(took), Optional.empty(), Optional.empty(), reached);
         }
 
         private Status withFailure(Duration took, Throwable failure) {
             return new Status(name, description, steps, failures + 1, 0, false, lastRun, Optional.of(took),
-                    Optional.empty(),
-                    Optional.of(failure.toString()), progress);
+                    Optional.empty(), Optional.of(failure.toString()), progress);
         }
 
         private Status withNextRun(Instant next) {
             return new Status(name, description, steps, failures, consecutiveSteps, isRunning, lastRun, lastDuration,
-                    Optional.of(next), lastError,
-                    progress);
+                    Optional.of(next), lastError, progress);
         }
     }
 
@@ -165,14 +158,14 @@ public final class JobRunner implements AutoCloseable {
             if (!tryStart(clock.instant())) {
                 return;
             }
-            long beganNanos = System.nanoTime();
+            long startNanos = System.nanoTime();
             Duration wait;
             try {
                 wait = job.step(time.instant());
-                status = status.withSuccess(Duration.ofNanos(System.nanoTime() - beganNanos), wait, job.progress());
+                status = status.withSuccess(Duration.ofNanos(System.nanoTime() - startNanos), wait, job.progress());
                 pause = FIRST_PAUSE;
             } catch (RuntimeException | Error e) {
-                status = status.withFailure(Duration.ofNanos(System.nanoTime() - beganNanos), e);
+                status = status.withFailure(Duration.ofNanos(System.nanoTime() - startNanos), e);
                 if (!Outage.logIfOutage(e)) {
                     LOG.warn("job failed name={} retry_after={}", job.name(), pause, e);
                 }

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
- * Runs work that may hang in a separate thread, and waits for it with a timeout. Concurrent callers share one run, so
- * there is at most one such thread.
+ * Runs work on a separate thread in case it hangs, and waits for it with a timeout. Concurrent callers share one run,
+ * so there is at most one such thread.
  */
 public final class SharedRun<T> {
     private final String name;

@@ -39,12 +39,10 @@ final class AccessLog extends ContainerLifeCycle implements RequestLog {
     public void log(Request request, Response response) {
         try {
             writer.write(String.format(Locale.ROOT, "%s %s \"%s %s %s\" %d received=%d sent=%d took=%.3f",
-                    Request.getRemoteAddr(request),
-                    Instant.now().truncatedTo(ChronoUnit.MILLIS), request.getMethod(),
-                    redact(request.getHttpURI().getPath()),
+                    Request.getRemoteAddr(request), Instant.now().truncatedTo(ChronoUnit.MILLIS),
+                    request.getMethod(), redact(request.getHttpURI().getPath()),
                     request.getConnectionMetaData().getHttpVersion().asString(), response.getStatus(),
-                    Request.getContentBytesRead(request),
-                    Response.getContentBytesWritten(response),
+                    Request.getContentBytesRead(request), Response.getContentBytesWritten(response),
                     (System.nanoTime() - request.getBeginNanoTime()) / NANOS));
         } catch (IOException e) {
             LOG.warn("request not logged cause={}", e.toString());

@@ -11,7 +11,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
-/** {@code admin-link}: prints a link that opens the admin page once. Needs the same settings as the node. */
+/** {@code admin-link}: prints a single-use link to the admin page. Needs the same settings as the node. */
 final class AdminLinkCommand {
     private static final int FAILED = 1;
     /** Silenced, so that only the link and errors appear. The strong references preserve their levels. */

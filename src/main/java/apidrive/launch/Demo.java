@@ -16,11 +16,11 @@ import java.util.concurrent.TimeUnit;
 import apidrive.sql.EmbeddedDatabase;
 
 /**
- * The nodes of a demo and their PostgreSQL. The nodes stop first; all stop with this process, even if it is killed.
+ * The nodes of a demo and their PostgreSQL. They all stop when this process exits or is killed, PostgreSQL last.
  */
 final class Demo implements AutoCloseable {
     private static final int OWN_CONNECTIONS = 10;
-    private static final int OWNER_CONNECTIONS = 2;  // of each node, while it migrates its tables
+    private static final int OWNER_CONNECTIONS = 2;  // per node, for schema migrations
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
     private static final Executor RESTART = CompletableFuture.delayedExecutor(3, TimeUnit.SECONDS);
 

@@ -52,8 +52,8 @@ final class DemoCommand implements Callable<Integer> {
     private Path data;
 
     @Option(names = "--heal-delay", paramLabel = "DURATION", defaultValue = "PT30S",
-            description = "How long a node may be "
-            + "dead before its chunks are copied elsewhere; short, so that you can watch. Default: ${DEFAULT-VALUE}.")
+            description = "How long a node may be dead before its chunks are copied elsewhere; "
+                    + "short, so that you can watch. Default: ${DEFAULT-VALUE}.")
     private Duration healDelay;
 
     @Option(names = "--slots", paramLabel = "N", defaultValue = "16384", description = "The capacity of each node, "

@@ -96,7 +96,7 @@ final class DemoNode {
         return process.pid();
     }
 
-    /** A link that opens its admin page once. */
+    /** A single-use link to the node's admin page. */
     String adminLink() {
         return AdminAccess.link(config());
     }
@@ -112,8 +112,7 @@ final class DemoNode {
                 new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         command.addAll(JAVA_OPTIONS);
         command.addAll(List.of("-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"), "-jar",
-                plan.war().toString(), "serve",
-                "--data", folder.toString(), ExitOnEndOfInput.OPTION));
+                plan.war().toString(), "serve", "--data", folder.toString(), ExitOnEndOfInput.OPTION));
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().keySet().removeIf(key -> key.startsWith("APIDRIVE_"));
         process = builder.redirectErrorStream(true)

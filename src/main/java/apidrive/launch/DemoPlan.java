@@ -14,10 +14,10 @@ import java.util.stream.IntStream;
 import apidrive.config.Setting;
 
 /**
- * Which nodes a demo has. They are numbered from 1.
+ * The configuration of a demo. Its nodes are numbered from 1.
  *
- * @param war  the program that each of them runs
- * @param data absolute
+ * @param war  the WAR that each node runs
+ * @param data the absolute path of the folder for all data and logs
  */
 record DemoPlan(Path war, Path data, int nodes, int port, int zones, long slots, Duration healDelay) {
     /** Database connections of a node: enough for a user or two. */

@@ -28,7 +28,7 @@ final class DirectoryCommand {
                 + "is lost: apidrive directory restore --url URL --join TOKEN. URL is the address of the lost server; "
                 + "another server of the network prints TOKEN with the command join-token.",
                 "Then start the server with the same options: apidrive serve --url URL --join TOKEN. It takes the "
-                + "place of the lost one. The network makes a dump every hour; files that are newer are missing.");
+                + "place of the lost one. The network makes a dump every hour; newer files are not restored.");
         SettingOptions.addTo(restore);
         CommandSpec directory = CommandSpec.wrapWithoutInspection((Runnable) () -> { });
         directory.name(NAME).mixinStandardHelpOptions(true);

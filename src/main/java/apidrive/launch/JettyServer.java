@@ -19,7 +19,7 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A Jetty that deploys the WAR at its root, as a container would. */
+/** A Jetty server that deploys the WAR at the root context path, as a servlet container would. */
 final class JettyServer {
     private static final Logger LOG = LoggerFactory.getLogger(JettyServer.class);
     private static final int THREADS = 200;
@@ -28,7 +28,7 @@ final class JettyServer {
     private static final int INPUT_BYTES = 72 * 1024;  // a request with a chunk fits into one read
     private static final int OUTPUT_BYTES = 96 * 1024;  // a response with a chunk fits into one write
     private static final int BUFFER_STEP_BYTES = 4096;
-    /** With WEB-INF/jetty-ee10-web.xml, lets names of files contain percent signs, and folders have empty names. */
+    /** Allows percent signs in file names, and empty folder names. Also needs WEB-INF/jetty-ee10-web.xml. */
     private static final UriCompliance ANY_FILE_NAME =
             UriCompliance.from("DEFAULT,AMBIGUOUS_PATH_ENCODING,AMBIGUOUS_PATH_SEPARATOR,AMBIGUOUS_EMPTY_SEGMENT");
     private static final long STOP_MILLIS = 10_000;  // time for running requests to finish

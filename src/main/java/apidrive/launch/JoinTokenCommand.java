@@ -18,11 +18,10 @@ final class JoinTokenCommand {
     CommandSpec spec() {
         CommandSpec spec = CommandSpec.wrapWithoutInspection((Runnable) () -> { });
         spec.name("join-token").mixinStandardHelpOptions(true);
-        spec.usageMessage()
-                .description("Prints a token with which another node joins the network of this node and shows the "
-                + "same files: apidrive serve --join TOKEN.",
-                "Give it the same settings as this node. Keep the "
-                + "token secret: it contains the key of the network.");
+        spec.usageMessage().description(
+                "Prints a token with which another node joins the network of this node and shows the same files: "
+                        + "apidrive serve --join TOKEN.",
+                "Give it the same settings as this node. Keep the token secret: it contains the key of the network.");
         SettingOptions.addTo(spec);
         return spec;
     }

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /** The entry point of {@code java -jar apidrive.war}: unpacks libraries and runs the command. Uses only the JDK. */
 public final class Main {
     private static final String LOG_FORMAT = "%1$tFT%1$tT.%1$tL%1$tz %4$s %2$s %5$s%6$s%n";
-    /** Libraries of every command; a server finds its own in the WAR when it deploys it. */
+    /** The libraries that every command needs. A server loads the rest from the WAR that it deploys. */
     private static final List<String> COMMAND_LIBRARIES = List.of("WEB-INF/lib/apidrive-", "WEB-INF/lib/picocli-",
             "WEB-INF/lib/jackson-core-", "WEB-INF/lib/bson-", "WEB-INF/lib/slf4j-");
     private static final String FOLDER_PREFIX = "apidrive-";

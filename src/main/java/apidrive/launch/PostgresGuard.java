@@ -6,10 +6,10 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Stops PostgreSQL if this process exits without doing so. A killed node deals with its PostgreSQL at the next start,
- * but a demo may never start again. The guard is a shell that waits for the end of its input, which the system closes
- * when this process exits. It then requests a smart shutdown, which waits for the nodes to exit, and after 20 seconds
- * a fast shutdown.
+ * Stops PostgreSQL if this process exits without doing so. A killed node stops its orphaned PostgreSQL at the next
+ * start, but a demo may never start again. The guard is a shell that reads its standard input, which the operating
+ * system closes when this process exits. The guard then requests a smart shutdown, which waits for the nodes to exit,
+ * and after 20 seconds a fast shutdown.
  */
 final class PostgresGuard implements AutoCloseable {
     private static final String SCRIPT = """

@@ -21,7 +21,7 @@ final class ServeCommand {
     private static final List<Logger> NOISY_LOGGERS =
             List.of(Logger.getLogger("org.eclipse.jetty"), Logger.getLogger("com.zaxxer.hikari"));
 
-    /** Would log the paths of aborted requests, which contain ids. The node logs the cause itself. */
+    /** Silenced because it logs the paths of aborted requests, which contain ids. The node logs the cause itself. */
     private static final Logger PATHS = Logger.getLogger("org.eclipse.jetty.ee10.servlet.ServletChannel");
 
     private final Path war;
@@ -53,8 +53,7 @@ final class ServeCommand {
         try {
             NodeConfig config = NodeConfig.ofProcess();
             JettyServer server = new JettyServer(war, unpacked, config.serve().host(), config.serve().port(),
-                    config.protocols().ports().keySet(),
-                    config.serve().accessLog());
+                    config.protocols().ports().keySet(), config.serve().accessLog());
             server.start();
             IdleMemory.release();
             PrintWriter out = parsed.commandSpec().commandLine().getOut();

@@ -16,7 +16,7 @@ public final class Database {
         T on(Connection connection) throws SQLException;
     }
 
-    /** JIT is off too: an unavoidable sequential scan gets such a high cost that each execution would compile it. */
+    /** Also disables JIT, which the inflated cost of an unavoidable sequential scan would trigger on every run. */
     private static final String BY_INDEX =
             "SELECT set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true)";
 

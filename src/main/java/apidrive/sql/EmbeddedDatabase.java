@@ -32,7 +32,7 @@ public final class EmbeddedDatabase implements AutoCloseable {
     public static final String RUNNER = "apidrive";
 
     private static final String LOCK = "lock";
-    private static final int PORT_LINE = 3;  // of postmaster.pid, from 0
+    private static final int PORT_LINE = 3;  // zero-based line in postmaster.pid
     private static final String OWNER_ONLY_FILE = "rw-------";
     private static final String OWNER_ONLY_FOLDER = "rwx------";
     private static final int CONNECTIONS = 100;
@@ -81,7 +81,7 @@ public final class EmbeddedDatabase implements AutoCloseable {
     public record Running(String jdbcUrl, String password) {
     }
 
-    /** Returns whether a node has had its data in {@code folder}. */
+    /** Whether {@code folder} contains an initialized database. */
     public static boolean exists(Path folder) {
         return Files.exists(EmbeddedServer.pidFile(folder).resolveSibling("PG_VERSION"));
     }

@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs that the database cannot be used, once a minute at most, because every request and every job fails then. */
+/** Logs a database outage at most once a minute, because every request and job fails while it lasts. */
 public final class Outage {
     private static final Logger LOG = LoggerFactory.getLogger(Outage.class);
     private static final long PAUSE = TimeUnit.MINUTES.toNanos(1);
@@ -20,12 +20,12 @@ public final class Outage {
      * log.
      */
     public static boolean logIfOutage(Throwable thrown) {
-        boolean isAway = SqlFailure.isUnavailable(thrown);
+        boolean isUnavailable = SqlFailure.isUnavailable(thrown);
         long last = LAST.get();
         long now = System.nanoTime();
-        if (isAway && now - last >= PAUSE && LAST.compareAndSet(last, now)) {
+        if (isUnavailable && now - last >= PAUSE && LAST.compareAndSet(last, now)) {
             LOG.warn("The database cannot be used, and requests are answered 503: {}", thrown.getMessage());
         }
-        return isAway;
+        return isUnavailable;
     }
 }

@@ -9,10 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Runs single statements. The values of the parameters come in order; an {@link Instant} is bound as
- * {@code timestamptz}.
- */
+/** Runs single statements. Parameters are bound by position; an {@link Instant} is bound as {@code timestamptz}. */
 public final class Sql {
     /** Converts the current row of a result. */
     @FunctionalInterface

@@ -5,8 +5,8 @@ import java.sql.SQLException;
 import java.util.Optional;
 
 /**
- * A statement failed. Its SQLSTATE says why (PostgreSQL manual, appendix A). Neither the message nor the cause has
- * values of the statement, so both can be logged.
+ * A statement failed. Its SQLSTATE says why (PostgreSQL manual, appendix A). Neither the message nor the cause
+ * contains bound values, so both are safe to log.
  */
 public final class SqlFailure extends RuntimeException {
     public static final String UNDEFINED_TABLE = "42P01";
@@ -90,10 +90,7 @@ public final class SqlFailure extends RuntimeException {
         return Optional.empty();
     }
 
-    /**
-     * Copies an exception without its details, which have the values of a row, and without the statement of a failed
-     * batch.
-     */
+    /** Copies an exception, omitting the detail lines, which contain row values, and the SQL of a failed batch. */
     private static SQLException withoutValues(SQLException thrown) {
         SQLException copy = new SQLException(firstLine(thrown), thrown.getSQLState(), ofBatch(thrown).getCause());
         copy.setStackTrace(thrown.getStackTrace());
@@ -104,7 +101,7 @@ public final class SqlFailure extends RuntimeException {
         return String.valueOf(ofBatch(thrown).getMessage()).split("\n", 2)[0];
     }
 
-    /** Returns the failure of the statement in a batch; other exceptions as they are. */
+    /** Unwraps a batch failure to the exception of its failed statement; returns other exceptions unchanged. */
     private static SQLException ofBatch(SQLException thrown) {
         return thrown instanceof BatchUpdateException && thrown.getNextException() != null ? thrown.getNextException()
                 : thrown;

@@ -3,8 +3,8 @@ package apidrive.sql;
 import java.util.regex.Pattern;
 
 /**
- * Another node's database on an {@link EmbeddedDatabase}: {@code name_owner} owns its tables, {@code name} runs the
- * node.
+ * Another node's database on an {@link EmbeddedDatabase}. The role {@code <name>_owner} owns its tables, and the node
+ * connects as the role {@code <name>}.
  *
  * @param name lower case letters, digits and underscores
  */

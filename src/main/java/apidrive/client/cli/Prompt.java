@@ -20,7 +20,7 @@ public final class Prompt {
         return requireAnswer(console("--user").readLine("Name: ")).strip();
     }
 
-    /** Reads the first line of {@code file}, of standard input for "-", or asks without echo if it is null. */
+    /** Reads the first line of {@code file}, where "-" means standard input. If it is null, prompts without echo. */
     public static String password(String file) {
         if (file == null) {
             return new String(requireAnswer(console("--password-file").readPassword("Password: ")));

@@ -32,7 +32,7 @@ public final class UserFolders {
         return folder("XDG_STATE_HOME", ".local/state").resolve("unfinished").resolve(name.toString());
     }
 
-    /** An environment variable, which a system property overrides; empty if it is not set or has no text. */
+    /** Reads the system property with this name, or else the environment variable; empty if it is unset or "". */
     public static Optional<String> variable(String name) {
         return Optional.ofNullable(System.getProperty(name, System.getenv(name))).filter(text -> !text.isEmpty());
     }

@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
 @Command(name = "cp", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
     "Copies files to the drive, from it, or within it.",
     "Paths on the drive begin with drive:/, or with drive:@NAME/ for another space; all others are local.",
-    "As with the cp of your system, the copies go into "
+    "As with Unix cp, the copies go into "
     + "the target if it is a folder or ends in a slash; otherwise the copy gets the name of the target.",
     "After an interruption, run the same command again: it skips what is there already and continues unfinished "
     + "files."},
@@ -127,8 +127,9 @@ public final class CpCommand implements Callable<Integer> {
     }
 
     /**
-     * Whether the copies go into the target, or the copy gets the name of the target. The file {@code unfinished} says
-     * that an interrupted run of the same command created the target as the copy; then this run continues the copy.
+     * Whether to copy into the target folder, rather than to the target path itself. If the marker file
+     * {@code unfinished} exists, an interrupted run of the same command created the target folder; this run then
+     * resumes that copy instead of nesting a second one inside it.
      */
     private boolean isInto(boolean isNamedAsFolder, boolean isFolder, Path unfinished) throws IOException {
         if (isNamedAsFolder || isFolder && !Files.exists(unfinished)) {

@@ -16,11 +16,11 @@ import apidrive.client.cli.Progress;
 import apidrive.client.transfer.FileDigest;
 
 /**
- * Copies a file of the drive to a local file. The bytes go to a partial file beside it, which gets the name of the
- * file once all bytes have arrived and match their SHA-256. An interrupted download continues from the partial file.
+ * Downloads a file from the drive. Writes to a partial file next to the target, and renames it once all bytes have
+ * arrived and match their SHA-256. An interrupted download resumes from the partial file.
  */
 final class Download {
-    private static final int TAG_DIGITS = 8;  // so that a partial file continues only the version that it belongs to
+    private static final int TAG_DIGITS = 8;  // SHA-256 digits in a partial file's name; ties it to one version
 
     private final RemoteFileReader reader;
 

@@ -22,7 +22,7 @@ final class DriveCopy {
         this.files = files;
     }
 
-    /** Copies a file. Returns false if {@code existing}, the file that is there now, has these bytes already. */
+    /** Copies a file. Returns false if the {@code existing} file at the target already has the same bytes. */
     boolean copyFile(DrivePath source, DriveFile file, DrivePath target, Optional<DriveFile> existing)
             throws InterruptedException {
         if (existing.filter(other -> !other.isFolder() && other.sha256().equals(file.sha256())).isPresent()) {
@@ -32,10 +32,7 @@ final class DriveCopy {
         return true;
     }
 
-    /**
-     * Copies a folder. If the target exists, or the folder is too large for one request, copies what is in it, one by
-     * one.
-     */
+    /** Copies a folder; entry by entry if the target exists or the folder is too large for one request. */
     void copyFolder(DrivePath source, DrivePath target) throws InterruptedException {
         if (files.space(source).equals(files.space(target)) && target.path().startsWith(source.path())) {
             throw new CommandFailure(ExitCode.FAILED, "a folder cannot be copied into itself");

@@ -69,8 +69,9 @@ final class DriveFiles {
     }
 
     /**
-     * Finds a file, or if there is none, a folder. A path that ends in a slash finds only a folder. Also empty if the
-     * caller may not see the path, because the caller may still have the right to add files there.
+     * Finds the file at the path, or else the folder. A path that ends in a slash matches only a folder. A path that
+     * the caller may not see counts as missing rather than as an error, because the caller may still be allowed to add
+     * files there.
      */
     Optional<DriveFile> find(DrivePath path) throws InterruptedException {
         return find(path, Set.of(Problem.FILE_NOT_FOUND, Problem.FORBIDDEN));
@@ -118,7 +119,7 @@ final class DriveFiles {
         requireSuccess(from, transfer("move", from, to));
     }
 
-    /** Copies a file or folder. If there is a file at {@code to}, it gets a new version. Returns errors, too. */
+    /** Copies a file or folder; a file at {@code to} gets a new version. Does not throw on an error response. */
     ServerResponse copy(DrivePath from, DrivePath to) throws InterruptedException {
         return transfer("copy", from, to);
     }
@@ -127,7 +128,7 @@ final class DriveFiles {
         requireSuccess(path, answer("POST", path, "?trash"));
     }
 
-    /** Passes the files and folders in the trash of a space that the caller may restore to {@code items}. */
+    /** Lists the trash of a space: passes each entry that the caller may restore to {@code items}. */
     void listTrash(DrivePath top, Consumer<Document> items) throws InterruptedException {
         Optional<String> after = Optional.of("0");
         while (after.isPresent()) {

@@ -26,7 +26,7 @@ final class DriveOptions extends ServerOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
-    /** Reads a path on the drive. Throws {@link ParameterException} for a local one. */
+    /** Parses a drive path. Throws {@link ParameterException} for a local path. */
     DrivePath path(String text) {
         try {
             return DrivePath.parse(text);
@@ -56,7 +56,7 @@ final class DriveOptions extends ServerOptions {
         return code;
     }
 
-    /** The drive for a command that creates nothing: it needs the user's secret only if there is one. */
+    /** The drive for a command that creates no files. Uses the user's secret if it exists, but never creates it. */
     DriveFiles files(Http http) throws InterruptedException {
         return new DriveFiles(http, server(), defaultSpace(), SecretFile.ofUser().read());
     }
@@ -67,8 +67,9 @@ final class DriveOptions extends ServerOptions {
     }
 
     /**
-     * The space that {@code drive:/} means: that of the account, or without an account the public one. Empty if the
-     * login is for another server, because another spelling of a URL must not publish private files.
+     * The space that {@code drive:/} refers to: the account's own, or the public space if there is no account. Empty
+     * if the login is for another server; otherwise, spelling the server's URL differently would publish private
+     * files.
      */
     private Optional<String> defaultSpace() throws InterruptedException {
         if (givenToken().isEmpty()) {

@@ -11,8 +11,7 @@ import apidrive.client.http.ServerUrl;
  * A path on the drive as a user types it, such as {@code drive:/photos/cat.jpg} or {@code drive:@team/plan.txt}.
  *
  * @param space empty for the user's default space
- * @param path the names from the top folder down with slashes between them; a folder ends in a slash, the top folder
- *             is empty
+ * @param path  slash-separated and relative to the top folder, whose own path is empty; other folders end in a slash
  */
 public record DrivePath(Optional<String> space, String path) {
     static final DrivePath TOP = new DrivePath(Optional.empty(), "");
@@ -40,7 +39,7 @@ public record DrivePath(Optional<String> space, String path) {
             space = Optional.of(names.get(0).substring(1));
             names = names.subList(1, names.size());
             if (!space.get().matches("[a-z0-9][a-z0-9._-]*")) {
-                throw new IllegalArgumentException("'" + text + "' has no valid name of a space after the @; "
+                throw new IllegalArgumentException("'" + text + "' has no valid space name after the @; "
                         + "an example is drive:@public/");
             }
         }

@@ -28,7 +28,7 @@ public final class LsCommand implements Callable<Integer> {
             description = "A folder or file. Default: ${DEFAULT-VALUE}.")
     private DrivePath path;
 
-    @Option(names = {"-r", "-R", "--recursive"}, description = "List what is in the folders as well.")
+    @Option(names = {"-r", "-R", "--recursive"}, description = "Also list the contents of subfolders.")
     private boolean isRecursive;
 
     @Option(names = "--json", description = "Print one JSON document per line, with the SHA-256 of each file as "

@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code mkdir}: creates folders on the drive. */
 @Command(name = "mkdir", mixinStandardHelpOptions = true, footerHeading = "%nExample:%n",
-    description = "Creates folders on the drive, and the folders above them. A folder that exists stays as it is.",
+    description = "Creates folders on the drive, including missing parents. Existing folders are left unchanged.",
     footer = "  apidrive mkdir drive:/photos/2026")
 public final class MkdirCommand implements Callable<Integer> {
     @Parameters(paramLabel = "PATH", arity = "1..*", description = "The folders, such as drive:/photos/2026.")

@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
 @Command(name = "mv", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
     "Renames files and folders of the drive, or moves them.",
     "They go into the target if it is a folder or ends in a slash; otherwise the source gets the name of the target. "
-    + "A file that is there already becomes an earlier version."}, footer = {
+    + "An overwritten file is kept as an earlier version."}, footer = {
     "  apidrive mv drive:/cat.jpg drive:/dog.jpg",
     "  apidrive mv drive:/cat.jpg drive:/dog.jpg drive:/photos/"})
 public final class MvCommand implements Callable<Integer> {

@@ -22,9 +22,9 @@ final class RemoteFileReader {
     private final DriveFiles files;
     private final Duration patience;
 
-    RemoteFileReader(DriveFiles files, Duration patience) {
+    RemoteFileReader(DriveFiles files, Duration retryTimeout) {
         this.files = files;
-        this.patience = patience;
+        this.patience = retryTimeout;
     }
 
     /** Writes the bytes from {@code position} on. Throws a {@link CommandFailure} if the file changes meanwhile. */
@@ -48,8 +48,9 @@ final class RemoteFileReader {
     }
 
     /**
-     * Asks for one part of the version with this digest. {@code If-Match} is for the server, {@code If-Range} for
-     * caches, which may ignore {@code If-Match} (RFC 9110 §13.1.1).
+     * Requests one range of the version with this digest, and returns the failure to report if too few bytes arrived.
+     * {@code If-Match} is for the server, {@code If-Range} for caches, which may ignore {@code If-Match} (RFC 9110
+     * §13.1.1).
      */
     private RequestFailure readRange(DrivePath path, String sha256, long from, long length, StreamedBody body)
             throws InterruptedException {

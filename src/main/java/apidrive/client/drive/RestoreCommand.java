@@ -58,7 +58,7 @@ public final class RestoreCommand implements Callable<Integer> {
         }
     }
 
-    /** The item that was last removed from this path. If a file and a folder had this path, the file. */
+    /** Returns the item most recently removed from this path, preferring a file to a folder. */
     private static Optional<Document> last(List<Document> trash, DrivePath path) {
         return last(trash, path.path()).or(() -> last(trash, path.asFolder().path()));
     }
@@ -66,7 +66,6 @@ public final class RestoreCommand implements Callable<Integer> {
     private static Optional<Document> last(List<Document> trash, String path) {
         return trash.stream().filter(item -> item.text("Path").equals(Optional.of(path)))
                 .reduce((before, after) -> after.text("DeletedAt").orElse("")
-                .compareTo(before.text("DeletedAt").orElse("")) < 0
-                        ? before : after);
+                .compareTo(before.text("DeletedAt").orElse("")) < 0 ? before : after);
     }
 }

@@ -24,7 +24,7 @@ public record SecretFile(Path path) {
     public static final String HEADER = "Apidrive-Secret";
     private static final int RANDOM_BYTES = 32;
 
-    /** The file that the environment names, or else the one in the user's folder for settings. */
+    /** The file named by {@code APIDRIVE_SECRET_FILE}, or else {@code secret} in the user's settings folder. */
     public static SecretFile ofUser() {
         return new SecretFile(UserFolders.variable("APIDRIVE_SECRET_FILE").map(Path::of)
                 .orElseGet(() -> UserFolders.config().resolve("secret")));
@@ -63,7 +63,7 @@ public record SecretFile(Path path) {
             }
         } catch (IOException e) {
             throw new CommandFailure(ExitCode.FAILED, "the secret of your files cannot be stored: " + e
-                    + "; the environment variable APIDRIVE_SECRET_FILE names another file for it");
+                    + "; set the environment variable APIDRIVE_SECRET_FILE to use another file");
         }
         return secret;
     }

@@ -40,7 +40,7 @@ public final class ShareCommand implements Callable<Integer> {
 
     @Option(names = "--with", paramLabel = "NAME",
             description = "Share with this account or group instead of through a "
-            + "link. Replaces an earlier share of the path with it.")
+            + "link. Replaces any earlier share of this path with the same recipient.")
     private String with;
 
     @Option(names = "--rights", paramLabel = "RIGHT", split = ",", description = "Any of see, read, add, change and "
@@ -116,7 +116,7 @@ public final class ShareCommand implements Callable<Integer> {
             return ends.contains(":") ? OffsetDateTime.parse(ends).toInstant()
                     : Instant.now().plus(Lifetime.parse(ends)).truncatedTo(ChronoUnit.SECONDS);
         } catch (DateTimeParseException | ProblemException e) {
-            throw new ParameterException(spec.commandLine(), "--ends is a duration such as P7D or PT12H, or a time "
+            throw new ParameterException(spec.commandLine(), "--ends needs a duration such as P7D or PT12H, or a time "
                     + "such as 2030-01-31T18:00Z");
         }
     }

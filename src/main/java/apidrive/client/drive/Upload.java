@@ -23,22 +23,22 @@ import apidrive.client.transfer.ObjectPut;
 import apidrive.problem.Problem;
 
 /**
- * Copies a local file to the drive. A small file is one request. A large one, and one whose request failed, is a
- * resumable upload, which continues where it was interrupted and becomes a file at its end.
+ * Copies a local file to the drive. A small file is sent in one request. If the file is large or that request fails,
+ * it is sent as a resumable upload, and appears on the drive once the upload is complete.
  */
 final class Upload {
     private static final long MAX_SINGLE_REQUEST_BYTES = 16 << 20;
-    private static final String LIFETIME = "P1D";  // of an uploaded object that never becomes a file
+    private static final String LIFETIME = "P1D";  // an uploaded object expires unless it is linked to a file
 
     private final DriveFiles files;
     private final Duration patience;
 
-    Upload(DriveFiles files, Duration patience) {
+    Upload(DriveFiles files, Duration retryTimeout) {
         this.files = files;
-        this.patience = patience;
+        this.patience = retryTimeout;
     }
 
-    /** Returns false if {@code existing}, the file that is there now, has these bytes already. */
+    /** Uploads a file. Returns false if the {@code existing} file at the target already has the same bytes. */
     boolean run(Path source, DrivePath target, Optional<DriveFile> existing, Progress progress)
             throws IOException, InterruptedException {
         long size = Files.size(source);

@@ -57,7 +57,7 @@ public final class HifadhiAdapter {
      *
      * @param gossipInstance a host, with {@code https://} before it if it needs TLS
      * @param password       the shard's key, or the password for applications
-     * @param warnings       gets a sentence when an instance is unhealthy or fails
+     * @param warnings       receives a message when an instance is unhealthy or fails
      */
     public HifadhiAdapter(String gossipInstance, int port, String password, Algorithm algorithm,
             Consumer<String> warnings) throws IOException {
@@ -136,7 +136,7 @@ public final class HifadhiAdapter {
         return isInMemory ? cacheEverywhere(queryString, true) : setHighlyAvailable(queryString, false);
     }
 
-    /** Tries the next instance only if the file is certainly not stored. */
+    /** Uploads to one instance. Tries the next only after a failure that cannot have stored the file. */
     private String upload(Path file, Map<String, String> fields) throws IOException {
         List<Instance> candidates = new ArrayList<>(getInstances().stream().filter(Instance::isHealthy).toList());
         if (algorithm == Algorithm.BALANCED) {

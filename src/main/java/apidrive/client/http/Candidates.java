@@ -53,8 +53,8 @@ public final class Candidates {
         }
 
         private long usableAt(long now) {
-            long atServer = server.usableAt(now);
-            return hasPause && notBefore - atServer > 0 ? notBefore : atServer;
+            long serverUsableAt = server.usableAt(now);
+            return hasPause && notBefore - serverUsableAt > 0 ? notBefore : serverUsableAt;
         }
     }
 
@@ -98,9 +98,9 @@ public final class Candidates {
     }
 
     /** Returns the lowest expected latency of the waiting candidates; empty if there are none. */
-    Optional<Duration> fastestWaiting(Duration unknown) {
+    Optional<Duration> fastestWaiting(Duration defaultLatency) {
         return all.stream().filter(candidate -> candidate.isWaiting() && !candidate.server.isGivenUp())
-                .map(candidate -> candidate.server.expectedLatency().isZero() ? unknown
+                .map(candidate -> candidate.server.expectedLatency().isZero() ? defaultLatency
                         : candidate.server.expectedLatency()).min(Duration::compareTo);
     }
 
@@ -153,10 +153,10 @@ public final class Candidates {
 
     /** If a server may get the chunk later, prints {@code message} with the errors of all servers and returns true. */
     boolean reportIfUnavailable(String message) {
-        Optional<Candidate> away = all.stream()
+        Optional<Candidate> unavailable = all.stream()
                 .filter(candidate -> candidate.isChunkUnavailable && candidate.isWaiting()).findFirst();
-        away.ifPresent(candidate -> candidate.server.printNote(message + ": " + describeErrors()));
-        return away.isPresent();
+        unavailable.ifPresent(candidate -> candidate.server.printNote(message + ": " + describeErrors()));
+        return unavailable.isPresent();
     }
 
     /** Describes the last error of each server. */

@@ -48,7 +48,7 @@ public final class HedgedRequest<T> {
         return this;
     }
 
-    /** Makes the request fail instead of wait if no candidate is usable now. */
+    /** Makes the request fail instead of waiting if no candidate is usable now. */
     public HedgedRequest<T> withoutWaiting() {
         waits = false;
         return this;
@@ -62,7 +62,7 @@ public final class HedgedRequest<T> {
 
     /** Starts an attempt if none is in flight. Without a usable candidate, falls back, waits or fails. */
     private void advance() {
-        Attempt begun = null;
+        Attempt started = null;
         String failure = null;
         Supplier<CompletableFuture<T>> alternative = null;
         synchronized (this) {
@@ -72,7 +72,7 @@ public final class HedgedRequest<T> {
             long now = System.nanoTime();
             Optional<Candidate> candidate = candidates.pick(now);
             if (candidate.isPresent()) {
-                begun = begin(candidate.get(), now);
+                started = begin(candidate.get(), now);
             } else {
                 OptionalLong next = waits ? candidates.nextAt(now) : OptionalLong.empty();
                 boolean isLong = next.isPresent() && next.getAsLong() - now > SHORT_WAIT.toNanos();
@@ -89,8 +89,8 @@ public final class HedgedRequest<T> {
                 }
             }
         }
-        if (begun != null) {
-            watch(begun);
+        if (started != null) {
+            watch(started);
         } else if (alternative != null) {
             alternative.get().whenComplete(this::onFallbackResult);
         } else if (failure != null) {
@@ -123,8 +123,8 @@ public final class HedgedRequest<T> {
             other = candidates.fastestWaiting(UNKNOWN_LATENCY);
         }
         other.ifPresent(expected -> {
-            var alarm = http.after(hedgeDelay(expected), () -> hedge(attempt));
-            attempt.answer().whenComplete((answer, failure) -> alarm.cancel(false));
+            var hedgeTimer = http.after(hedgeDelay(expected), () -> hedge(attempt));
+            attempt.answer().whenComplete((answer, failure) -> hedgeTimer.cancel(false));
         });
         attempt.answer().whenComplete((answer, failure) -> onResponse(attempt, answer, failure));
     }
@@ -138,15 +138,15 @@ public final class HedgedRequest<T> {
     }
 
     private void hedge(Attempt slow) {
-        Attempt begun = null;
+        Attempt started = null;
         synchronized (this) {
             long now = System.nanoTime();
             if (!result.isDone() && inFlight.contains(slow)) {
-                begun = candidates.pick(now).map(candidate -> begin(candidate, now)).orElse(null);
+                started = candidates.pick(now).map(candidate -> begin(candidate, now)).orElse(null);
             }
         }
-        if (begun != null) {
-            watch(begun);
+        if (started != null) {
+            watch(started);
         }
     }
 

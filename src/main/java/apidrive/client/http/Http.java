@@ -96,7 +96,7 @@ public final class Http implements Closeable {
         return send(request, collectBody(maxBytes));
     }
 
-    /** Sends a request without a body, which the server may answer only after it has read or rewritten whole files. */
+    /** Sends a request with no body and a long timeout, because the server may have to read or rewrite whole files. */
     public CompletableFuture<ServerResponse> slowExchange(String method, URI url, Map<String, String> headers,
             int maxBytes) {
         HttpRequest.Builder request = request(url, method, BodyPublishers.noBody());
@@ -151,7 +151,7 @@ public final class Http implements Closeable {
             return CompletableFuture.failedFuture(new IOException("invalid address: " + e.getMessage(), e));
         }
         CompletableFuture<ServerResponse> answer = new CompletableFuture<>();
-        Future<?> alarm = timer.schedule(() -> {
+        Future<?> timeoutTask = timer.schedule(() -> {
             answer.completeExceptionally(
                     new TimeoutException("no complete answer within " + limit.toSeconds() + " s"));
         }, limit.toNanos(), TimeUnit.NANOSECONDS);
@@ -163,7 +163,7 @@ public final class Http implements Closeable {
             }
         });
         answer.whenComplete((done, failure) -> {
-            alarm.cancel(false);
+            timeoutTask.cancel(false);
             if (failure != null) {
                 exchange.cancel(true);
             }

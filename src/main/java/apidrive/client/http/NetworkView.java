@@ -81,7 +81,7 @@ public final class NetworkView {
         return urls.values();
     }
 
-    /** Returns the replicas of the chunk in order of preference, followed by their substitutes. */
+    /** Returns the replicas of the chunk in order of preference, followed by the fallback servers. */
     public List<ServerUrl> ranking(ChunkId id) {
         return placement.ranking(placement.partition(id)).stream().map(urls::get).filter(Objects::nonNull).toList();
     }

@@ -68,12 +68,12 @@ final class RequestBatcher {
 
     /** Queues a request and returns its answer; the future may be cancelled. */
     CompletableFuture<ServerResponse> post(byte[] requestBody) {
-        QueuedRequest waiting = new QueuedRequest(requestBody, new CompletableFuture<>());
+        QueuedRequest request = new QueuedRequest(requestBody, new CompletableFuture<>());
         synchronized (this) {
-            queue.add(waiting);
+            queue.add(request);
         }
         advance();
-        return waiting.answer();
+        return request.answer();
     }
 
     private void advance() {
@@ -97,9 +97,9 @@ final class RequestBatcher {
         int maxInFlight = isBatchingOff ? maxExchanges : Math.min(MAX_BATCHES, maxExchanges);
         if (isReady && inFlight < maxInFlight) {
             while (batch.size() < limit && !queue.isEmpty()) {
-                QueuedRequest waiting = queue.remove();
-                if (!waiting.answer().isDone()) {
-                    batch.add(waiting);
+                QueuedRequest request = queue.remove();
+                if (!request.answer().isDone()) {
+                    batch.add(request);
                 }
             }
         }
@@ -107,16 +107,16 @@ final class RequestBatcher {
         return batch;
     }
 
-    private void sendOne(QueuedRequest waiting) {
+    private void sendOne(QueuedRequest request) {
         CompletableFuture<ServerResponse> exchange = http.post(singleUrl,
-                new ByteArraysBody(List.of(waiting.requestBody())), maxAnswerBytes);
+                new ByteArraysBody(List.of(request.requestBody())), maxAnswerBytes);
         exchange.whenComplete((answer, failure) -> {
             releaseExchange();
-            complete(affectsQueue(answer, failure) ? drainQueueAfter(List.of(waiting)) : List.of(waiting), answer,
+            complete(affectsQueue(answer, failure) ? drainQueueAfter(List.of(request)) : List.of(request), answer,
                     failure);
             advance();
         });
-        cancelWithAll(List.of(waiting), exchange);
+        cancelWithAll(List.of(request), exchange);
     }
 
     private void sendBatch(List<QueuedRequest> batch) {
@@ -148,11 +148,11 @@ final class RequestBatcher {
         if (!unanswered.hasNext()) {
             throw new IOException("it returned more results than there were chunks");
         }
-        QueuedRequest waiting = unanswered.next();
+        QueuedRequest request = unanswered.next();
         try {
-            waiting.answer().complete(ServerResponse.ofResult(Format.BSON.readDocument(result)));
+            request.answer().complete(ServerResponse.ofResult(Format.BSON.readDocument(result)));
         } catch (ProblemException e) {
-            waiting.answer().completeExceptionally(new IOException("its answer cannot be read: " + e.detail(), e));
+            request.answer().completeExceptionally(new IOException("its answer cannot be read: " + e.detail(), e));
         }
     }
 
@@ -189,11 +189,11 @@ final class RequestBatcher {
 
     /** Completes each request that has no answer yet. */
     private static void complete(List<QueuedRequest> all, ServerResponse answer, Throwable failure) {
-        for (QueuedRequest waiting : all) {
+        for (QueuedRequest request : all) {
             if (failure != null) {
-                waiting.answer().completeExceptionally(failure);
+                request.answer().completeExceptionally(failure);
             } else {
-                waiting.answer().complete(answer);
+                request.answer().complete(answer);
             }
         }
     }
@@ -208,8 +208,8 @@ final class RequestBatcher {
     /** Aborts the exchange once all of its unanswered requests are cancelled. */
     private static void cancelWithAll(List<QueuedRequest> batch, CompletableFuture<ServerResponse> exchange) {
         AtomicInteger pending = new AtomicInteger(batch.size());
-        batch.forEach(waiting -> waiting.answer().whenComplete((answer, failure) -> {
-            if (pending.decrementAndGet() == 0 && waiting.answer().isCancelled()) {
+        batch.forEach(request -> request.answer().whenComplete((answer, failure) -> {
+            if (pending.decrementAndGet() == 0 && request.answer().isCancelled()) {
                 exchange.cancel(true);
             }
         }));

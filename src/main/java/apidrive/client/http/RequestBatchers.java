@@ -14,7 +14,7 @@ public final class RequestBatchers {
     private static final double STORE_MIN_FILL = 0.5;
     /** Retrieve answers arrive one by one and refill the queue. Full batches cost both sides less. */
     private static final double RETRIEVE_MIN_FILL = 1;
-    /** The limit of chunks in flight. 12 MiB fill a batch for each of five servers; more only wait in buffers. */
+    /** The limit of chunks in flight. 12 MiB fills a batch for each of five servers; more would sit in buffers. */
     private static final int MAX_CHUNKS = 192;
 
     private final Http reading;
@@ -31,7 +31,7 @@ public final class RequestBatchers {
         this(http, http, connections, servers, copies);
     }
 
-    /** Uses separate clients for reads and writes, so that a server that is only read never sees the write token. */
+    /** Uses separate clients for reads and writes, so that only servers that are written to see the write token. */
     public RequestBatchers(Http reading, Http writing, int connections, int servers, int copies) {
         this.reading = reading;
         this.writing = writing;
@@ -73,8 +73,7 @@ public final class RequestBatchers {
     /** Sends a retrieve request to a URL from a manifest. */
     public CompletableFuture<ServerResponse> retrieve(URI url, byte[] requestBody) {
         return route(reading, url, ServerUrl.ofRetrieve(url).map(ServerUrl::retrieveMany), Http.MAX_CHUNK_ANSWER,
-                RETRIEVE_MIN_FILL)
-                .post(requestBody);
+                RETRIEVE_MIN_FILL).post(requestBody);
     }
 
     private RequestBatcher route(Http http, URI singleUrl, Optional<URI> batchUrl, int maxAnswerBytes,

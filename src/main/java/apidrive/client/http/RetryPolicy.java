@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 
-/** Retries a busy, failing or unreachable server with exponential back-off, until a timeout without progress. */
+/** Retries a busy, failing or unreachable server with exponential back-off. Times out if there is no progress. */
 public final class RetryPolicy {
     private static final Duration MIN_PAUSE = Duration.ofMillis(250);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(15);
@@ -18,9 +18,9 @@ public final class RetryPolicy {
     private long lastProgress = System.nanoTime();
     private Duration pause = MIN_PAUSE;
 
-    /** Gives up after {@code patience} without progress. */
-    public RetryPolicy(Duration patience) {
-        this.patience = patience;
+    /** Gives up after {@code retryTimeout} without progress. */
+    public RetryPolicy(Duration retryTimeout) {
+        this.patience = retryTimeout;
     }
 
     /**

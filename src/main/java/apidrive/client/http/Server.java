@@ -40,10 +40,10 @@ public final class Server {
     private double latency;    // nanoseconds, smoothed; 0 before the first answer
     private double deviation;
 
-    /** {@code patience} limits the wait for a busy server; {@code notes} receives messages for the user. */
-    public Server(String name, Duration patience, Consumer<String> notes) {
+    /** {@code retryTimeout} limits the wait for a busy server; {@code notes} receives messages for the user. */
+    public Server(String name, Duration retryTimeout, Consumer<String> notes) {
         this.name = name;
-        this.patience = patience;
+        this.patience = retryTimeout;
         this.notes = notes;
     }
 
@@ -164,7 +164,7 @@ public final class Server {
 
     /**
      * Whether to wait for a chunk that the server cannot get at the moment. All such waits together last at most
-     * {@code patience}.
+     * {@code retryTimeout}.
      */
     synchronized boolean mayWaitForChunk(long now, Duration wait) {
         if (!hasMissed) {

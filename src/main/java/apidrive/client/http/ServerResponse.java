@@ -35,8 +35,7 @@ public record ServerResponse(int status, HttpHeaders headers, byte[] body, Docum
         Map<String, List<String>> headers = wait.isEmpty() ? Map.of()
                 : Map.of("Retry-After", List.of(Long.toString(wait.getAsLong())));
         return new ServerResponse((int) result.number("status").orElse(OK),
-                HttpHeaders.of(headers, (name, value) -> true),
-                NO_BODY, result);
+                HttpHeaders.of(headers, (name, value) -> true), NO_BODY, result);
     }
 
     public boolean isSuccess() {
@@ -68,7 +67,7 @@ public record ServerResponse(int status, HttpHeaders headers, byte[] body, Docum
                 .flatMap(Format::ofMediaType).orElse(Format.BSON);
     }
 
-    /** The one document of the body; throws MALFORMED. */
+    /** Parses the body as a single document; throws MALFORMED. */
     public Document document() {
         return result != null ? result : format().readDocument(body);
     }

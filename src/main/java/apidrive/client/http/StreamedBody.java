@@ -34,7 +34,7 @@ public final class StreamedBody implements BodySubscriber<byte[]> {
         this.sink = sink;
     }
 
-    /** Returns how many bytes the sink got; it gets none after this call. Throws what the sink threw. */
+    /** Stops writing to the sink and returns the number of bytes written. Rethrows any failure of the sink. */
     public synchronized long finish() throws IOException {
         isEnded = true;
         if (failure != null) {

@@ -13,12 +13,12 @@ public interface Tokens {
 
     Optional<String> of(HttpRequest request);
 
-    /** Sends {@code token} to every server. Without it, sends the token of the login to the login's server. */
+    /** Sends {@code token} to every server. If it is empty, sends the saved login token to its own server only. */
     static Tokens forAll(Optional<String> token) {
         return token.isPresent() ? request -> token : ofLogin();
     }
 
-    /** Sends {@code token} only to these servers. Without it, sends the token of the login to the login's server. */
+    /** Sends {@code token} only to these servers. If it is empty, sends the saved login token to its own server. */
     static Tokens forServers(List<ServerUrl> servers, Optional<String> token) {
         if (token.isEmpty()) {
             return ofLogin();
@@ -30,7 +30,7 @@ public interface Tokens {
         return Login.read().map(login -> forServers(List.of(login.server()), Optional.of(login.token()))).orElse(NONE);
     }
 
-    /** Limits chunk requests to chunk routes: a manifest could list a URL at which a POST moves a file. */
+    /** Chunk requests get the token only on chunk routes: a manifest could list a URL where a POST moves a file. */
     private static boolean isFor(ServerUrl server, HttpRequest request) {
         boolean isForChunks = request.headers().allValues("Accept").contains(Format.BSON_TYPE);
         return isForChunks ? server.isChunkRoute(request.uri()) : server.isRoute(request.uri());

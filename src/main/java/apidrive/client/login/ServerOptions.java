@@ -33,7 +33,7 @@ public class ServerOptions {
         return server;
     }
 
-    /** The token of {@code --token-file}. It is read once, because standard input contains it only once. */
+    /** The token from {@code --token-file}. It is cached, because standard input can be read only once. */
     public Optional<String> givenToken() {
         if (token == null && tokenFile != null) {
             token = AdminToken.read(tokenFile);

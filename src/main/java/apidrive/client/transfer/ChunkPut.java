@@ -48,7 +48,7 @@ final class ChunkPut {
         CompletableFuture<ServerResponse> send(int server, byte[] requestBody);
     }
 
-    /** Is called for every acknowledged copy, before the put completes. */
+    /** Called for every acknowledged copy, before the put completes. */
     interface Listener {
         void onAcknowledged(List<ServerUrl> replicas, ChunkId assignedId);
     }
@@ -73,8 +73,7 @@ final class ChunkPut {
     private boolean isRetryScheduled;
 
     ChunkPut(Http http, ChunkId derivedId, byte[] requestBody, Destination destination, Candidates candidates,
-            Sender sender,
-            Listener listener) {
+            Sender sender, Listener listener) {
         this.http = http;
         this.derivedId = derivedId;
         this.requestBody = requestBody;
@@ -151,9 +150,9 @@ final class ChunkPut {
     /** Sets the hedge timer and the callback. Call it outside the lock, because the callback may run at once. */
     private void watch(Attempt attempt) {
         if (destination.mayHedge()) {
-            Future<?> alarm = http.after(hedgeDelay(attempt.candidate.server().expectedLatency()),
+            Future<?> hedgeTimer = http.after(hedgeDelay(attempt.candidate.server().expectedLatency()),
                     () -> hedge(attempt));
-            attempt.answer.whenComplete((answer, failure) -> alarm.cancel(false));
+            attempt.answer.whenComplete((answer, failure) -> hedgeTimer.cancel(false));
         }
         attempt.answer.whenComplete((answer, failure) -> onResponse(attempt, answer, failure));
     }
@@ -249,10 +248,10 @@ final class ChunkPut {
     /** Chooses the id with the most copies. On a tie, prefers the id derived from the bytes, which is verifiable. */
     private Placed placed() {
         Placed best = null;
-        for (Map.Entry<ChunkId, Set<ServerUrl>> one : acknowledged.entrySet()) {
-            int more = best == null ? 1 : one.getValue().size() - best.servers().size();
-            if (more > 0 || more == 0 && one.getKey().equals(derivedId)) {
-                best = new Placed(one.getKey(), List.copyOf(one.getValue()));
+        for (Map.Entry<ChunkId, Set<ServerUrl>> entry : acknowledged.entrySet()) {
+            int difference = best == null ? 1 : entry.getValue().size() - best.servers().size();
+            if (difference > 0 || difference == 0 && entry.getKey().equals(derivedId)) {
+                best = new Placed(entry.getKey(), List.copyOf(entry.getValue()));
             }
         }
         return best;

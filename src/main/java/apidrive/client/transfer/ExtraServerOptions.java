@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 /** The option that adds servers to those of a manifest. */
 public class ExtraServerOptions {
     @Option(names = "--server", paramLabel = "URL", split = ",", description = "Another server to ask for chunks "
-            + "that the servers of the manifest lack. If one of those answers, its network is searched anyway.")
+            + "that the manifest's servers lack. Their own network is always searched if any of them answers.")
     private List<ServerUrl> servers = List.of();
 
     public List<ServerUrl> servers() {

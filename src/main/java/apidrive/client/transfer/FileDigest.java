@@ -8,7 +8,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** The SHA-256 of bytes that do not fit into memory, in lower-case hexadecimal digits. */
+/** Computes a SHA-256 in lower-case hex, without holding all bytes in memory. */
 public final class FileDigest {
     private static final int BUFFER_BYTES = 1 << 16;
 

@@ -22,7 +22,10 @@ import apidrive.client.http.ServerUrl;
 import apidrive.manifest.Manifest;
 import apidrive.wire.Document;
 
-/** Extends the leases of a file's chunks on all their servers. Without a renew route, a retrieval does that. */
+/**
+ * Extends the leases of a file's chunks on all their servers. If a server has no renew route, retrieves the chunks
+ * instead, which also extends their leases.
+ */
 public final class LeaseRenewer {
     private static final int BATCH_SIZE = 1_000;  // chunks per request
 
@@ -50,10 +53,10 @@ public final class LeaseRenewer {
         this.transfer = transfer;
         this.progress = progress;
         this.fallback = new NetworkFallback(http, manifest, extraServers, this::server);
-        for (URI place : manifest.endpoints()) {
-            Optional<ServerUrl> url = ServerUrl.ofRetrieve(place);
+        for (URI endpoint : manifest.endpoints()) {
+            Optional<ServerUrl> url = ServerUrl.ofRetrieve(endpoint);
             Server server = url.map(this::server)
-                    .orElseGet(() -> new Server(place.toString(), transfer.patience(), progress::printNote));
+                    .orElseGet(() -> new Server(endpoint.toString(), transfer.patience(), progress::printNote));
             url.ifPresent(known -> fallback.register(known, server));
             servers.add(server);
         }
@@ -66,16 +69,16 @@ public final class LeaseRenewer {
     public void run(int connections) throws InterruptedException {
         batchers = new RequestBatchers(http, connections, servers.size(), 1);
         Semaphore permits = new Semaphore(connections);
-        for (int place = 0; place < servers.size(); place++) {
-            int current = place;
+        for (int endpoint = 0; endpoint < servers.size(); endpoint++) {
+            int current = endpoint;
             int[] orders = IntStream.range(0, manifest.count())
-                    .filter(order ->
-                            IntStream.of(manifest.endpointsOf(order)).anyMatch(one -> one == current)).toArray();
+                    .filter(order -> IntStream.of(manifest.endpointsOf(order)).anyMatch(index -> index == current))
+                    .toArray();
             for (int from = 0; from < orders.length; from += BATCH_SIZE) {
                 int[] batch = IntStream.of(orders).skip(from).limit(BATCH_SIZE).toArray();
-                if (!renewBatch(place, batch, permits)) {
+                if (!renewBatch(endpoint, batch, permits)) {
                     for (int order : batch) {
-                        retrieve(place, order, permits);
+                        retrieve(endpoint, order, permits);
                     }
                 }
             }
@@ -128,14 +131,14 @@ public final class LeaseRenewer {
     }
 
     /** Renews a batch and waits for the answer. Returns false if the server has no renew route. */
-    private boolean renewBatch(int place, int[] orders, Semaphore permits) throws InterruptedException {
-        Optional<ServerUrl> url = ServerUrl.ofRetrieve(manifest.endpoints().get(place));
+    private boolean renewBatch(int endpoint, int[] orders, Semaphore permits) throws InterruptedException {
+        Optional<ServerUrl> url = ServerUrl.ofRetrieve(manifest.endpoints().get(endpoint));
         if (url.isEmpty()) {
             return false;
         }
         permits.acquire();
         Query<Optional<List<Document>>> query = renewalOf(orders);
-        CompletableFuture<Boolean> done = new HedgedRequest<>(http, query, only(place)).start()
+        CompletableFuture<Boolean> done = new HedgedRequest<>(http, query, only(endpoint)).start()
                 .handle((results, failure) -> {
             permits.release();
             if (failure != null) {
@@ -149,11 +152,11 @@ public final class LeaseRenewer {
         return done.join();
     }
 
-    private void retrieve(int place, int order, Semaphore permits) throws InterruptedException {
+    private void retrieve(int endpoint, int order, Semaphore permits) throws InterruptedException {
         permits.acquire();
-        new HedgedRequest<>(http, new ChunkQuery(batchers, manifest, order), only(place)).start()
+        new HedgedRequest<>(http, new ChunkQuery(batchers, manifest, order), only(endpoint)).start()
                 .whenComplete((data, failure) -> {
-            if (failure != null && servers.get(place).isGivenUp()) {
+            if (failure != null && servers.get(endpoint).isGivenUp()) {
                 recordUnreachable(failure.getMessage(), order);
             } else {
                 recordResult(order, failure != null ? new Document() : new Document().with("ExpiresAt", ""));
@@ -162,9 +165,9 @@ public final class LeaseRenewer {
         });
     }
 
-    private Candidates only(int place) {
+    private Candidates only(int endpoint) {
         return Candidates.leastBusyOf(
-                List.of(new Candidate(servers.get(place), place, manifest.endpoints().get(place))));
+                List.of(new Candidate(servers.get(endpoint), endpoint, manifest.endpoints().get(endpoint))));
     }
 
     private synchronized void recordResult(int order, Document result) {

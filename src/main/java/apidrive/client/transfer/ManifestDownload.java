@@ -41,9 +41,9 @@ public final class ManifestDownload {
         this.progress = progress;
         this.fallback = new NetworkFallback(http, manifest, extraServers,
                 url -> new Server(url.toString(), transfer.patience(), progress::printNote));
-        for (URI place : manifest.endpoints()) {
-            Optional<ServerUrl> url = ServerUrl.ofRetrieve(place);
-            Server server = new Server(url.map(ServerUrl::toString).orElse(place.toString()), transfer.patience(),
+        for (URI endpoint : manifest.endpoints()) {
+            Optional<ServerUrl> url = ServerUrl.ofRetrieve(endpoint);
+            Server server = new Server(url.map(ServerUrl::toString).orElse(endpoint.toString()), transfer.patience(),
                     progress::printNote);
             url.ifPresent(known -> fallback.register(known, server));
             servers.add(server);
@@ -53,13 +53,13 @@ public final class ManifestDownload {
     /** Returns the number of fetched chunks; throws a {@link CommandFailure} if some are still missing. */
     public int run(int connections) throws IOException, InterruptedException {
         RequestBatchers batchers = new RequestBatchers(http, connections, servers.size(), 1);
-        int begun = 0;
+        int started = 0;
         for (int order = 0; order < manifest.count() && shouldContinue(); order++) {
             if (partialFile.has(order)) {
                 continue;
             }
             batchers.acquire(1);
-            begun++;
+            started++;
             int current = order;
             Query<byte[]> query = new ChunkQuery(batchers, manifest, order);
             fallback.find(query, order, candidates(order)).whenComplete((data, failure) -> {
@@ -71,7 +71,7 @@ public final class ManifestDownload {
             });
         }
         batchers.awaitAll();
-        return result(begun);
+        return result(started);
     }
 
     private synchronized boolean shouldContinue() {
@@ -80,8 +80,8 @@ public final class ManifestDownload {
 
     private Candidates candidates(int order) {
         List<Candidate> all = new ArrayList<>();
-        for (int place : manifest.endpointsOf(order)) {
-            all.add(new Candidate(servers.get(place), place, manifest.endpoints().get(place)));
+        for (int endpoint : manifest.endpointsOf(order)) {
+            all.add(new Candidate(servers.get(endpoint), endpoint, manifest.endpoints().get(endpoint)));
         }
         return Candidates.leastBusyOf(all);
     }
@@ -105,12 +105,12 @@ public final class ManifestDownload {
         lost.add(message);
     }
 
-    private synchronized int result(int begun) throws IOException {
+    private synchronized int result(int started) throws IOException {
         if (writeFailure != null) {
             throw writeFailure;
         }
         if (lost.isEmpty()) {
-            return begun;
+            return started;
         }
         throw new CommandFailure(ExitCode.INCOMPLETE,
                 (lost.size() < MAX_LOST ? "" : "at least ") + lost.size() + " of "

@@ -41,11 +41,11 @@ public final class ManifestUpload {
     private int underReplicated;
     private int minReplicas = Integer.MAX_VALUE;
 
-    public ManifestUpload(Http http, Destination destination, Duration patience, Progress progress) {
+    public ManifestUpload(Http http, Destination destination, Duration retryTimeout, Progress progress) {
         this.http = http;
         this.destination = destination;
         this.servers = destination.servers().stream()
-                .map(url -> new Server(url.toString(), patience, progress::printNote)).toList();
+                .map(url -> new Server(url.toString(), retryTimeout, progress::printNote)).toList();
         destination.servers().forEach(url -> numbers.put(url, numbers.size()));
         this.progress = progress;
     }

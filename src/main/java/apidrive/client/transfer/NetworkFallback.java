@@ -60,7 +60,7 @@ final class NetworkFallback {
     synchronized CompletableFuture<Optional<NetworkView>> network() {
         if (network == null) {
             List<ServerUrl> known = new ArrayList<>();
-            manifest.endpoints().forEach(place -> ServerUrl.ofRetrieve(place).ifPresent(known::add));
+            manifest.endpoints().forEach(endpoint -> ServerUrl.ofRetrieve(endpoint).ifPresent(known::add));
             Collections.shuffle(known);
             Set<ServerUrl> seeds = new LinkedHashSet<>(extraServers);
             known.stream().limit(MAX_DISCOVERY_SERVERS).forEach(seeds::add);
@@ -77,7 +77,7 @@ final class NetworkFallback {
         return network().thenApply(found -> {
             Set<ServerUrl> servers = new LinkedHashSet<>(found.map(known -> known.ranking(manifest.id(order)))
                     .orElse(extraServers));
-            manifest.urls(order).forEach(place -> ServerUrl.ofRetrieve(place).ifPresent(servers::remove));
+            manifest.urls(order).forEach(endpoint -> ServerUrl.ofRetrieve(endpoint).ifPresent(servers::remove));
             return List.copyOf(servers);
         });
     }
@@ -98,8 +98,8 @@ final class NetworkFallback {
                 ? CompletableFuture.<T>failedFuture(cause(before))
                 : new HedgedRequest<>(http, query, candidates(found)).start().exceptionallyCompose(failure ->
                         CompletableFuture.failedFuture(new CommandFailure(ExitCode.INCOMPLETE,
-                                cause(before).getMessage()
-                                + "; also not found elsewhere in the network: " + cause(failure).getMessage()))));
+                                cause(before).getMessage() + "; also not found elsewhere in the network: "
+                                        + cause(failure).getMessage()))));
     }
 
     /** Asks a few random servers of the network. */
@@ -112,7 +112,7 @@ final class NetworkFallback {
         });
     }
 
-    /** Adds the extra servers to the first few found: the client may reach a server only at the user's address. */
+    /** Returns the first few servers found plus the extra servers, whose addresses may be the only reachable ones. */
     private Set<ServerUrl> selectServers(List<ServerUrl> found) {
         Set<ServerUrl> all = new LinkedHashSet<>();
         found.stream().limit(MAX_SERVERS).forEach(all::add);

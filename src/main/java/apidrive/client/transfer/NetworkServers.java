@@ -60,7 +60,10 @@ public final class NetworkServers implements Destination {
         return new Candidates(all, all::indexOf);
     }
 
-    /** Also includes an unlisted server: it may not have the chunk, but the user reaches the network through it. */
+    /**
+     * Returns the reported replicas, or {@code server} if there are none. Also adds {@code server} if the network does
+     * not list its address: it may not have the chunk, but the user reaches the network through it.
+     */
     @Override
     public List<ServerUrl> replicas(ServerUrl server, List<ServerUrl> reported) {
         Set<ServerUrl> replicas = new LinkedHashSet<>(reported);

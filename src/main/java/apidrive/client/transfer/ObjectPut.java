@@ -65,11 +65,11 @@ public final class ObjectPut {
     private final Options options;
     private final Duration patience;
 
-    public ObjectPut(Http http, ServerUrl server, Options options, Duration patience) {
+    public ObjectPut(Http http, ServerUrl server, Options options, Duration retryTimeout) {
         this.http = http;
         this.server = server;
         this.options = options;
-        this.patience = patience;
+        this.patience = retryTimeout;
     }
 
     /**
@@ -150,14 +150,14 @@ public final class ObjectPut {
         return retry.answer(server, () -> http.exchange("HEAD", upload, BodyPublishers.noBody(), PROTOCOL, 0));
     }
 
-    /** Sends one part. Returns a response with the server's offset, which it requests separately after a failure. */
+    /** Sends one part and returns a response with the server's offset. After a failure, gets the offset with HEAD. */
     private ServerResponse sendPart(Path file, URI upload, long offset, long length, RetryPolicy retry)
             throws IOException, InterruptedException {
         RequestFailure failure;
         try {
             ServerResponse answer = http.exchange("PATCH", upload, body(file, offset, length),
-                    Map.of("Tus-Resumable", "1.0.0",
-                    "Upload-Offset", Long.toString(offset), "Content-Type", "application/offset+octet-stream"),
+                    Map.of("Tus-Resumable", "1.0.0", "Upload-Offset", Long.toString(offset),
+                            "Content-Type", "application/offset+octet-stream"),
                     MAX_ANSWER_BYTES).get();
             if (answer.isSuccess()) {
                 return answer;
@@ -186,7 +186,7 @@ public final class ObjectPut {
         ChunkId root = ChunkId.parse(path.substring(path.lastIndexOf('/') + 1))
                 .orElseThrow(() -> new CommandFailure(ExitCode.FAILED, server + ": its answer has no object id"));
         String sha256 = FileDigest.of(file);
-        if (options.isPrivate()) {  // the object has the digest of the encrypted bytes, so the caller has to compare
+        if (options.isPrivate()) {  // the object's digest covers the encrypted bytes, so the caller must verify
             return new Done(root, url, length, sha256, answer.headers().firstValue(KEY), upload);
         }
         ServerResponse object = new RetryPolicy(patience).answer(server, () -> http.head(url));

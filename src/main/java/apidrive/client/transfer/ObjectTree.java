@@ -41,10 +41,10 @@ public final class ObjectTree {
     private final Duration patience;
 
     /** Asks the servers in order; there must be at least one. */
-    public ObjectTree(Http http, List<ServerUrl> servers, Duration patience) {
+    public ObjectTree(Http http, List<ServerUrl> servers, Duration retryTimeout) {
         this.http = http;
         this.servers = servers;
-        this.patience = patience;
+        this.patience = retryTimeout;
     }
 
     /** Returns a manifest of the object's leaves. Its name comes from a server, or else is the id of the root. */

@@ -53,7 +53,7 @@ public final class PutJournal implements Closeable {
         void onCopy(int server, ChunkId assignedId);
     }
 
-    /** Opens or creates the journal of a file of {@code count} chunks; fails when another process has it. */
+    /** Opens or creates the journal for a file of {@code count} chunks; fails if another process has locked it. */
     public static PutJournal open(Path path, List<String> servers, int count, Instant now) throws IOException {
         FileChannel channel = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ,
                 StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
@@ -160,7 +160,7 @@ public final class PutJournal implements Closeable {
         }
     }
 
-    private void remember(int order, int server, long high, long low, long givenHigh, long givenLow) {
+    private void remember(int order, int server, long high, long low, long assignedHigh, long assignedLow) {
         if (order < 0 || order >= copies.length || server < 0) {
             return;
         }
@@ -177,13 +177,13 @@ public final class PutJournal implements Closeable {
         derived[2 * order + 1] = low;
         copies[order] = Arrays.copyOf(known, known.length + ACK_LONGS);
         copies[order][known.length] = server;
-        copies[order][known.length + 1] = givenHigh;
-        copies[order][known.length + 2] = givenLow;
+        copies[order][known.length + 1] = assignedHigh;
+        copies[order][known.length + 2] = assignedLow;
     }
 
     /** Rewrites the file from the records in memory. */
-    private void rewrite(Instant begun) throws IOException {
-        byte[] names = (begun + "\n" + String.join("\n", servers)).getBytes(StandardCharsets.UTF_8);
+    private void rewrite(Instant startedAt) throws IOException {
+        byte[] names = (startedAt + "\n" + String.join("\n", servers)).getBytes(StandardCharsets.UTF_8);
         channel.truncate(0);
         channel.position(0);
         channel.write(ByteBuffer.allocate(HEADER_BYTES + names.length).put(MAGIC).putInt(names.length)

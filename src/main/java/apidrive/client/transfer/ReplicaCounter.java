@@ -54,7 +54,7 @@ public final class ReplicaCounter {
     private final byte[] live;  // copies of each chunk; a manifest names at most 64
     private RequestBatchers batchers;
 
-    /** {@code isDeep} retrieves and verifies every copy. Missing copies are also searched on {@code extraServers}. */
+    /** {@code isDeep} retrieves and verifies every copy. Also searches {@code extraServers} for missing copies. */
     public ReplicaCounter(Http http, Manifest manifest, boolean isDeep, List<ServerUrl> extraServers,
             TransferOptions transfer, Progress progress) {
         this.http = http;
@@ -104,8 +104,8 @@ public final class ReplicaCounter {
 
     /** Returns the servers that have the chunk. */
     synchronized List<ServerUrl> replicasOf(int order) {
-        return places.values().stream().filter(place -> place.live.get(order))
-                .flatMap(place -> place.url.stream()).toList();
+        return places.values().stream().filter(endpoint -> endpoint.live.get(order))
+                .flatMap(endpoint -> endpoint.url.stream()).toList();
     }
 
     NetworkFallback fallback() {
@@ -113,82 +113,83 @@ public final class ReplicaCounter {
     }
 
     public List<Count> counts() {
-        return places.values().stream().filter(place -> place.live.cardinality() + place.missing > 0)
-                .map(place -> new Count(place.server.name(), place.live.cardinality(), place.missing)).toList();
+        return places.values().stream().filter(endpoint -> endpoint.live.cardinality() + endpoint.missing > 0)
+                .map(endpoint ->
+                        new Count(endpoint.server.name(), endpoint.live.cardinality(), endpoint.missing)).toList();
     }
 
     private ServerCopies place(URI retrieve) {
         return places.computeIfAbsent(retrieve, unknown -> new ServerCopies(unknown, transfer, progress));
     }
 
-    private void begin(ServerCopies place, int order, boolean isListed) throws InterruptedException {
+    private void begin(ServerCopies endpoint, int order, boolean isListed) throws InterruptedException {
         batchers.acquire(1);
-        isLive(place, order).whenComplete((found, failure) -> {
-            count(place, order, failure == null && found, isListed);
+        isLive(endpoint, order).whenComplete((found, failure) -> {
+            count(endpoint, order, failure == null && found, isListed);
             batchers.release(1);
         });
     }
 
     /** Checks whether the server has the chunk. A failed future also means no. */
-    private CompletableFuture<Boolean> isLive(ServerCopies place, int order) {
-        synchronized (place) {
-            if (place.headFails || place.url.isEmpty()) {
-                return checkByRetrieval(place, order);
+    private CompletableFuture<Boolean> isLive(ServerCopies endpoint, int order) {
+        synchronized (endpoint) {
+            if (endpoint.headFails || endpoint.url.isEmpty()) {
+                return checkByRetrieval(endpoint, order);
             }
         }
-        Query<PresenceQuery.Finding> query = new PresenceQuery(http, place.url.get(), manifest, order);
-        CompletableFuture<PresenceQuery.Finding> presence = new HedgedRequest<>(http, query, only(place)).start();
+        Query<PresenceQuery.Finding> query = new PresenceQuery(http, endpoint.url.get(), manifest, order);
+        CompletableFuture<PresenceQuery.Finding> presence = new HedgedRequest<>(http, query, only(endpoint)).start();
         if (isDeep) {
             presence = presence.exceptionally(failure -> PresenceQuery.Finding.UNSUPPORTED);
         }
         return presence.thenCompose(finding -> switch (finding) {
-            case HERE -> markHeadWorks(place) && isDeep ? checkByRetrieval(place, order)
+            case HERE -> markHeadWorks(endpoint) && isDeep ? checkByRetrieval(endpoint, order)
                     : CompletableFuture.completedFuture(true);
-            case NOT_HERE -> supportsHead(place).thenCompose(isSupported ->
-                    isSupported ? CompletableFuture.completedFuture(false) : checkByRetrieval(place, order));
-            case UNSUPPORTED -> checkByRetrieval(place, order);
+            case NOT_HERE -> supportsHead(endpoint).thenCompose(isSupported ->
+                    isSupported ? CompletableFuture.completedFuture(false) : checkByRetrieval(endpoint, order));
+            case UNSUPPORTED -> checkByRetrieval(endpoint, order);
         });
     }
 
-    private CompletableFuture<Boolean> checkByRetrieval(ServerCopies place, int order) {
-        return new HedgedRequest<>(http, new ChunkQuery(batchers, manifest, order), only(place)).start()
+    private CompletableFuture<Boolean> checkByRetrieval(ServerCopies endpoint, int order) {
+        return new HedgedRequest<>(http, new ChunkQuery(batchers, manifest, order), only(endpoint)).start()
                 .thenApply(data -> {
-            synchronized (place) {
-                place.headFails |= !place.headWorks;  // HEAD missed a chunk that is there, or was not tried
+            synchronized (endpoint) {
+                endpoint.headFails |= !endpoint.headWorks;  // HEAD missed a chunk that is there, or was not tried
             }
             return true;
         });
     }
 
-    private static boolean markHeadWorks(ServerCopies place) {
-        synchronized (place) {
-            place.headWorks = true;
+    private static boolean markHeadWorks(ServerCopies endpoint) {
+        synchronized (endpoint) {
+            endpoint.headWorks = true;
         }
         return true;
     }
 
     /** Whether the server certainly supports HEAD: it has succeeded before, or the server is in a network. */
-    private CompletableFuture<Boolean> supportsHead(ServerCopies place) {
-        synchronized (place) {
-            if (place.headWorks) {
+    private CompletableFuture<Boolean> supportsHead(ServerCopies endpoint) {
+        synchronized (endpoint) {
+            if (endpoint.headWorks) {
                 return CompletableFuture.completedFuture(true);
             }
         }
         return fallback.network()
-                .thenApply(network -> network.filter(known -> known.lists(place.url.get())).isPresent()
-                && markHeadWorks(place));
+                .thenApply(network -> network.filter(known -> known.lists(endpoint.url.get())).isPresent()
+                && markHeadWorks(endpoint));
     }
 
-    private static Candidates only(ServerCopies place) {
-        return Candidates.leastBusyOf(List.of(new Candidate(place.server, 0, place.retrieve)));
+    private static Candidates only(ServerCopies endpoint) {
+        return Candidates.leastBusyOf(List.of(new Candidate(endpoint.server, 0, endpoint.retrieve)));
     }
 
-    private synchronized void count(ServerCopies place, int order, boolean isLive, boolean isListed) {
+    private synchronized void count(ServerCopies endpoint, int order, boolean isLive, boolean isListed) {
         if (isLive) {
             live[order]++;
-            place.live.set(order);
+            endpoint.live.set(order);
         } else if (isListed) {
-            place.missing++;
+            endpoint.missing++;
         }
         progress.advance(isListed ? 1 : 0);
     }

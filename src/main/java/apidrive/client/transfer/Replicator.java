@@ -118,10 +118,9 @@ public final class Replicator {
     public synchronized List<String> describeCopies() {
         return replicas.keySet().stream().sorted().map(order -> {
             List<ServerUrl> before = counter.replicasOf(order);
-            List<ServerUrl> more = replicas.get(order).stream().filter(server -> !before.contains(server)).toList();
+            List<ServerUrl> added = replicas.get(order).stream().filter(server -> !before.contains(server)).toList();
             return "chunk " + order + " (" + manifest.id(order) + ") of " + manifest.name() + " was on "
-                    + formatServers(before) + "; copied to "
-                    + formatServers(more);
+                    + formatServers(before) + "; copied to " + formatServers(added);
         }).toList();
     }
 
@@ -130,7 +129,9 @@ public final class Replicator {
                 : servers.stream().map(ServerUrl::toString).collect(Collectors.joining(", "));
     }
 
-    /** Returns the manifest with the new servers added; empty if there are none, or a network will find them. */
+    /**
+     * Returns the manifest with the new servers; empty if there are none, or in a network, which finds them itself.
+     */
     public synchronized Optional<Manifest> updatedManifest() {
         if (network.isPresent() || copiesMade == 0) {
             return Optional.empty();
@@ -148,7 +149,7 @@ public final class Replicator {
 
     private List<ServerUrl> named(List<ServerUrl> extraServers) {
         Set<ServerUrl> named = new LinkedHashSet<>();
-        manifest.endpoints().forEach(place -> ServerUrl.ofRetrieve(place).ifPresent(named::add));
+        manifest.endpoints().forEach(endpoint -> ServerUrl.ofRetrieve(endpoint).ifPresent(named::add));
         named.addAll(extraServers);
         return List.copyOf(named);
     }
@@ -177,7 +178,7 @@ public final class Replicator {
         ChunkPut put = new ChunkPut(http, id, requestBody, destination,
                 destination.candidates(id, states, alreadyStored),
                 (server, bytes) -> batchers.store(destination.servers().get(server), bytes),
-                (more, assignedId) -> recordCopies(order, more, assignedId));
+                (added, assignedId) -> recordCopies(order, added, assignedId));
         alreadyStored.stream().forEach(server -> put.with(server, id));
         return put.start();
     }
@@ -191,13 +192,13 @@ public final class Replicator {
         replicas.put(order, found);
     }
 
-    /** Records new copies. A copy under a different id does not count, because the manifest cannot lead to it. */
-    private synchronized void recordCopies(int order, List<ServerUrl> more, ChunkId assignedId) {
+    /** Records new copies. Ignores a copy under a different id, because the manifest cannot refer to it. */
+    private synchronized void recordCopies(int order, List<ServerUrl> added, ChunkId assignedId) {
         if (!assignedId.equals(manifest.id(order))) {
             recordError("a server gave chunk " + order + " (" + manifest.id(order) + ") another id");
             return;
         }
-        for (ServerUrl server : more) {
+        for (ServerUrl server : added) {
             copiesMade += replicas.get(order).add(server) ? 1 : 0;
         }
     }

@@ -20,7 +20,7 @@ public final class TransferOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
-    @Option(names = "--connections", paramLabel = "N", description = "Requests at the same time, 1 to 512. "
+    @Option(names = "--connections", paramLabel = "N", description = "Concurrent requests, 1 to 512. "
             + "Default: 8 for each server, at least 16.")
     private Integer connections;
 
