@@ -33,7 +33,7 @@ GRANT USAGE ON SCHEMA apidrive_view TO "${runner}";
 GRANT SELECT ON ALL TABLES IN SCHEMA apidrive_view TO "${runner}";
 GRANT SELECT ON apidrive.expiry_partition, apidrive.node, apidrive.flyway_schema_history TO "${runner}";
 GRANT EXECUTE ON FUNCTION apidrive.create_expiry_partition(timestamptz, timestamptz),
-apidrive.drop_expiry_partition(integer) TO "${runner}";
+      apidrive.drop_expiry_partition(integer) TO "${runner}";
 
 -- Expiry partitions that were created for an earlier role. New ones get the privileges of chunk_data.
 DO $$

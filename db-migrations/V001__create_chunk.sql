@@ -20,7 +20,7 @@ CREATE TABLE apidrive.chunk (
 -- Finds the chunks of an expiry partition that is due.
 CREATE INDEX chunk_by_expiry_partition ON apidrive.chunk (expiry_partition);
 
--- Finds chunks without pins in the partition for pinned ones. There are few: chunks that were pinned and have a lease.
+-- Finds unpinned chunks in the partition for pinned ones. These are rare: formerly pinned chunks that have a lease.
 CREATE INDEX chunk_unpinned ON apidrive.chunk (id) WHERE expiry_partition = 0 AND NOT is_pinned;
 
 COMMENT ON TABLE apidrive.chunk IS 'One row per chunk: its lease, and where its bytes are';
@@ -29,7 +29,7 @@ COMMENT ON COLUMN apidrive.chunk.stored_at IS 'When the chunk was stored';
 COMMENT ON COLUMN apidrive.chunk.leased_until IS 'End of the lease; in the past if the chunk has none';
 COMMENT ON COLUMN apidrive.chunk.is_pinned IS 'Whether the chunk has rows in apidrive.pin';
 COMMENT ON COLUMN apidrive.chunk.pins IS
-    'Checksum of the chunk''s pins, by which nodes compare them: exclusive or of the last 8 bytes of each';
+    'Checksum that nodes use to compare the chunk''s pins: XOR of the last 8 bytes of each pin';
 COMMENT ON COLUMN apidrive.chunk.checked_at IS 'When the bytes last matched the digest; null: not read yet';
 COMMENT ON COLUMN apidrive.chunk.damaged_at IS 'When the bytes were found not to match the digest; null: they match';
 COMMENT ON COLUMN apidrive.chunk.expiry_partition IS 'Number of the partition of chunk_data that holds the bytes';
@@ -37,8 +37,8 @@ COMMENT ON COLUMN apidrive.chunk.size IS 'Size in bytes';
 COMMENT ON COLUMN apidrive.chunk.copies IS 'Copies that the network should have';
 COMMENT ON COLUMN apidrive.chunk.digest IS 'SHA-256 of the bytes';
 
--- Leases count the time that the node runs, so absences and wrong clocks expire no lease. All times in chunk,
--- expiry_partition, heal and block_list are running times: the real time minus all absences. The views show real
+-- Leases count only the time that the node is running, so downtime or a wrong clock never expires a lease. All times
+-- in chunk, expiry_partition, heal and block_list are running times: real time minus all downtime. The views show real
 -- times.
 CREATE TABLE apidrive.running_period (
     starts_at  timestamptz NOT NULL PRIMARY KEY,
@@ -47,7 +47,7 @@ CREATE TABLE apidrive.running_period (
 );
 
 COMMENT ON TABLE apidrive.running_period IS
-    'One row per period in which the node ran without an absence of more than two minutes';
+    'One row per period in which the node ran with no interruption longer than two minutes';
 COMMENT ON COLUMN apidrive.running_period.starts_at IS 'Running time at which the period began';
 COMMENT ON COLUMN apidrive.running_period.real_start IS 'Real time at which the period began';
 COMMENT ON COLUMN apidrive.running_period.seen_at IS 'Real time at which the node last ran in the period';
@@ -98,7 +98,7 @@ COMMENT ON COLUMN apidrive.chunk_data.id IS 'Id of the chunk';
 COMMENT ON COLUMN apidrive.chunk_data.expiry_partition IS 'Number of the partition';
 COMMENT ON COLUMN apidrive.chunk_data.data IS 'The bytes of the chunk';
 
--- Deleting a chunk frees its slot at once. A job deletes the bytes later, because that writes much WAL.
+-- Deleting a chunk frees its slot at once. A job deletes the bytes later, because that writes a lot of WAL.
 CREATE TABLE apidrive.deferred_delete (
     id               uuid    NOT NULL,
     expiry_partition integer NOT NULL,
@@ -110,7 +110,7 @@ COMMENT ON COLUMN apidrive.deferred_delete.id IS 'Id of the chunk';
 COMMENT ON COLUMN apidrive.deferred_delete.expiry_partition IS 'Number of the partition that holds the bytes';
 
 -- The count is split over rows so that concurrent transactions do not wait for each other. At every commit, the sums
--- equal those over all rows of chunk. The low fillfactor keeps the updates HOT.
+-- match the totals of the chunk table. The low fillfactor keeps the updates HOT.
 CREATE TABLE apidrive.slot_shard (
     shard integer NOT NULL PRIMARY KEY,
     used  bigint  NOT NULL,
@@ -160,8 +160,8 @@ BEGIN
 END
 $$;
 
--- Drops an expiry partition with its bytes. Returns false, and drops nothing, while a chunk still has its bytes there,
--- and for the partition of pinned chunks.
+-- Drops an expiry partition with its bytes. Returns false and drops nothing if a chunk still has its bytes there, or
+-- if it is the partition for pinned chunks.
 CREATE FUNCTION apidrive.drop_expiry_partition(number integer) RETURNS boolean
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
 BEGIN
@@ -185,7 +185,7 @@ REVOKE ALL ON FUNCTION apidrive.drop_expiry_partition(integer) FROM PUBLIC;
 COMMENT ON TABLE apidrive.flyway_schema_history IS 'One row per migration of this schema; written by Flyway';
 COMMENT ON COLUMN apidrive.flyway_schema_history.installed_rank IS 'Position in the order in which migrations ran';
 COMMENT ON COLUMN apidrive.flyway_schema_history.version IS
-    'Version of the migration; null: it runs after every change';
+    'Version of the migration; null: a repeatable migration';
 COMMENT ON COLUMN apidrive.flyway_schema_history.description IS 'Name of the migration';
 COMMENT ON COLUMN apidrive.flyway_schema_history.type IS 'Kind of the migration';
 COMMENT ON COLUMN apidrive.flyway_schema_history.script IS 'File of the migration';

@@ -16,7 +16,7 @@ CREATE INDEX pin_by_chunk ON apidrive.pin (chunk);
 COMMENT ON TABLE apidrive.pin IS
     'One row per pin and chunk: the chunk is kept for the file or object that has the pin';
 COMMENT ON COLUMN apidrive.pin.pin IS
-    'Id of a stored file or object; begins with the first 8 bytes of the id of the owner node, which may release it';
+    'Id of a stored file or object; its first 8 bytes match the id of the owner node, which may release it';
 COMMENT ON COLUMN apidrive.pin.chunk IS 'Id of the chunk';
 
 -- A release is final. Rows are deleted after 60 days: until then the node refuses chunks that arrive late.
@@ -46,8 +46,8 @@ COMMENT ON COLUMN apidrive.released_pin.is_settled IS
     'Whether the search has ended: no transaction that began before the release can add a row';
 COMMENT ON COLUMN apidrive.released_pin.is_sent IS 'False while this node has to send the release to other nodes';
 
--- The transaction that deletes the last version of a file adds the row. If the database is restored from a backup of
--- the last days, no node has deleted the chunks of the file yet.
+-- The transaction that deletes the last version of a file adds the row. The release is delayed so that the file's
+-- chunks still exist if the database is restored from a recent backup.
 CREATE TABLE apidrive.pending_release (
     pin    uuid        NOT NULL PRIMARY KEY,
     due_at timestamptz NOT NULL
@@ -62,8 +62,8 @@ COMMENT ON COLUMN apidrive.pending_release.pin IS 'Id of the pin';
 COMMENT ON COLUMN apidrive.pending_release.due_at IS
     'When this node releases the pin, so that all nodes delete its chunks';
 
--- Other nodes ask this one about the pins that begin with its id. It does not know the pin of an upload that is not
--- finished or that a crash interrupted, or of a file that was written after the backup that was restored.
+-- Other nodes ask this one about the pins that begin with its id. A pin is unknown if its upload is unfinished or was
+-- interrupted by a crash, or if the database was restored from a backup that is older than the file.
 CREATE TABLE apidrive.unknown_pin (
     pin   uuid        NOT NULL PRIMARY KEY,
     since timestamptz NOT NULL
@@ -82,7 +82,7 @@ CREATE TABLE apidrive.unreachable_owner (
 );
 
 COMMENT ON TABLE apidrive.unreachable_owner IS
-    'One row per node that does not answer, although chunks here have pins that begin with its id';
+    'One row per unreachable node that owns pins on chunks stored here';
 COMMENT ON COLUMN apidrive.unreachable_owner.owner IS
     'Id of the node; only the first 8 bytes are known if it has left the network';
-COMMENT ON COLUMN apidrive.unreachable_owner.since IS 'Running time at which it first did not answer';
+COMMENT ON COLUMN apidrive.unreachable_owner.since IS 'Running time at which it first failed to answer';

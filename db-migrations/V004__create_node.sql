@@ -46,7 +46,7 @@ CREATE TABLE apidrive.peer (
     since        timestamptz NOT NULL,
     url          text        NOT NULL,
     zone         text        NOT NULL,
-    group_name      text        NOT NULL,
+    group_name   text        NOT NULL,
     declared     text        NOT NULL CHECK (declared IN ('active', 'read-only', 'draining', 'left')),
     slots        bigint      NOT NULL,
     weight       bigint      NOT NULL,
@@ -58,7 +58,7 @@ COMMENT ON TABLE apidrive.peer IS 'One row per node of the network, this node in
 COMMENT ON COLUMN apidrive.peer.id IS 'Id of the node';
 COMMENT ON COLUMN apidrive.peer.network IS 'Name of the network (APIDRIVE_NETWORK)';
 COMMENT ON COLUMN apidrive.peer.announcement IS
-    'The last announcement, signed by the node; the columns from url on repeat it';
+    'The last announcement, signed by the node; url and the columns after it are copied from it';
 COMMENT ON COLUMN apidrive.peer.sequence IS 'Number of the last announcement';
 COMMENT ON COLUMN apidrive.peer.observed IS 'Whether the node answers: alive, suspect or dead';
 COMMENT ON COLUMN apidrive.peer.since IS 'Start of the observed state, by the clock of this database';

@@ -74,7 +74,7 @@ CREATE TABLE apidrive.credential (
 
 -- Lists the credentials of an account.
 CREATE INDEX credential_by_account ON apidrive.credential (account);
--- Finds the grants that end with an application.
+-- Finds the grants to delete when their application is deleted.
 CREATE INDEX credential_by_application ON apidrive.credential (application);
 
 COMMENT ON TABLE apidrive.credential IS
@@ -86,13 +86,13 @@ COMMENT ON COLUMN apidrive.credential.kind IS
     'A link sets the account''s password; without an account it opens the admin page';
 COMMENT ON COLUMN apidrive.credential.name IS 'What the credential is used for';
 COMMENT ON COLUMN apidrive.credential.hash IS
-    'Of a password: Argon2id (RFC 9106) in PHC string format; of a secret of 256 random bits: SHA-256';
+    'Argon2id (RFC 9106) in PHC string format for a password; SHA-256 for a random 256-bit secret';
 COMMENT ON COLUMN apidrive.credential.administers IS
-    'Whether it allows administration; with an account, only if that is an administrator''s';
+    'Whether it allows administration; its account, if any, must also be an administrator';
 COMMENT ON COLUMN apidrive.credential.created_at IS 'When the credential was created';
 COMMENT ON COLUMN apidrive.credential.used_at IS 'Last use, to the minute; null: not used yet';
 COMMENT ON COLUMN apidrive.credential.ends_at IS 'When the credential stops working; null: never';
-COMMENT ON COLUMN apidrive.credential.application IS 'Application that the account gave access; null: not a grant';
+COMMENT ON COLUMN apidrive.credential.application IS 'Application that was granted access; null: not a grant';
 COMMENT ON COLUMN apidrive.credential.scope IS 'What a grant allows, separated by spaces: read, write, groups';
 
 CREATE TABLE apidrive.session (
@@ -110,7 +110,7 @@ CREATE TABLE apidrive.session (
     ends_at    timestamptz NOT NULL
 );
 
--- Find the sessions of an account, and those that end with a credential.
+-- Find the sessions of an account, and those to delete when their credential is deleted.
 CREATE INDEX session_by_account ON apidrive.session (account);
 CREATE INDEX session_by_credential ON apidrive.session (credential);
 
@@ -124,7 +124,7 @@ COMMENT ON COLUMN apidrive.session.account IS
 COMMENT ON COLUMN apidrive.session.credential IS 'Password or token that was used to sign in; null: a link';
 COMMENT ON COLUMN apidrive.session.name IS 'Name of the account, token or link';
 COMMENT ON COLUMN apidrive.session.client IS 'Address from which the client signed in; for IPv6 its /64 network';
-COMMENT ON COLUMN apidrive.session.user_agent IS 'Its header User-Agent';
+COMMENT ON COLUMN apidrive.session.user_agent IS 'The client''s User-Agent header';
 COMMENT ON COLUMN apidrive.session.created_at IS 'When the client signed in';
 COMMENT ON COLUMN apidrive.session.used_at IS 'Last request, to the minute';
 COMMENT ON COLUMN apidrive.session.max_idle IS 'The session ends after this time without a request';
@@ -139,7 +139,7 @@ CREATE TABLE apidrive.sign_in_failure (
 COMMENT ON TABLE apidrive.sign_in_failure IS
     'Counters of wrong passwords and tokens; too many cause a lock-out. Delete the rows to end it';
 COMMENT ON COLUMN apidrive.sign_in_failure.counter IS
-    'SHA-256 of what is counted: an address, an account or link, or both';
+    'SHA-256 of what is counted: an address, a target (account or link), or both together';
 COMMENT ON COLUMN apidrive.sign_in_failure.failures IS 'Failed attempts within 15 minutes';
 COMMENT ON COLUMN apidrive.sign_in_failure.failed_at IS 'When the first of them failed, or the lock-out began';
 

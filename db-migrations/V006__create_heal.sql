@@ -1,7 +1,7 @@
 -- The heal queue, the block list and the position of the scrub.
 
--- The transaction that stores a chunk also writes here which replicas still lack it, so that a crash loses none of
--- them. By default, autovacuum waits until a fifth of a table is dead rows, which is too late for millions of rows.
+-- The transaction that stores a chunk also records here which replicas still lack it, so these hints survive a crash.
+-- By default, autovacuum waits until a fifth of a table is dead rows, which is too late for millions of rows.
 CREATE TABLE apidrive.heal (
     chunk      uuid        NOT NULL,
     node       uuid        NOT NULL,

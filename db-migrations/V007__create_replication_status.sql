@@ -32,9 +32,9 @@ COMMENT ON COLUMN apidrive.replication_status_risk.server IS 'Id of the node';
 COMMENT ON COLUMN apidrive.replication_status_risk.chunks IS 'Number of these chunks';
 
 CREATE TABLE apidrive.replication_status_partitions (
-    complete  smallint NOT NULL PRIMARY KEY,
-    partitions  integer  NOT NULL CHECK (partitions > 0),
-    chunks bigint   NOT NULL
+    complete   smallint NOT NULL PRIMARY KEY,
+    partitions integer  NOT NULL CHECK (partitions > 0),
+    chunks     bigint   NOT NULL
 );
 
 COMMENT ON TABLE apidrive.replication_status_partitions IS

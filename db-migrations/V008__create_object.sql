@@ -90,6 +90,6 @@ COMMENT ON COLUMN apidrive.upload.root IS 'Id of the root chunk of the object; n
 COMMENT ON COLUMN apidrive.upload.pin IS 'Pin of the chunks; null: the upload is complete';
 COMMENT ON COLUMN apidrive.upload.uploader IS 'Account or secret of the uploader, written like the subject of a right';
 COMMENT ON COLUMN apidrive.upload.writer IS 'Random id of the request that writes to the upload; null: none';
-COMMENT ON COLUMN apidrive.upload.writer_until IS 'When another request may write instead';
+COMMENT ON COLUMN apidrive.upload.writer_until IS 'When the writer''s lock expires and another request may take over';
 COMMENT ON COLUMN apidrive.upload.created_at IS 'When the upload was created';
-COMMENT ON COLUMN apidrive.upload.expires_at IS 'When the upload is deleted; more bytes extend it';
+COMMENT ON COLUMN apidrive.upload.expires_at IS 'When the upload is deleted; postponed whenever more bytes arrive';

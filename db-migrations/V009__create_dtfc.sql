@@ -1,5 +1,5 @@
 CREATE TABLE apidrive.dtfc_switch (
-    method   text        NOT NULL PRIMARY KEY CHECK (method IN ('put', 'get', 'head', 'delete')),
+    method      text        NOT NULL PRIMARY KEY CHECK (method IN ('put', 'get', 'head', 'delete')),
     disabled_at timestamptz NOT NULL DEFAULT now()
 );
 
@@ -18,7 +18,7 @@ CREATE TABLE apidrive.dtfc_tombstone (
 COMMENT ON TABLE apidrive.dtfc_tombstone IS 'One row per SHA-512 whose bytes clients of the dtfc protocol cannot read';
 COMMENT ON COLUMN apidrive.dtfc_tombstone.sha512 IS 'SHA-512 of the bytes';
 COMMENT ON COLUMN apidrive.dtfc_tombstone.status IS
-    '403 or 404: clients get this status, as an administrator decided; 410: a client deleted the bytes';
+    '403 or 404: the status that an administrator chose to send to clients; 410: a client deleted the bytes';
 COMMENT ON COLUMN apidrive.dtfc_tombstone.marked_at IS 'When the row was written';
 
 CREATE TABLE apidrive.dtfc_name (

@@ -1,4 +1,4 @@
--- The directory: spaces with their folders and files. The bytes of files are chunks, which the pin of a content keeps.
+-- The directory: spaces with their folders and files. The bytes of a file are chunks, kept by the pin of its content.
 -- Every primary key begins with `space`, so that a large directory can be divided by space among several servers.
 
 CREATE TABLE apidrive.space (
@@ -22,7 +22,7 @@ COMMENT ON COLUMN apidrive.space.name IS 'First part of the path of each file in
 COMMENT ON COLUMN apidrive.space.max_versions IS 'Versions that are kept of each file, the current one included';
 COMMENT ON COLUMN apidrive.space.created_at IS 'When the space was created';
 COMMENT ON COLUMN apidrive.space.account IS 'Account or group that owns this private space; null: a public space';
-COMMENT ON COLUMN apidrive.space.copies IS 'Copies of new files, unless the client asks for others; null: the default';
+COMMENT ON COLUMN apidrive.space.copies IS 'Copies of new files, unless the client overrides it; null: the default';
 COMMENT ON COLUMN apidrive.space.compresses IS 'Whether new files are compressed before they are encrypted';
 COMMENT ON COLUMN apidrive.space.quota IS 'Limit for the bytes of all contents; null: none';
 COMMENT ON COLUMN apidrive.space.used IS
@@ -135,7 +135,7 @@ CREATE TABLE apidrive.version (
     FOREIGN KEY (space, content) REFERENCES apidrive.content
 );
 
--- Finds out whether a version still has a content; if none has, the content is deleted.
+-- Checks whether any version still refers to a content; if none does, the content is deleted.
 CREATE INDEX version_by_content ON apidrive.version (space, content);
 
 COMMENT ON TABLE apidrive.version IS 'One row per version of a file';
@@ -148,17 +148,17 @@ COMMENT ON COLUMN apidrive.version.metadata IS 'Metadata that the client gave';
 COMMENT ON COLUMN apidrive.version.modified_at IS 'When the version was written';
 
 CREATE TABLE apidrive.right (
-    space      integer          NOT NULL,
-    entry      bigint           NOT NULL,
-    subject    text COLLATE "C" NOT NULL
+    space        integer          NOT NULL,
+    entry        bigint           NOT NULL,
+    subject      text COLLATE "C" NOT NULL
         CHECK (subject ~ '^(everybody|protocol|(secret|link) [0-9a-f]{64}|account [0-9a-f-]{36}|address \S+)$'),
     is_recursive boolean          NOT NULL,
-    may_see    boolean          NOT NULL,
-    may_read   boolean          NOT NULL,
-    may_add    boolean          NOT NULL,
-    may_change boolean          NOT NULL,
-    may_delete boolean          NOT NULL,
-    ends_at    timestamptz,
+    may_see      boolean          NOT NULL,
+    may_read     boolean          NOT NULL,
+    may_add      boolean          NOT NULL,
+    may_change   boolean          NOT NULL,
+    may_delete   boolean          NOT NULL,
+    ends_at      timestamptz,
     CHECK (may_see OR NOT (may_read OR may_change OR may_delete)),
     PRIMARY KEY (space, entry, subject),
     FOREIGN KEY (space, entry) REFERENCES apidrive.entry ON DELETE CASCADE
@@ -229,7 +229,7 @@ COMMENT ON COLUMN apidrive.trash.space IS 'Space that contains the entry';
 COMMENT ON COLUMN apidrive.trash.entry IS 'Number of the entry; its parent is the folder trash/';
 COMMENT ON COLUMN apidrive.trash.path IS 'Path of the entry when it was deleted';
 COMMENT ON COLUMN apidrive.trash.deleted_at IS 'When the entry was deleted';
-COMMENT ON COLUMN apidrive.trash.ends_at IS 'When the entry is deleted with everything in it';
+COMMENT ON COLUMN apidrive.trash.ends_at IS 'When the entry is permanently deleted, with everything in it';
 
 CREATE TABLE apidrive.change (
     space  integer     NOT NULL,
@@ -268,13 +268,13 @@ COMMENT ON TABLE apidrive.directory_dump IS
     'One row per dump of a directory in the network: the last three of each server';
 COMMENT ON COLUMN apidrive.directory_dump.root IS 'Root of the object that is the encrypted dump';
 COMMENT ON COLUMN apidrive.directory_dump.node IS 'Id of the node that had the directory; a restore keeps the id';
-COMMENT ON COLUMN apidrive.directory_dump.epoch IS 'How often the directory had been restored; the highest epoch wins';
+COMMENT ON COLUMN apidrive.directory_dump.epoch IS 'Number of restores before this dump; the highest epoch wins';
 COMMENT ON COLUMN apidrive.directory_dump.url IS 'URL of the server that had the directory';
 COMMENT ON COLUMN apidrive.directory_dump.stored_at IS 'When that server made the dump';
 
 -- In the public space everybody may read and add files, and uploaders get the rights to change and delete theirs.
--- Clients of the SOS and dtfc protocols use the spaces of these names, by the rules of the protocol. Other clients
--- have no rights there: the names are hashes, and a hash is enough to read a file.
+-- SOS and dtfc clients use the spaces sos and dtfc, under the rules of their protocols. Other clients have no rights
+-- there: the file names are hashes, and a hash is enough to read a file.
 WITH space AS (
     INSERT INTO apidrive.space (name, max_versions) VALUES ('public', 10), ('sos', 10), ('dtfc', 1)
     RETURNING space, name),

@@ -2,7 +2,7 @@
 -- and SELECT on the views.
 CREATE SCHEMA apidrive_view;
 
-COMMENT ON SCHEMA apidrive_view IS 'A supported interface: views keep their columns, new ones come at the end';
+COMMENT ON SCHEMA apidrive_view IS 'A stable interface: views keep their columns, and new columns are appended';
 
 CREATE VIEW apidrive_view.chunks AS
 SELECT id, size, encode(digest, 'hex') AS sha256, apidrive.real_time(stored_at) AS stored_at,
@@ -107,10 +107,10 @@ COMMENT ON COLUMN apidrive_view.consumers.own_limit IS
 CREATE VIEW apidrive_view.audit AS
 SELECT number, at, actor, client, action, subject, outcome FROM apidrive.audit;
 
-COMMENT ON VIEW apidrive_view.audit IS 'One row per action of an administrator';
+COMMENT ON VIEW apidrive_view.audit IS 'One row per sign-in, change of an account, or action of an administrator';
 COMMENT ON COLUMN apidrive_view.audit.number IS 'Position in the order of the actions';
 COMMENT ON COLUMN apidrive_view.audit.at IS 'When the action was done';
-COMMENT ON COLUMN apidrive_view.audit.actor IS 'Name of the token that the administrator used';
+COMMENT ON COLUMN apidrive_view.audit.actor IS 'Name of the account or token';
 COMMENT ON COLUMN apidrive_view.audit.client IS
     'Address of the client; for IPv6 its /64 network; null: the command line';
 COMMENT ON COLUMN apidrive_view.audit.action IS 'What was done';
@@ -119,8 +119,8 @@ COMMENT ON COLUMN apidrive_view.audit.outcome IS 'Result of the action';
 
 CREATE VIEW apidrive_view.peers AS
 SELECT id, url, zone, group_name, CASE WHEN declared = 'left' THEN 'left'
-                                    WHEN observed IN ('suspect', 'dead') THEN observed
-                                    ELSE declared END AS state,
+                                       WHEN observed IN ('suspect', 'dead') THEN observed
+                                       ELSE declared END AS state,
        since, slots, weight, preferred, version, sequence, id = (SELECT node.id FROM apidrive.node) AS is_this_node
   FROM apidrive.peer;
 
@@ -146,7 +146,8 @@ SELECT chunk, apidrive.real_time(changed_at) AS since, has_bytes FROM apidrive.b
 COMMENT ON VIEW apidrive_view.blocks IS 'One row per blocked chunk: no node stores or serves it';
 COMMENT ON COLUMN apidrive_view.blocks.chunk IS 'Id of the chunk; this node need not have it';
 COMMENT ON COLUMN apidrive_view.blocks.since IS 'When this node learned that the chunk is blocked';
-COMMENT ON COLUMN apidrive_view.blocks.has_bytes IS 'Whether the bytes are still to be deleted, a day after since';
+COMMENT ON COLUMN apidrive_view.blocks.has_bytes IS
+    'Whether the bytes are still to be deleted, which happens a day after this node learned of the block';
 
 CREATE VIEW apidrive_view.heal_queue AS
 SELECT heal.chunk, heal.node, cardinality(heal.sources) + (chunk.id IS NOT NULL)::integer AS copies_known,
@@ -191,7 +192,7 @@ SELECT COALESCE(peers.id, replication_status_risk.server) AS server, peers.url, 
   FROM apidrive_view.peers FULL JOIN apidrive.replication_status_risk ON replication_status_risk.server = peers.id
  CROSS JOIN apidrive.replication_status;
 
-COMMENT ON VIEW apidrive_view.risk IS 'One row per node: the chunks that the network would lose with it';
+COMMENT ON VIEW apidrive_view.risk IS 'One row per node: the chunks that would be lost if it left';
 COMMENT ON COLUMN apidrive_view.risk.server IS 'Id of the node';
 COMMENT ON COLUMN apidrive_view.risk.url IS 'URL at which other nodes reach the node';
 COMMENT ON COLUMN apidrive_view.risk.state IS 'As in apidrive_view.peers';
@@ -242,12 +243,12 @@ SELECT unreachable_owner.owner, apidrive.real_time(unreachable_owner.since) AS s
   FROM apidrive.unreachable_owner LEFT JOIN apidrive_view.peers ON left(peers.id::text, 18) = left(owner::text, 18);
 
 COMMENT ON VIEW apidrive_view.unreachable_owners IS
-    'One row per node that does not answer, although chunks here are kept for files and objects that it stored';
+    'One row per unreachable node whose files and objects still have chunks pinned here';
 COMMENT ON COLUMN apidrive_view.unreachable_owners.owner IS
     'Id of the node; only the first 8 bytes are known if it has left the network';
-COMMENT ON COLUMN apidrive_view.unreachable_owners.since IS 'When it first did not answer';
+COMMENT ON COLUMN apidrive_view.unreachable_owners.since IS 'When it first failed to answer';
 COMMENT ON COLUMN apidrive_view.unreachable_owners.url IS 'URL of the node; null: it has left the network';
-COMMENT ON COLUMN apidrive_view.unreachable_owners.chunks IS 'Number of these chunks';
+COMMENT ON COLUMN apidrive_view.unreachable_owners.chunks IS 'Number of chunks that it has pinned here';
 
 CREATE VIEW apidrive_view.files AS
 WITH RECURSIVE folder AS (

@@ -15,4 +15,4 @@ COMMENT ON COLUMN apidrive.hifadhi_instance.address IS 'Host, and optionally sch
 COMMENT ON COLUMN apidrive.hifadhi_instance.figures IS 'Capacity, number of files and uptime, as last reported';
 COMMENT ON COLUMN apidrive.hifadhi_instance.checked_at IS 'Time of the last health check or registration';
 COMMENT ON COLUMN apidrive.hifadhi_instance.healthy_at IS
-    'Time of the last successful one; the row is deleted 30 days later';
+    'Time of the last successful check or registration; the row is deleted 30 days later';

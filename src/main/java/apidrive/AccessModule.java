@@ -55,7 +55,7 @@ import jakarta.servlet.Filter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The part of a node that authenticates clients, and forwards their requests if another node has the directory. */
+/** The part of a node that authenticates clients, and forwards requests if another node hosts the directory. */
 final class AccessModule implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AccessModule.class);
     private static final Pattern CLOUDSTRYPE_PATHS =
@@ -104,7 +104,7 @@ final class AccessModule implements AutoCloseable {
         return authenticator;
     }
 
-    /** Present if another node has the directory. */
+    /** Present if another node hosts the directory. */
     Optional<DirectoryProxy> proxy() {
         return proxy;
     }
@@ -114,7 +114,7 @@ final class AccessModule implements AutoCloseable {
         return Forwarded.verifier(forwarding);
     }
 
-    /** The resources of accounts and shares. {@code database} has the directory. */
+    /** The resources for accounts and shares. {@code database} is the directory's database. */
     List<Object> resources(Database database, Directory directory) {
         Accounts accounts = new Accounts(database);
         Passwords passwords = new Passwords(database, clock);
@@ -130,7 +130,7 @@ final class AccessModule implements AutoCloseable {
                 new AccountAdminResource(accounts, passwords, spaces, config.url()));
     }
 
-    /** The routes of Cloudstrype for accounts and applications. {@code database} has the directory. */
+    /** Cloudstrype's routes for accounts and applications. {@code database} is the directory's database. */
     Protocol cloudstrype(Database database) {
         Accounts accounts = new Accounts(database);
         Passwords passwords = new Passwords(database, clock);
@@ -155,7 +155,8 @@ final class AccessModule implements AutoCloseable {
     }
 
     /**
-     * Containers often have no folder to write to. The node then still starts, because no file depends on this key.
+     * Loads or creates the master key. If the data folder is not writable, as is common in containers, uses a
+     * temporary key; no stored file depends on it.
      */
     private static MasterKey masterKey(NodeConfig config) {
         Optional<Path> file = config.access().masterKeyFile();

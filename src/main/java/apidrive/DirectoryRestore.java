@@ -67,8 +67,7 @@ public final class DirectoryRestore {
         }
         config.directory().node().ifPresent(url -> {
             throw new IllegalStateException("The join token says that " + url + " has the files. Add --url " + url
-                    + ", also when you start the "
-                    + "server, so that this server takes its place.");
+                    + ", also when you start the server, so that this server takes its place.");
         });
         try (NodeDatabase database = NodeDatabase.open(config, config.postgres().startTimeout());
                 PeerClient peers = client(config)) {
@@ -103,7 +102,7 @@ public final class DirectoryRestore {
     private record AvailableDump(URI node, DumpList.Stored stored) {
     }
 
-    /** The dumps of the server that is replaced, the newest first. */
+    /** Returns the dumps of the server being replaced, newest first. */
     private static List<AvailableDump> dumps(PeerClient peers, NodeConfig config) {
         List<AvailableDump> all = config.network().join().stream().flatMap(url -> dumps(peers, url))
                 .sorted(Comparator.comparing(AvailableDump::stored, NEWEST_FIRST)).toList();

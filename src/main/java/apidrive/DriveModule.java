@@ -42,8 +42,8 @@ import apidrive.replication.ReplicatedChunks;
 import apidrive.sql.Database;
 
 /**
- * The part of a node that serves files and folders, and the protocols that store files. The directory is in a database
- * that this node uses, or on another node that answers the requests.
+ * The part of a node that serves files and folders, including the protocols that store files. The node either connects
+ * to the directory's database, or forwards requests to the node that hosts it.
  */
 final class DriveModule implements AutoCloseable {
     private final Directory directory;

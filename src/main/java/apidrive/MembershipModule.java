@@ -37,8 +37,7 @@ import org.slf4j.LoggerFactory;
 /** The part of a node that talks to peers: its identity, the member list, the peer client and the peer servlet. */
 final class MembershipModule implements AutoCloseable {
     private static final String REPLACED =
-            "The directory of this node was restored on another server, which has taken "
-            + "its place. Stop this node";
+            "The directory of this node was restored on another server, which has taken its place. Stop this node";
     private static final String ANY_PEER = """
             SELECT id FROM apidrive.peer WHERE declared <> 'left' AND id <> (SELECT id FROM apidrive.node) LIMIT 1""";
 
@@ -67,8 +66,7 @@ final class MembershipModule implements AutoCloseable {
         this.signer = new RequestSigner(network.name(), network.partitionBits(), key, own.key(), context.clock());
         this.client = new PeerClient(signer, addresses, tls(), context.metrics());
         Profile profile = new Profile(config.url(), config.zone(), network.group(), config.chunks().slots(),
-                network.weight(),
-                network.preferred(), AnnouncedState.ACTIVE, version);
+                network.weight(), network.preferred(), AnnouncedState.ACTIVE, version);
         this.membership = new Membership(network, store, own, profile, addresses, client, load);
         this.view = new MemberClusterView(membership.id(), membership.table(), network.partitionBits(), isClosed(),
                 () -> membership.self().profile().declared(), () -> !hasUniqueIdentity());
@@ -87,7 +85,7 @@ final class MembershipModule implements AutoCloseable {
         return membership;
     }
 
-    /** Returns the slots of all servers that answer, as they reported them some seconds ago. */
+    /** Returns the total slots of all reachable servers, as reported a few seconds ago. */
     NetworkSlots slots() {
         long total = 0;
         long used = 0;
@@ -121,14 +119,17 @@ final class MembershipModule implements AutoCloseable {
         return signer.fence().isEmpty();
     }
 
-    /** Throws NOT_READY if another database has taken the place of this node, so that changes here would be lost. */
+    /** Throws NOT_READY if another database has replaced this node, because changes made here would be lost. */
     void requireUniqueIdentity() {
         signer.fence().ifPresent(reason -> {
             throw NOT_READY.because(reason);
         });
     }
 
-    /** Asks a peer for a higher epoch, in case this node cannot reach its successor. Throws if there is one. */
+    /**
+     * Asks a peer whether a restored node with a higher epoch has replaced this one, since the two may be unable to
+     * reach each other. Throws NOT_READY if so.
+     */
     void requireNoSuccessor(NodeId peer) {
         if (isClosed() && dumps.knowsSuccessor(peer)) {
             signer.fence(REPLACED);

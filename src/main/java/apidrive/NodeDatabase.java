@@ -130,8 +130,7 @@ final class NodeDatabase implements AutoCloseable {
     private static NodeDatabase external(NodeConfig.Jdbc jdbc, int connections) {
         LOG.info("database {} as {}", jdbc.url().replaceAll("\\?.*", ""), jdbc.runner());
         return new NodeDatabase(ownerPool(jdbc.url(), jdbc.owner()),
-                pool("apidrive", jdbc.url(), jdbc.runner(), connections),
-                Optional.empty());
+                pool("apidrive", jdbc.url(), jdbc.runner(), connections), Optional.empty());
     }
 
     private static Optional<NodeDatabase> ofContainer() {
@@ -162,8 +161,8 @@ final class NodeDatabase implements AutoCloseable {
     }
 
     /**
-     * Creates the pool for migrations. They may run for any time, but their lock waits are limited, because all other
-     * statements would queue behind them.
+     * Creates the pool for migrations. They have no statement timeout, but they do have a lock timeout, because all
+     * other statements would queue behind a blocked migration.
      */
     private static HikariDataSource ownerPool(String url, NodeConfig.Role role) {
         HikariConfig config = connections("apidrive-owner", url, role, OWNER_CONNECTIONS);

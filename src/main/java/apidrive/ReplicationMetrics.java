@@ -14,7 +14,7 @@ import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;
 import io.micrometer.core.instrument.Tags;
 
-/** Publishes the latest replication status as metrics. Until the first status, only its age exists, and is NaN. */
+/** Publishes the latest replication status as metrics. Before the first one, there is only the age gauge (NaN). */
 final class ReplicationMetrics {
     private static final int MAX_SERVERS = 100;  // limits the series to the servers with the most chunks at risk
     private static final double MILLIS = 1_000;
@@ -46,15 +46,15 @@ final class ReplicationMetrics {
                 "wanted", entry.getKey().wanted().map(Object::toString).orElse("unknown"),
                 "known", Integer.toString(entry.getKey().known())), entry.getValue())).toList(), true);
         risk.register(status.soleCopies().entrySet().stream()
-                .sorted(Map.Entry.comparingByValue((one, other) -> Long.compare(other, one)))
+                .sorted(Map.Entry.comparingByValue((a, b) -> Long.compare(b, a)))
                 .limit(MAX_SERVERS).<Row<?>>map(server ->
                 Row.of(Tags.of("server", server.getKey().toString()), server.getValue())).toList(), true);
         parts.register(status.partitions().entrySet().stream().<Row<?>>map(entry ->
                 Row.of(Tags.of("complete", entry.getKey().toString()), entry.getValue().count())).toList(), true);
         compared.register(List.of(
-                outcome("same", status, one -> one.error().isEmpty() && one.different().isEmpty()),
-                outcome("different", status, one -> one.error().isEmpty() && !one.different().isEmpty()),
-                outcome("failed", status, one -> one.error().isPresent())), true);
+                outcome("same", status, sync -> sync.error().isEmpty() && sync.different().isEmpty()),
+                outcome("different", status, sync -> sync.error().isEmpty() && !sync.different().isEmpty()),
+                outcome("failed", status, sync -> sync.error().isPresent())), true);
     }
 
     private static Row<?> outcome(String name, ReplicationStatus status, Predicate<SyncJob.Comparison> matches) {

@@ -57,7 +57,7 @@ public final class JwtSigner {
             boolean isValid = jwt.verify(new MACVerifier(key))
                     && jwt.getJWTClaimsSet().getExpirationTime().toInstant().isAfter(clock.instant());
             return isValid ? Optional.of(Format.JSON.readDocument(jwt.getPayload().toBytes())) : Optional.empty();
-        } catch (ParseException | JOSEException | RuntimeException e) {  // some malformed headers cause the last
+        } catch (ParseException | JOSEException | RuntimeException e) {  // some malformed headers throw unchecked
             return Optional.empty();
         }
     }

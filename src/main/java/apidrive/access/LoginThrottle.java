@@ -26,7 +26,7 @@ public final class LoginThrottle {
     private static final int PER_TARGET = 100;  // an attacker has many addresses
     private static final Duration LOCK = Duration.ofMinutes(15);
     private static final int MONITORS = 64;
-    private static final int MAX_WAITING = 32;  // attempts at the same time, each with a thread of the container
+    private static final int MAX_WAITING = 32;  // concurrent attempts; each holds a container thread
 
     private static final String LOCKED = """
             SELECT failed_at FROM apidrive.sign_in_failure WHERE counter = ? AND failures >= ? AND failed_at > ?""";
@@ -40,7 +40,7 @@ public final class LoginThrottle {
     private static final String DELETE_OLD = "DELETE FROM apidrive.sign_in_failure WHERE failed_at <= ?";
 
     private record Counter(String name, int limit) {
-        /** Names are hashed, because people sometimes type their password into the field for the name. */
+        /** Names are hashed, because people sometimes type their password into the user name field. */
         byte[] key() {
             return Secret.sha256(name);
         }
@@ -61,7 +61,7 @@ public final class LoginThrottle {
      * Runs {@code check}, and counts a failure if its result is empty. Attempts from one address run one after
      * another, so concurrent requests get no additional guesses. Throws LOCKED_OUT and BUSY.
      *
-     * @param target what the password opens, such as {@code account ada}
+     * @param target what the password protects, such as {@code account ada}
      */
     public <T> Optional<T> attempt(String target, String client, Supplier<Optional<T>> check) {
         Bulkhead.Permit permit = waiting.acquire();
@@ -85,7 +85,7 @@ public final class LoginThrottle {
         }
     }
 
-    /** Allows an address five such events, for example wrong tokens; then throws LOCKED_OUT. */
+    /** Counts an event, such as a wrong token, against an address. Throws LOCKED_OUT after five of them. */
     public void count(String event, String client) {
         Counter counter = new Counter(client + " " + event, PER_ADDRESS_AND_TARGET);
         synchronized (monitor(client)) {
@@ -94,7 +94,7 @@ public final class LoginThrottle {
         }
     }
 
-    /** Deletes counters that have no effect any more. */
+    /** Deletes expired counters. */
     public void deleteOld(Instant now) {
         database.autocommit(connection -> Sql.run(connection, DELETE_OLD, now.minus(LOCK)));
     }

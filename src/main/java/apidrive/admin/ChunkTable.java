@@ -28,12 +28,12 @@ public final class ChunkTable {
     /**
      * One chunk.
      *
-     * @param leasedUntil end of its lease; empty if it has none, or it has ended
-     * @param damagedAt   when its bytes failed verification; empty if they are intact
-     * @param checkedAt   when its bytes last passed verification; empty until they are first read
+     * @param leasedUntil     end of its lease; empty if it has none, or it has expired
+     * @param damagedAt       when its bytes failed verification; empty if they are intact
+     * @param checkedAt       when its bytes last passed verification; empty until they are first read
      * @param expiryPartition the expiry partition that contains its bytes
-     * @param isPinned    whether objects contain it
-     * @param isBlocked   whether an administrator blocked it
+     * @param isPinned        whether a file or object contains it
+     * @param isBlocked       whether an administrator blocked it
      */
     public record Row(ChunkId id, int size, Digest digest, Instant storedAt, Optional<Instant> leasedUntil,
             Optional<Instant> damagedAt, Optional<Instant> checkedAt, int expiryPartition, boolean isPinned,

@@ -60,8 +60,8 @@ public final class ClientResource {
                 .with("Clients", usage.largest(period, MAX_ROWS).stream().map(consumer -> new Document()
                         .with("Client", consumer.client()).with("Chunks", consumer.chunks())
                         .with("HasOwnLimit", consumer.hasOwn())
-                        .with("Limit", value(consumer.hasOwn() ? consumer.ownLimit()
-                                : limits.defaultLimit()))).toList());
+                        .with("Limit", value(consumer.hasOwn() ? consumer.ownLimit() : limits.defaultLimit())))
+                        .toList());
     }
 
     /** Sets how many {@code Chunks} the address {@code Client} may store per period; null means unlimited. */

@@ -34,9 +34,9 @@ public final class DatabaseResource {
                         .with("Name", partition.name()).with("StartsAt", partition.startsAt().orElse(null))
                         .with("EndsAt", partition.endsAt().orElse(null)).with("Bytes", partition.bytes())
                         .with("Rows", partition.rows())).toList())
-                .with("Running",
-                        statistics.running().stream().map(statement -> new Document().with("Sql", statement.sql())
-                        .with("Ms", statement.millis()).with("WaitsFor", statement.waitsFor())).toList())
+                .with("Running", statistics.running().stream().map(statement -> new Document()
+                        .with("Sql", statement.sql()).with("Ms", statement.millis())
+                        .with("WaitsFor", statement.waitsFor())).toList())
                 .with("Slowest", statistics.slowest().map(slow -> slow.stream().map(statement -> new Document()
                         .with("Sql", statement.sql()).with("Calls", statement.calls())
                         .with("MeanMs", statement.meanMillis()).with("MaxMs", statement.maxMillis())).toList())

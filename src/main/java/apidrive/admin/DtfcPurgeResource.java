@@ -38,7 +38,7 @@ public final class DtfcPurgeResource {
 
     /**
      * Deletes untracked files that are older than {@code age}. The body lists the tracked hashes in ascending order.
-     * Without {@code most} this is a dry run, which only reports what would be deleted.
+     * Without {@code limit} this is a dry run, which only reports what would be deleted.
      */
     @POST
     public Document purge(InputStream tracked, @QueryParam("age") String age, @QueryParam("limit") String limit,
@@ -47,12 +47,12 @@ public final class DtfcPurgeResource {
         if (limit == null) {
             return describe(purge.run(tracked, minAge, 0, AdminAuthFilter.caller(request)));
         }
-        int number = parseLimit(limit);
+        int maxDeletes = parseLimit(limit);
         try {
-            String subject = "at most " + number + " older than " + minAge;
+            String subject = "at most " + maxDeletes + " older than " + minAge;
             return actions.run(AdminAuthFilter.actor(request), "purge-dtfc", subject, () -> {
                 try {
-                    return describe(purge.run(tracked, minAge, number, AdminAuthFilter.caller(request)));
+                    return describe(purge.run(tracked, minAge, maxDeletes, AdminAuthFilter.caller(request)));
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }
@@ -64,8 +64,7 @@ public final class DtfcPurgeResource {
 
     private static Document describe(Purge.Outcome outcome) {
         return new Document().with("Tracked", outcome.tracked()).with("Untracked", outcome.untracked())
-                .with("Removed", outcome.removed())
-                .with("First", outcome.first());
+                .with("Removed", outcome.removed()).with("First", outcome.first());
     }
 
     private static Duration age(String text) {
@@ -82,7 +81,7 @@ public final class DtfcPurgeResource {
 
     private static int parseLimit(String text) {
         if (!text.matches("\\d{1,6}")) {
-            throw MALFORMED.because("most must be a whole number up to " + Purge.MAX_DELETES);
+            throw MALFORMED.because("limit must be a whole number up to " + Purge.MAX_DELETES);
         }
         return Integer.parseInt(text);
     }

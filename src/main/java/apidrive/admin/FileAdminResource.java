@@ -38,9 +38,8 @@ public final class FileAdminResource {
     private final CachedQuery<List<Document>> usage;
     private final AuditedActions actions;
 
-    /** {@code database} has the directory. */
-    public FileAdminResource(Database database, Directory directory, Listing listing,
-            Audit audit) {
+    /** {@code database} is the directory's database. */
+    public FileAdminResource(Database database, Directory directory, Listing listing, Audit audit) {
         this.database = database;
         this.directory = directory;
         this.listing = listing;
@@ -53,11 +52,10 @@ public final class FileAdminResource {
     @Path("files")
     public Document spaces() {
         return new Document().with("Spaces",
-                database.autocommit(connection ->
-                        Sql.rows(connection, NAMES, row -> row.getString(1))));
+                database.autocommit(connection -> Sql.rows(connection, NAMES, row -> row.getString(1))));
     }
 
-    /** Returns the number of files and bytes in each space. In a large directory they may be minutes old. */
+    /** Returns the number of files and bytes in each space. In a large directory the counts may be minutes old. */
     @GET
     @Path("spaces")
     public List<Document> usage() {
@@ -76,7 +74,7 @@ public final class FileAdminResource {
                 .with("Next", page.next().orElse(null));
     }
 
-    /** Deletes a file with all its versions, or a folder with everything in it. Nothing of it goes to the trash. */
+    /** Deletes a file with all its versions, or a folder with everything in it, bypassing the trash. */
     @DELETE
     @Path("files/{space}")
     public void delete(@PathParam("space") String space, @QueryParam("path") @DefaultValue("") String path,

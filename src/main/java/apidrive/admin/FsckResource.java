@@ -39,7 +39,7 @@ public final class FsckResource {
     }
 
     /**
-     * Checks the page of {@code Part} that follows {@code After}. {@code Repair}: whether to repair what is wrong.
+     * Checks the page of {@code Part} that follows {@code After}, and repairs any findings if {@code Repair} is true.
      * {@code Next} in the answer is the {@code After} of the next page, null at the end.
      */
     @POST
@@ -52,8 +52,9 @@ public final class FsckResource {
         boolean shouldRepair = body.get("Repair", Boolean.class).orElse(false);
         Check.Page page = check.check(body.text("After").orElse(""));
         List<Document> findings = page.findings().stream()
-                .map(finding -> describe(finding).with("Repaired", shouldRepair
-                        && tryRepair(finding, AdminAuthFilter.actor(request)))).toList();
+                .map(finding -> describe(finding)
+                        .with("Repaired", shouldRepair && tryRepair(finding, AdminAuthFilter.actor(request))))
+                .toList();
         return new Document().with("Part", part).with("Checked", page.checked()).with("Unknown", page.unknown())
                 .with("Findings", findings).with("Next", page.next().orElse(null))
                 .with("Unreachable", page.unreachable().stream().map(NodeId::toString).sorted().toList());

@@ -13,7 +13,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 
-/** The other instances of the Hifadhi shard, and the newest 200 signatures and grants that are valid. */
+/** Lists the other instances of the Hifadhi shard, and the 200 newest unexpired signatures and grants. */
 @Path("/api/admin/hifadhi")
 @Produces(Format.JSON_TYPE)
 @AdminOnly
@@ -28,7 +28,7 @@ public final class HifadhiResource {
 
     private final Database database;
 
-    /** {@code database} has the directory. */
+    /** {@code database} is the directory's database. */
     public HifadhiResource(Database database) {
         this.database = database;
     }

@@ -83,31 +83,27 @@ public final class NetworkResource {
     public Document join(Document body, @Context HttpServletRequest request) {
         List<String> urls = urls(body);
         List<Membership.JoinResult> joined = actions.run(AdminAuthFilter.actor(request), "join-network",
-                String.join(" ", urls),
-                () -> membership.join(urls));
-        return new Document()
-                .with("Servers", joined.stream().map(one -> new Document().with("Url", one.url().toString())
-                .with("Id", one.id().map(NodeId::toString).orElse(null)).with("Failure", one.failure().orElse(null)))
-                .toList());
+                String.join(" ", urls), () -> membership.join(urls));
+        return new Document().with("Servers", joined.stream().map(result -> new Document()
+                .with("Url", result.url().toString()).with("Id", result.id().map(NodeId::toString).orElse(null))
+                .with("Failure", result.failure().orElse(null))).toList());
     }
 
     /**
-     * Announces this node's {@code State} to the network: active, read-only, draining or left. A node that
-     * has the directory cannot leave while files are in it.
+     * Announces this node's {@code State} to the network: active, read-only, draining or left. A node that hosts the
+     * directory cannot drain or leave while the directory contains files.
      */
     @PUT
     @Path("state")
     @Consumes(Format.JSON_TYPE)
     public Document declare(Document body, @Context HttpServletRequest request) {
-        AnnouncedState declared = body.text("State").flatMap(ServerState::parse)
-                .flatMap(ServerState::declared).orElseThrow(
-                () -> MALFORMED.because("State must be active, read-only, draining or left"));
+        AnnouncedState declared = body.text("State").flatMap(ServerState::parse).flatMap(ServerState::declared)
+                .orElseThrow(() -> MALFORMED.because("State must be active, read-only, draining or left"));
         String state = ServerState.of(declared).text();
         boolean isLeaving = declared == AnnouncedState.DRAINING || declared == AnnouncedState.LEFT;
         if (isLeaving && hasFiles.getAsBoolean()) {
             throw FORBIDDEN.because("this server has the directory of all files, which other servers cannot take over "
-                    + "while it runs."
-                    + " To replace it, stop it and run 'apidrive directory restore' on the new server");
+                    + "while it runs. To replace it, stop it and run 'apidrive directory restore' on the new server");
         }
         actions.run(AdminAuthFilter.actor(request), "set-state", state, () -> {
             membership.declare(declared);

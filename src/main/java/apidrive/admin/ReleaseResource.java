@@ -43,7 +43,7 @@ public final class ReleaseResource {
         this.silent = new CachedQuery<>(this::countChunks);
     }
 
-    /** Deletes the bytes of deleted files now, although a backup of the last days may still need them. */
+    /** Deletes the bytes of deleted files now, even though restoring a recent backup may still need them. */
     @POST
     @Path("release")
     public void release(@Context HttpServletRequest request) {
@@ -51,7 +51,7 @@ public final class ReleaseResource {
         audit.add(AdminAuthFilter.actor(request), "release-now", "network", Audit.DONE);
     }
 
-    /** Returns the servers that do not answer, although this node keeps chunks for their files and objects. */
+    /** Returns the unreachable servers whose files and objects still have chunks pinned on this node. */
     @GET
     @Path("unreachable-owners")
     public List<Document> silent() {

@@ -55,12 +55,12 @@ public final class RepairResource {
     private final int copies;
 
     /**
-     * {@code unsettled} counts objects and releases of this node that other nodes do not know yet. A chunk usually has
-     * {@code copies} copies.
+     * @param unsettled counts this node's objects and pin releases that other nodes do not know about yet
+     * @param copies    the default number of copies per chunk
      */
     public RepairResource(MemberClusterView network, RepairJobs repair, LongSupplier unsettled,
-            ReplicationStatusCollector statusCollector,
-            Inventory inventory, JobRunner jobs, Audit audit, LeaseClock clock, int copies) {
+            ReplicationStatusCollector statusCollector, Inventory inventory, JobRunner jobs, Audit audit,
+            LeaseClock clock, int copies) {
         this.network = network;
         this.repair = repair;
         this.unsettled = unsettled;
@@ -78,16 +78,16 @@ public final class RepairResource {
     public Document repair() {
         Instant now = clock.instant();
         HealQueue.Backlog backlog = repair.backlog(now);
-        double pace = repair.heal().rate(now);
+        double healRate = repair.heal().rate(now);
         boolean isDraining = network.isDraining();
         HandoffJob.Drain drain = repair.handoff().drain();  // from the last pass, which may predate a state change
         return new Document()
                 .with("Copies", copies())
                 .with("Heal", new Document().with("Chunks", backlog.chunks()).with("Copies", backlog.hints())
                         .with("Failing", backlog.failing()).with("OldestSeconds", backlog.oldest().toSeconds())
-                        .with("CopiesPerSecond", pace)
-                        .with("SecondsLeft", backlog.hints() == 0 || pace < 0.01 ? null
-                                : Math.round(backlog.hints() / pace))
+                        .with("CopiesPerSecond", healRate)
+                        .with("SecondsLeft", backlog.hints() == 0 || healRate < 0.01 ? null
+                                : Math.round(backlog.hints() / healRate))
                         .with("Healed", repair.heal().healed()).with("HealedBytes", repair.heal().healedBytes())
                         .with("BytesPerSecond", Math.round(repair.throttle().rate())))
                 .with("Drain", new Document().with("Draining", isDraining).with("Left", drain.left())
@@ -101,10 +101,10 @@ public final class RepairResource {
     }
 
     /**
-     * Summarizes the copies of the whole network. {@code Lacking} chunks have fewer copies than {@code Wanted};
-     * {@code Most} is the peak of {@code Lacking} since it was last 0. Both may be too low until {@code IsCounted}.
-     * {@code RepairInSeconds} is the time until a dead server's chunks are copied to others, null if there is no such
-     * server.
+     * Summarizes the copies of the whole network. {@code UnderReplicated} counts the chunks with fewer copies than
+     * {@code Wanted}; {@code Peak} is its highest value since it was last 0. Both may be too low until
+     * {@code IsCounted} is true. {@code RepairInSeconds} is the time until a dead server's chunks are copied to
+     * others, null if there is no such server.
      */
     private Document copies() {
         ReplicationStatusCollector.UnderReplicated lacking = statusCollector.lacking(clock.instant());
@@ -119,9 +119,9 @@ public final class RepairResource {
      * Lists the partitions in at most 1,024 rows of {@code PartitionsPerRow} partitions. A row has their replicas (as
      * indexes into {@code Servers}) and their number of chunks on this node.
      *
-     * <p>{@code Whole} is the lowest number of complete copies among the row's partitions. It counts this node and the
-     * servers that matched it in the last sync, and is null if this node replicates none of them. The network has
-     * enough servers for {@code Possible} of the wanted {@code Copies}.
+     * <p>{@code Complete} is the lowest number of complete copies among the row's partitions. It counts this node and
+     * the servers that matched it in the last sync, and is null if this node replicates none of the partitions.
+     * {@code Possible} is {@code Copies}, capped at the number of servers that can store them.
      */
     @GET
     @Path("partitions")

@@ -162,7 +162,8 @@ final class ConfigReader {
         }
         return new NodeConfig.Protocols(open, ports, flag(SOS_STRICT),
                 new NodeConfig.Dtfc(flag(DTFC_HTTPS), flag(DTFC_PERMANENT_DELETES),
-                (int) number(DTFC_TRANSFERS, 0, MAX_TRANSFERS), copyRules(), optionalPath(DTFC_PEER_FILE), couchdb()));
+                        (int) number(DTFC_TRANSFERS, 0, MAX_TRANSFERS), copyRules(), optionalPath(DTFC_PEER_FILE),
+                        couchdb()));
     }
 
     private HifadhiConfig hifadhi(URI url, int port) {
@@ -371,8 +372,7 @@ final class ConfigReader {
         Duration restoreWindow = duration(RESTORE_WINDOW, Duration.ZERO, Duration.ofDays(366));
         Optional<URI> node = settings.text(DIRECTORY_NODE).isEmpty() ? token().map(JoinToken::directory)
                 : httpUrl(settings.text(DIRECTORY_NODE))
-                .or(() -> reject(DIRECTORY_NODE, "must be the http or https URL of a node",
-                        Optional.empty()));
+                .or(() -> reject(DIRECTORY_NODE, "must be the http or https URL of a node", Optional.empty()));
         if (settings.text(DIRECTORY_JDBC_URL).isEmpty()) {
             requireClosed(DIRECTORY_NODE, !settings.text(DIRECTORY_NODE).isEmpty());
             return new NodeConfig.Directory(Optional.empty(), node.filter(url -> !url.equals(self)), restoreWindow);

@@ -14,7 +14,7 @@ import java.util.Set;
  * @param data     the absolute path of the node's folder
  * @param url      the public URL of this node, without a trailing slash
  * @param zone     the node's failure domain, such as a rack or a site
- * @param settings the raw texts, and the source of each
+ * @param settings the raw values, and the source of each
  */
 public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres postgres, Directory directory,
         Chunks chunks, Objects objects, Protocols protocols, HifadhiConfig hifadhi, Access access, Clients clients,
@@ -28,7 +28,7 @@ public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres 
      * The node's database.
      *
      * @param jdbc         an external database; empty for JNDI or the embedded PostgreSQL
-     * @param startTimeout how long the start waits for the database
+     * @param startTimeout how long to wait for the database at startup
      * @param pool         the number of connections
      */
     public record Postgres(Optional<Jdbc> jdbc, Duration startTimeout, int pool) {
@@ -58,8 +58,8 @@ public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres 
     }
 
     /**
-     * Where the files and folders are: in a database, or at another node; in the node's own database if both are
-     * empty.
+     * The location of the directory: another node's database ({@code jdbc}), another node ({@code node}), or this
+     * node's own database if both are empty.
      *
      * @param restoreWindow how long the bytes of deleted files are kept
      */
@@ -102,7 +102,7 @@ public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres 
     /**
      * Limits of objects.
      *
-     * @param maxBytes           maximum size of an object in bytes
+     * @param maxBytes       maximum size of an object in bytes
      * @param readAhead      chunks that a download prefetches
      * @param uploads        maximum number of concurrent uploads
      * @param downloads      maximum number of concurrent downloads
@@ -133,8 +133,7 @@ public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres 
      * @param couchdb      the CouchDB whose sessions identify users
      */
     public record Dtfc(boolean https, boolean deletedStays, int transfers, List<CopyRule> copies,
-            Optional<Path> peerFile,
-            Optional<URI> couchdb) {
+            Optional<Path> peerFile, Optional<URI> couchdb) {
     }
 
     /** The number of copies for files whose name or media type matches {@code glob}; {@code *} is a wildcard. */

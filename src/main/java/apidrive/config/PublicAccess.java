@@ -2,7 +2,7 @@ package apidrive.config;
 
 import java.util.Locale;
 
-/** What clients may do without signing in. Shared links and the rights of addresses work with every value. */
+/** What clients may do without signing in. Shared links and rights granted to IP addresses work regardless. */
 public enum PublicAccess {
     NONE, READ, WRITE;
 

@@ -15,25 +15,25 @@ public enum Setting {
     DATA("~/.apidrive", "The node's own folder, with the embedded PostgreSQL and its passwords"),
     HOST("127.0.0.1", "Address that `serve` listens on; 0.0.0.0 for all addresses of the machine"),
     PORT("8080", "Port that `serve` listens on, 1 to 65535; 0 for any free one"),
-    ACCESS_LOG("", "File to which `serve` writes a line for each request, without ids and queries; with yyyy_mm_dd "
-            + "in its name, one file a day, kept for 31 days; empty: none"),
+    ACCESS_LOG("", "File in which `serve` logs each request, without ids and query strings; if the name contains "
+            + "yyyy_mm_dd, it is rotated daily and kept for 31 days; empty: none"),
     URL("", "URL at which others reach this node, http or https; empty: http://localhost:PORT"),
     ZONE("default", "Where this node is, such as a rack or a site: 1 to 64 letters, digits, . _ -; copies of a "
             + "chunk are spread over zones"),
     JDBC_URL("", "jdbc:postgresql://… of an external database; empty: JNDI jdbc/apidrive, else an embedded "
             + "PostgreSQL"),
     JDBC_USER("apidrive", "Role that the node runs as"),
-    JDBC_PASSWORD_FILE("", "File with the password of this role"),
+    JDBC_PASSWORD_FILE("", "File with the password of JDBC_USER"),
     JDBC_OWNER("", "Role that owns the tables and migrates them; empty: the role that the node runs as"),
-    JDBC_OWNER_PASSWORD_FILE("", "File with the password of the owner"),
-    DIRECTORY_NODE("", "URL of the node of this closed network that has the files and folders; empty: as the token "
-            + "in JOIN says, else this node has its own"),
-    DIRECTORY_JDBC_URL("", "jdbc:postgresql://… of the database of the node that has the files and folders, in a "
-            + "closed network; empty: this node's own database"),
-    DIRECTORY_JDBC_USER("apidrive", "Role that the other node runs as"),
-    DIRECTORY_JDBC_PASSWORD_FILE("", "File with the password of this role"),
-    RESTORE_WINDOW("P2D", "How long the bytes of deleted files are kept, so that a restored backup of this age "
-            + "finds them, PT0S to P366D; shorter when less than 5 % of the slots are free"),
+    JDBC_OWNER_PASSWORD_FILE("", "File with the password of JDBC_OWNER"),
+    DIRECTORY_NODE("", "URL of the node that hosts the directory (files and folders) in a closed network; empty: the "
+            + "one named by the token in JOIN, or else this node"),
+    DIRECTORY_JDBC_URL("", "jdbc:postgresql://… of the directory node's database, in a closed network; empty: this "
+            + "node's own database"),
+    DIRECTORY_JDBC_USER("apidrive", "Role that the directory node runs as"),
+    DIRECTORY_JDBC_PASSWORD_FILE("", "File with the password of DIRECTORY_JDBC_USER"),
+    RESTORE_WINDOW("P2D", "How long the bytes of deleted files are kept, so that a backup up to this age can be "
+            + "restored, PT0S to P366D; shorter when less than 5 % of the slots are free"),
     DATABASE_WAIT("PT30S", "How long `serve` waits for the database when it starts, ISO 8601 duration; in Tomcat "
             + "and Jetty the node waits without limit"),
     POOL("12", "Database connections, 4 to 200"),
@@ -44,44 +44,44 @@ public enum Setting {
     STORE_WRITERS("3", "Transactions that store chunks at the same time, 1 to 16, at most POOL − 2"),
     STORE_QUEUE("1024", "Chunks that may wait to be stored, 64 to 65536; further requests get 503"),
     STORE_WAIT("PT10S", "How long a chunk may wait to be stored before the answer is 503, PT0.1S to PT5M"),
-    READERS("", "Statements that read chunks at the same time, each for up to 16 retrievals, 1 to 64; empty: one "
-            + "for each processor, at least 2"),
+    READERS("", "Concurrent statements that read chunks, 1 to 64; each serves up to 16 retrievals; empty: one per "
+            + "processor, at least 2"),
     READ_QUEUE("256", "Retrievals that may wait for the database, 1 to 65536; further requests get 503"),
     OBJECT_BYTES("1024GiB", "Maximum size of a file or object, 64KiB to 1 PiB"),
     READ_AHEAD("16", "Chunks that a download fetches in advance, 2 to 256"),
-    UPLOADS("32", "Uploads of files and objects at the same time, 1 to 10000, each with a thread of the server and "
-            + "up to 3 MiB of heap; further requests get 503"),
-    DOWNLOADS("64", "Downloads of files and objects at the same time, 1 to 10000, each with a thread of the "
-            + "server; further requests get 503"),
+    UPLOADS("32", "Concurrent uploads of files and objects, 1 to 10000; each uses a server thread and up to 3 MiB of "
+            + "heap; further requests get 503"),
+    DOWNLOADS("64", "Concurrent downloads of files and objects, 1 to 10000; each uses a server thread; further "
+            + "requests get 503"),
     UPLOAD_LIFETIME("P1D", "How long a resumable upload is kept after its last request, PT1S to P366D"),
     PROTOCOLS("sos,dtfc,hifadhi,cloudstrype",
             "Protocols of other systems on all ports except those in PORT_PROTOCOLS, "
             + "comma-separated: sos (or sos-upload, sos-download, sos-blob), dtfc, hifadhi, cloudstrype (or "
             + "cloudstrype-auth, cloudstrype-files); or none"),
-    PORT_PROTOCOLS("", "Ports with one protocol only, such as 9991=sos-upload,9992=sos-download,3001=sos-blob; name a "
-            + "port twice for two protocols; `serve` listens on them, Tomcat and Jetty need connectors for them"),
+    PORT_PROTOCOLS("", "Ports dedicated to a protocol, such as 9991=sos-upload,9992=sos-download,3001=sos-blob; list "
+            + "a port twice for two protocols; `serve` listens on them, Tomcat and Jetty need connectors for them"),
     SOS_STRICT("true", "Whether an SOS id of 40 hexadecimal digits must be the SHA-1 of the bytes"),
-    DTFC_HTTPS("false", "Whether the dtfc protocol redirects a GET to https; not for health checks, servers of "
-            + "dtfc and requests from this machine"),
+    DTFC_HTTPS("false", "Whether the dtfc protocol redirects a GET to https; health checks, dtfc servers and "
+            + "requests from this machine are exempt"),
     DTFC_PERMANENT_DELETES("false", "Whether bytes that a dtfc client deleted are refused when a dtfc client stores "
             + "them again"),
-    DTFC_TRANSFERS("32", "dtfc requests of one address (IPv6: one /64) at the same time, up to 10000, 0 for no "
-            + "limit; further requests get 429"),
-    DTFC_COPIES("", "Copies of some files that dtfc clients store, such as video/*=2,*.log=1: the first rule that "
-            + "matches the name or type applies; other files have COPIES"),
-    DTFC_PEER_FILE("", "File with URLs of original dtfc servers, one per line; if no node has a file that a dtfc "
-            + "client requests, the node gets it from the first of them that has it; reloaded when it changes"),
-    DTFC_COUCHDB("", "URL of a CouchDB; DTFC_TRANSFERS then limits each user with a session there (cookie "
-            + "AuthSession) instead of the address; empty: none"),
+    DTFC_TRANSFERS("32", "Concurrent dtfc requests per address (IPv6: per /64), up to 10000, 0 for no limit; further "
+            + "requests get 429"),
+    DTFC_COPIES("", "Rules for the number of copies of dtfc files, such as video/*=2,*.log=1: the first rule that "
+            + "matches the name or type applies; other files use COPIES"),
+    DTFC_PEER_FILE("", "File with URLs of original dtfc servers, one per line, reloaded when it changes; if a dtfc "
+            + "client requests a file that no node has, it is fetched from the first server that has it"),
+    DTFC_COUCHDB("", "URL of a CouchDB; for clients with a session there (AuthSession cookie), DTFC_TRANSFERS "
+            + "applies per user instead of per address; empty: none"),
     HIFADHI_INSTANCE_NAME("", "Name of this node as a Hifadhi instance: 1 to 128 characters, without @ and slashes; "
             + "empty: UNNAMED, or the name of the node that has the files"),
     HIFADHI_SHARD_KEY("", "Key that Hifadhi clients and instances send in the header SHARD-KEY, in ASCII; empty: "
             + "Hifadhi clients cannot store files"),
     HIFADHI_PASSWORD("", "A second key for Hifadhi clients, which cannot register instances; empty: none"),
-    HIFADHI_GOSSIP_INSTANCE("", "Hifadhi instance to register with, as host or host:port; with https:// before it, "
-            + "http is not tried; empty: none"),
-    HIFADHI_CACHE_LIMIT("40", "GiB that are reserved for copies of the files of other Hifadhi instances, 0 to "
-            + "1000000; at most a quarter of the capacity is used"),
+    HIFADHI_GOSSIP_INSTANCE("", "Hifadhi instance to register with, as host or host:port; prefix it with https:// to "
+            + "rule out http; empty: none"),
+    HIFADHI_CACHE_LIMIT("40", "GiB reserved for caching files from other Hifadhi instances, 0 to 1000000; at most a "
+            + "quarter of the capacity is used"),
     HIFADHI_HOME_PAGE("false", "Whether / shows Hifadhi's landing page; the web page of the drive is then at "
             + "/index.html"),
     PUBLIC_ACCESS("write", "What clients may do without signing in, in all protocols: write (add and read public "
@@ -91,8 +91,8 @@ public enum Setting {
             + "empty: the network's key, or else DATA/master.key"),
     SMTP_URL("", "Mail server for reset links and welcome e-mails: smtps://USER@HOST:465, or "
             + "smtp://USER@HOST:587, which needs STARTTLS except on localhost; USER@ is optional; empty: no e-mail"),
-    SMTP_PASSWORD_FILE("", "File with the password of this user"),
-    SMTP_FROM("", "Address of the sender of these e-mails"),
+    SMTP_PASSWORD_FILE("", "File with the password of the user in SMTP_URL"),
+    SMTP_FROM("", "Sender address of outgoing e-mails"),
     RATE_CHUNKS("1000000", "Chunks that one address (IPv6: one /64) may store in a period, 0 for no limit"),
     RATE_PERIOD("P1D", "Period of RATE_CHUNKS, PT1S to P366D"),
     TRUSTED_PROXIES("", "Addresses or CIDR ranges of proxies, comma-separated; only their X-Forwarded-For is trusted"),
@@ -102,7 +102,8 @@ public enum Setting {
             + "network is open"),
     JOIN("", "Nodes of the network to join, comma-separated: URLs, or a token that `apidrive join-token` prints on "
             + "one of them; empty: others join this node"),
-    JOIN_FILE("", "File with more such URLs, one per line, or an SOS configuration file; reloaded when it changes"),
+    JOIN_FILE("", "File with more URLs for JOIN, one per line, or an SOS configuration file; reloaded when it "
+            + "changes"),
     ALLOW_PRIVATE_PEERS("", "Whether other nodes may have loopback, link-local and private addresses; empty: only "
             + "in a closed network"),
     GROUP("default", "Group under which this node is listed: 1 to 64 letters, digits, . _ -"),

@@ -25,7 +25,7 @@ import apidrive.wire.Format;
  * FORBIDDEN and MALFORMED. Thread-safe.
  */
 public final class Annotations {
-    // A listing contains the tags and attributes of all its entries, so both are small.
+    // A listing includes the tags and attributes of all its entries, so both must stay small.
     private static final int MAX_ATTRIBUTE_BYTES = 2_048;
     private static final int MAX_TAGS_OF_ENTRY = 32;
     private static final int MAX_TAGS_OF_SPACE = 10_000;
@@ -90,36 +90,36 @@ public final class Annotations {
                 tags(connection, PathLookup.require(connection, FilePath.parse(space, ""), caller).space()));
     }
 
-    /** Adds a tag to the list of a space, unless the list has it. */
+    /** Adds a tag to a space's list, unless it is already there. */
     public void createTag(String space, String tag, Caller caller) {
         directory.change(FilePath.parse(space, ""), false, caller, change -> {
-            int number = requireChange(change, space, caller);
-            create(change.connection(), number, Set.of(tag));
-            change.log(number, "tag", "→ " + tag);
+            int spaceId = requireChange(change, space, caller);
+            create(change.connection(), spaceId, Set.of(tag));
+            change.log(spaceId, "tag", "→ " + tag);
             return null;
         });
     }
 
-    /** Renames a tag, also on all entries that have it. */
+    /** Renames a tag in the space's list and on all entries that have it. */
     public void renameTag(String space, String from, String to, Caller caller) {
         requireName(to);
         directory.change(FilePath.parse(space, ""), true, caller, change -> {
-            int number = requireChange(change, space, caller);
-            if (!from.equals(to) && tags(change.connection(), number).contains(to)) {
+            int spaceId = requireChange(change, space, caller);
+            if (!from.equals(to) && tags(change.connection(), spaceId).contains(to)) {
                 throw MALFORMED.because("the tag '" + to + "' exists already");
             }
-            Sql.run(change.connection(), RENAME, to, number, from);
-            change.log(number, "tag", from + " → " + to);
+            Sql.run(change.connection(), RENAME, to, spaceId, from);
+            change.log(spaceId, "tag", from + " → " + to);
             return null;
         });
     }
 
-    /** Deletes a tag, also from all entries that have it. */
+    /** Removes a tag from the space's list and from all entries that have it. */
     public void deleteTag(String space, String tag, Caller caller) {
         directory.change(FilePath.parse(space, ""), true, caller, change -> {
-            int number = requireChange(change, space, caller);
-            Sql.run(change.connection(), DELETE, number, tag);
-            change.log(number, "tag", tag + " →");
+            int spaceId = requireChange(change, space, caller);
+            Sql.run(change.connection(), DELETE, spaceId, tag);
+            change.log(spaceId, "tag", tag + " →");
             return null;
         });
     }
@@ -138,8 +138,8 @@ public final class Annotations {
     private static void create(Connection connection, int space, Set<String> tags) throws SQLException {
         tags.forEach(Annotations::requireName);
         int added = Sql.run(connection, CREATE, space, connection.createArrayOf("text", tags.toArray()));
-        if (added > 0 && Sql.first(connection, COUNT, row -> row.getLong(1), space)
-                .orElseThrow() > MAX_TAGS_OF_SPACE) {
+        if (added > 0
+                && Sql.first(connection, COUNT, row -> row.getLong(1), space).orElseThrow() > MAX_TAGS_OF_SPACE) {
             throw MALFORMED.because("a space has at most " + MAX_TAGS_OF_SPACE + " tags");
         }
     }

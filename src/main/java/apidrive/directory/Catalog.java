@@ -21,9 +21,9 @@ import apidrive.sql.Sql;
 import apidrive.wire.Format;
 
 /**
- * Finds files and folders by id, path or tag, and reads all their metadata. Unlike {@link Listing} it has no pages: a
- * result with more than {@link #MAX_ROWS} folders and versions fails with TOO_LARGE. Methods throw FILE_NOT_FOUND for
- * entries that are in the trash or that the caller may not see. Thread-safe.
+ * Finds files and folders by id, path or tag, and reads all their metadata. Unlike {@link Listing} it does not
+ * paginate: a result with more than {@link #MAX_ROWS} folders and versions fails with TOO_LARGE. Methods throw
+ * FILE_NOT_FOUND for entries that are in the trash or that the caller may not see. Thread-safe.
  */
 public final class Catalog {
     /** Limits the memory that one result needs. */
@@ -86,7 +86,7 @@ public final class Catalog {
         });
     }
 
-    /** Returns a file or folder; empty instead of FILE_NOT_FOUND. */
+    /** Returns a file or folder; empty if it does not exist or the caller may not see it. */
     public Optional<EntryDetails> find(FilePath path, Caller caller) {
         return database.inTransactionByIndex(connection -> {
             Found found = PathLookup.find(connection, path, caller);

@@ -24,7 +24,7 @@ final class Change {
     private static final int MAX_NUMBERED = 20;  // tries "(2)" to "(20)", then a random number
 
     /**
-     * A file or folder that no other transaction changes before this one ends.
+     * A file or folder that is locked until this transaction ends.
      *
      * @param folder  number of the folder that contains it
      * @param current the current version of a file; empty for a folder
@@ -79,7 +79,7 @@ final class Change {
         ChangeTable.add(connection, space, caller, now, action, path);
     }
 
-    /** Returns a folder. If it or folders above it are missing, creates them. */
+    /** Returns a folder, creating it and its parents if they are missing. */
     Found folder(FilePath path) throws SQLException {
         Found found = PathLookup.find(connection, path, caller);
         if (found.exists()) {
@@ -152,8 +152,8 @@ final class Change {
     }
 
     /**
-     * Returns the folder of the new path of a move or copy, and creates it if it is missing. The caller needs the
-     * right to see there, because the result shows whether the name is in use.
+     * Returns the destination folder of a move or copy, creating it if necessary. The caller needs the SEE right
+     * there, because the outcome reveals whether the name is in use.
      */
     Found destinationFolder(FilePath path) throws SQLException {
         PathLookup.find(connection, path, caller).require(Right.SEE);

@@ -68,9 +68,9 @@ public final class Directory {
     }
 
     /**
-     * Throws what {@link #put} would throw now, before the client sends the bytes. Changes and logs nothing.
+     * Runs the checks of {@link #put} before the client sends the bytes. Changes and logs nothing.
      *
-     * @return the bytes that the quota has room for; {@link Long#MAX_VALUE} without a quota
+     * @return the remaining quota in bytes; {@link Long#MAX_VALUE} without a quota
      */
     public long requirePut(FilePath path, Caller caller, Precondition condition) {
         requireFile(path);
@@ -153,10 +153,10 @@ public final class Directory {
      * @return the new path
      */
     public FilePath move(FilePath from, FilePath to, Caller caller, Precondition condition, boolean isOverwrite) {
-        FilePath wanted = destination(from, to);
+        FilePath newPath = destination(from, to);
         return change(from, from.isFolder(), caller, change -> {
             Change.Target source = change.target(from);
-            Found folder = change.destinationFolder(wanted);
+            Found folder = change.destinationFolder(newPath);
             condition.require(source.current().map(FileRows.Stored::version));
             source.require(Right.CHANGE);
             if (source.folder() != folder.last()) {
@@ -169,21 +169,22 @@ public final class Directory {
                 throw MALFORMED.because("a folder cannot be moved into itself");
             }
             Optional<EntryRows.Locked> existing = EntryRows.lock(change.connection(), folder.space(), folder.last(),
-                    wanted.key());
+                    newPath.key());
             if (existing.isEmpty()) {
                 if (source.folder() != folder.last()) {
                     folder.require(Right.ADD);
                 }
-                FolderRows.requireDepth(change.connection(), source.space(), source.entry(), from, wanted);
-                EntryRows.move(change.connection(), folder.space(), source.entry(), folder.last(), wanted.key());
+                FolderRows.requireDepth(change.connection(), source.space(), source.entry(), from, newPath);
+                EntryRows.move(change.connection(), folder.space(), source.entry(), folder.last(), newPath.key());
             } else if (existing.get().entry() != source.entry()) {
-                requireOverwrite(wanted, isOverwrite);
+                requireOverwrite(newPath, isOverwrite);
                 source.require(Right.READ, Right.DELETE);
-                change.write(folder, wanted.key(), VersionDraft.of(source.current().orElseThrow()), Precondition.NONE);
+                change.write(folder, newPath.key(), VersionDraft.of(source.current().orElseThrow()),
+                        Precondition.NONE);
                 change.delete(source.space(), source.entry());
             }
-            change.log(folder.space(), "move", from + " → " + wanted);
-            return wanted;
+            change.log(folder.space(), "move", from + " → " + newPath);
+            return newPath;
         });
     }
 
@@ -198,24 +199,24 @@ public final class Directory {
      */
     public FilePath copy(FilePath from, Optional<Integer> version, FilePath to, Caller caller, Precondition condition,
             boolean isOverwrite) {
-        FilePath wanted = destination(from, to);
+        FilePath newPath = destination(from, to);
         return change(from, false, caller, change -> {
             Found source = FileLookup.requireRead(change.connection(), from, caller);
-            Found folder = change.destinationFolder(wanted);
+            Found folder = change.destinationFolder(newPath);
             if (from.isFolder()) {
                 folder.require(Right.ADD);
-                FolderRows.copy(change, source, folder, wanted, caller);
+                FolderRows.copy(change, source, folder, newPath, caller);
             } else {
                 condition.require(Optional.of(FileLookup.current(change.connection(), source).version()));
                 FileRows.Stored copied = FileLookup.version(change.connection(), source, version);
-                change.write(folder, wanted.key(), VersionDraft.of(copied), existing -> {
+                change.write(folder, newPath.key(), VersionDraft.of(copied), existing -> {
                     if (existing.isPresent()) {
-                        requireOverwrite(wanted, isOverwrite);
+                        requireOverwrite(newPath, isOverwrite);
                     }
                 });
             }
-            change.log(folder.space(), "copy", from + " → " + wanted);
-            return wanted;
+            change.log(folder.space(), "copy", from + " → " + newPath);
+            return newPath;
         });
     }
 

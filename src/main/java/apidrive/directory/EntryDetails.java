@@ -9,8 +9,8 @@ import apidrive.wire.Document;
  * A file or folder with all its metadata.
  *
  * @param tags       sorted
- * @param sharedWith names of the accounts and groups that have a share of this entry itself; empty for a caller that
- *                   does not own the space
+ * @param sharedWith names of the accounts and groups that this entry is directly shared with; empty unless the caller
+ *                   owns the space
  * @param versions   the oldest first; empty for a folder
  */
 public record EntryDetails(EntryId id, FilePath path, Instant createdAt, List<String> tags, Document attributes,

@@ -32,8 +32,7 @@ final class FileLookup {
     /** Returns the current version of a file. Throws FILE_NOT_FOUND if the file has just been deleted. */
     static FileRows.Stored current(Connection connection, Found file) throws SQLException {
         return Sql.first(connection, CURRENT, row -> FileRows.version(row, 1, file.path().name()), file.space(),
-                file.last())
-                .orElseThrow(() -> PathLookup.notFound(file.path()));
+                file.last()).orElseThrow(() -> PathLookup.notFound(file.path()));
     }
 
     /**

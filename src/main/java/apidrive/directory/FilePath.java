@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The path of a file or folder in a space. It has exactly the characters that the client sent.
+ * The path of a file or folder in a space, exactly as the client sent it.
  *
  * @param keys the names from the top folder down, each folder with a slash at its end: {@code a/}, {@code b.txt};
  *             empty for the top folder
@@ -18,7 +18,7 @@ public record FilePath(String space, List<String> keys) {
     static final int MAX_NAMES = 100;
     private static final Set<String> PUBLIC_SPACES = Set.of("public", "sos", "dtfc");
 
-    /** Throws MALFORMED if there are too many names. */
+    /** Throws MALFORMED if the path has too many segments. */
     public FilePath {
         if (keys.size() > MAX_NAMES) {
             throw MALFORMED.because("a path has at most " + MAX_NAMES + " names");
@@ -103,12 +103,12 @@ public record FilePath(String space, List<String> keys) {
         return isTop() || key().endsWith("/");
     }
 
-    /** The last name, for a folder with its slash. The top folder has none. */
+    /** The last path segment, with a trailing slash for a folder. The top folder has none. */
     String key() {
         return keys.get(keys.size() - 1);
     }
 
-    /** The last name; empty for the top folder. */
+    /** The last path segment, without a slash; empty for the top folder. */
     public String name() {
         if (isTop()) {
             return "";

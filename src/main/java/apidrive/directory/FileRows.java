@@ -36,8 +36,7 @@ final class FileRows {
      * {@code apidrive.version JOIN apidrive.content USING (space, content)}.
      */
     static final String COLUMNS = """
-            version.version, root, size, sha1, sha256, sha512, media_type, metadata::text,
-            version.modified_at,
+            version.version, root, size, sha1, sha256, sha512, media_type, metadata::text, version.modified_at,
             content, aes_key, deflated, md5""";
 
     private static final String VERSION = """
@@ -82,7 +81,7 @@ final class FileRows {
     private FileRows() {
     }
 
-    /** Reads {@link #COLUMNS} from {@code first} on. {@code name} is the name of the file. */
+    /** Reads {@link #COLUMNS}, starting at column {@code first}. {@code name} is the name of the file. */
     static Stored version(ResultSet row, int first, String name) throws SQLException {
         StoredObject object = new StoredObject(Digest.ofBytes(row.getBytes(first + 1)), row.getLong(first + 2),
                 ObjectDigests.of(row.getBytes(first + 3), row.getBytes(first + 4), row.getBytes(first + 5)),
@@ -100,7 +99,7 @@ final class FileRows {
         return Sql.first(connection, VERSION, row -> version(row, 1, name), space, entry, version);
     }
 
-    /** Throws BUSY if another content has the pin: of a billion random pins, two may be equal. */
+    /** Inserts a content. Throws BUSY if its pin is already in use: among a billion random pins, two may collide. */
     static void insertContent(Connection connection, int space, VersionDraft draft, Instant now) throws SQLException {
         UUID pin = draft.content();
         StoredObject object = draft.object();
@@ -120,8 +119,7 @@ final class FileRows {
     static void insertVersion(Connection connection, int space, long entry, Stored stored) throws SQLException {
         FileVersion version = stored.version();
         Sql.run(connection, INSERT_VERSION, space, entry, version.number(), stored.content(),
-                version.object().label().mediaType(),
-                json(version.metadata()), version.modifiedAt());
+                version.object().label().mediaType(), json(version.metadata()), version.modifiedAt());
     }
 
     static Map<String, String> metadata(String json) {
@@ -141,14 +139,13 @@ final class FileRows {
     }
 
     /**
-     * Deletes the oldest versions of a file, so that as many remain as the space allows. {@code newest} is the number
-     * of the current version. Returns the bytes that this frees.
+     * Deletes the oldest versions of a file that exceed the space's version limit. {@code newest} is the number of the
+     * current version. Returns the number of bytes freed.
      */
     static long deleteOld(Connection connection, int space, long entry, int newest, Instant releaseAt)
             throws SQLException {
         return release(connection, space,
-                Sql.rows(connection, DELETE_OLD, FileRows::content, space, entry, newest, space),
-                releaseAt);
+                Sql.rows(connection, DELETE_OLD, FileRows::content, space, entry, newest, space), releaseAt);
     }
 
     /** Deletes all versions of these files; returns the bytes that this frees. */
@@ -159,7 +156,8 @@ final class FileRows {
     }
 
     /**
-     * Deletes the contents that no version has any more, and releases their pins at that time; returns their bytes.
+     * Deletes the contents that no version refers to any more, and schedules the release of their pins for
+     * {@code releaseAt}. Returns their total size.
      */
     private static long release(Connection connection, int space, List<UUID> contents,
             Instant releaseAt) throws SQLException {

@@ -14,7 +14,7 @@ import apidrive.sql.Sql;
 
 /** Checks and copies folders with everything in them. The calling method owns the transaction. */
 final class FolderRows {
-    /** Entries in one copy: a small request must not cause a transaction of many seconds. */
+    /** Maximum entries per folder copy, so that a small request cannot start a long transaction. */
     private static final int MAX_COPIED = 10_000;
 
     private static final String BELOW = """
@@ -77,7 +77,7 @@ final class FolderRows {
         }
     }
 
-    /** Throws MALFORMED if a path would have too many names once a folder is at {@code to}. */
+    /** Throws MALFORMED if moving or copying a folder to {@code to} would make a path too deep. */
     static void requireDepth(Connection connection, int space, long entry, FilePath from,
             FilePath to) throws SQLException {
         int left = FilePath.MAX_NAMES - to.keys().size();
@@ -91,8 +91,9 @@ final class FolderRows {
     /** Copies a folder into another. Throws FILE_EXISTS and TOO_LARGE. */
     static void copy(Change change, Found source, Found folder, FilePath to, Caller caller) throws SQLException {
         change.requireFree(folder, to);
-        if (number(change.connection(), COUNT, source.space(), source.last(), source.space(), MAX_COPIED
-                + 1) > MAX_COPIED) {
+        long entries = number(change.connection(), COUNT, source.space(), source.last(), source.space(),
+                MAX_COPIED + 1);
+        if (entries > MAX_COPIED) {
             throw TOO_LARGE.because("a folder with more than " + MAX_COPIED
                     + " files and folders must be copied in parts");
         }

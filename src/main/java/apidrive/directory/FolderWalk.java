@@ -9,11 +9,9 @@ import java.util.Optional;
 import apidrive.sql.Instants;
 import apidrive.sql.Sql;
 
-/** Reads the entries of one page of a listing, and if it is recursive also those in subfolders. */
+/** Reads one page of a listing, descending into subfolders if the listing is recursive. */
 final class FolderWalk {
-    /**
-     * LATERAL with its own LIMIT makes PostgreSQL look up each version by index, even if its statistics are old.
-     */
+    /** LATERAL with its own LIMIT makes PostgreSQL look up each version by index, even with stale statistics. */
     private static final String CHILDREN = """
             SELECT page.entry, page.key, page.modified_at, current.*
               FROM (SELECT * FROM apidrive.entry
@@ -43,12 +41,12 @@ final class FolderWalk {
 
     Listing.Page page() {
         boolean isFull = entries.size() > limit;
-        return new Listing.Page(isFull ? entries.subList(0, limit) : entries, isFull ? Optional.of(last)
-                : Optional.empty());
+        return new Listing.Page(isFull ? entries.subList(0, limit) : entries,
+                isFull ? Optional.of(last) : Optional.empty());
     }
 
     /**
-     * Reads a folder until it ends, or until there is one entry more than the limit: then another page follows.
+     * Reads a folder to its end, or until one entry beyond the limit shows that there is another page.
      *
      * @param above  path of the folder, relative to the folder that is listed
      * @param prefix reads only keys in this folder that begin with it

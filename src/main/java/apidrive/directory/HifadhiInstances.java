@@ -12,8 +12,8 @@ import apidrive.wire.Document;
 import apidrive.wire.Format;
 
 /**
- * The other instances of the Hifadhi shard. They are in a table because original instances do not register again after
- * their gossip instance has restarted. Thread-safe.
+ * The other instances of the Hifadhi shard. They are persisted because original Hifadhi servers do not register again
+ * when their gossip instance restarts. Thread-safe.
  */
 public final class HifadhiInstances {
     private static final String ALL = """
@@ -32,7 +32,7 @@ public final class HifadhiInstances {
      * An instance that has its own storage.
      *
      * @param address host, and optionally scheme, port and path
-     * @param figures what the instance sent when it registered
+     * @param figures the statistics that the instance sent when it registered
      */
     public record Instance(String name, String address, Document figures, boolean isHealthy, Instant checkedAt) {
     }

@@ -123,8 +123,9 @@ public final class HifadhiSpace {
     }
 
     /**
-     * Writes a file and its mode in one transaction. An override deletes the old file with its versions and shares, so
-     * old rights never open new bytes, nor new rights old bytes. Throws FILE_EXISTS and QUOTA_EXCEEDED.
+     * Writes a file and sets its visibility in one transaction. An override deletes the old file with its versions and
+     * shares, so old shares never expose the new bytes, and new shares never expose the old ones. Throws FILE_EXISTS
+     * and QUOTA_EXCEEDED.
      */
     public WrittenVersion put(Target target, VersionDraft draft, Caller caller) {
         FilePath path = target.path();
@@ -197,7 +198,7 @@ public final class HifadhiSpace {
         deleteShare(caller, SHARE_OF_FILE, Subjects.address(address), file.entry());
     }
 
-    /** Deletes a batch of the shares that have ended; returns whether there may be more. */
+    /** Deletes a batch of expired shares; returns whether there may be more. */
     public boolean deleteExpiredShares() {
         return database.autocommit(connection -> Sql.run(connection, DELETE_EXPIRED, BATCH)) == BATCH;
     }

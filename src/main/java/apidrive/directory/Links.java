@@ -23,9 +23,9 @@ public final class Links {
              WHERE id = ? AND (max_downloads IS NULL OR downloads < max_downloads)""";
     private static final String UNCOUNT = "UPDATE apidrive.share SET downloads = downloads - 1 WHERE id = ?";
 
-    /** A link that works, and its secret. */
+    /** A valid link, and its secret. */
     public record Open(Share share, Share.Link link, String secret) {
-        /** A client with this link, which has no other rights. */
+        /** Returns a caller that has only the rights of this link. */
         public Caller caller(String client) {
             return Caller.ofSubject("link " + share.id(), client, share.subject());
         }
@@ -60,7 +60,7 @@ public final class Links {
                 () -> open.link().passwordHash().filter(hash -> Argon2Hash.matches(hash, password))).isPresent();
     }
 
-    /** Counts a download before its bytes are sent. Throws LINK_NOT_FOUND if other clients got the last ones. */
+    /** Counts a download before its bytes are sent. Throws LINK_NOT_FOUND if the download limit has been reached. */
     public void countDownload(Open open) {
         if (database.autocommit(connection -> Sql.run(connection, COUNT, open.share().id())) == 0) {
             throw ended();

@@ -11,9 +11,7 @@ import apidrive.directory.right.Right;
 import apidrive.sql.Database;
 import apidrive.sql.Sql;
 
-/**
- * Reads files and folders of the directory. Thread-safe. Methods throw FILE_NOT_FOUND and FORBIDDEN.
- */
+/** Reads files and folders of the directory. Methods throw FILE_NOT_FOUND and FORBIDDEN. Thread-safe. */
 public final class Listing {
     private static final String ANY = """
             SELECT entry.entry
@@ -47,7 +45,7 @@ public final class Listing {
         this.database = database;
     }
 
-    /** Whether no space contains a file or folder. The trash does not count. */
+    /** Whether all spaces are empty, ignoring the trash. */
     public boolean isEmpty() {
         return database.inTransactionByIndex(connection ->
                 Sql.first(connection, ANY, row -> row.getLong(1)).isEmpty());

@@ -29,7 +29,7 @@ final class PathLookup {
              ORDER BY depth""";
 
     /**
-     * The entries of a path that exist.
+     * The existing entries along a path.
      *
      * @param entries   their numbers, from the top folder down
      * @param inherited the caller's rights to everything in the last of these entries
@@ -64,9 +64,7 @@ final class PathLookup {
     private PathLookup() {
     }
 
-    /**
-     * Finds those entries of the path that exist. An unknown space looks like one in which the caller has no right.
-     */
+    /** Resolves a path as far as it exists. An unknown space looks like one in which the caller has no rights. */
     static Found find(Connection connection, FilePath path, Caller caller) throws SQLException {
         List<Step> steps = Sql.rows(connection, FIND,
                 row -> new Step(row.getInt(1), row.getLong(2), row.getInt(3), row.getBoolean(4),

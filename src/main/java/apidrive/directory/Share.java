@@ -10,9 +10,9 @@ import apidrive.directory.right.Rights;
 import apidrive.sql.Instants;
 
 /**
- * A right that a person has given to a file, or to a folder and everything in it.
+ * Access that a person has granted to a file, or to a folder and everything in it.
  *
- * @param path      the current path; in the trash, the last one
+ * @param path      the current path; for an entry in the trash, its path before deletion
  * @param subject   one of {@link apidrive.directory.right.Subjects}
  * @param with      name of the account or group, or the address; empty for a link and for everybody
  * @param creator   empty if an administrator's token created the share
@@ -59,7 +59,6 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
         return new Share(row.getObject(1, UUID.class), FilePath.parse(row.getString(2), row.getString(3)),
                 row.getBoolean(4), row.getString(5), Optional.ofNullable(row.getString(6)), Rights.of(row, 7),
                 Instants.nullable(row, 12), Optional.ofNullable(row.getObject(13, UUID.class)), row.getString(14),
-                Instants.instant(row, 15), link,
-                new EntryId(row.getInt(20), row.getLong(21)));
+                Instants.instant(row, 15), link, new EntryId(row.getInt(20), row.getLong(21)));
     }
 }

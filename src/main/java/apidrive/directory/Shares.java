@@ -27,7 +27,7 @@ import apidrive.sql.Sql;
  * recipients cannot share further. Thread-safe.
  */
 public final class Shares {
-    /** Shares in a page of a list. */
+    /** The number of shares per page. */
     public static final int PAGE = 1_000;
 
     /** Locks the account, so that removing it from a group cannot miss the new share. */
@@ -118,13 +118,13 @@ public final class Shares {
                 caller.isAdministrator(), account, account, PAGE));
     }
 
-    /** Returns a page of the valid shares with the caller's account and groups, sorted by id. */
+    /** Returns a page of the valid shares granted to the caller's account and groups, sorted by id. */
     public List<Share> received(Caller caller, UUID after) {
         return database.inTransactionByIndex(connection -> Sql.rows(connection, RECEIVED, Share::of, after,
                 connection.createArrayOf("text", caller.accountAndGroups(connection).toArray()), PAGE));
     }
 
-    /** Deletes a share. Throws NOT_FOUND, also if the caller may not share in its space. */
+    /** Deletes a share. Throws NOT_FOUND if it does not exist, or if the caller may not share in its space. */
     public void delete(UUID id, Caller caller) {
         database.inTransactionByIndex(connection -> {
             Optional<Share> share = Sql.first(connection, BY_ID, Share::of, id);
@@ -144,8 +144,8 @@ public final class Shares {
     }
 
     /**
-     * Deletes an account's shares with addresses and with everybody, which the same person could use without signing
-     * in.
+     * Deletes the shares that an account granted to IP addresses or to everybody, because its owner could still use
+     * them without signing in.
      */
     public static void deleteAnonymous(Connection connection, UUID creator) throws SQLException {
         Sql.run(connection, DELETE_ANONYMOUS, creator);

@@ -19,12 +19,13 @@ import apidrive.sql.Sql;
 import apidrive.wire.Chunk;
 
 /**
- * The rows of {@code space}: creation, locks and quotas. A quota counts the bytes of all contents, so it includes
- * older versions and the trash, and copies count once. Static methods run in the caller's transaction. Thread-safe.
+ * The rows of {@code space}: creation, locks and quotas. A quota counts the bytes of all contents, including older
+ * versions and the trash; copies of a file count only once. Static methods run in the caller's transaction.
+ * Thread-safe.
  */
 public final class Spaces {
     private static final int LOCK_CLASS = 0x64697265;  // any number that no other advisory lock uses
-    /** The same round trip turns off plans that read whole tables, like {@link Database#inTransactionByIndex}. */
+    /** Also disables sequential scans in the same round trip, as {@link Database#inTransactionByIndex} does. */
     private static final String LOCK = """
             SELECT set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true),
                    pg_advisory_xact_lock(?, hashtext(?))""";
@@ -63,7 +64,7 @@ public final class Spaces {
             SELECT name FROM apidrive.space
              WHERE account = ANY (?::uuid || ARRAY(SELECT group_id FROM apidrive.membership WHERE member = ?))
              ORDER BY account <> ?, name""";
-    /** Counts each content once: as current (1) if it is, else as an older version (2), else as trash (3). */
+    /** Counts each content once, in the first category that applies: current (1), older version (2), trash (3). */
     private static final String USAGE = """
             WITH RECURSIVE chosen AS (
                 SELECT space, quota, is_group FROM apidrive.space LEFT JOIN apidrive.account USING (account)
@@ -178,8 +179,8 @@ public final class Spaces {
     }
 
     /**
-     * Counts added bytes, or freed ones if negative. The transaction holds the lock of the space. Call this last: it
-     * locks the space's row until the commit. Throws QUOTA_EXCEEDED.
+     * Adds {@code bytes}, negative if freed, to the space's usage. The transaction must hold the space's lock. Call
+     * this last: it locks the space's row until the commit. Throws QUOTA_EXCEEDED.
      */
     static void addUsed(Connection connection, String name, long bytes) throws SQLException {
         if (bytes == 0) {

@@ -17,7 +17,7 @@ import apidrive.sql.Sql;
 
 /**
  * The trash of each space: deleted files and folders, which can be restored for 30 days. They are entries of the
- * folder {@code trash/}, which has no path. So moving a folder to the trash changes only one row. Thread-safe.
+ * hidden folder {@code trash/}, so moving a folder to the trash changes only one row. Thread-safe.
  */
 public final class Trash {
     static final Duration RETENTION = Duration.ofDays(30);
@@ -126,8 +126,8 @@ public final class Trash {
     static void add(Change change, Change.Target target, Instant endsAt) throws SQLException {
         Connection connection = change.connection();
         long trash = Sql.first(connection, FOLDER, row -> row.getLong(1), target.space()).orElseThrow();
-        EntryRows.move(connection, target.space(), target.entry(), trash, target.entry()
-                + (target.path().isFolder() ? "/" : ""));
+        EntryRows.move(connection, target.space(), target.entry(), trash,
+                target.entry() + (target.path().isFolder() ? "/" : ""));
         Sql.run(connection, INSERT, target.space(), target.entry(), target.path().toString(), change.now(), endsAt);
     }
 

@@ -13,8 +13,8 @@ import apidrive.sql.Database;
 import apidrive.sql.Sql;
 
 /**
- * Deletes what has been in the trash for 30 days, and folders that a client deleted with everything in them. One step
- * deletes at most 1,000 files. Once an hour it also deletes old rows from the log of changes.
+ * Purges entries that have been in the trash for 30 days, and folders that a client deleted recursively. One step
+ * deletes at most 1,000 files. Once an hour it also deletes old rows from the change log.
  */
 public final class TrashCleanupJob implements Job {
     private static final int BATCH = 1_000;
@@ -70,7 +70,7 @@ public final class TrashCleanupJob implements Job {
     private boolean deleteBatch(Connection connection, Instant now) throws SQLException {
         Optional<Due> due = Sql.first(connection, DUE,
                 row -> new Due(row.getInt(1), row.getString(2), row.getLong(3)), now);
-        // waiting could deadlock with a restore
+        // Waiting for the lock could deadlock with a restore.
         if (due.isPresent() && Spaces.tryLock(connection, due.get().name())) {
             long freed = deleteBatch(connection, due.get().space(), due.get().entry(), now.plus(restoreWindow));
             Spaces.addUsed(connection, due.get().name(), -freed);
@@ -78,9 +78,7 @@ public final class TrashCleanupJob implements Job {
         return due.isPresent();
     }
 
-    /**
-     * Deletes files in the first folder that has no subfolders, and the folder once it is empty; returns the bytes.
-     */
+    /** Deletes files in the first leaf folder, and the folder itself once it is empty; returns the bytes freed. */
     private static long deleteBatch(Connection connection, int space, long top, Instant releaseAt)
             throws SQLException {
         long entry = top;

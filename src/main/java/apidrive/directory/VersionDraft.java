@@ -10,7 +10,7 @@ import apidrive.manifest.StoredObject;
 /**
  * A version that is to be written.
  *
- * @param content   the pin that all chunks of the object have already
+ * @param content   the pin under which all chunks of the object are already stored
  * @param object    the root of the stored bytes, and the size and hashes of the plain bytes
  * @param encrypted empty in a public space
  */

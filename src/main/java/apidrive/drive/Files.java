@@ -104,8 +104,7 @@ public final class Files {
 
     /** Stores the bytes of a new file in {@code folder}; {@code commit} then runs the transaction that adds it. */
     public WrittenVersion storeAndCommit(FilePath folder, Caller caller, Upload upload,
-            Function<VersionDraft, WrittenVersion> commit)
-            throws IOException {
+            Function<VersionDraft, WrittenVersion> commit) throws IOException {
         FilePath anyNewFile = folder.resolve(UUID.randomUUID().toString());
         long room = requireRoom(anyNewFile, caller, Precondition.NONE, upload.length());
         return store(folder.space(), room, upload, commit);
@@ -116,8 +115,7 @@ public final class Files {
      * {@link #put(FilePath, Caller, Precondition, Upload)}.
      */
     public WrittenVersion put(Function<StoredObject, FilePath> path, Caller caller, Precondition condition,
-            Upload upload)
-            throws IOException {
+            Upload upload) throws IOException {
         return writer.write(upload.bytes(), upload.condition(), upload.label(), upload.writeConcern(),
                 upload.admission(),
                 committer(Optional::empty, upload,
@@ -130,8 +128,7 @@ public final class Files {
      * {@link ObjectWriter#plain} throw, and OBJECT_NOT_FOUND if some of the bytes are missing.
      */
     public WrittenVersion putFromObject(FilePath path, Caller caller, Precondition condition, Source source,
-            Upload upload)
-            throws IOException {
+            Upload upload) throws IOException {
         OpenObject stored = reader.open(source.root());
         long size = stored.object().size();
         requireRoom(path, caller, condition, size);
@@ -175,7 +172,7 @@ public final class Files {
         }
     }
 
-    /** Checks rights and quota before the bytes are read; returns the bytes that the quota has room for. */
+    /** Checks rights and quota before the bytes are read; returns the remaining quota in bytes. */
     private long requireRoom(FilePath path, Caller caller, Precondition condition, long length) {
         long room = directory.requirePut(path, caller, condition);
         writer.requireAllowed(length, StorePreconditions.NONE);
@@ -198,8 +195,7 @@ public final class Files {
         MessageDigest md5 = md5();
         return writer.writeEncrypted(new DigestInputStream(bytes, md5), encoding, upload.condition(), upload.label(),
                 settings.copies().map(upload.writeConcern()::withDefault).orElse(upload.writeConcern()),
-                upload.admission(),
-                committer(() -> Optional.of(privateContent(encoding, md5)), upload, commit));
+                upload.admission(), committer(() -> Optional.of(privateContent(encoding, md5)), upload, commit));
     }
 
     private static PrivateContent privateContent(ContentEncoding encoding, MessageDigest md5) {

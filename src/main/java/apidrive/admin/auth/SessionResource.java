@@ -24,7 +24,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 
-/** Signs a browser in with a token or link of this node, which works while the directory is down. */
+/** Signs a browser in with a token or link issued by this node. This works even while the directory is down. */
 @Path("/api/admin/session")
 @Produces(Format.JSON_TYPE)
 public final class SessionResource {

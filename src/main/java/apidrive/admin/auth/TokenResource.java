@@ -26,7 +26,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 
-/** The tokens of this node, which have no account, and links that open its admin page once. */
+/** Manages this node's own tokens, which belong to no account, and single-use links to its admin page. */
 @Path("/api/admin")
 @Produces(Format.JSON_TYPE)
 @AdminOnly
@@ -58,8 +58,8 @@ public final class TokenResource {
     }
 
     /**
-     * Creates a token for an administrator, or with {@code Kind} for a writer. Only this answer contains it. A
-     * writer's token may be the {@code Token} that another node created.
+     * Creates an administrator token, or a writer token if {@code Kind} is "writer". The secret appears only in this
+     * response. To reuse a token from another node as a writer token, send it as {@code Token}.
      */
     @POST
     @Path("tokens")

@@ -56,13 +56,13 @@ public final class Accounts {
     public record Draft(String name, Optional<String> displayName, boolean isGroup, boolean isAdministrator,
             Optional<String> email) {
 
-        /** An account that is not an administrator's. */
+        /** An ordinary account, without administrator rights. */
         public static Draft person(String name, Optional<String> displayName, Optional<String> email) {
             return new Draft(name, displayName, false, false, email);
         }
     }
 
-    /** Changes of an account; empty values stay as they are. */
+    /** Changes to an account; an empty value leaves its field unchanged. */
     public record Update(Optional<String> displayName, Optional<Boolean> isAdministrator,
             Optional<Boolean> isDisabled) {
     }
@@ -154,7 +154,7 @@ public final class Accounts {
     }
 
     /**
-     * Sets or removes the e-mail address, and ends a reset link that the old address may have got. Throws NOT_FOUND,
+     * Sets or removes the e-mail address, and revokes any reset link sent to the old address. Throws NOT_FOUND,
      * MALFORMED and NAME_TAKEN.
      */
     public void setEmail(String name, Optional<String> email, Audit.Actor actor) {

@@ -39,7 +39,7 @@ public record Application(UUID id, String owner, String name, Optional<String> h
         return redirectUris.stream().map(Application::withoutPort).anyMatch(withoutPort(uri)::equals);
     }
 
-    /** The redirect URI of requests that name none (RFC 6749 §3.1.2.3). */
+    /** The redirect URI to use if a request omits it (RFC 6749 §3.1.2.3). */
     public Optional<String> defaultRedirectUri() {
         return redirectUris.size() == 1 ? Optional.of(redirectUris.get(0)) : Optional.empty();
     }
@@ -53,7 +53,7 @@ public record Application(UUID id, String owner, String name, Optional<String> h
         return LOOPBACK.matcher(uri).replaceFirst("$1");
     }
 
-    /** Allows the three kinds of RFC 8252 §7, and so no {@code javascript:} or {@code data:}. */
+    /** Allows the three kinds of URI in RFC 8252 §7, which rules out {@code javascript:} and {@code data:}. */
     private static boolean isSafe(String text) {
         try {
             URI uri = new URI(text);

@@ -12,7 +12,7 @@ import apidrive.access.Audit;
 import apidrive.sql.Database;
 import apidrive.sql.Sql;
 
-/** The registered OAuth 2.0 clients. Those of a disabled account are not found. Thread-safe. */
+/** The registered OAuth 2.0 clients. Lookups ignore clients whose owner is disabled. Thread-safe. */
 public final class Applications {
     private static final int MAX_PER_ACCOUNT = 20;
 

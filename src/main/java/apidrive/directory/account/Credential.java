@@ -10,14 +10,14 @@ import java.util.UUID;
  * A credential without its secret.
  *
  * @param identity the client that it authenticates
- * @param usedAt   last use, to the minute; empty before the first
+ * @param usedAt   last use, to the minute; empty if never used
  * @param endsAt   empty if it works until it is revoked
  */
 public record Credential(UUID id, Kind kind, String name, Identity identity, Instant createdAt,
         Optional<Instant> usedAt, Optional<Instant> endsAt) {
     /** The kinds of random secrets. */
     public enum Kind {
-        /** Has all rights of its account, those of an administrator included. */
+        /** Has all rights of its account, including any administrator rights. */
         TOKEN,
         /** For programs that ask for a name and a password. Never allows administration. */
         APP_PASSWORD,

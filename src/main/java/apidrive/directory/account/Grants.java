@@ -17,14 +17,14 @@ import apidrive.sql.Sql;
 import apidrive.wire.Document;
 
 /**
- * The access that people give applications. A grant is a credential whose secret works once: first the authorization
- * code, then each refresh token. A wrong secret may be a stolen one, so it ends the grant (RFC 6749 §4.1.2, RFC 9700
- * §4.14.2). Access tokens are JWTs that name their grant. Thread-safe.
+ * The access that people give applications. A grant is a credential with a single-use secret: first the authorization
+ * code, then each refresh token. A wrong secret may be a replay of a stolen one, so it revokes the grant (RFC 6749
+ * §4.1.2, RFC 9700 §4.14.2). Access tokens are JWTs that name their grant. Thread-safe.
  */
 public final class Grants {
     private static final Duration CODE_LIFETIME = Duration.ofMinutes(1);
     private static final Duration REFRESH_LIFETIME = Duration.ofDays(30);
-    private static final int MAX_PER_APPLICATION = 10;  // of one account: one for each device
+    private static final int MAX_PER_APPLICATION = 10;  // grants per account; each device needs one
 
     private static final String INSERT = """
             INSERT INTO apidrive.credential (id, account, kind, name, hash, administers, ends_at, application, scope)
@@ -60,7 +60,7 @@ public final class Grants {
     /** The values that an application must repeat with its code. Without PKCE the challenge is empty. */
     public record Binding(String redirectUri, String challenge) {
 
-        /** One comparison checks all three values, and a code cannot pass for a refresh token. */
+        /** Hashes all three values together: one comparison checks them, and a code cannot act as a refresh token. */
         private String hash(TokenText code) {
             return Secret.hash(code.secret() + " " + challenge + " " + redirectUri);
         }
@@ -75,7 +75,7 @@ public final class Grants {
         this.signer = signer;
     }
 
-    /** Records the consent of a person with a session; returns the authorization code. */
+    /** Records the consent of a signed-in person; returns the authorization code. */
     public TokenText create(Identity person, Application application, String scope, Binding binding,
             Audit.Actor actor) {
         TokenText code = TokenText.random();

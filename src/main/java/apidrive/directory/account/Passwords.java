@@ -106,7 +106,7 @@ public final class Passwords {
 
     /**
      * Changes the password for clients of Cloudstrype, which do not send the old password. Throws FORBIDDEN unless the
-     * client got its key with the old password in the last five minutes.
+     * client signed in with the old password, for a {@link Sessions.Kind#KEY} session, in the last five minutes.
      */
     public void changeAfterSignIn(Identity identity, String password, String client) {
         requireLength(password);
@@ -130,7 +130,7 @@ public final class Passwords {
         });
     }
 
-    /** Creates a link that sets the password of an account, and ends its earlier link. Throws NOT_FOUND. */
+    /** Creates a link that sets the password of an account, and revokes any earlier link. Throws NOT_FOUND. */
     public Link createLink(String name, Audit.Actor actor) {
         return database.inTransaction(connection -> {
             Account account = Accounts.lock(connection, name);
@@ -165,8 +165,8 @@ public final class Passwords {
             if (account.isDisabled() || !Credentials.consume(connection, link)) {
                 throw linkEnded();
             }
-            // Deleting the password ends its sessions, and waits for tokens that they are creating.
-            // The next statement deletes those too.
+            // Deleting the password ends its sessions, and blocks until any tokens that they are creating are
+            // committed. The second statement then deletes those tokens too.
             Sql.run(connection, DELETE_OLD, account.id(), link.id());
             Sql.run(connection, DELETE_ALL, account.id());
             Audit.recordSuccess(connection, new Audit.Actor(account.name(), device.client()), "set-password",
@@ -184,7 +184,7 @@ public final class Passwords {
             Optional<Stored> stored = database.autocommit(connection -> Sql.first(connection, SELECT, row ->
                     new Stored(row.getObject(1, UUID.class), row.getObject(2, UUID.class), row.getString(3)), name));
             if (stored.isEmpty()) {
-                hash(password);  // so that the time of the answer does not show whether the account exists
+                hash(password);  // so that the response time does not reveal whether the account exists
             }
             Optional<Stored> matching = stored.filter(one -> Argon2Hash.matches(one.hash(), normalize(password)));
             if (matching.isEmpty()) {

@@ -7,7 +7,7 @@ import apidrive.access.LoginThrottle;
 import apidrive.job.Job;
 import apidrive.sql.Database;
 
-/** Deletes the rows of credentials, sessions and lock-outs that have ended. */
+/** Deletes expired credentials, sessions and lock-outs. */
 public final class SessionExpiry implements Job {
     private static final Duration INTERVAL = Duration.ofMinutes(10);
 

@@ -1,5 +1,5 @@
 /**
- * Accounts and groups, and how clients prove which account they are.
+ * Accounts, groups and authentication.
  *
  * <p>People sign in with a password ({@link apidrive.directory.account.Passwords}) and get a session: a cookie in a
  * browser, or short-lived JWTs with a refresh token in a program. Programs can also send a token, an app password or
@@ -8,7 +8,7 @@
  *
  * <p>Passwords are hashed with Argon2id. All other secrets are 256 random bits, which cannot be guessed, so SHA-256 is
  * enough for them. A session refers to the credential that opened it, so deleting a password or token ends its
- * sessions in the same transaction. A JWT names its session, which is looked up for each request. JWTs that are valid
- * by themselves were rejected, because they would outlast a sign-out.
+ * sessions in the same transaction. A JWT names its session, which is looked up for each request. Stateless JWTs were
+ * rejected, because they would outlast a sign-out.
  */
 package apidrive.directory.account;

@@ -21,22 +21,21 @@ import org.postgresql.copy.CopyManager;
  * table in the text format of COPY. The identity is needed to release the pins of the files.
  */
 public final class Dump {
-    private static final List<String> TABLES = List.of("account", "membership", "application",
-            "credential", "space", "entry",
-            "content", "version", "right", "share", "trash", "change", "object_pin", "dtfc_tombstone", "dtfc_name",
-            "pending_release", "tag", "entry_tag", "hifadhi_instance");
+    private static final List<String> TABLES = List.of("account", "membership", "application", "credential", "space",
+            "entry", "content", "version", "right", "share", "trash", "change", "object_pin", "dtfc_tombstone",
+            "dtfc_name", "pending_release", "tag", "entry_tag", "hifadhi_instance");
     private static final String NODE = "node";
     private static final String VERSION = "flyway";
     private static final String COPY_NODE = "COPY (SELECT id, key, epoch, sequence FROM apidrive.node) TO STDOUT";
     private static final String COPY_VERSION =
             "COPY (SELECT max(version) FROM apidrive.flyway_schema_history WHERE success) TO STDOUT";
-    /** The dump has the state of all tables at one moment. */
+    /** All tables are dumped from one snapshot. */
     private static final String SNAPSHOT = "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY";
-    /** A large table takes longer than other statements may. */
+    /** Copying a large table can exceed the usual statement timeout. */
     private static final String NO_LIMIT = "SET LOCAL statement_timeout = 0";
     /**
-     * The numbers are higher than any that the lost node sends, so that other nodes prefer the announcements of the
-     * new one.
+     * Raises the epoch and sequence above any that the lost node may have sent, so that peers prefer the new node's
+     * announcements.
      */
     private static final String SET_NODE = """
             UPDATE apidrive.node SET id = ?::uuid, key = ?::bytea,
@@ -50,7 +49,7 @@ public final class Dump {
     private Dump() {
     }
 
-    /** Writes the tables as they are at one moment. The connection is in a transaction that has done nothing yet. */
+    /** Writes a snapshot of the tables. The connection must be at the start of a transaction. */
     static void write(Connection connection, OutputStream out) throws SQLException, IOException {
         Sql.run(connection, SNAPSHOT);
         Sql.run(connection, NO_LIMIT);
@@ -73,8 +72,8 @@ public final class Dump {
 
     /**
      * Replaces the tables with those of a dump, and gives this node the identity of the node that wrote the dump. The
-     * connection has the role of the owner, and is in a transaction. Throws IllegalStateException if the dump has
-     * another schema version.
+     * connection must use the owner role and be in a transaction. Throws IllegalStateException if the dump has a
+     * different schema version.
      */
     public static void read(Connection connection, InputStream in) throws SQLException, IOException {
         Sql.run(connection, NO_LIMIT);

@@ -36,7 +36,7 @@ public final class DumpJob implements Job {
     private static final Duration LIFETIME = Duration.ofDays(7);
     private static final Duration RETRY_WHEN_ALONE = Duration.ofSeconds(5);  // a node that has just started joins soon
     private static final int MAX_DUMPS = 3;
-    // pause per duration of a dump: huge directories are dumped less often
+    // The job pauses for at least this multiple of a dump's duration, so huge directories are dumped less often.
     private static final int PAUSE_FACTOR = 20;
 
     private final Database database;
@@ -105,7 +105,7 @@ public final class DumpJob implements Job {
         return pause.compareTo(INTERVAL) > 0 ? pause : INTERVAL;
     }
 
-    /** Writes the file from its beginning, also when the transaction is tried again. */
+    /** Writes the file from scratch, so the transaction is safe to retry. */
     private Void write(Connection connection, Path file) throws SQLException {
         try {
             EncryptedFile.write(file, networkKey, out -> Dump.write(connection, out));

@@ -122,7 +122,7 @@ public final class DumpList implements PeerRoute {
         return MAX_BYTES;
     }
 
-    /** Remembers the dump in the body, if there is one, and returns all. */
+    /** Records the dump in the body, if there is one, and returns all known dumps. */
     @Override
     public List<ByteBuffer> handle(NodeId sender, byte[] body) {
         Document request = Format.BSON.readDocument(body);

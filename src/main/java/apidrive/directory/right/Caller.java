@@ -13,13 +13,13 @@ import apidrive.directory.FilePath;
 import apidrive.sql.Sql;
 
 /**
- * The client that sent a request: what its rights depend on, and how the log of changes names it.
+ * The client that sent a request: the subjects that determine its rights, and its name in the change log.
  *
  * @param name            name of the account, token, link or protocol; {@link Subjects#EVERYBODY} for other clients
  * @param client          the client's address; for IPv6 its /64 network
  * @param isAdministrator whether the caller may do everything
- * @param secret          {@link Subjects#secret} of the secret that proves which public files are the caller's
- * @param otherSubjects   the subjects whose rights the caller has besides those of its account, groups and secret
+ * @param secret          the {@link Subjects#secret} subject, which proves which public files the caller uploaded
+ * @param otherSubjects   the caller's subjects besides its account, groups and secret
  */
 public record Caller(String name, String client, boolean isAdministrator, Optional<UUID> account,
         Optional<String> secret, List<String> otherSubjects) {
@@ -57,7 +57,7 @@ public record Caller(String name, String client, boolean isAdministrator, Option
 
     /**
      * Returns the subject that gets all rights to a new entry, or null. In a private space an uploader gets none, so
-     * all access ends with the share.
+     * the uploader loses all access when the share ends.
      */
     public String uploader(FilePath path) {
         return path.isPublic() ? uploaders().stream().findFirst().orElse(null) : null;

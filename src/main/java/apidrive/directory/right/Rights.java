@@ -18,7 +18,7 @@ public record Rights(Set<Right> granted) {
     public static final Rights NONE = new Rights(Set.of());
     public static final Rights ALL = new Rights(Set.of(Right.values()));
 
-    /** Adds the right to see, if there is a right to read, change or delete. */
+    /** Adds SEE, if READ, CHANGE or DELETE is granted. */
     public Rights {
         Set<Right> all = EnumSet.noneOf(Right.class);
         all.addAll(granted);
@@ -28,7 +28,7 @@ public record Rights(Set<Right> granted) {
         granted = Collections.unmodifiableSet(all);
     }
 
-    /** Reads the five columns from {@code first} on. Null, from an outer join, means false. */
+    /** Reads five columns, starting at {@code first}. Null, from an outer join, means false. */
     public static Rights of(ResultSet row, int first) throws SQLException {
         Set<Right> granted = EnumSet.noneOf(Right.class);
         for (Right right : Right.values()) {
@@ -52,8 +52,8 @@ public record Rights(Set<Right> granted) {
     public void require(FilePath path, Right... needed) {
         for (Right right : needed) {
             if (!has(right)) {
-                boolean isOfUploader = path.isPublic() && (right == Right.CHANGE || right == Right.DELETE);
-                throw FORBIDDEN.because("you do not have the right '" + right.text() + "' here" + (isOfUploader
+                boolean isUploaderRight = path.isPublic() && (right == Right.CHANGE || right == Right.DELETE);
+                throw FORBIDDEN.because("you do not have the right '" + right.text() + "' here" + (isUploaderRight
                         ? "; only administrators and the uploader have it. The uploader signs in, or sends the header "
                                 + "Apidrive-Secret" : ""));
             }
