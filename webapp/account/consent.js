@@ -28,7 +28,7 @@ export async function consentForm(session, query) {
   }
   const { protocol, host } = new URL(request.redirect_uri);
   const place = ['http:', 'https:'].includes(protocol) ? host : protocol.slice(0, -1);
-  // Names the address that the page shows, because the app can change its default while the page is open.
+  // Sends the displayed redirect URI explicitly, because the app can change its default while the page is open.
   const others = new URLSearchParams([...new URLSearchParams(query)].filter(([name]) => name !== 'redirect_uri'));
   const decision = `../oauth2/authorize/?redirect_uri=${encodeURIComponent(request.redirect_uri)}&${others}`;
   const answer = async (allow) => location.replace((await send('POST', decision, { allow })).location);

@@ -14,7 +14,7 @@ import { shared } from './views/shared.js';
 import { storage } from './views/storage.js';
 
 const VIEWS = new Map(Object.entries({ storage, shared, received, apps, security }));
-const BACK = /^#back\/(view\/[0-9a-f-]*)?$/i; // the only pages to which a sign-in leads back
+const BACK = /^#back\/(view\/[0-9a-f-]*)?$/i; // the only allowed redirect targets after a sign-in
 const byId = (id) => document.getElementById(id);
 
 const show = router(async () => {
@@ -52,7 +52,7 @@ function showSide(session, current) {
   for (const link of byId('tabs').children) {
     link.ariaCurrent = link.hash === `#${current}` ? 'page' : null;
   }
-  // on a phone they are one row
+  // on a phone the tabs are one scrolling row
   byId('tabs').querySelector('[aria-current]').scrollIntoView({ block: 'nearest', inline: 'center' });
 }
 

@@ -111,7 +111,7 @@ async function show() {
   for (const link of byId('tabs').querySelectorAll('a')) {
     if (link.hash === `#${name}`) {
       link.setAttribute('aria-current', 'page');
-      link.scrollIntoView({ block: 'nearest', inline: 'center' }); // on a phone they are one row
+      link.scrollIntoView({ block: 'nearest', inline: 'center' }); // on a phone the tabs are one scrolling row
     } else {
       link.removeAttribute('aria-current');
     }

@@ -18,7 +18,7 @@ import { uploader } from './uploader.js';
 
 const PICTURE = /^image\/(jpeg|png|gif|webp|avif)$/;
 const MAX_PICTURE_BYTES = 8_000_000; // bytes: the grid loads whole files, so larger pictures are rows
-const REFRESH_DELAY = 300; // ms: uploads that end together cause one new listing
+const REFRESH_DELAY = 300; // ms: uploads that finish together trigger only one refresh
 let album = []; // the links to the pictures of the last folder
 
 /** The elements that show the source, or the file or folder at `place` in it: a percent-encoded path. */
@@ -140,7 +140,7 @@ function neighbours(index) {
     link(-1, 'Previous picture', 'left'), `${index + 1} of ${album.length}`, link(1, 'Next picture', 'right'));
 }
 
-/** The title, after links to the folders above it. */
+/** The title, preceded by breadcrumbs. */
 function crumbs(source, path) {
   const below = path === '' ? [] : path.replace(/\/$/, '').split('/');
   const names = [source.name, ...below];

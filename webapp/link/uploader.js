@@ -1,5 +1,4 @@
-// Adds the files that are chosen or dropped to the folder that the page shows. Uploads continue while it shows another
-// one.
+// Uploads chosen or dropped files to the current folder. Uploads continue if the user opens another folder.
 
 import { el } from '../page/dom.js';
 import { onDrop } from '../page/drop.js';

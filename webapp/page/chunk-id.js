@@ -1,7 +1,7 @@
 // Ids of chunks: GUIDs made of the first 16 bytes of the SHA-256, with version 8 and the variant set (RFC 9562, 5.8).
 
 export const ID_BYTES = 16;
-export const MAX_CHUNK_BYTES = 65_536; // in a chunk
+export const MAX_CHUNK_BYTES = 65_536;
 const GUID = /^\{?([0-9a-f]{8})-?([0-9a-f]{4})-?([0-9a-f]{4})-?([0-9a-f]{4})-?([0-9a-f]{12})\}?$/i;
 const DOT_NET_ORDER = [3, 2, 1, 0, 5, 4, 7, 6, 8, 9, 10, 11, 12, 13, 14, 15];
 

@@ -6,23 +6,23 @@ const clock = new Intl.DateTimeFormat('en-GB', { hour: '2-digit', minute: '2-dig
 const day = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short' });
 const dayAndYear = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short', year: 'numeric' });
 
-/** 1530000 as "1.5 MB". */
+/** Formats 1530000 as "1.5 MB". */
 export function bytes(count) {
   const unit = unitOf(count);
   return `${number(count, unit)} ${UNITS[unit]}`;
 }
 
-/** 1530000 of 96000000 as "1.5 of 96 MB". */
+/** Formats 1530000 of 96000000 as "1.5 of 96 MB". */
 export function portion(done, all) {
   return `${number(done, unitOf(all))} of ${bytes(all)}`;
 }
 
-/** 12345 as "12,345". */
+/** Formats 12345 as "12,345". */
 export function count(value) {
   return value.toLocaleString('en-GB');
 }
 
-/** Seconds as "8 s", "3 min" or "2 h 5 min". */
+/** Formats seconds as "8 s", "3 min" or "2 h 5 min". */
 export function time(seconds) {
   if (seconds <= MINUTE) {
     return `${Math.ceil(seconds)} s`;
@@ -31,7 +31,7 @@ export function time(seconds) {
   return minutes < 60 ? `${minutes} min` : `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
 }
 
-/** A time in ms as "10:42", "yesterday", "14 Dec" or "9 Oct 2025". */
+/** Formats a time in ms as "10:42", "yesterday", "14 Dec" or "9 Oct 2025". */
 export function date(at) {
   const then = new Date(at);
   const today = new Date();
@@ -45,22 +45,22 @@ export function date(at) {
   return (then.getFullYear() === today.getFullYear() ? day : dayAndYear).format(then);
 }
 
-/** An end time as "until 12 Jan" or "ended yesterday"; null if there is none. */
+/** Formats an end time as "until 12 Jan" or "ended yesterday"; null if there is none. */
 export function until(at) {
   return at ? `${new Date(at) > Date.now() ? 'until' : 'ended'} ${date(at)}` : null;
 }
 
-/** 3 and "file" as "3 files". */
+/** Formats 3 and "file" as "3 files". */
 export function plural(value, noun) {
   return `${count(value)} ${noun}${value === 1 ? '' : 's'}`;
 }
 
-/** A message of the server with a capital letter and a full stop. */
+/** Capitalizes a server message and ends it with a full stop. */
 export function sentence(text) {
   return text.charAt(0).toUpperCase() + text.slice(1) + (/[.?!]$/.test(text) ? '' : '.');
 }
 
-/** "P30D" as "30 days"; other durations as they are. */
+/** Formats "P30D" as "30 days"; leaves other durations unchanged. */
 export function lifetime(iso) {
   const days = /^P(\d+)D$/.exec(iso);
   return days ? `${days[1]} ${days[1] === '1' ? 'day' : 'days'}` : iso.replace('PT', '').toLowerCase();

@@ -59,7 +59,7 @@ export function iconButton(name, label, subject, click) {
 
 export const submit = (label, kind = 'primary') => el('button', { type: 'submit', class: `button ${kind}` }, label);
 
-/** A text in a field that cannot be changed, and a button that copies it. */
+/** A read-only text field with a copy button. */
 export function copyField(label, value, kind = '') {
   return el('div', { class: 'line' }, field(label, { readonly: true, value, focus: ({ target }) => target.select() }),
     button('Copy', ({ currentTarget }) => copyWithFeedback(currentTarget, value), kind, label));

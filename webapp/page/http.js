@@ -1,7 +1,7 @@
 // Requests to the API. The session's cookie identifies the caller, and its CSRF token proves that the request comes
 // from this page.
 
-// a request with any token gets no Basic challenge, so the browser opens no dialog of its own
+// A placeholder token: any token suppresses the Basic challenge, and with it the browser's password dialog.
 const SIGNED_OUT = 'none';
 let csrf = SIGNED_OUT;
 

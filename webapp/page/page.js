@@ -80,7 +80,7 @@ addEventListener('focus', showAccess); // another tab may have signed in or out
 if (await mayRead) {
   send('GET', drive('slots')).then((slots) => {
     document.getElementById('lifetime').textContent = lifetime(slots.Lifetime);
-  }).catch(() => {}); // the sentence is true without the number
+  }).catch(() => {}); // the page's text also makes sense without the lifetime
 }
 showEarlier();
 cleanUpUploads();

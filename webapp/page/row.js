@@ -5,7 +5,7 @@ import { fileTile, icon as iconOf } from './icons.js';
 import { Rate } from './rate.js';
 import { bytes, portion, time } from './format.js';
 
-const SPOKEN_STEP = 25; // per cent: a screen reader announces steps, not each figure
+const SPOKEN_STEP = 25; // percent between screen reader announcements
 
 export class Row {
   #rate = new Rate();
@@ -32,7 +32,7 @@ export class Row {
     this.#find('small .wide').textContent = more;
   }
 
-  /** Shows a transfer that starts now. It has pause, resume and cancel, which the buttons call. */
+  /** Shows a transfer that starts now. The buttons call its pause, resume and cancel methods. */
   run(transfer) {
     const cancel = { label: 'Cancel', icon: 'remove', act: () => {
       transfer.cancel();

@@ -2,7 +2,7 @@
 
 import { Failure } from './batch.js';
 
-const FOLDER = 'apidrive'; // in the browser's private file system of this site
+const FOLDER = 'apidrive'; // in the origin private file system
 export const MAX_IN_MEMORY = 2 * 1024 ** 3; // bytes; applies if the browser gives the page no disk storage
 
 /** Opens the best sink that this browser supports. `handle` is a file that the user chose, or null. */

@@ -28,7 +28,7 @@ export const apps = {
       grants.length > 0 && el('section', { class: 'part' },
         el('div', { class: 'head' },
           el('div', {}, el('h2', {}, 'Connected apps'), el('p', {}, 'You allowed these apps to use your account.'))),
-        // each use postpones the end
+        // shows no expiry, because each use extends it
         el('ul', { class: 'rows' }, grants.map((one) => credentialRow({ ...one, EndsAt: null }, reload)))),
       ...KINDS.map((kind) => el('section', { class: 'part' },
         el('div', { class: 'head' }, el('div', {}, el('h2', {}, kind.title), el('p', {}, kind.use)),

@@ -16,7 +16,7 @@ import { silentCard } from './network/unreachable-owners.js';
 
 const POLL_MS = 2_000; // ms
 const SLOW_POLL_MS = 10_000;
-const ROWS = 20; // of the heal queue
+const ROWS = 20; // per page of the heal queue
 const LIVE = 'Live';
 const time = new Intl.DateTimeFormat(undefined, { timeStyle: 'medium' });
 

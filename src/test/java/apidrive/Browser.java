@@ -141,7 +141,7 @@ public class Browser implements AutoCloseable {
         List<String> urls = driver.manage().logs().get(LogType.PERFORMANCE).getAll().stream().map(LogEntry::getMessage)
                 .filter(message -> message.contains("\"Network.requestWillBeSent\""))
                 .map(message -> message.replaceAll("(?s).*\"request\":\\{.*?\"url\":\"(.*?)\".*", "$1"))
-                // the browser's first page
+                // ignores the browser's own start page
                 .filter(url -> !url.startsWith("chrome:") && !url.startsWith("data:")).toList();
         assertThat(urls).isNotEmpty()
                 .allMatch(url -> url.startsWith(origin + "/") || url.startsWith("blob:" + origin + "/"));

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The chunks of deleted files and objects are deleted on all nodes, and chunks that something else needs stay. */
+/** The chunks of deleted files and objects are deleted on all nodes, unless they are still in use. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DeletionIT {
     private static final Duration SOON = Duration.ofSeconds(20);
@@ -70,7 +70,7 @@ class DeletionIT {
     }
 
     @Test
-    void chunks_that_another_file_or_a_client_needs_stay() {
+    void keeps_chunks_that_another_file_or_client_needs() {
         byte[] one = Web.random(200_000);
         byte[] other = Arrays.copyOf(one, 65_536 + 10);
         byte[] leaf = Arrays.copyOf(one, 65_536);
@@ -194,7 +194,7 @@ class DeletionIT {
         return new AdminCaller(network.node(node)).signedIn();
     }
 
-    /** Waits until every node has {@code more} chunks more than at the start of the test. */
+    /** Waits until the chunk count of every node exceeds its count at the start of the test by {@code more}. */
     private void awaitChunks(int more) {
         Awaitility.await().atMost(SOON).pollInterval(Duration.ofMillis(100)).untilAsserted(() -> {
             for (int node = 0; node < NODES; node++) {

@@ -100,7 +100,7 @@ class DirectoryRestoreIT {
                 dump(restored, survivor, 2);
             }
 
-            // The lost server's dump is the latest by the clock, as it is if that server runs again for a moment.
+            // Gives the lost server's dump the newest timestamp, as if that server had briefly come back.
             survivor.database().execute("""
                     UPDATE apidrive.directory_dump SET stored_at = now() + interval '1 hour'
                      WHERE stored_at = (SELECT min(stored_at) FROM apidrive.directory_dump)""");

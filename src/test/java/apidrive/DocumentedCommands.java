@@ -12,13 +12,13 @@ import java.util.stream.Stream;
 
 /** Runs the shell commands of the documentation as a reader would. */
 public final class DocumentedCommands {
-    /** The first page, which is outside the folder of the others. */
+    /** The only page outside the documentation folder. */
     static final String README = "README.md";
     private static final Path PAGES = Path.of("src/site/markdown");
 
     /**
-     * Put before commands whose requests must all succeed. Event streams never end, so curl stops reading them after 3
-     * s.
+     * A shell prelude for commands whose requests must all succeed. Event streams never end, so curl stops reading
+     * them after three seconds.
      */
     public static final String STRICT_CURL = """
             curl() {
@@ -49,7 +49,7 @@ public final class DocumentedCommands {
         return Files.readString(path(name));
     }
 
-    /** Returns the blocks of shell commands of a page, each with the end of its last line. */
+    /** Returns the shell blocks of a page, each with its trailing newline. */
     public static List<String> blocks(String page) throws IOException {
         return Arrays.stream(page(page).split("```sh\n")).skip(1).map(block -> block.split("```")[0]).toList();
     }

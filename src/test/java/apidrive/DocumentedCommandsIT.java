@@ -23,12 +23,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the documented commands that no test of their subject runs. */
+/** Runs the documented commands that no feature test covers. */
 @Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DocumentedCommandsIT {
     /**
-     * How many blocks of shell commands each page has. Tests run all of them: this class, the tests of their subject,
-     * or, for commands that start nodes, the tests of {@code launch} and the scripts {@code ops/*}{@code /try}.
+     * The number of shell blocks on each page. Every block is run by this class or by a feature test, except that
+     * blocks that start nodes are run by the {@code launch} tests and the scripts {@code ops/*}{@code /try}.
      */
     private static final Map<String, Integer> TESTED = Map.ofEntries(
             entry("cloudstrype-accounts.md", 3),
@@ -43,7 +43,7 @@ class DocumentedCommandsIT {
     private Path folder;
 
     @Test
-    void the_first_file_of_the_readme_comes_back_by_curl_and_by_the_client() throws Exception {
+    void the_readme_example_round_trips_with_curl_and_the_client() throws Exception {
         try (TestNode node = TestNode.start()) {
             String lines = DocumentedCommands.blocks(DocumentedCommands.README).get(1)
                     .replace("http://localhost:8080", node.uri("").toString())
@@ -88,7 +88,7 @@ class DocumentedCommandsIT {
     }
 
     @Test
-    void the_commands_for_accounts_of_cloudstrype_work() throws Exception {
+    void the_commands_for_cloudstrype_accounts_work() throws Exception {
         try (TestNode node = TestNode.start(Map.of("registration", "true"))) {
             String out = DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL, "url=" + node.uri(""),
                     String.join("\n", DocumentedCommands.blocks("cloudstrype-accounts.md")));

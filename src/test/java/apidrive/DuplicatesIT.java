@@ -71,7 +71,7 @@ class DuplicatesIT {
     }
 
     @Test
-    void a_copy_with_the_same_url_finds_the_original_there() throws Exception {
+    void a_copy_stops_if_the_original_answers_at_its_url() throws Exception {
         TestNode original = node(database, Map.of("port", Integer.toString(port)));
         TestNode duplicate = node(copy, Map.of("url", original.uri("").toString()));
 

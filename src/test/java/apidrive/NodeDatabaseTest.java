@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import apidrive.config.NodeConfig;
 import apidrive.config.Settings;
 
-/** The connections of a node, to a real database. */
+/** A node's connections to a real database. */
 class NodeDatabaseTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

@@ -33,8 +33,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three nodes of a closed network with the files and folders of the first: the second uses its database, and the
- * third, which joined with a token, forwards requests to it.
+ * Three nodes of a closed network share the first node's directory. The second connects to that node's database; the
+ * third joined with a token and forwards its requests.
  */
 class SharedDirectoryIT {
     private static final String PATH = "/api/drive/files/public/";
@@ -146,7 +146,7 @@ class SharedDirectoryIT {
     }
 
     @Test
-    void the_right_of_an_address_cannot_be_forged_and_ends_on_time() {
+    void a_right_granted_to_an_address_resists_spoofing_and_expires() {
         Person ben = Person.administrator(first).invite("ben");
         Person stranger = Person.stranger(third).with("X-Forwarded-For", "192.0.2.1");
         ben.share("ben/", "Kind", "address", "With", "192.0.2.1");

@@ -47,7 +47,7 @@ function drainProgress(drain, used) {
     el('p', { class: 'hint' }, `${status}: do not switch it off yet.`));
 }
 
-/** "WrongKey" as "wrong key". */
+/** Formats "WrongKey" as "wrong key". */
 const spaced = (name) => name.replace(/\B[A-Z]/g, ' $&').toLowerCase();
 
 /** Calls `onJoin` with the addresses typed. */

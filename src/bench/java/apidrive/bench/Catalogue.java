@@ -14,7 +14,7 @@ final class Catalogue {
     private static final int FEW = 8;  // connections; bare selects are faster with this many on a small machine
     private static final int MANY = 200;  // connections at once
     private static final double AS_FAST = 0.95;  // smaller differences are noise
-    /** Relative to the chunk rate of many clients: an object uses one connection and needs three digests. */
+    /** As a fraction of the chunk rate of many clients: an object uses one connection and needs three digests. */
     private static final double OBJECT_TARGET = 0.6;
     private static final double READERS_TARGET = 0.8;  // relative to a single reader
 

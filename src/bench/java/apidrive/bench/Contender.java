@@ -19,7 +19,7 @@ interface Contender {
     default void prepare() throws Exception {
     }
 
-    /** Returns the servers whose CPU time counts for this contender, except PostgreSQL. */
+    /** Returns the servers whose CPU time is charged to this contender, except PostgreSQL. */
     default List<Server> servers() throws Exception {
         return List.of();
     }

@@ -59,7 +59,7 @@ record Cpu(long client, long server, long compilers, long database) {
             try {
                 return COMPILER.matcher(Files.readString(thread.resolve("comm"))).lookingAt();
             } catch (IOException e) {
-                return false;  // it has ended
+                return false;  // the thread has exited
             }
         }
 

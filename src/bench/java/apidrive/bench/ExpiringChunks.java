@@ -14,7 +14,7 @@ import com.zaxxer.hikari.HikariDataSource;
 final class ExpiringChunks implements AutoCloseable {
     static final String NAME = "bench_expiry";
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
-    private static final long PAUSE_MILLIS = 20;  // between steps that found a table in use
+    private static final long PAUSE_MILLIS = 20;  // before retrying a step that found a table locked
     private static final Lease LEASE = new Lease(Duration.ofDays(30));
     private static final String COPY = """
             CREATE TABLE plain (id uuid PRIMARY KEY, expires_at timestamptz NOT NULL, data bytea NOT NULL);

@@ -12,7 +12,7 @@ import java.util.List;
  */
 final class Expiry implements Section {
     private static final int LIVE = 1_024;  // chunks that are retrieved meanwhile
-    private static final double TARGET = 8;  // times as fast
+    private static final double TARGET = 8;  // minimum speed-up over DELETE and VACUUM
     private static final Duration QUIET = Duration.ofSeconds(10);
 
     private record Result(double seconds, double walBytes, double freedBytes, BackgroundLoad.Latencies latencies) {

@@ -13,7 +13,7 @@ enum FileKind {
     /** {@code POST} and {@code GET /blob/{id}}, the id being the SHA-1 of the bytes in hex. */
     SOS("POST", "/blob/");
 
-    /** In characters. */
+    /** The length of every name, in characters. */
     static final int NAME_LENGTH = 40;
     private static final AtomicLong COUNT = new AtomicLong(System.nanoTime());
 

@@ -107,7 +107,7 @@ final class HttpConnection implements AutoCloseable {
         }
     }
 
-    /** -1 for a chunked answer. */
+    /** Returns the Content-Length; -1 for a chunked answer. */
     private static int contentLength(String head) throws IOException {
         if (head.startsWith(NO_CONTENT)) {
             return 0;

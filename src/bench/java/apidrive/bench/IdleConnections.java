@@ -11,7 +11,7 @@ import java.util.List;
 /** Measures the memory that idle connections use, and whether they slow other clients down. */
 final class IdleConnections implements Section {
     private static final byte[] LIVE = HttpConnection.get("/health/live");
-    // below the 30 s after which Jetty closes an idle one
+    // shorter than Jetty's idle timeout of 30 s
     private static final Duration HELD = Duration.ofSeconds(20);
     private static final double AS_FAST = 0.9;
 

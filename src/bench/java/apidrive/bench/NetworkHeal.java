@@ -20,7 +20,7 @@ import apidrive.wire.ChunkId;
 /** Compares healing after the loss of one of five nodes with COPY from one database into another. */
 final class NetworkHeal implements Section {
     private static final int NODES = 5;
-    private static final int SCALE = 6;  // times --network-chunks: about ten seconds of healing
+    private static final int SCALE = 6;  // multiplies --network-chunks, for about ten seconds of healing
     private static final int PIPE = 1 << 20;
     private static final double TARGET = 0.5;
     private static final String COPIED = "bench_copied";

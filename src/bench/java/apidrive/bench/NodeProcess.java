@@ -57,7 +57,7 @@ final class NodeProcess implements Server {
         return process.pid();
     }
 
-    /** From the start of the process to its first answer. */
+    /** Returns the time from the start of the process to its first answer. */
     Duration startTime() {
         return startTime;
     }

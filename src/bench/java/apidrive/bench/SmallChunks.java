@@ -16,7 +16,7 @@ import apidrive.wire.Format;
 final class SmallChunks {
     private static final int BYTES = 16;
     private static final int FILL_BATCH = 1_024;
-    private static final int RETRIEVE_BATCH = 32;  // as the command-line client retrieves them
+    private static final int RETRIEVE_BATCH = 32;  // the batch size of the command-line client
     private static final long RUN = System.nanoTime();
 
     private final NodeHost host;

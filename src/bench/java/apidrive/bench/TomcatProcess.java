@@ -59,7 +59,7 @@ final class TomcatProcess implements Server {
                 : Optional.of("Tomcat is not installed (Debian's package tomcat10)");
     }
 
-    /** {@code APIDRIVE_CACHE_BYTES} for {@code --cache-bytes=0}. */
+    /** Returns an option's environment variable: {@code APIDRIVE_CACHE_BYTES} for {@code --cache-bytes=0}. */
     static String key(String option) {
         return "APIDRIVE_" + option.substring(2, option.indexOf('=')).replace('-', '_').toUpperCase(Locale.ROOT);
     }

@@ -164,12 +164,12 @@ final class ClusterNode {
         return postmaster().isPresent();
     }
 
-    /** SIGSTOP. */
+    /** Sends SIGSTOP. */
     void pause() throws IOException, InterruptedException {
         process.signal("STOP");
     }
 
-    /** SIGCONT. */
+    /** Sends SIGCONT. */
     void resume() throws IOException, InterruptedException {
         process.signal("CONT");
     }

@@ -30,10 +30,10 @@ final class LossModel {
     private static final double DAYS_A_YEAR = 365.25;
     private static final int COPIES = 3;
     private static final int[] FILE_CHUNKS = {16, 16_384};  // 1 MiB and 1 GiB
-    private static final double[] RATES = {0.05, 0.5, 5, 50};  // losses of one node a year
+    private static final double[] RATES = {0.05, 0.5, 5, 50};  // failures per node per year
     private static final List<Duration> REPAIRS = List.of(Duration.ofMinutes(30), Duration.ofHours(6),
             Duration.ofDays(2));
-    private static final int LOSSES = 4_000_000;  // of nodes, in one simulation
+    private static final int LOSSES = 4_000_000;  // node failures per simulation
     private static final int MIN_EVENTS = 50;  // with fewer lost replica sets, the result is mostly noise
 
     private final int nodes;

@@ -88,7 +88,7 @@ class AdminAnswersTest {
         Document client = new Document().with("Client", "192.0.2.7");
         Awaitility.await().until(() -> !documents(admin.get("history")).isEmpty());
 
-        Set<String> done = new TreeSet<>(Set.of("events"));  // which the next test reads
+        Set<String> done = new TreeSet<>(Set.of("events"));  // covered by the next test
         for (String path
                 : List.of("session", "tokens", "node", "slots", "settings", "history", "jobs", "chunks?limit=1",
                 "chunks?id=" + chunk.substring(0, 3), "database", "network/repair", "network/partitions",

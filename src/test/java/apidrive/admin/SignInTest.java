@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
 class SignInTest {
-    private static final int SECRET_LENGTH = 43;  // cut by length, because a secret may contain underscores
+    private static final int SECRET_LENGTH = 43;  // tokens are split by length: a secret may contain underscores
     private static final String GUARDED = "node";
     private static TestNode node;
 

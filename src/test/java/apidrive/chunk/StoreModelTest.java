@@ -38,8 +38,8 @@ import org.junit.jupiter.api.Test;
 class StoreModelTest {
     private static final int STEPS = Rounds.of(150, 500);
     private static final int CHUNKS = 80;
-    private static final int SLOTS = 50;  // so that some stores meet the limit
-    private static final int OBJECTS = 12;  // pins in use; also the steps after which one is replaced
+    private static final int SLOTS = 50;  // so that some writes hit the limit
+    private static final int OBJECTS = 12;  // pins in use; one is replaced after this many steps
     private static final int ALL = 1_000;
     private static final ChunkId FIRST = new ChunkId(new UUID(0, 0));
     private static final String SLOT_MISMATCH = """

@@ -23,7 +23,7 @@ public final class FakeNetwork implements AutoCloseable {
 
     /** The servers, in the order of {@code GET servers}. */
     public final List<FakeServer> servers = new ArrayList<>();
-    /** The members Copies and Ack of every store. */
+    /** The Copies and Ack fields of every store request. */
     public final Queue<String> writeConcerns = new ConcurrentLinkedQueue<>();
 
     private final Map<NodeId, FakeServer> byId = new LinkedHashMap<>();

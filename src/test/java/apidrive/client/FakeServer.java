@@ -49,7 +49,7 @@ public final class FakeServer implements AutoCloseable {
     /** The client address of every connection. */
     public final Set<InetSocketAddress> connections = ConcurrentHashMap.newKeySet();
 
-    /** Warns about every valid answer to HEAD. The strong reference preserves its level. */
+    /** This logger warns about every valid HEAD response. A strong reference keeps its level from being reset. */
     private static final Logger SERVER_LOG = Logger.getLogger("com.sun.net.httpserver");
 
     private final HttpServer server;

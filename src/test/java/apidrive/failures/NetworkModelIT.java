@@ -182,7 +182,7 @@ class NetworkModelIT {
         }
     }
 
-    /** A node that misses a blocked chunk gets no copy, so it need not know the lease. */
+    /** Skips the check for blocked chunks: a node that lacks one gets no copy, so it may not know the lease. */
     private void renew(List<Integer> numbers) throws Exception {
         int node = randomRunningNode();
         note("renew", numbers, node);

@@ -40,7 +40,7 @@ public final class Clients implements AutoCloseable {
     /**
      * Counts of the results so far.
      *
-     * @param refused  stores that no node accepted
+     * @param refused       stores that no node accepted
      * @param failedReads   retrievals that no node answered
      * @param falseNotFound 404 answers for an acknowledged chunk, even if another node then returned it
      */

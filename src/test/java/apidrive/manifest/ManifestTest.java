@@ -122,7 +122,7 @@ class ManifestTest {
     }
 
     @Test
-    void a_name_is_one_segment_or_refused() {
+    void refuses_a_name_that_is_not_one_path_segment() {
         assertThat(FileName.of("Film 12:30.avi")).isEqualTo(Path.of("Film 12:30.avi"));
         assertThat(FileName.of("...")).isEqualTo(Path.of("..."));
         for (String name : List.of("", ".", "..", "a/b", "/a", "a\\b", "a\0b", "a\nb", "x".repeat(300))) {

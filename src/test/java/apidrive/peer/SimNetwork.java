@@ -42,7 +42,7 @@ public final class SimNetwork {
     double duplication;
     Duration shortestDelay = Duration.ofMillis(5);
     Duration longestDelay = Duration.ofMillis(80);
-    /** Whether a message gets from one to the other at all. */
+    /** Whether messages from the first node can reach the second. */
     BiPredicate<SimNode, SimNode> connected = (from, to) -> true;
     private final PriorityQueue<Event> events = new PriorityQueue<>();
     private final Map<URI, SimNode> byUrl = new HashMap<>();

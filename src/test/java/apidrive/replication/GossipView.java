@@ -234,7 +234,8 @@ final class GossipView implements View {
     private void exchange() {
         node.known = table.page(NodeId.LOWEST, MemberTable.MAX_PAGE);
         if (!world.isFaulty()) {
-            world.nodes.stream().filter(other -> other.isGone).forEach(other -> table.forget(other.id));  // by hand
+            // as an administrator would
+            world.nodes.stream().filter(other -> other.isGone).forEach(other -> table.forget(other.id));
         }
         exchange.partner().map(Member::id).ifPresent(partner -> runExchange(exchange.begin(), partner));
         process.later(world.timeline.between(SETTINGS.exchange().toMillis() * 4 / 5,

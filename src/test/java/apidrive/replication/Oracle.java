@@ -39,15 +39,15 @@ final class Oracle {
         private State state = State.NO_GUARANTEE;
         private long damaged = -CONCURRENT_MILLIS;
         private long releasedAt = -CONCURRENT_MILLIS;
-        private int stores;  // begun, acknowledged or not
+        private int stores;  // writes started, whether or not they were acknowledged
         private Instant promised = Instant.EPOCH;  // by the last write
         private int copies;
         private Instant copiesUntil = Instant.EPOCH;  // end of the lease of the write that requested these copies
         private int credit;  // copies that faults must destroy before the chunk may be lost
         private Instant until = Instant.EPOCH;  // end of the lease that a write guaranteed
-        private Instant renewedUntil = Instant.EPOCH;  // after a renewal, which at first only one replica knows
+        private Instant renewedUntil = Instant.EPOCH;  // end of a renewed lease; at first only one replica knows it
         private Duration gained = Duration.ZERO;
-        // when it was last blocked or unblocked; negative while it never was
+        // when it was last blocked or unblocked; negative if never
         private long blocked = -CONCURRENT_MILLIS;
 
         private ChunkHistory(Chunk chunk) {
@@ -224,7 +224,7 @@ final class Oracle {
         }
     }
 
-    /** The node's copy of the chunk, if it has one, is about to be lost. */
+    /** Records that the node's copy of the chunk, if it has one, is about to be lost. */
     void beforeLoss(SimulatedNode node, ChunkId id) {
         ChunkHistory history = histories.get(id);
         if (history.state == State.LIVE) {
@@ -425,7 +425,7 @@ final class Oracle {
         return clockGain(history.until.minus(world.lease().lifetime()), history.gained);
     }
 
-    /** The most that a clock can have gained since a time at which the forward jumps added up to {@code before}. */
+    /** The most that a clock can have gained after {@code since}, when forward jumps totalled {@code before}. */
     Duration clockGain(Instant since, Duration before) {
         long millis = Duration.between(since, world.timeline.time()).toMillis();
         return gained.minus(before).plusMillis((long) (millis * (fastest - 1)));

@@ -31,7 +31,7 @@ final class PinOracle {
         private final SimulatedNode owner;
         private final List<Chunk> chunks;
         private final long began;
-        private boolean isStored;  // completely, and no fault has destroyed the last copy of a chunk since
+        private boolean isStored;  // fully stored, and no fault has since destroyed the last copy of a chunk
 
         private ObjectHistory(UUID pin, SimulatedNode owner, List<Chunk> chunks, long began) {
             this.pin = pin;
@@ -98,8 +98,8 @@ final class PinOracle {
     }
 
     /**
-     * Records that a node is about to lose its disk. If a backup replaces it, objects that were deleted since are
-     * there again, unless their pins were released before.
+     * Records that a node is about to lose its disk. Restoring a backup brings back the objects deleted after it was
+     * taken, unless their pins have already been released.
      */
     void beforeLoss(SimulatedNode node) {
         lastDataLossAt = world.timeline.millis();
@@ -107,7 +107,7 @@ final class PinOracle {
                 .forEach(history -> history.isStored &= isPinnedElsewhere(node, history) && !isReleased(history));
     }
 
-    /** The node's copy of the chunk is about to be damaged. */
+    /** Records that the node's copy of the chunk is about to be damaged. */
     void beforeDamage(SimulatedNode node, ChunkId id) {
         lastDataLossAt = world.timeline.millis();
         histories.values().stream().filter(history -> history.has(id))
@@ -231,7 +231,7 @@ final class PinOracle {
         return expected;
     }
 
-    /** Whether a pin was garbled on its way so that no node may release it. */
+    /** Whether a pin was corrupted in transit, so that it has no owner to release it. */
     private boolean hasCorruptPin(ChunkId id) {
         return world.members().stream().flatMap(node -> node.disk.pins(id).stream())
                 .anyMatch(pin -> world.owner(pin).isEmpty());

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 /** The event queue of a simulation, and its real time, from which the clocks of the nodes deviate. */
 final class Timeline {
     private static final Instant BEGIN = Instant.parse("2030-01-01T00:00:00Z");
-    private static final int MAX_DEPTH = 4;  // calls that may wait for one another while time passes
+    private static final int MAX_DEPTH = 4;  // maximum nesting of slow calls
 
     private record Event(long at, long serial, Runnable action) implements Comparable<Event> {
         @Override

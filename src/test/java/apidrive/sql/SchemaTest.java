@@ -65,7 +65,7 @@ class SchemaTest {
         "CREATE ROLE mine",
         "SET ROLE test_owner",
         "COPY apidrive.chunk TO PROGRAM 'cat'"})
-    void the_runner_may_not(String sql) {
+    void the_runner_is_denied_privileged_statements(String sql) {
         assertThatThrownBy(() -> run(sql)).isInstanceOfSatisfying(SqlFailure.class,
                 failure -> assertThat(failure.is("42501")).as("%s: %s", sql, failure.getMessage()).isTrue());
     }
@@ -90,7 +90,7 @@ class SchemaTest {
             "upload, expires_at", "pin, chunk", "released_pin, is_sent", "pending_release, due_at",
             "unknown_pin, since", "unreachable_owner, since", "deferred_delete, expiry_partition",
         "dtfc_tombstone, status", "dtfc_name, sha512"})
-    void the_runner_reads_and_writes_the_rows_of(String table, String column) {
+    void the_runner_can_read_and_write_its_tables(String table, String column) {
         run("SELECT * FROM apidrive." + table);
         run("INSERT INTO apidrive." + table + " OVERRIDING SYSTEM VALUE SELECT * FROM apidrive." + table);
         run("UPDATE apidrive." + table + " SET " + column + " = " + column);

@@ -81,7 +81,7 @@ class ViewsTest {
     }
 
     @Test
-    void have_these_columns_first() throws SQLException {
+    void keep_their_existing_columns_in_order() throws SQLException {
         for (Map.Entry<String, String> view : COLUMNS.entrySet()) {
             assertThat(rows(
                     "SELECT column_name || ' ' || udt_name FROM information_schema.columns WHERE table_schema = "

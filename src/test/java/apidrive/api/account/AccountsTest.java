@@ -85,7 +85,7 @@ class AccountsTest {
     }
 
     @Test
-    void an_address_gets_five_guesses_even_if_it_signs_in_to_its_own_account() {
+    void an_address_gets_only_five_guesses_despite_successful_sign_ins() {
         admin.invite("victim");
         admin.invite("mallory");
         Person attacker = stranger.with("X-Forwarded-For", "192.0.2.66");

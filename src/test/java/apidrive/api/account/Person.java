@@ -57,7 +57,7 @@ public final class Person {
         return link.text("Url").orElseThrow().split("#")[1];
     }
 
-    /** The browser that got this answer when it signed in. */
+    /** Returns a client with the browser session from this sign-in response. */
     public Person session(HttpResponse<byte[]> answer) {
         String csrf = document(answer).text("Csrf").orElseThrow();
         return signedOut().with("Cookie", Web.header(answer, "Set-Cookie").split(";")[0]).with("X-CSRF-Token", csrf);
@@ -89,7 +89,7 @@ public final class Person {
         return web.call(method, path, body, headers.toArray(String[]::new));
     }
 
-    /** Sends a body without saying how long it is. */
+    /** Sends a body without Content-Length. */
     public HttpResponse<byte[]> stream(String path, byte[] body) {
         return web.stream("PUT", path, new ByteArrayInputStream(body), headers.toArray(String[]::new));
     }

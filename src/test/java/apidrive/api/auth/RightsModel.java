@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Files, shares and the members of the group {@code team}, and the rights that follow. Paths begin with the space. */
+/** Models files, shares and the group {@code team}, and derives rights from them. Paths begin with the space. */
 final class RightsModel {
     static final List<String> ALL = List.of("see", "read", "add", "change", "delete");
 
@@ -15,7 +15,7 @@ final class RightsModel {
     record Share(String id, String path, String subject, Set<String> rights, String creator) {
     }
 
-    /** The content of each file; folders end in a slash, and have an empty one. */
+    /** The content of each file by path. A folder's path ends in a slash, and its content is empty. */
     final TreeMap<String, String> entries = new TreeMap<>(Map.of("team/", "", "ada/", ""));
     final List<Share> shares = new ArrayList<>();
     final Set<String> members = new HashSet<>();

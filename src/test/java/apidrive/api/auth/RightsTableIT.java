@@ -48,7 +48,7 @@ class RightsTableIT {
             read                    | GET file, HEAD file
             add                     | PUT new, PUT new-folder/
             delete                  | DELETE deleted, DELETE gone/""");
-    /** The same for Cloudstrype, whose clients name a shared file by its uid. */
+    /** The rights that Cloudstrype requests need; its clients name a shared file by its uid. */
     private static final List<Row> BY_UID = rows("""
             see                     | GET /api/filesystem/info/~, GET /api/v1/me/files/by-uid:~:
             read                    | GET /api/filesystem/data/~, GET /api/v1/me/files/by-uid:~:/data/
@@ -156,7 +156,7 @@ class RightsTableIT {
         assertThat(PROTOCOLS).containsOnlyKeys(ProtocolName.values());
     }
 
-    /** Routes whose request contains its own secret are attacked in AccountsTest, LinksTest and SignInTest. */
+    /** AccountsTest, LinksTest and SignInTest cover the routes that authenticate by a secret in the request. */
     @ParameterizedTest
     @EnumSource(PublicAccess.class)
     void each_route_admits_exactly_the_clients_of_its_row(PublicAccess access) {
@@ -218,7 +218,7 @@ class RightsTableIT {
     }
 
     @Test
-    void without_a_right_answers_do_not_show_what_exists() {
+    void unauthorized_clients_cannot_tell_which_files_exist() {
         List<Row> rows = Stream.concat(BY_PATH.stream(), rows("""
                 any | PUT file, PUT folder/, GET ?trash, POST ?restore=1, DELETE ?trash=1""").stream()).toList();
         Supplier<List<String>> answers = () -> Stream.of(guest, guest.signedOut(), guest.with("If-Match", "\"x\""))

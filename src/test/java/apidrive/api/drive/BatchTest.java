@@ -119,7 +119,7 @@ class BatchTest {
         return results;
     }
 
-    /** The status of each failed result, 0 of each that succeeded. */
+    /** Returns the error status of each result, or 0 if it succeeded. */
     private static List<Long> statuses(List<Document> results) {
         return results.stream().map(result -> result.number("Status").orElse(0L)).toList();
     }

@@ -53,7 +53,7 @@ class ContractTest {
     }
 
     @Test
-    void a_retrieve_in_json_answers_a_null_id_and_the_data() {
+    void a_json_retrieve_returns_a_null_id_and_the_data() {
         assertThat(text(caller.json("/api/drive/retrieve", RETRIEVE))).isEqualTo("{\"Id\":null,\"Data\":\"AQID\"}");
     }
 
@@ -81,7 +81,7 @@ class ContractTest {
     }
 
     @Test
-    void a_retrieve_sent_to_store_is_a_retrieve() {
+    void the_store_route_also_serves_retrieve_requests() {
         assertThat(text(caller.json("/api/drive/store", RETRIEVE))).isEqualTo("{\"Id\":null,\"Data\":\"AQID\"}");
     }
 

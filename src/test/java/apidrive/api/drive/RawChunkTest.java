@@ -112,7 +112,7 @@ class RawChunkTest {
     }
 
     @Test
-    void weak_tags_in_a_list_match_only_if_none_match() {
+    void weak_etags_in_a_list_count_only_for_the_if_none_match_header() {
         String list = "\"a,b\", W/" + TAG + ", \"c\"";
 
         assertThat(caller.call("GET", PATH, null, "If-None-Match", list).statusCode()).isEqualTo(304);

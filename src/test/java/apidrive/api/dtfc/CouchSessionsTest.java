@@ -104,7 +104,7 @@ class CouchSessionsTest {
                 : web.call("GET", "/" + hash, null, "Cookie", cookie)).statusCode();
     }
 
-    /** Returns a PUT of which half has been sent, once the node reads it. */
+    /** Sends half of a PUT, and returns once the node has started reading it. */
     private Socket startUpload(String cookie) throws IOException {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), node.uri("/").getPort());
         socket.getOutputStream().write(("PUT /slow.txt HTTP/1.1\r\nHost: x\r\n"

@@ -79,7 +79,7 @@ class FilesTest {
     }
 
     @Test
-    void a_character_that_no_name_contains_is_refused_in_a_prefix_and_in_metadata() {
+    void refuses_forbidden_characters_in_prefixes_and_metadata() {
         assertThat(web.call("GET", path("?prefix=a%00"), null).statusCode()).isEqualTo(400);
         assertThat(web.call("PUT", path("nul"), ONE, "Apidrive-Meta-Colour", "%00").statusCode()).isEqualTo(400);
     }
@@ -172,7 +172,7 @@ class FilesTest {
     }
 
     @Test
-    void a_condition_refuses_a_change_of_another_version() {
+    void a_failed_precondition_prevents_writes_and_deletes() {
         HttpResponse<byte[]> put = put("conditions", ONE);
         String tag = header(put, "ETag");
         for (String[] unmet : List.of(new String[] {"If-None-Match", "*"}, new String[] {"If-None-Match", tag},
@@ -192,7 +192,7 @@ class FilesTest {
     }
 
     @Test
-    void of_many_clients_that_create_one_file_exactly_one_succeeds() throws Exception {
+    void exactly_one_concurrent_create_of_a_file_succeeds() throws Exception {
         for (int round = 0; round < 5; round++) {
             String name = "raced/" + round + "/file";
             List<Callable<Integer>> clients = new ArrayList<>();
@@ -205,7 +205,7 @@ class FilesTest {
     }
 
     @Test
-    void of_many_clients_that_replace_one_version_exactly_one_succeeds() throws Exception {
+    void exactly_one_concurrent_replacement_of_a_version_succeeds() throws Exception {
         String tag = header(put("replaced", ONE), "ETag");
         List<Callable<Integer>> clients = new ArrayList<>();
         for (int client = 0; client < 20; client++) {
@@ -242,7 +242,7 @@ class FilesTest {
     }
 
     @Test
-    void what_is_in_the_trash_can_be_restored_or_deleted_for_good() {
+    void trashed_entries_can_be_restored_or_permanently_deleted() {
         put("trashed/a", ONE);
         assertThat(call("POST", "trashed/?trash").statusCode()).isEqualTo(204);
         assertThat(web.call("GET", path("trashed/a"), null).statusCode()).isEqualTo(404);
@@ -262,7 +262,7 @@ class FilesTest {
     }
 
     @Test
-    void a_file_gets_the_bytes_of_an_object_that_was_stored_before() {
+    void creates_a_file_from_an_existing_object() {
         byte[] data = Web.random(100_000);
         String root = web.store(data, Web.UPLOADER);
         HttpResponse<byte[]> put = call("PUT", "linked?root=" + root);

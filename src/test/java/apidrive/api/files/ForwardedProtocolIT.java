@@ -116,7 +116,7 @@ class ForwardedProtocolIT {
     }
 
     @Test
-    void a_mark_of_a_dtfc_hash_holds_at_both_nodes_until_an_administrator_removes_it() {
+    void a_dtfc_tombstone_applies_on_both_nodes_until_it_is_removed() {
         byte[] data = {1, 2, 3};
         String hash = hash("SHA-512", data);
         AdminCaller admin = new AdminCaller(directory).signedIn();
@@ -137,7 +137,7 @@ class ForwardedProtocolIT {
     }
 
     @Test
-    void without_the_directory_clients_get_an_error_in_the_words_of_their_protocol() {
+    void each_protocol_reports_a_directory_outage_in_its_own_format() {
         TestNode gone = TestNode.start(TestNetwork.closed(folder.resolve("key")));
         try (TestNode alone = joined(gone)) {
             gone.close();

@@ -95,8 +95,8 @@ class KilledFilesIT {
     }
 
     /**
-     * Holds one request at each step, and kills the node: an upload that is half sent, an upload and a deletion before
-     * their commits, and one of each after it. {@code KilledFreeingIT} has the last step, the deletion of the chunks.
+     * Kills the node with a request stalled at each stage: a half-sent upload, and an upload and a deletion both
+     * before and after their commit. {@code KilledFreeingIT} covers the last stage, the deletion of the chunks.
      */
     private void killAtEachStep(Map<String, Boolean> answered) throws Exception {
         ExecutorService clients = Executors.newCachedThreadPool();
@@ -162,7 +162,7 @@ class KilledFilesIT {
                         HttpResponse.BodyHandlers.ofByteArray());
     }
 
-    /** One chunk or two, of bytes that follow from the name. */
+    /** Returns one or two chunks of bytes derived from the name. */
     private static byte[] content(String name) {
         return Web.random(1 + Math.floorMod(name.hashCode(), 100_000));
     }

@@ -41,7 +41,7 @@ class LinksTest {
     }
 
     @Test
-    void a_link_follows_its_file_and_pauses_while_that_is_in_the_trash() {
+    void a_link_follows_its_file_and_is_suspended_while_it_is_trashed() {
         ada.write(FILES + "ada/follow/a", "old");
         ada.write(FILES + "ada/follow/a", "new");
         String link = ada.link("ada/follow/a");
@@ -95,7 +95,7 @@ class LinksTest {
     }
 
     @Test
-    void an_ended_or_deleted_link_looks_unknown_and_other_links_stay() {
+    void an_expired_or_deleted_link_looks_unknown_and_others_still_work() {
         ada.write(FILES + "ada/ending/a", "x");
         String ended = ada.link("ada/ending/", "EndsAt", Instant.now().plusSeconds(600));
         Document deleted = ada.share("ada/ending/");

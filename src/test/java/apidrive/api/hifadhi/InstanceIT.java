@@ -294,7 +294,7 @@ class InstanceIT {
     }
 
     @Test
-    void hf_42_reads_host_port_and_a_password_that_is_only_for_applications() {
+    void hf_42_supports_host_port_and_an_application_only_password() {
         assertThat(instance.get("information", "SHARD-KEY", "for-applications")).startsWith("200 ");
         assertThat(instance.get("shard_download/Kalahari@x", "SHARD-KEY", "for-applications")).isEqualTo("401 Denied");
         assertThat(Stream.of(Map.of("HOST_PORT", "81", "SHARD_KEY", KEY), Map.of("HOST_PORT", "81"))

@@ -92,7 +92,7 @@ class ShardIT {
     }
 
     @Test
-    void hf_14_15_finds_a_new_original_instance_and_follows_its_stamps() throws IOException {
+    void hf_14_15_finds_an_original_instance_and_refetches_on_changed_timestamps() throws IOException {
         AtomicReference<List<String>> stampAndText = new AtomicReference<>(List.of("20200101000005", "one"));
         HttpServer original = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         original.createContext(API + "shard_download/", exchange -> {
@@ -187,7 +187,7 @@ class ShardIT {
     }
 
     @Test
-    void hf_21_22_redirects_a_store_that_would_use_the_reserve_once() {
+    void hf_21_22_redirects_a_store_once_to_protect_the_cache_reserve() {
         try (TestInstance small = TestInstance.start("Small", "slots", "8")) {
             String content = "x".repeat(450_000);
             assertThat(small.store(content, "filename=x")).isEqualTo("409 Will consume the cache ");

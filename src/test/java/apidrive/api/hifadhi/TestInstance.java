@@ -19,12 +19,12 @@ import apidrive.api.account.Person;
 import apidrive.api.object.Web;
 import org.awaitility.Awaitility;
 
-/** A node with Hifadhi's variables, and a client for it. Answers are the status, a space and the text. */
+/** A node with Hifadhi's environment variables, and a client that returns answers as {@code "STATUS BODY"}. */
 record TestInstance(TestNode node, Web web) implements AutoCloseable {
     static final String KEY = "BasicPassword";
     static final String API = "/api/v1/";
 
-    /** {@code more} are further names and values of settings. */
+    /** Starts an instance; {@code more} alternates the names and values of extra settings. */
     static TestInstance start(String name, String... more) {
         Map<String, String> settings = new HashMap<>(
                 Map.of("INSTANCE_NAME", name, "SHARD_KEY", KEY, "port", Integer.toString(Ports.next())));

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BodiesTest {
     private static final int MAX_BYTES = 4 * 1024 * 1024;
     private static final int INITIAL_BYTES = 72 * 1024;  // size of the first buffer
-    private static final int DRIP = 1_000;  // bytes a read
+    private static final int DRIP = 1_000;  // bytes per read
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, INITIAL_BYTES - 1, INITIAL_BYTES, INITIAL_BYTES + 1, 4 * INITIAL_BYTES,

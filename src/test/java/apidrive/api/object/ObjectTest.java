@@ -141,7 +141,7 @@ class ObjectTest {
     }
 
     @Test
-    void head_returns_the_headers_of_get() {
+    void head_returns_the_same_headers_as_get() {
         HttpResponse<byte[]> get = web.call("GET", PATH + "/" + root, null);
         HttpResponse<byte[]> head = web.call("HEAD", PATH + "/" + root, null);
 

@@ -109,7 +109,7 @@ class PageLayoutIT extends PageFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"/view", "/admin"})
-    void a_page_is_found_without_the_slash_at_its_end(String path) throws Exception {
+    void a_page_is_found_without_its_trailing_slash(String path) throws Exception {
         HttpResponse<byte[]> answer = get(path, null);
         assertThat(answer.statusCode()).isEqualTo(302);
         assertThat(node.uri(path).resolve(answer.headers().firstValue("Location").orElseThrow()))

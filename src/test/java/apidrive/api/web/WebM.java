@@ -10,7 +10,7 @@ import java.util.List;
  * the video is larger than a player's read-ahead.
  */
 final class WebM {
-    private static final int SECOND = 1_000;  // ms, the unit of all times in it
+    private static final int SECOND = 1_000;  // ms, the unit of all timestamps in the video
 
     private WebM() {
     }

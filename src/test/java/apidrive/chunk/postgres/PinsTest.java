@@ -54,7 +54,7 @@ class PinsTest {
     private static final Chunk B = chunk("b");
     private static final Chunk C = chunk("c");
     private static final int PAGE = 100;
-    /** 0 if the counters and marks are right. */
+    /** Returns 0 if the slot counters and each chunk's pin flag and checksum are correct. */
     private static final String WRONG = """
             SELECT (SELECT abs(sum(used) - (SELECT count(*) FROM apidrive.chunk)) FROM apidrive.slot_shard)
                  + (SELECT abs(sum(bytes) - (SELECT COALESCE(sum(size), 0) FROM apidrive.chunk))
@@ -247,7 +247,7 @@ class PinsTest {
     }
 
     @Test
-    void repairs_wrong_pin_marks_without_deleting_chunks() {
+    void repairs_wrong_pin_flags_and_checksums_without_deleting_chunks() {
         store.put(List.of(pinned(A, ONE), pinned(C, ONE)), MONTH.from(NOON));
         store.put(puts(B), MONTH.from(NOON));
         tenant.execute("UPDATE apidrive.chunk SET is_pinned = NOT is_pinned WHERE id <> '" + C.id() + "'");
@@ -265,12 +265,12 @@ class PinsTest {
     }
 
     @Test
-    void rows_of_a_released_pin_are_searched_for_three_times() {
+    void searches_three_times_for_rows_of_a_released_pin() {
         store.put(List.of(pinned(A, OTHER)), MONTH.from(NOON));
         releases.add(List.of(ONE), NOON);
         for (Duration since : List.of(Duration.ZERO, PostgresReleases.SEARCH_SOON, PostgresReleases.SEARCH_AGAIN)) {
             Instant now = NOON.plus(since);
-            // a transaction that began earlier
+            // simulates the late commit of a transaction that began before the release
             tenant.execute("INSERT INTO apidrive.pin (pin, chunk) VALUES ('" + ONE + "', '" + A.id() + "')");
             assertThat(releases.due(now, PAGE)).containsExactly(ONE);
             releases.free(ONE, PAGE, now);
@@ -333,7 +333,7 @@ class PinsTest {
     }
 
     @Test
-    void the_silence_of_an_owner_lasts_until_it_answers() {
+    void an_owner_stays_marked_unreachable_until_it_answers() {
         Instant later = NOON.plusSeconds(1);
         List.of(ONE, OTHER).forEach(pin -> assertThat(pins.markUnreachable(pin, NOON)).isEqualTo(NOON));
         pins.markReachable(List.of(new UUID(OTHER.getMostSignificantBits(), 7)));
@@ -382,7 +382,7 @@ class PinsTest {
 
     @Test
     @Timeout(90)
-    void counters_and_marks_stay_correct_under_random_operations() {
+    void counters_and_pin_flags_stay_correct_under_random_operations() {
         Random random = new Random(11);
         List<UUID> objects = new ArrayList<>();
         Instant now = NOON;

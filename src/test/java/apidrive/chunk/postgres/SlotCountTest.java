@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Timeout;
  * slot count equals the number of chunks.
  */
 class SlotCountTest {
-    private static final int SLOTS = 1_300;  // so few that some stores meet the limit
+    private static final int SLOTS = 1_300;  // so few that some writes hit the limit
     private static final int CHUNKS = 1_600;
     private static final int DAYS = 50;
     private static final String DIFFERENCE = """

@@ -29,7 +29,7 @@ class ReadAheadTest {
     private final List<Chunk> chunks = IntStream.range(0, 40)
             .mapToObj(number -> Chunk.of(new byte[] {(byte) number})).toList();
     private final Queue<Runnable> scheduled = new ArrayDeque<>();
-    private final List<Integer> fetched = new ArrayList<>();  // how many at a time
+    private final List<Integer> fetched = new ArrayList<>();  // the size of each batch
     private Problem refusal;
     private final ReadAhead leaves = new ReadAhead(this::retrieve, all(), MAX_AHEAD, scheduled::add);
 

@@ -61,7 +61,7 @@ class MemberTableTest {
     }
 
     @Test
-    void sums_the_lacking_chunks_of_reachable_nodes() {
+    void sums_the_under_replicated_chunks_that_reachable_nodes_report() {
         for (int i = 0; i < 3; i++) {
             table.putAlive(announcement(i, 1));
             table.recordLoad(SimKeys.get(i).id(), new LoadReport(0, 0, 1.5f));

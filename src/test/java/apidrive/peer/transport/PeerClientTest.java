@@ -414,7 +414,7 @@ class PeerClientTest {
         void run() throws Exception;
     }
 
-    /** Keys and trust of a certificate for node.example, made by the JDK's keytool. */
+    /** Returns a context that presents and trusts a certificate for node.example, made by the JDK's keytool. */
     private static SSLContext selfSigned() throws Exception {
         java.nio.file.Path file = java.nio.file.Files.createTempDirectory("tls").resolve("store.p12");
         Process keytool =

@@ -13,7 +13,7 @@ class ReplayGuardTest {
     private final ReplayGuard calls = new ReplayGuard(InstantSource.system());
 
     @Test
-    void a_call_is_new_once_and_only_within_30_seconds() {
+    void accepts_a_call_only_once_and_within_30_seconds() {
         long time = calls.acceptedTime();
 
         assertThat(calls.isNew(time, 1)).isTrue();

@@ -100,7 +100,7 @@ class RequestSignerTest {
         receiver.verify(PATH, fields::get);
         assertRefused(Problem.REPLAYED_CALL, receiver, fields);
         assertRefused(Problem.REPLAYED_CALL, receiver, call(sender, NOON.plusSeconds(60)));
-        // perhaps before a restart
+        // the receiver may have answered this call before a restart
         assertRefused(Problem.REPLAYED_CALL, receiver, call(sender, NOON.plusSeconds(29)));
 
         Map<String, String> late = call(sender, NOON.minus(Duration.ofDays(3)));

@@ -237,7 +237,7 @@ class CloudstrypeAccountsIT {
     }
 
     @Test
-    void cs_42_a_new_address_ends_the_link_that_the_old_one_got() throws Exception {
+    void cs_42_changing_the_address_invalidates_links_sent_to_the_old_one() throws Exception {
         admin.createUser("eve");
         stranger.expect(200, RESET, "email", "eve@example.org");
         String[] fields = confirmation(mail("eve", 1));
@@ -253,14 +253,14 @@ class CloudstrypeAccountsIT {
     }
 
     @Test
-    void cs_01_cs_03_a_form_on_another_site_cannot_use_the_address_of_its_visitors() {
+    void cs_01_cs_03_refuses_cross_site_login_registration_and_reset() {
         for (String request : List.of("POST /api/auth/login", "POST /api/auth/register", RESET)) {
             stranger.with("Origin", "https://evil.example").expect(403, request, "email", "a@b.c", "password", NEW);
         }
     }
 
     @Test
-    void cs_41_a_token_that_has_read_the_clouds_is_still_refused_on_other_routes() {
+    void cs_41_a_read_token_can_list_clouds_but_not_store_chunks() {
         Map<String, String> app = ada.expect(201, "POST /oauth2/applications/", "name", "Reader",
                 "redirect_uris", "https://app.example/");
         String code = ada.expect(200, "POST /oauth2/authorize/", "client_id", app.get("client_id"),

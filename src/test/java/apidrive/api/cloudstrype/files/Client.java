@@ -14,7 +14,7 @@ import apidrive.api.object.Web;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 
-/** A client of Cloudstrype with a JWT. Paths without a first slash are below {@code /api/v1/me/}. */
+/** A Cloudstrype client with a JWT. Paths without a leading slash are relative to {@code /api/v1/me/}. */
 record Client(Person person) {
     /** An answer, with its JSON. */
     record Reply(HttpResponse<byte[]> http) {
@@ -32,7 +32,7 @@ record Client(Person person) {
             return Web.header(http, name);
         }
 
-        /** Returns the values at a path such as {@code dirs.name}, from all elements of the arrays on the way. */
+        /** Returns the values at a path such as {@code dirs.name}, flattening any arrays along the path. */
         List<String> all(String path) {
             assertThat(http.statusCode()).as(body()).isBetween(200, 201);
             Stream<?> values = Format.JSON.readDocuments(http.body()).stream();

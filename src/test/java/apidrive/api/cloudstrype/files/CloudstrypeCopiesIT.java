@@ -52,7 +52,7 @@ class CloudstrypeCopiesIT {
         return client.form("/api/chunk/", field, DATA).one("chunk_id");
     }
 
-    /** Waits until each chunk of the network that belongs to these ids is in exactly that many databases. */
+    /** Waits until every chunk of each id has exactly the given number of copies in the network. */
     private static void awaitCopies(TestNetwork network, Map<String, Integer> copiesById) {
         copiesById.forEach((id, copies) -> {
             String pin = network.node(0).database().texts("""

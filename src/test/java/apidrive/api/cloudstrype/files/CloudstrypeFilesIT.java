@@ -152,7 +152,7 @@ class CloudstrypeFilesIT {
     }
 
     @Test
-    void cs_25_leads_from_the_app_to_the_start_page() {
+    void cs_25_redirects_the_app_to_the_start_page() {
         assertThat(ada.get("/app/").is(302).header("Location")).isEqualTo("/");
     }
 
@@ -247,7 +247,7 @@ class CloudstrypeFilesIT {
     }
 
     @Test
-    void cs_32_restores_what_was_deleted_softly() {
+    void cs_32_restores_soft_deleted_entries() {
         String file = "files/by-uid:" + bob.upload("/old/a", "kept").one("uid") + ":";
         bob.post(file + "/tags/", "{'name': 'old'}").is(200);
 
@@ -321,7 +321,7 @@ class CloudstrypeFilesIT {
     }
 
     @Test
-    void cs_43_saves_hashes_and_the_media_type_of_the_name_or_the_bytes() {
+    void cs_43_saves_hashes_and_detects_the_type_by_name_or_content() {
         assertThat(Stream.of("md5", "version.sha1", "mime", "extension").map(ada.upload("/t.csv", "hello")::one))
                 .containsExactly("5d41402abc4b2a76b9719d911017c592", "aaf4c61ddcc5e8a2dabede0f3b482cd9aea9434d",
                         "text/csv", ".csv");

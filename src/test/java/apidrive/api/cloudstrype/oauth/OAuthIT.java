@@ -88,7 +88,7 @@ class OAuthIT {
     }
 
     @Test
-    void cs_41_a_code_needs_its_verifier_redirect_uri_and_application_in_time() {
+    void cs_41_a_code_expires_and_needs_its_verifier_redirect_uri_and_application() {
         redeem(400, consent(), "code_verifier", CHALLENGE);
         redeem(400, consent(), "code_verifier", "");
         redeem(400, consent("code_challenge", ""));
@@ -106,7 +106,7 @@ class OAuthIT {
     }
 
     @Test
-    void cs_41_of_concurrent_refreshes_one_succeeds_and_the_others_end_the_grant() {
+    void cs_41_one_concurrent_refresh_succeeds_and_the_others_revoke_the_grant() {
         Map<String, String> tokens = app.expect(200, TOKEN, "grant_type", "refresh_token",
                 "refresh_token", redeem(200, consent()).get("refresh_token"));
         client(tokens).expect(200, ME);
@@ -226,7 +226,7 @@ class OAuthIT {
                 .headers().allValues("Set-Cookie")).hasSize(2);
     }
 
-    /** Ada answers a valid request with these changes. Returns where her browser goes. */
+    /** Submits Ada's consent form for a valid request, with these changes applied. Returns the redirect target. */
     private String consent(String... changes) {
         return ada.expect(200, "POST /oauth2/authorize/",
                 changed(Map.of("client_id", clientId, "response_type", "code",
