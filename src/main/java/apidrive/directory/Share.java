@@ -31,7 +31,7 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
               FROM apidrive.share JOIN apidrive.right USING (space, entry, subject) JOIN apidrive.space USING (space)
               LEFT JOIN apidrive.account AS author ON author.account = creator
               LEFT JOIN apidrive.account AS receiver
-                ONreceiver.account = substring(subject FROM '^account (.*)')::uuid
+                ON receiver.account = substring(subject FROM '^account (.*)')::uuid
              CROSS JOIN LATERAL (
                   WITH RECURSIVE up (parent, key, path) AS (
                       SELECT share.entry, '' COLLATE "C", '' COLLATE "C"
