@@ -35,7 +35,7 @@ final class DtfcModule implements AutoCloseable {
         this.switches = new MethodSwitches(context.database());
         this.tombstones = new Tombstones(context.directoryDatabase());
         this.contents = new DtfcFiles(drive.files(), drive.directory(), drive.listing(), objects.reader(), tombstones,
-                settings.deletedStays());
+                settings.permanentDeletes());
         UploadHandler uploads = new UploadHandler(objects.writer(), storage.replication().chunks(), contents,
                 traffic.rateLimit(), new CopyRules(settings.copies()), traffic.addresses());
         LocalObjects localObjects = new LocalObjects(objects.reader(storage.local().service()::retrieve),

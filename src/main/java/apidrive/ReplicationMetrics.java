@@ -21,7 +21,7 @@ final class ReplicationMetrics {
 
     private final MultiGauge copies;
     private final MultiGauge risk;
-    private final MultiGauge parts;
+    private final MultiGauge partitions;
     private final MultiGauge compared;
     private volatile ReplicationStatus newest;
 
@@ -30,7 +30,7 @@ final class ReplicationMetrics {
                 .description("Chunks by wanted copies and by known copies on reachable servers").register(metrics);
         this.risk = MultiGauge.builder("apidrive.risk.chunks")
                 .description("Chunks that would be lost if the server left").register(metrics);
-        this.parts = MultiGauge.builder("apidrive.partitions")
+        this.partitions = MultiGauge.builder("apidrive.partitions")
                 .description("Partitions that this node replicates, by their known complete copies").register(metrics);
         this.compared = MultiGauge.builder("apidrive.compared.servers")
                 .description("Servers by the outcome of the last sync").register(metrics);
@@ -49,7 +49,7 @@ final class ReplicationMetrics {
                 .sorted(Map.Entry.comparingByValue((a, b) -> Long.compare(b, a)))
                 .limit(MAX_SERVERS).<Row<?>>map(server ->
                 Row.of(Tags.of("server", server.getKey().toString()), server.getValue())).toList(), true);
-        parts.register(status.partitions().entrySet().stream().<Row<?>>map(entry ->
+        partitions.register(status.partitions().entrySet().stream().<Row<?>>map(entry ->
                 Row.of(Tags.of("complete", entry.getKey().toString()), entry.getValue().count())).toList(), true);
         compared.register(List.of(
                 outcome("same", status, sync -> sync.error().isEmpty() && sync.different().isEmpty()),

@@ -97,7 +97,7 @@ final class ReplicationModule implements AutoCloseable {
             return peers.replicaStore(peer);
         };
         this.releaseJob = new PinReleaseJob(releases, network, receivers, localChunks::evict,
-                () -> isFull(localChunks.slots()), context.clock(), clock, calls);
+                () -> isLowOnSpace(localChunks.slots()), context.clock(), clock, calls);
         this.collector = new PinCollectorJob(network, peers, new PostgresPins(database), releaseJob,
                 repair.heal()::pollMissedRelease);
         this.replicaStore = new LocalReplicaStore(localChunks, network, queue, releaseJob, lease, clock);
@@ -159,7 +159,7 @@ final class ReplicationModule implements AutoCloseable {
         calls.shutdownNow();
     }
 
-    private static boolean isFull(Slots slots) {
+    private static boolean isLowOnSpace(Slots slots) {
         return slots.free() * LOW_SPACE_DIVISOR < slots.total();
     }
 

@@ -24,7 +24,7 @@ public final class LoginThrottle {
     private static final int PER_ADDRESS_AND_TARGET = 5;
     private static final int PER_ADDRESS = 50;  // an attacker tries one password with many accounts
     private static final int PER_TARGET = 100;  // an attacker has many addresses
-    private static final Duration LOCK = Duration.ofMinutes(15);
+    private static final Duration LOCKOUT = Duration.ofMinutes(15);
     private static final int MONITORS = 64;
     private static final int MAX_WAITING = 32;  // concurrent attempts; each holds a container thread
 
@@ -66,11 +66,11 @@ public final class LoginThrottle {
     public <T> Optional<T> attempt(String target, String client, Supplier<Optional<T>> check) {
         Bulkhead.Permit permit = waiting.acquire();
         try (permit) {
-            return attemptInTurn(target, client, check);
+            return attemptSerially(target, client, check);
         }
     }
 
-    private <T> Optional<T> attemptInTurn(String target, String client, Supplier<Optional<T>> check) {
+    private <T> Optional<T> attemptSerially(String target, String client, Supplier<Optional<T>> check) {
         Counter both = new Counter(client + " " + target, PER_ADDRESS_AND_TARGET);
         List<Counter> counters = List.of(both, new Counter(client, PER_ADDRESS), new Counter(target, PER_TARGET));
         synchronized (monitor(client)) {
@@ -96,7 +96,7 @@ public final class LoginThrottle {
 
     /** Deletes expired counters. */
     public void deleteOld(Instant now) {
-        database.autocommit(connection -> Sql.run(connection, DELETE_OLD, now.minus(LOCK)));
+        database.autocommit(connection -> Sql.run(connection, DELETE_OLD, now.minus(LOCKOUT)));
     }
 
     private Object monitor(String client) {
@@ -105,16 +105,16 @@ public final class LoginThrottle {
 
     private void add(Counter counter) {
         Instant now = clock.instant();
-        database.autocommit(connection -> Sql.run(connection, COUNT, counter.key(), now, now.minus(LOCK),
-                now.minus(LOCK), counter.limit()));
+        database.autocommit(connection -> Sql.run(connection, COUNT, counter.key(), now, now.minus(LOCKOUT),
+                now.minus(LOCKOUT), counter.limit()));
     }
 
     private void requireBelowLimit(Counter counter) {
         Instant now = clock.instant();
         Optional<Instant> failedAt = database.autocommit(connection -> Sql.first(connection, LOCKED,
-                row -> Instants.instant(row, 1), counter.key(), counter.limit(), now.minus(LOCK)));
+                row -> Instants.instant(row, 1), counter.key(), counter.limit(), now.minus(LOCKOUT)));
         if (failedAt.isPresent()) {
-            Duration left = Duration.between(now, failedAt.get().plus(LOCK));
+            Duration left = Duration.between(now, failedAt.get().plus(LOCKOUT));
             throw LOCKED_OUT.because("there were too many attempts; try again in " + (left.toMinutes() + 1) + " min",
                     left.plusSeconds(1));
         }

@@ -24,7 +24,7 @@ import jakarta.ws.rs.core.Context;
 @Produces(Format.JSON_TYPE)
 @AdminOnly
 public final class ReleaseResource {
-    private static final String SILENT = """
+    private static final String UNREACHABLE_OWNERS = """
             SELECT owner::text, url, since, chunks FROM apidrive_view.unreachable_owners
              WHERE chunks > 0 ORDER BY since""";
 
@@ -32,7 +32,7 @@ public final class ReleaseResource {
     private final Releases releases;
     private final InstantSource clock;
     private final Audit audit;
-    private final CachedQuery<List<Document>> silent;
+    private final CachedQuery<List<Document>> unreachableOwners;
 
     /** {@code database} is this node's database; {@code releases} come from the directory's database. */
     public ReleaseResource(Database database, Releases releases, InstantSource clock, Audit audit) {
@@ -40,7 +40,7 @@ public final class ReleaseResource {
         this.releases = releases;
         this.clock = clock;
         this.audit = audit;
-        this.silent = new CachedQuery<>(this::countChunks);
+        this.unreachableOwners = new CachedQuery<>(this::countChunks);
     }
 
     /** Deletes the bytes of deleted files now, even though restoring a recent backup may still need them. */
@@ -54,12 +54,12 @@ public final class ReleaseResource {
     /** Returns the unreachable servers whose files and objects still have chunks pinned on this node. */
     @GET
     @Path("unreachable-owners")
-    public List<Document> silent() {
-        return silent.result();
+    public List<Document> unreachableOwners() {
+        return unreachableOwners.result();
     }
 
     private List<Document> countChunks() {
-        return database.autocommit(connection -> Sql.rows(connection, SILENT, row -> new Document()
+        return database.autocommit(connection -> Sql.rows(connection, UNREACHABLE_OWNERS, row -> new Document()
                 .with("Id", row.getString(1)).with("Url", row.getString(2)).with("Since", Instants.instant(row, 3))
                 .with("Chunks", row.getLong(4))));
     }

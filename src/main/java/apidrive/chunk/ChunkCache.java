@@ -21,7 +21,7 @@ final class ChunkCache {
     private static final int ENTRY_OVERHEAD = 256;  // approximate heap bytes per entry, excluding its data
     // one hit in 16 creates an off-heap copy, so cold chunks seldom get one
     private static final int HITS_PER_COPY = 16;
-    private static final int PART_DIRECT = 2;  // half of the limit
+    private static final int OFF_HEAP_FACTOR = 2;  // half of the limit
 
     private final Cache<ChunkId, StoredChunk> chunks;
     private final OffHeapBudget offHeap;
@@ -32,7 +32,7 @@ final class ChunkCache {
     }
 
     ChunkCache(long maxBytes, Ticker ticker) {
-        this.offHeap = new OffHeapBudget(maxBytes / PART_DIRECT);
+        this.offHeap = new OffHeapBudget(maxBytes / OFF_HEAP_FACTOR);
         this.chunks = Caffeine.newBuilder()
                 .maximumWeight(maxBytes)
                 .weigher(ChunkCache::weight)
@@ -74,7 +74,7 @@ final class ChunkCache {
     }
 
     private static int weight(ChunkId id, StoredChunk stored) {
-        return stored.chunk().size() * (stored.offHeap().isPresent() ? PART_DIRECT : 1) + ENTRY_OVERHEAD;
+        return stored.chunk().size() * (stored.offHeap().isPresent() ? OFF_HEAP_FACTOR : 1) + ENTRY_OVERHEAD;
     }
 
     /** Returns the chunk. Some hits also create its off-heap response, if there is memory for it. */

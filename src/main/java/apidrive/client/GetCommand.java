@@ -84,7 +84,7 @@ final class GetCommand implements Callable<Integer> {
         if (root.isEmpty()) {
             return ManifestReader.read(Files.newInputStream(manifestPath));
         }
-        return List.of(new ObjectTree(http, servers, transfer.patience()).manifest(root.get()));
+        return List.of(new ObjectTree(http, servers, transfer.retryTimeout()).manifest(root.get()));
     }
 
     private Map<Path, Manifest> targets(List<Manifest> files) throws IOException {

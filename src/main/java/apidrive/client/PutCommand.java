@@ -21,8 +21,8 @@ import apidrive.client.http.Http;
 import apidrive.client.http.NetworkView;
 import apidrive.client.http.ServerUrl;
 import apidrive.client.http.Tokens;
-import apidrive.client.login.AdminToken;
 import apidrive.client.login.Login;
+import apidrive.client.login.TokenFile;
 import apidrive.client.transfer.Destination;
 import apidrive.client.transfer.GatewayServer;
 import apidrive.client.transfer.ManifestFile;
@@ -128,7 +128,7 @@ final class PutCommand implements Callable<Integer> {
         List<ServerUrl> distinct = servers.stream().distinct().toList();
         transfer.validate();
         Report report = new Report(transfer);
-        try (Http http = transfer.http(Tokens.forAll(Optional.ofNullable(tokenFile).map(AdminToken::read)))) {
+        try (Http http = transfer.http(Tokens.forAll(Optional.ofNullable(tokenFile).map(TokenFile::read)))) {
             for (Path file : files) {
                 report.attempt(file.toString(), asObject ? () -> putObject(file, http, report) : () -> {
                     Path manifestPath = manifestPath(file);
@@ -162,7 +162,7 @@ final class PutCommand implements Callable<Integer> {
                 Optional.ofNullable(lifetime), false);
         ObjectPut.Done done;
         try (Progress progress = transfer.progress("put " + file.getFileName(), Files.size(file), 0)) {
-            done = new ObjectPut(http, servers.get(0), options, transfer.patience()).put(file, journal, progress);
+            done = new ObjectPut(http, servers.get(0), options, transfer.retryTimeout()).put(file, journal, progress);
         }
         Files.delete(journal);
         Duration took = Duration.ofNanos(System.nanoTime() - startNanos);
@@ -232,7 +232,7 @@ final class PutCommand implements Callable<Integer> {
             ManifestUpload upload;
             Manifest manifest;
             try (Progress progress = transfer.progress("put " + file.getFileName(), source.length(), 0)) {
-                upload = new ManifestUpload(http, destination, transfer.patience(), progress);
+                upload = new ManifestUpload(http, destination, transfer.retryTimeout(), progress);
                 manifest = upload.run(source, file.getFileName().toString(), journal,
                         transfer.connections(destination.servers().size()));
             }

@@ -3,7 +3,7 @@ package apidrive.client;
 import java.util.Optional;
 
 import apidrive.client.http.Tokens;
-import apidrive.client.login.AdminToken;
+import apidrive.client.login.TokenFile;
 import apidrive.client.transfer.ExtraServerOptions;
 import picocli.CommandLine.Option;
 
@@ -15,6 +15,6 @@ final class ReadOptions extends ExtraServerOptions {
 
     Tokens tokens() {
         return tokenFile == null ? Tokens.ofLogin()
-                : Tokens.forServers(serversOrDefault(), Optional.of(AdminToken.read(tokenFile)));
+                : Tokens.forServers(serversOrDefault(), Optional.of(TokenFile.read(tokenFile)));
     }
 }

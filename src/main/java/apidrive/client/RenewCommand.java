@@ -52,7 +52,7 @@ final class RenewCommand implements Callable<Integer> {
         LeaseRenewer renewer;
         long listedCopies = IntStream.range(0, manifest.count())
                 .mapToLong(order -> manifest.endpointsOf(order).length).sum();
-        try (Progress progress = transfer.counting("renew " + manifest.name(), listedCopies)) {
+        try (Progress progress = transfer.itemProgress("renew " + manifest.name(), listedCopies)) {
             renewer = new LeaseRenewer(http, manifest, options.servers(), transfer, progress);
             renewer.run(transfer.connections(manifest.endpoints().size()));
         }

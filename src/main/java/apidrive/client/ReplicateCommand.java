@@ -17,8 +17,8 @@ import apidrive.client.http.Http;
 import apidrive.client.http.NodeQuery;
 import apidrive.client.http.ServerUrl;
 import apidrive.client.http.Tokens;
-import apidrive.client.login.AdminToken;
 import apidrive.client.login.Login;
+import apidrive.client.login.TokenFile;
 import apidrive.client.transfer.ExtraServerOptions;
 import apidrive.client.transfer.ManifestFile;
 import apidrive.client.transfer.ReplicationResult;
@@ -90,8 +90,8 @@ final class ReplicateCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         validate();
-        Optional<String> token = Optional.ofNullable(tokenFile).map(AdminToken::read);
-        Optional<String> writer = isAll ? Optional.ofNullable(writerTokenFile).map(AdminToken::read) : token;
+        Optional<String> token = Optional.ofNullable(tokenFile).map(TokenFile::read);
+        Optional<String> writer = isAll ? Optional.ofNullable(writerTokenFile).map(TokenFile::read) : token;
         Tokens readTokens = Tokens.forServers(isAll ? options.serversOrDefault() : options.servers(), token);
         try (Http reading = transfer.http(readTokens); Http writing = transfer.http(Tokens.forAll(writer))) {
             HttpClients clients = new HttpClients(reading, writing);
@@ -143,7 +143,7 @@ final class ReplicateCommand implements Callable<Integer> {
         ReplicationResult result = new ReplicationResult(server.toString(), copies);
         long usedSlots = query.get(server.slots()).number("Used").orElse(0);
         ServerChunkList pages = new ServerChunkList(query);
-        try (Progress progress = transfer.counting("replicate " + server, usedSlots)) {
+        try (Progress progress = transfer.itemProgress("replicate " + server, usedSlots)) {
             for (Optional<Manifest> page = pages.next(); page.isPresent(); page = pages.next()) {
                 if (page.get().count() > 0) {
                     result.add(replicate(page.get(), clients, progress, result.isEmpty()));
@@ -176,7 +176,7 @@ final class ReplicateCommand implements Callable<Integer> {
         long listedCopies = IntStream.range(0, manifest.count())
                 .mapToLong(order -> manifest.endpointsOf(order).length).sum();
         Replicator replicator;
-        try (Progress progress = transfer.counting("replicate " + manifest.name(), listedCopies)) {
+        try (Progress progress = transfer.itemProgress("replicate " + manifest.name(), listedCopies)) {
             replicator = replicate(manifest, clients, progress, true);
         }
         ReplicationResult result = new ReplicationResult(manifest.name(), copies);

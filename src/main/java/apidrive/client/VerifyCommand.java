@@ -76,7 +76,7 @@ final class VerifyCommand implements Callable<Integer> {
         ReplicaCounter counter;
         long listedCopies = IntStream.range(0, manifest.count())
                 .mapToLong(order -> manifest.endpointsOf(order).length).sum();
-        try (Progress progress = transfer.counting("verify " + manifest.name(), listedCopies)) {
+        try (Progress progress = transfer.itemProgress("verify " + manifest.name(), listedCopies)) {
             counter = new ReplicaCounter(http, manifest, deep, options.servers(), transfer, progress);
             counter.run(Placement.MAX_RANKED, transfer.connections(manifest.endpoints().size()));
         }

@@ -126,13 +126,13 @@ public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres 
      * The dtfc protocol.
      *
      * @param https        whether a GET without TLS is redirected to https
-     * @param deletedStays whether deleted bytes are refused when a client stores them again
+     * @param permanentDeletes whether deleted bytes are refused when a client stores them again
      * @param transfers    concurrent requests per address; 0 for no limit
      * @param copies       rules for the number of copies; the first match applies
      * @param peerFile     lists original dtfc servers to ask for files that no node has
      * @param couchdb      the CouchDB whose sessions identify users
      */
-    public record Dtfc(boolean https, boolean deletedStays, int transfers, List<CopyRule> copies,
+    public record Dtfc(boolean https, boolean permanentDeletes, int transfers, List<CopyRule> copies,
             Optional<Path> peerFile, Optional<URI> couchdb) {
     }
 

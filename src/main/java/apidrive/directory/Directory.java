@@ -83,7 +83,7 @@ public final class Directory {
                 found.require(Right.ADD);
                 condition.require(Optional.empty());
             }
-            return Spaces.room(connection, path.space());
+            return Spaces.remainingQuota(connection, path.space());
         });
     }
 

@@ -70,7 +70,7 @@ final class FolderRows {
 
     /** Throws FORBIDDEN if the caller may not delete the folder and everything in it. */
     static void requireRights(Connection connection, Change.Target folder, Caller caller) throws SQLException {
-        if (!folder.inherited().has(Right.DELETE) && number(connection, NOT_OWNED, folder.space(), folder.entry(),
+        if (!folder.inherited().has(Right.DELETE) && queryLong(connection, NOT_OWNED, folder.space(), folder.entry(),
                 folder.space(), folder.space(), caller.subjects(connection)) != 0) {
             throw FORBIDDEN.because("the folder contains files or folders that are not yours, to which you do not "
                     + "have the right 'delete'");
@@ -82,7 +82,7 @@ final class FolderRows {
             FilePath to) throws SQLException {
         int left = FilePath.MAX_NAMES - to.keys().size();
         if (to.isFolder() && to.keys().size() > from.keys().size()
-                && number(connection, DEEP, entry, space, left, left) != 0) {
+                && queryLong(connection, DEEP, entry, space, left, left) != 0) {
             throw MALFORMED.because("something in the folder would have a path of more than " + FilePath.MAX_NAMES
                     + " names");
         }
@@ -91,7 +91,7 @@ final class FolderRows {
     /** Copies a folder into another. Throws FILE_EXISTS and TOO_LARGE. */
     static void copy(Change change, Found source, Found folder, FilePath to, Caller caller) throws SQLException {
         change.requireFree(folder, to);
-        long entries = number(change.connection(), COUNT, source.space(), source.last(), source.space(),
+        long entries = queryLong(change.connection(), COUNT, source.space(), source.last(), source.space(),
                 MAX_COPIED + 1);
         if (entries > MAX_COPIED) {
             throw TOO_LARGE.because("a folder with more than " + MAX_COPIED
@@ -102,7 +102,7 @@ final class FolderRows {
                 folder.last(), to.key(), change.now(), caller.uploader(to));
     }
 
-    private static long number(Connection connection, String sql, Object... values) throws SQLException {
+    private static long queryLong(Connection connection, String sql, Object... values) throws SQLException {
         return Sql.first(connection, sql, row -> row.getLong(1), values).orElseThrow();
     }
 }

@@ -181,7 +181,7 @@ public final class HifadhiSpace {
 
     /** Creates a link for reading, whose secret is {@code signature}. Throws FILE_NOT_FOUND. */
     public void sign(FilePath file, String signature, Duration lifetime, Caller caller) {
-        shares.createLinkWithSecret(reading(file, lifetime), signature, caller);
+        shares.createLinkWithSecret(readGrant(file, lifetime), signature, caller);
     }
 
     /** Deletes a link; returns false if this space has none with this signature. */
@@ -191,7 +191,7 @@ public final class HifadhiSpace {
 
     /** Lets an address read a file; replaces its earlier grant. Throws FILE_NOT_FOUND. */
     public void grant(FilePath file, String address, Duration lifetime, Caller caller) {
-        shares.create(reading(file, lifetime), Subjects.address(address), caller);
+        shares.create(readGrant(file, lifetime), Subjects.address(address), caller);
     }
 
     public void revokeGrant(FileInfo file, String address, Caller caller) {
@@ -214,7 +214,7 @@ public final class HifadhiSpace {
         }
     }
 
-    private Shares.Grant reading(FilePath file, Duration lifetime) {
+    private Shares.Grant readGrant(FilePath file, Duration lifetime) {
         return new Shares.Grant(file, READ, Optional.of(directory.now().plus(lifetime)));
     }
 

@@ -174,7 +174,7 @@ public final class Spaces {
         return Sql.first(connection, TRY_LOCK, row -> row.getBoolean(1), LOCK_CLASS, name).orElseThrow();
     }
 
-    static long room(Connection connection, String name) throws SQLException {
+    static long remainingQuota(Connection connection, String name) throws SQLException {
         return Sql.first(connection, ROOM, row -> row.getLong(1), name).orElse(Long.MAX_VALUE);
     }
 

@@ -125,7 +125,7 @@ public final class Files {
     /**
      * Writes a file from an existing object; the stream of {@code upload} is not read. The bytes are stored again only
      * if the space needs them in another form. Throws what {@link Directory#put} and
-     * {@link ObjectWriter#plain} throw, and OBJECT_NOT_FOUND if some of the bytes are missing.
+     * {@link ObjectWriter#openPlaintext} throw, and OBJECT_NOT_FOUND if some of the bytes are missing.
      */
     public WrittenVersion putFromObject(FilePath path, Caller caller, Precondition condition, Source source,
             Upload upload) throws IOException {
@@ -133,7 +133,7 @@ public final class Files {
         long size = stored.object().size();
         requireRoom(path, caller, condition, size);
         MessageDigest md5 = md5();
-        OpenObject plain = writer.plain(stored, source.key(), upload.condition(), data -> {
+        OpenObject plain = writer.openPlaintext(stored, source.key(), upload.condition(), data -> {
             upload.admission().run();
             md5.update(data);
         });

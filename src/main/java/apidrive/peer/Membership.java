@@ -121,7 +121,7 @@ public final class Membership implements AutoCloseable {
                 System.nanoTime());
         this.exchange = new MemberExchange(swim, table, policy, rejections);
         this.joiner = new Joiner(exchange, client, new Seeds(network.join(), network.joinFile(), addresses),
-                () -> store.someUrls(network.name(), SAVED_SEEDS), this::isAlone,
+                () -> store.randomUrls(network.name(), SAVED_SEEDS), this::isAlone,
                 () -> declared == AnnouncedState.LEFT, settings.exchange(), rejections, blockingWorkers);
     }
 

@@ -136,7 +136,7 @@ public final class PeerStore {
     }
 
     /** The URLs of at most {@code limit} random peers of this network, dead ones last. */
-    public List<URI> someUrls(String network, int limit) {
+    public List<URI> randomUrls(String network, int limit) {
         return database.autocommit(connection ->
                 Sql.rows(connection, SOME_URLS, row -> URI.create(row.getString(1)), network, limit));
     }

@@ -3,7 +3,6 @@ package apidrive.sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-
 import javax.sql.DataSource;
 
 /** Runs work on a connection. Holds the connection only during that work, not for a whole request. Thread-safe. */
@@ -83,7 +82,7 @@ public final class Database {
                 if (!done) {
                     rollBack(connection);
                 }
-                restore(connection);
+                restoreAutoCommit(connection);
             }
         } catch (SQLException e) {
             throw new SqlFailure(e);
@@ -99,7 +98,7 @@ public final class Database {
         }
     }
 
-    private static void restore(Connection connection) {
+    private static void restoreAutoCommit(Connection connection) {
         try {
             connection.setAutoCommit(true);
         } catch (SQLException e) {

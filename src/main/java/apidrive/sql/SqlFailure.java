@@ -92,17 +92,17 @@ public final class SqlFailure extends RuntimeException {
 
     /** Copies an exception, omitting the detail lines, which contain row values, and the SQL of a failed batch. */
     private static SQLException withoutValues(SQLException thrown) {
-        SQLException copy = new SQLException(firstLine(thrown), thrown.getSQLState(), ofBatch(thrown).getCause());
+        SQLException copy = new SQLException(firstLine(thrown), thrown.getSQLState(), unwrapBatch(thrown).getCause());
         copy.setStackTrace(thrown.getStackTrace());
         return copy;
     }
 
     private static String firstLine(SQLException thrown) {
-        return String.valueOf(ofBatch(thrown).getMessage()).split("\n", 2)[0];
+        return String.valueOf(unwrapBatch(thrown).getMessage()).split("\n", 2)[0];
     }
 
     /** Unwraps a batch failure to the exception of its failed statement; returns other exceptions unchanged. */
-    private static SQLException ofBatch(SQLException thrown) {
+    private static SQLException unwrapBatch(SQLException thrown) {
         return thrown instanceof BatchUpdateException && thrown.getNextException() != null ? thrown.getNextException()
                 : thrown;
     }

@@ -95,7 +95,7 @@ class FileCommandsTest {
         Path photos = write(folder.resolve("photos/1"), "one").getParent();
         run("cp", "-r", photos, "drive:/interrupted");
         write(photos.resolve("2"), "two");
-        Path unfinished = UserFolders.unfinished("cp", node.uri("").toString(),
+        Path unfinished = UserFolders.resumeFile("cp", node.uri("").toString(),
                 Path.of("").toAbsolutePath().toString(), photos + "\ndrive:/interrupted");
         Files.writeString(unfinished, "");
 
@@ -129,7 +129,7 @@ class FileCommandsTest {
         String upload = Web.header(new Web(node).call("POST", "/api/drive/upload", Arrays.copyOf(data, 5_000_000),
                 "Tus-Resumable", "1.0.0", "Upload-Length", "20000000", "Content-Type",
                 "application/offset+octet-stream"), "Location");
-        Path journal = UserFolders.unfinished("upload", node.uri("").toString(), film.toRealPath().toString(),
+        Path journal = UserFolders.resumeFile("upload", node.uri("").toString(), film.toRealPath().toString(),
                 "drive:/films/film.bin");
         Files.createDirectories(journal.getParent());
         long changed = Files.getLastModifiedTime(film).toMillis();

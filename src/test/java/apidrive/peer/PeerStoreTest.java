@@ -72,7 +72,7 @@ class PeerStoreTest {
         assertThat(read.get(alive.id()).observed()).isEqualTo(ObservedState.ALIVE);
         assertThat(read.get(alive.id()).since()).isBetween(Duration.ofSeconds(60), Duration.ofSeconds(120));
         assertThat(read.get(dead.id()).since()).isBetween(Duration.ofSeconds(3_660), Duration.ofSeconds(3_720));
-        assertThat(store.someUrls("net", 5)).startsWith(alive.profile().url()).contains(dead.profile().url());
+        assertThat(store.randomUrls("net", 5)).startsWith(alive.profile().url()).contains(dead.profile().url());
     }
 
     @Test

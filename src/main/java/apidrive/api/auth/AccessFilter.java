@@ -33,11 +33,11 @@ public final class AccessFilter extends HttpFilter {
             "/api/drive/batch/renew");
 
     private final transient Authenticator authenticator;
-    private final transient RequestMetrics traffic;
+    private final transient RequestMetrics requestMetrics;
 
     public AccessFilter(Authenticator authenticator, RequestMetrics requestMetrics) {
         this.authenticator = authenticator;
-        this.traffic = requestMetrics;
+        this.requestMetrics = requestMetrics;
     }
 
     @Override
@@ -46,7 +46,7 @@ public final class AccessFilter extends HttpFilter {
         try {
             check(request, response);
         } catch (RuntimeException e) {
-            traffic.answer(request, response, () -> ProblemAnswers.refusal(e, request));
+            requestMetrics.answer(request, response, () -> ProblemAnswers.refusal(e, request));
             return;
         }
         chain.doFilter(request, response);

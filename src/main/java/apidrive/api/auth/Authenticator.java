@@ -33,7 +33,7 @@ public final class Authenticator {
 
     private final IdentitySource source;
     private final PublicAccess publicAccess;
-    private final LoginThrottle lock;
+    private final LoginThrottle throttle;
     private final ClientAddresses addresses;
     /** Keyed by the SHA-256 of the token or cookie. A query per request would cost as much as storing a chunk. */
     private final Cache<String, Identity> recent = Caffeine.newBuilder().maximumSize(MAX_CACHED)
@@ -43,7 +43,7 @@ public final class Authenticator {
             ClientAddresses addresses) {
         this.source = source;
         this.publicAccess = publicAccess;
-        this.lock = throttle;
+        this.throttle = throttle;
         this.addresses = addresses;
     }
 
@@ -58,7 +58,7 @@ public final class Authenticator {
         if (found.isEmpty() && token.isPresent()) {
             boolean isJwt = token.get().contains(".");
             if (!isJwt) {  // JWTs expire all the time, and their clients need the 401 to refresh them
-                lock.count("wrong token", client(request));
+                throttle.count("wrong token", client(request));
             }
             throw AuthHeaders.unauthenticated(request, "the token is not valid");
         }

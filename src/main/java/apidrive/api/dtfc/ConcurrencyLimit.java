@@ -10,12 +10,12 @@ import java.util.concurrent.ConcurrentHashMap;
 final class ConcurrencyLimit {
     private static final Duration RETRY = Duration.ofSeconds(5);
 
-    private final int most;
-    private final Map<String, Integer> underWay = new ConcurrentHashMap<>();
+    private final int limit;
+    private final Map<String, Integer> inFlight = new ConcurrentHashMap<>();
 
     /** A {@code limit} of 0 means unlimited. */
     ConcurrencyLimit(int limit) {
-        this.most = limit;
+        this.limit = limit;
     }
 
     /**
@@ -23,13 +23,13 @@ final class ConcurrencyLimit {
      * {@link apidrive.access.ClientAddresses}. Throws RATE_LIMITED.
      */
     void enter(String client) {
-        if (underWay.merge(client, 1, Integer::sum) > most && most > 0) {
+        if (inFlight.merge(client, 1, Integer::sum) > limit && limit > 0) {
             leave(client);
-            throw RATE_LIMITED.because("this client has " + most + " requests running already", RETRY);
+            throw RATE_LIMITED.because("this client has " + limit + " requests running already", RETRY);
         }
     }
 
     void leave(String client) {
-        underWay.computeIfPresent(client, (key, count) -> count == 1 ? null : count - 1);
+        inFlight.computeIfPresent(client, (key, count) -> count == 1 ? null : count - 1);
     }
 }

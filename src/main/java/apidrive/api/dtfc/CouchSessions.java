@@ -38,15 +38,15 @@ final class CouchSessions {
     private static final Duration CACHE_TTL = Duration.ofMinutes(1);
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    private final Optional<URI> session;
-    private final ConcurrencyLimit asking = new ConcurrencyLimit(MAX_CONCURRENT_LOOKUPS);
+    private final Optional<URI> sessionUrl;
+    private final ConcurrencyLimit lookupLimit = new ConcurrencyLimit(MAX_CONCURRENT_LOOKUPS);
     /** The users by the SHA-256 of their cookies: a cookie is as secret as a password. */
     private final Cache<Digest, Optional<String>> cache =
             Caffeine.newBuilder().maximumSize(MAX_CACHED).expireAfterWrite(CACHE_TTL).executor(Runnable::run).build();
 
     /** {@code couch} is the URL of the CouchDB; if it is empty, no request has a user. */
     CouchSessions(Optional<URI> couch) {
-        this.session = couch.map(url -> URI.create(url + "/_session"));
+        this.sessionUrl = couch.map(url -> URI.create(url + "/_session"));
     }
 
     /**
@@ -54,7 +54,7 @@ final class CouchSessions {
      * or CouchDB does not answer.
      */
     Optional<String> user(HttpServletRequest request, String address) {
-        if (session.isEmpty() || request.getCookies() == null) {
+        if (sessionUrl.isEmpty() || request.getCookies() == null) {
             return Optional.empty();
         }
         return Arrays.stream(request.getCookies()).filter(cookie -> cookie.getName().equals(COOKIE))
@@ -70,7 +70,7 @@ final class CouchSessions {
             return cached;
         }
         try {
-            asking.enter(address);
+            lookupLimit.enter(address);
         } catch (ProblemException e) {
             return Optional.empty();
         }
@@ -79,15 +79,15 @@ final class CouchSessions {
             cache.put(key, name);
             return name;
         } catch (IOException | ProblemException e) {
-            LOG.warn("CouchDB session not checked url={} cause={}", session.get(), e.toString());
+            LOG.warn("CouchDB session not checked url={} cause={}", sessionUrl.get(), e.toString());
             return Optional.empty();
         } finally {
-            asking.leave(address);
+            lookupLimit.leave(address);
         }
     }
 
     private Optional<String> fetchUser(String cookie) throws IOException {
-        HttpURLConnection request = (HttpURLConnection) session.get().toURL().openConnection();
+        HttpURLConnection request = (HttpURLConnection) sessionUrl.get().toURL().openConnection();
         request.setConnectTimeout((int) TIMEOUT.toMillis());
         request.setReadTimeout((int) TIMEOUT.toMillis());
         request.setInstanceFollowRedirects(false);

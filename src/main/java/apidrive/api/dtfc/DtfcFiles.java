@@ -36,7 +36,7 @@ public final class DtfcFiles {
     private final Listing listing;
     private final ObjectReader reader;
     private final Tombstones tombstones;
-    private final boolean deletedStays;
+    private final boolean isDeleteFinal;
 
     /** If {@code isDeleteFinal}, bytes that were deleted cannot be stored again. */
     public DtfcFiles(Files files, Directory directory, Listing listing, ObjectReader reader, Tombstones tombstones,
@@ -46,7 +46,7 @@ public final class DtfcFiles {
         this.listing = listing;
         this.reader = reader;
         this.tombstones = tombstones;
-        this.deletedStays = isDeleteFinal;
+        this.isDeleteFinal = isDeleteFinal;
     }
 
     /**
@@ -143,7 +143,7 @@ public final class DtfcFiles {
     private void requireStorable(String sha512) {
         Optional<Tombstone> tombstone = tombstones.find(sha512);
         requireAllowed(tombstone);
-        if (tombstone.filter(one -> one == Tombstone.HIDDEN || deletedStays).isPresent()) {
+        if (tombstone.filter(one -> one == Tombstone.HIDDEN || isDeleteFinal).isPresent()) {
             throw OBJECT_DELETED.because("these bytes were deleted permanently");
         }
     }

@@ -20,7 +20,7 @@ final class PeerDownload extends InputStream {
         Optional<PeerReader.Reply> from(long offset) throws IOException;
     }
 
-    private final Resumer rest;
+    private final Resumer resumer;
     private final PeerReader.Timeouts timeouts;
     private final String peer;
     private final long length;
@@ -38,7 +38,7 @@ final class PeerDownload extends InputStream {
         this.length = reply.answer().getEntity().getContentLength();
         this.fileName = Optional.ofNullable(reply.answer().getFirstHeader("Content-Disposition")).map(Header::getValue)
                 .flatMap(PeerDownload::name);
-        this.rest = resumer;
+        this.resumer = resumer;
         this.timeouts = timeouts;
         this.peer = peer;
     }
@@ -84,7 +84,7 @@ final class PeerDownload extends InputStream {
 
     private void resume() throws IOException {
         reply.close();
-        reply = rest.from(received).orElseThrow(() -> new IOException(peer + " does not have the file any more"));
+        reply = resumer.from(received).orElseThrow(() -> new IOException(peer + " does not have the file any more"));
         Header range = reply.answer().getFirstHeader("Content-Range");
         if (received > 0 && (range == null || !range.getValue().strip().startsWith("bytes " + received + "-"))) {
             throw new IOException(peer + " did not continue at the requested byte");

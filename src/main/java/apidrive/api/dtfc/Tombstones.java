@@ -16,7 +16,7 @@ public final class Tombstones {
     private static final String SET = """
             INSERT INTO apidrive.dtfc_tombstone (sha512, status) VALUES (?, ?)
                 ON CONFLICT (sha512) DO UPDATE SET status = excluded.status, marked_at = now()""";
-    private static final String AMONG =
+    private static final String FIND_ALL =
             "SELECT encode(sha512, 'hex') FROM apidrive.dtfc_tombstone WHERE sha512 = ANY (?)";
     private static final String REMOVE = "DELETE FROM apidrive.dtfc_tombstone WHERE sha512 = ? AND (status = 410) = ?";
     private static final String SET_NAME = """
@@ -44,7 +44,7 @@ public final class Tombstones {
     /** Returns the hashes that have a tombstone. */
     Set<String> findAll(Collection<String> sha512s) {
         byte[][] hashes = sha512s.stream().map(Tombstones::bytes).toArray(byte[][]::new);
-        return database.autocommit(connection -> Set.copyOf(Sql.rows(connection, AMONG, row -> row.getString(1),
+        return database.autocommit(connection -> Set.copyOf(Sql.rows(connection, FIND_ALL, row -> row.getString(1),
                 connection.createArrayOf("bytea", hashes))));
     }
 

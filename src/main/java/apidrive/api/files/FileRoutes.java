@@ -35,7 +35,7 @@ public abstract class FileRoutes extends ApiServlet {
     private static final String CACHE_CONTROL = "no-cache, no-transform";  // a new version has the same URL
 
     /** The objects that the servlets call. */
-    public record Parts(Files files, Directory directory, Listing listing, Trash trash, ObjectResponder handout,
+    public record Parts(Files files, Directory directory, Listing listing, Trash trash, ObjectResponder responder,
             ReplicatedChunks chunks, Authenticator authenticator) {
     }
 
@@ -68,7 +68,7 @@ public abstract class FileRoutes extends ApiServlet {
         if (request.isSet("download")) {
             fields.put("Content-Disposition", Disposition.of(true, Optional.of(request.path().name())));
         }
-        return parts.handout().of(file.object(), version.object().label(), version.modifiedAt(), fields,
+        return parts.responder().of(file.object(), version.object().label(), version.modifiedAt(), fields,
                 request.http());
     }
 

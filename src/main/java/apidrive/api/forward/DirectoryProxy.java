@@ -53,7 +53,7 @@ import org.apache.hc.core5.util.Timeout;
 
 /** Sends requests to the node that has the directory. Methods throw DIRECTORY_UNAVAILABLE and BUSY. Thread-safe. */
 public final class DirectoryProxy implements IdentitySource, AutoCloseable {
-    private static final Timeout CONNECT_LIMIT = Timeout.ofSeconds(5);
+    private static final Timeout CONNECT_TIMEOUT = Timeout.ofSeconds(5);
     private static final Timeout ANSWER_TIMEOUT = Timeout.ofMinutes(2);
     private static final Timeout COPY_TIMEOUT = Timeout.ofHours(1);  // a large copy sends nothing until it is done
     private static final Pattern SLOW = Pattern.compile("[?&](copy|move|root)=|/dtfc/|/hifadhi/");
@@ -67,14 +67,14 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
     private final Supplier<URI> url;
     private final Function<HttpServletRequest, Forwarded> forwarded;
     private final JwtSigner signer;
-    private final Bulkhead places = new Bulkhead("forwarded requests", MAX_CONNECTIONS);
+    private final Bulkhead connectionLimit = new Bulkhead("forwarded requests", MAX_CONNECTIONS);
     private final CloseableHttpClient http = HttpClients.custom().disableAutomaticRetries().disableRedirectHandling()
             .disableContentCompression().disableCookieManagement().disableDefaultUserAgent()
             .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create().useSystemProperties()
                     .setMaxConnTotal(MAX_CONNECTIONS).setMaxConnPerRoute(MAX_CONNECTIONS)
                     .setConnectionFactory(ManagedHttpClientConnectionFactory.builder().charCodingConfig(
                             CharCodingConfig.custom().setCharset(StandardCharsets.ISO_8859_1).build()).build())
-                    .setDefaultConnectionConfig(ConnectionConfig.custom().setConnectTimeout(CONNECT_LIMIT)
+                    .setDefaultConnectionConfig(ConnectionConfig.custom().setConnectTimeout(CONNECT_TIMEOUT)
                             .setValidateAfterInactivity(TimeValue.ofSeconds(1)).build()).build()).build();
 
     /**
@@ -92,7 +92,7 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
     public Optional<Identity> find(HttpServletRequest request) {
         HttpUriRequestBase sent = prepare(request, "GET", "/api/drive/session");
         copyFields(request, sent, List.of("Authorization", "Cookie"));
-        Bulkhead.Permit permit = places.acquire();
+        Bulkhead.Permit permit = connectionLimit.acquire();
         try (permit; ClassicHttpResponse answer = http.executeOpen(null, sent, null)) {
             if (List.of(Problem.UNAUTHENTICATED.status(), Problem.LOCKED_OUT.status()).contains(answer.getCode())) {
                 return Optional.empty();
@@ -105,7 +105,7 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
             return session.text("Name").map(name -> new Identity(name, session.text("AccountId").map(UUID::fromString),
                     session.get("IsAdministrator", Boolean.class).orElse(false)));
         } catch (IOException e) {
-            throw away(e);
+            throw unavailable(e);
         }
     }
 
@@ -118,7 +118,7 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
             sent.removeHeaders("Origin");  // the other node would compare it with its own host
         }
         addBody(request, sent);
-        Bulkhead.Permit permit = places.acquire();
+        Bulkhead.Permit permit = connectionLimit.acquire();
         try {
             return answer(request, http.executeOpen(null, sent, null)).onComplete(() -> {
                 permit.close();
@@ -126,7 +126,7 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
             });
         } catch (IOException | RuntimeException e) {
             permit.close();
-            throw away(e);
+            throw unavailable(e);
         }
     }
 
@@ -204,7 +204,8 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
         try {
             return in.read(buffer);
         } catch (IOException e) {
-            throw away(e);  // AbortedResponseFilter would treat an IOException as a client disconnect, and not abort
+            // AbortedResponseFilter would treat an IOException as a client disconnect, and not abort
+            throw unavailable(e);
         }
     }
 
@@ -212,7 +213,7 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
         return !NOT_FORWARDED.contains(name.toLowerCase(Locale.ROOT));
     }
 
-    private static ProblemException away(Exception cause) {
+    private static ProblemException unavailable(Exception cause) {
         return DIRECTORY_UNAVAILABLE.because("the node that has the directory does not answer", RETRY, cause);
     }
 }

@@ -20,7 +20,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
 /** Forwards the routes of the native API that need the directory. */
-public record ForwardingFilter(DirectoryProxy proxy, RequestMetrics traffic) implements Filter {
+public record ForwardingFilter(DirectoryProxy proxy, RequestMetrics requestMetrics) implements Filter {
     private static final Set<String> ADMIN = Set.of("/api/admin/accounts", "/api/admin/spaces", "/api/admin/files",
             "/api/admin/sos", "/api/admin/dtfc", "/api/admin/hifadhi", "/api/admin/network/release");
 
@@ -30,7 +30,7 @@ public record ForwardingFilter(DirectoryProxy proxy, RequestMetrics traffic) imp
         HttpServletRequest request = (HttpServletRequest) received;
         String path = RequestPath.of(request).toLowerCase(Locale.ROOT);
         if (Stream.of(AccessFilter.FILES, AccessFilter.ACCOUNTS, ADMIN).anyMatch(all -> RequestPath.isIn(path, all))) {
-            traffic.answer(request, (HttpServletResponse) response, () -> forward(request));
+            requestMetrics.answer(request, (HttpServletResponse) response, () -> forward(request));
         } else {
             chain.doFilter(request, response);
         }

@@ -25,7 +25,7 @@ import apidrive.replication.write.WriteConcern;
 public final class HifadhiModule implements AutoCloseable {
     /** What the protocol needs of the drive. */
     public record Parts(Files files, Directory directory, HifadhiSpace space, HifadhiInstances instances,
-            ObjectResponder handout, Bulkhead downloads, WriteConcern writeConcern, StoreRateLimit admission,
+            ObjectResponder responder, Bulkhead downloads, WriteConcern writeConcern, StoreRateLimit rateLimit,
             Authenticator authenticator, Supplier<Capacity> capacity) {
     }
 
@@ -40,11 +40,11 @@ public final class HifadhiModule implements AutoCloseable {
         ShardClient client = new ShardClient(config.key());
         InstanceStatistics statistics = new InstanceStatistics(parts.space(), parts.capacity());
         Registration registration = new Registration(config, client, parts.instances(), local, statistics);
-        RemoteFiles remote = new RemoteFiles(client, cache, parts.handout(), parts.downloads());
+        RemoteFiles remote = new RemoteFiles(client, cache, parts.responder(), parts.downloads());
         RequestLog log = new RequestLog(clock);
         this.shard = new Shard(parts.instances(), registration, client, local);
         List<Route> routes = Stream.of(
-                new ReadRoutes(local, remote, shard, parts.handout()).routes(),
+                new ReadRoutes(local, remote, shard, parts.responder()).routes(),
                 new WriteRoutes(local, cache, shard, parts.capacity()).routes(),
                 new AccessRoutes(local, parts.space(), shard).routes(),
                 new CacheRoutes(local, remote, cache, shard).routes(),

@@ -83,7 +83,7 @@ final class LocalFiles {
             Map<String, String> metadata, Supplier<HifadhiSpace.Target> target) throws IOException {
         space.create();
         Files.Upload upload = new Files.Upload(bytes, -1, Label.NONE, metadata, condition, parts.writeConcern(),
-                () -> parts.admission().admit(request.http()));
+                () -> parts.rateLimit().admit(request.http()));
         return parts.files().storeAndCommit(FilePath.parse(HifadhiSpace.NAME, ""), request.owner(), upload,
                 draft -> space.put(target.get(), draft, request.owner()));
     }

@@ -24,7 +24,7 @@ final class ReadRoutes {
     private final LocalFiles local;
     private final RemoteFiles remote;
     private final Shard shard;
-    private final ObjectResponder handout;
+    private final ObjectResponder responder;
     private final HotFiles hotFiles;
     private final Bulkhead remoteReads = new Bulkhead("reads from other instances", MAX_REMOTE_READS);
 
@@ -32,7 +32,7 @@ final class ReadRoutes {
         this.local = local;
         this.remote = remote;
         this.shard = shard;
-        this.handout = responder;
+        this.responder = responder;
         this.hotFiles = new HotFiles(shard);
     }
 
@@ -58,7 +58,7 @@ final class ReadRoutes {
         Files.Open open = local.open(file, request.reader());
         hotFiles.countRead(file);
         return isDownload ? attachment(open, file, request) : asStream(file,
-                handout.of(open.object(), file.label(), open.version().modifiedAt(), Map.of(), request.http()));
+                responder.of(open.object(), file.label(), open.version().modifiedAt(), Map.of(), request.http()));
     }
 
     private Answer readRemote(QueryString file, HifadhiRequest request) {
@@ -90,7 +90,7 @@ final class ReadRoutes {
     private Answer attachment(Files.Open open, QueryString file, HifadhiRequest request) {
         String disposition = file.name().matches("[\\w.+-]+") ? "attachment; filename=" + file.name()
                 : Disposition.of(true, Optional.of(file.name()));
-        return handout.of(open.object(), Label.NONE, open.version().modifiedAt(), Map.of(DISPOSITION, disposition),
+        return responder.of(open.object(), Label.NONE, open.version().modifiedAt(), Map.of(DISPOSITION, disposition),
                 request.http());
     }
 

@@ -32,7 +32,7 @@ final class Registration {
     private final ShardClient client;
     private final HifadhiInstances instances;
     private final LocalFiles files;
-    private final InstanceStatistics figures;
+    private final InstanceStatistics statistics;
     private volatile Optional<String> gossip;
     private volatile Optional<Status> status = Optional.empty();
     private volatile Optional<Document> knownInstances = Optional.empty();
@@ -44,7 +44,7 @@ final class Registration {
         this.client = client;
         this.instances = instances;
         this.files = files;
-        this.figures = statistics;
+        this.statistics = statistics;
         this.gossip = config.gossip();
     }
 
@@ -93,7 +93,7 @@ final class Registration {
     Optional<ShardClient.Reply> announce(String instance, String address) {
         try {
             return client.send(address,
-                    Message.json("register", Map.of("X-Forwarded-For", ownAddress(address)), figures.of(instance)));
+                    Message.json("register", Map.of("X-Forwarded-For", ownAddress(address)), statistics.of(instance)));
         } catch (IOException e) {
             return Optional.empty();
         }

@@ -39,13 +39,13 @@ final class RemoteFiles {
 
     private final ShardClient client;
     private final FileCache cache;
-    private final ObjectResponder handout;
+    private final ObjectResponder responder;
     private final Bulkhead downloads;
 
     RemoteFiles(ShardClient client, FileCache cache, ObjectResponder responder, Bulkhead downloads) {
         this.client = client;
         this.cache = cache;
-        this.handout = responder;
+        this.responder = responder;
         this.downloads = downloads;
     }
 
@@ -65,7 +65,7 @@ final class RemoteFiles {
         }
         Files.Open open = copy.orElseThrow(() -> HifadhiError.unreachable(file));
         cache.countRead(file);
-        return handout.of(open.object(), file.label(), open.version().modifiedAt(), Map.of(), request.http());
+        return responder.of(open.object(), file.label(), open.version().modifiedAt(), Map.of(), request.http());
     }
 
     /** Copies a public or private file, unless the cache has it already. */

@@ -19,7 +19,7 @@ import apidrive.wire.Format;
 
 /** Registers and lists instances, and changes the gossip instance. */
 record ShardRoutes(Shard shard, Registration registration, HifadhiInstances instances, LocalFiles files,
-        InstanceStatistics figures) {
+        InstanceStatistics statistics) {
     static final String LOOKUP = "shard_instance";
 
     private static final int MAX_REGISTRATION_BYTES = 16_384;
@@ -68,7 +68,7 @@ record ShardRoutes(Shard shard, Registration registration, HifadhiInstances inst
         }
         for (String name : localNames(request)) {
             Document entry = new Document().with("ipv4", request.address());
-            figures.of(name).members().forEach(entry::with);
+            statistics.of(name).members().forEach(entry::with);
             list.with(name, entry);
         }
         return Answers.json(list);

@@ -9,7 +9,7 @@ import apidrive.directory.HifadhiSpace;
 import apidrive.wire.Document;
 
 /** Describes the instance: its health, its files and its latest requests. */
-record StatusRoutes(HifadhiSpace space, Registration registration, InstanceStatistics figures,
+record StatusRoutes(HifadhiSpace space, Registration registration, InstanceStatistics statistics,
         Supplier<Capacity> capacity, RequestLog log) {
     private static final int MAX_FILES = 10_000;
     private static final String LANDING_PAGE = """
@@ -38,7 +38,7 @@ record StatusRoutes(HifadhiSpace space, Registration registration, InstanceStati
     }
 
     private Answer health(HifadhiRequest request) {
-        return Answers.json(new Document().with("status", "healthy").with("uptime", figures.uptime())
+        return Answers.json(new Document().with("status", "healthy").with("uptime", statistics.uptime())
                 .with("instance", request.instance())
                 .with("known_instances", registration.knownInstances().orElse(null)));
     }
@@ -56,7 +56,8 @@ record StatusRoutes(HifadhiSpace space, Registration registration, InstanceStati
                 .with("gossip_instance", registration.gossip().orElse(null))
                 .with("shard_status", registration.status()
                         .map(status -> List.<Object>of(status.isRegistered(), status.detail())).orElse(List.of()))
-                .with("uptime", figures.uptime()).with("total_memory", room.total()).with("free_memory", room.free())
+                .with("uptime", statistics.uptime()).with("total_memory", room.total())
+                .with("free_memory", room.free())
                 .with("cached_memory", bytesOrNull(FileCache.FOLDER)).with("stored", bytesOrNull(folder))
                 .with("cached_files", cached).with("stored_files", stored));
     }

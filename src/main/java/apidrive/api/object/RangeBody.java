@@ -31,7 +31,7 @@ final class RangeBody {
         this.spans = spans;
         this.permit = permit;
         this.request = request;
-        this.first = passage(spans.get(0)).await();
+        this.first = openRange(spans.get(0)).await();
     }
 
     /** The Content-Type of several parts. */
@@ -53,7 +53,7 @@ final class RangeBody {
             try (permit) {
                 for (ByteRanges.Span span : spans) {
                     out.write(partHeader(span));
-                    try (OpenObject.RangeReader range = span == spans.get(0) ? first : passage(span)) {
+                    try (OpenObject.RangeReader range = span == spans.get(0) ? first : openRange(span)) {
                         range.writeTo(out);
                     }
                 }
@@ -64,7 +64,7 @@ final class RangeBody {
         });
     }
 
-    private OpenObject.RangeReader passage(ByteRanges.Span span) {
+    private OpenObject.RangeReader openRange(ByteRanges.Span span) {
         return object.openRange(span.first(), span.last() + 1);
     }
 

@@ -35,12 +35,12 @@ public final class PageFilter extends HttpFilter {
     private static final String LINKS = "/s/";
     private static final String LINK_PAGE = "/link/";
     private static final Set<String> PAGES = Set.of("/", "/index.html", "/style.css", "/favicon.svg");
-    private static final String DRIVE = "/api/";
+    private static final String API_PREFIX = "/api/";
     private static final String NOT_FOUND = "/WEB-INF/not-found.html";
     private static final Set<String> HIDDEN = Set.of("WEB-INF", "META-INF", "apidrive");
     private static final Map<String, String> TYPES = Map.of("html", "text/html; charset=utf-8",
             "css", "text/css; charset=utf-8", "js", "text/javascript; charset=utf-8", "svg", "image/svg+xml");
-    private static final Map<String, String> FIELDS = Map.of(
+    private static final Map<String, String> SECURITY_HEADERS = Map.of(
             "Content-Security-Policy",
             "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; media-src 'self'; "
                     + "connect-src 'self'; worker-src 'self'; font-src 'self'; frame-ancestors 'none'; "
@@ -59,7 +59,7 @@ public final class PageFilter extends HttpFilter {
     /** Whether the request is for the API or a page. Unknown pages count too, so that browsers get our 404 page. */
     public static boolean isNative(HttpServletRequest request) {
         String path = RequestPath.of(request);
-        return path.startsWith(DRIVE) || path.startsWith(LINKS)
+        return path.startsWith(API_PREFIX) || path.startsWith(LINKS)
                 || PAGES.contains(path) || folders().contains('/' + first(path))
                 || API.contains(first(path).toLowerCase(Locale.ROOT)) || wantsPage(request);
     }
@@ -73,7 +73,7 @@ public final class PageFilter extends HttpFilter {
             chain.doFilter(request, response);
             return;
         }
-        FIELDS.forEach(response::setHeader);
+        SECURITY_HEADERS.forEach(response::setHeader);
         boolean isFile = isRead(request) && !HIDDEN.contains(first);
         byte[] file = isFile ? read(path.endsWith("/") ? path + "index.html" : path) : null;
         if (file == null && isFile && read(path + "/index.html") != null) {

@@ -31,7 +31,7 @@ final class ChunkInserter {
     private static final String INSERT_HINTS = """
             INSERT INTO apidrive.heal (chunk, node, created_at, due_at)
             SELECT hint.chunk, hint.node, ?, ? FROM unnest(?, ?) AS hint (chunk, node)""";
-    private static final String UNLESS_KNOWN = " ON CONFLICT DO NOTHING";
+    private static final String IGNORE_CONFLICTS = " ON CONFLICT DO NOTHING";
     /**
      * Three statements in one round trip, each with its own snapshot. The first takes the shared slot lock. The second
      * inserts the chunks, and counts them in an unlocked row of slot_shard; if all rows are locked, nothing is counted
@@ -55,7 +55,7 @@ final class ChunkInserter {
               FROM apidrive.slot_shard""";
     private static final String INSERT_WITHOUT_HINTS = INSERT_CONCURRENTLY.formatted(INSERT, "");
     private static final String INSERT_WITH_HINTS = INSERT_CONCURRENTLY.formatted(INSERT,
-            "hinted AS (" + INSERT_HINTS + " JOIN added ON added.id = hint.chunk" + UNLESS_KNOWN + "),");
+            "hinted AS (" + INSERT_HINTS + " JOIN added ON added.id = hint.chunk" + IGNORE_CONFLICTS + "),");
     private static final String INSERT_BYTES = "INSERT INTO %s (id, expiry_partition, data) VALUES (?, ?, ?)";
 
     /**
@@ -133,7 +133,7 @@ final class ChunkInserter {
     /** Stores hints for the nodes that lack the chunks, unless the hints exist already. */
     void insertHints(Collection<PreparedPut> batch) throws SQLException {
         if (!batch.isEmpty()) {
-            Sql.run(connection, INSERT_HINTS + UNLESS_KNOWN, hintValues(batch).toArray());
+            Sql.run(connection, INSERT_HINTS + IGNORE_CONFLICTS, hintValues(batch).toArray());
         }
     }
 

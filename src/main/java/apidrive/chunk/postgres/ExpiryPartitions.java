@@ -28,7 +28,7 @@ final class ExpiryPartitions {
     private static final String LIST =
             "SELECT expiry_partition, starts_at, ends_at FROM apidrive.expiry_partition ORDER BY starts_at";
     /** Creating a partition locks chunk_data, and inserts queue up behind it while it waits for that lock. */
-    private static final String SHORT_LOCKS = "SET LOCAL lock_timeout = '1s'";
+    private static final String SHORT_LOCK_TIMEOUT = "SET LOCAL lock_timeout = '1s'";
     private static final String CREATE = "SELECT apidrive.create_expiry_partition(?, ?)";
 
     /** A partition: the bytes of leases that end in [{@code starts}, {@code ends}). */
@@ -127,7 +127,7 @@ final class ExpiryPartitions {
 
     private void create(Instant starts, Instant ends) {
         database.inTransaction(connection -> {
-            Sql.run(connection, SHORT_LOCKS);
+            Sql.run(connection, SHORT_LOCK_TIMEOUT);
             return Sql.run(connection, CREATE, starts, ends);
         });
     }

@@ -31,9 +31,9 @@ final class PartitionSweeper {
      * Longer than deadlock_timeout, so that a blocking autovacuum is cancelled. Used only to lock the expired
      * partition, which is rarely read.
      */
-    private static final String LONG_LOCKS = "SET LOCAL lock_timeout = '3s'";
+    private static final String LONG_LOCK_TIMEOUT = "SET LOCAL lock_timeout = '3s'";
     private static final String LOCK_PARTITION = "LOCK TABLE %s IN ACCESS EXCLUSIVE MODE";
-    private static final String SHORT_LOCKS = "SET LOCAL lock_timeout = '200ms'";
+    private static final String SHORT_LOCK_TIMEOUT = "SET LOCAL lock_timeout = '200ms'";
     private static final String ANY_LIVE = """
             SELECT is_pinned, leased_until FROM apidrive.chunk
             WHERE expiry_partition = ? AND (is_pinned OR leased_until > ?) LIMIT 1""";
@@ -184,9 +184,9 @@ final class PartitionSweeper {
 
     private static boolean drop(Connection connection, ExpiryPartitions.Partition partition, boolean mayWait)
             throws SQLException {
-        Sql.run(connection, mayWait ? LONG_LOCKS : SHORT_LOCKS);
+        Sql.run(connection, mayWait ? LONG_LOCK_TIMEOUT : SHORT_LOCK_TIMEOUT);
         Sql.run(connection, LOCK_PARTITION.formatted(ExpiryPartitions.table(partition.number())));
-        Sql.run(connection, SHORT_LOCKS);
+        Sql.run(connection, SHORT_LOCK_TIMEOUT);
         boolean isDropped = queryBoolean(connection, DROP, partition.number());
         if (isDropped) {
             LOG.info("expiry partition dropped number={} ended_at={}", partition.number(), partition.ends());

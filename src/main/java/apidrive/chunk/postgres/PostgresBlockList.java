@@ -62,7 +62,7 @@ public final class PostgresBlockList implements BlockList, Job {
 
     public PostgresBlockList(Database database) {
         this.database = database;
-        read();
+        reload();
     }
 
     @Override
@@ -74,7 +74,7 @@ public final class PostgresBlockList implements BlockList, Job {
     public Entry change(ChunkId id, boolean isBlocked, Instant now) {
         long version = database.autocommit(connection ->
                 Sql.first(connection, CHANGE, row -> row.getLong(1), id.uuid(), isBlocked, now).orElseThrow());
-        read();
+        reload();
         return new Entry(id, version, isBlocked);
     }
 
@@ -91,7 +91,7 @@ public final class PostgresBlockList implements BlockList, Job {
                 Columns.bigints(connection, ordered.stream().map(Entry::version).toList()),
                 connection.createArrayOf("boolean", ordered.stream().map(Entry::isBlocked).toArray())));
         if (changed > 0) {
-            read();
+            reload();
         }
     }
 
@@ -113,11 +113,11 @@ public final class PostgresBlockList implements BlockList, Job {
 
     @Override
     public Duration step(Instant now) {
-        read();
+        reload();
         return database.inTransaction(connection -> delete(connection, now)) == BATCH ? Duration.ZERO : INTERVAL;
     }
 
-    private void read() {
+    private void reload() {
         blocked = Set.copyOf(database.autocommit(connection -> Columns.ids(connection, BLOCKED)));
     }
 

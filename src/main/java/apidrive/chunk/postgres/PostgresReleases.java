@@ -57,7 +57,7 @@ public final class PostgresReleases implements Releases {
     private static final String INSERT_UNKNOWN = """
             INSERT INTO apidrive.unknown_pin (pin, since) SELECT pin, ? FROM unnest(?) AS given (pin)
             ON CONFLICT DO NOTHING""";
-    private static final String UNKNOWN_FOR_LONG =
+    private static final String DELETE_EXPIRED_UNKNOWN =
             "DELETE FROM apidrive.unknown_pin WHERE pin = ANY (?) AND since <= ? RETURNING pin";
     private static final String DUE = """
             SELECT pin FROM apidrive.released_pin WHERE NOT is_settled AND search_at <= ?
@@ -141,7 +141,7 @@ public final class PostgresReleases implements Releases {
             needed.forEach(unknown::remove);
             Sql.run(connection, DELETE_UNKNOWN, pins(connection, needed));
             Sql.run(connection, INSERT_UNKNOWN, runningTime, pins(connection, unknown));
-            schedule(connection, rows(connection, UNKNOWN_FOR_LONG, pins(connection, unknown),
+            schedule(connection, rows(connection, DELETE_EXPIRED_UNKNOWN, pins(connection, unknown),
                     runningTime.minus(UNKNOWN_PIN_RETENTION)), now);
             return released;
         });

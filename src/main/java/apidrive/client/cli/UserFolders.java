@@ -27,7 +27,7 @@ public final class UserFolders {
      *
      * @param command the arguments that identify the command
      */
-    public static Path unfinished(String... command) {
+    public static Path resumeFile(String... command) {
         Digest name = Digest.of(String.join("\n", command).getBytes(StandardCharsets.UTF_8));
         return folder("XDG_STATE_HOME", ".local/state").resolve("unfinished").resolve(name.toString());
     }

@@ -65,7 +65,7 @@ public final class CpCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "either the sources or the target have to be on the "
                     + "drive: write drive:/PATH");
         }
-        Path unfinished = UserFolders.unfinished("cp", drive.server().toString(),
+        Path unfinished = UserFolders.resumeFile("cp", drive.server().toString(),
                 Path.of("").toAbsolutePath().toString(), String.join("\n", paths));
         try (Http http = transfer.http(drive.tokens())) {
             if (DrivePath.isOnDrive(target)) {
@@ -96,7 +96,7 @@ public final class CpCommand implements Callable<Integer> {
     private void addToDrive(DrivePath target, DriveFiles files, Path unfinished)
             throws IOException, InterruptedException {
         boolean isInto = isInto(target.isFolder(), files.find(target.asFolder()).isPresent(), unfinished);
-        CopyToDrive copy = new CopyToDrive(files, new Upload(files, transfer.patience()), tasks);
+        CopyToDrive copy = new CopyToDrive(files, new Upload(files, transfer.retryTimeout()), tasks);
         for (String source : sources) {
             report.attempt(source, () -> {
                 if (DrivePath.isOnDrive(source)) {
@@ -115,7 +115,7 @@ public final class CpCommand implements Callable<Integer> {
         Path to = Path.of(target);
         boolean isInto = isInto(target.endsWith("/"), Files.isDirectory(to), unfinished);
         requireFolder(to, isInto);
-        Download download = new Download(new RemoteFileReader(files, transfer.patience()));
+        Download download = new Download(new RemoteFileReader(files, transfer.retryTimeout()));
         CopyFromDrive copy = new CopyFromDrive(files, download, tasks);
         for (String source : sources) {
             DrivePath from = drive.path(source);

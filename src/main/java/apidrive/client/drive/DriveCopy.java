@@ -14,7 +14,7 @@ import apidrive.problem.Problem;
 
 /** Copies files and folders within the drive. No bytes pass through the client. */
 final class DriveCopy {
-    private static final Set<Problem> IN_PARTS = Set.of(Problem.FILE_EXISTS, Problem.TOO_LARGE);
+    private static final Set<Problem> COPY_ENTRY_BY_ENTRY = Set.of(Problem.FILE_EXISTS, Problem.TOO_LARGE);
 
     private final DriveFiles files;
 
@@ -38,7 +38,7 @@ final class DriveCopy {
             throw new CommandFailure(ExitCode.FAILED, "a folder cannot be copied into itself");
         }
         ServerResponse answer = files.copy(source, target);
-        if (answer.problem().filter(IN_PARTS::contains).isEmpty()) {
+        if (answer.problem().filter(COPY_ENTRY_BY_ENTRY::contains).isEmpty()) {
             DriveFiles.requireSuccess(target, answer);
             return;
         }

@@ -79,12 +79,12 @@ final class DriveFiles {
 
     private Optional<DriveFile> find(DrivePath path, Set<Problem> absent) throws InterruptedException {
         if (!path.isFolder()) {
-            ServerResponse answer = answer("HEAD", path, "");
+            ServerResponse answer = send("HEAD", path, "");
             if (answer.status() != NOT_FOUND && answer.status() != FORBIDDEN) {  // a folder may have other rights
                 return Optional.of(file(path, requireSuccess(path, answer)));
             }
         }
-        ServerResponse answer = answer("GET", path.asFolder(), "?limit=1");
+        ServerResponse answer = send("GET", path.asFolder(), "?limit=1");
         if (answer.problem().filter(absent::contains).isPresent()) {
             return Optional.empty();
         }
@@ -104,14 +104,14 @@ final class DriveFiles {
         Optional<String> after = Optional.of("");
         while (after.isPresent()) {
             String query = "?limit=1000&after=" + ServerUrl.encoded(after.get()) + (isRecursive ? "&recursive" : "");
-            Document page = requireSuccess(folder, answer("GET", folder.asFolder(), query)).document();
+            Document page = requireSuccess(folder, send("GET", folder.asFolder(), query)).document();
             ServerResponse.documents(page, "Entries").stream().map(DriveFile::new).forEach(entries);
             after = page.text("Next");
         }
     }
 
     void createFolder(DrivePath path) throws InterruptedException {
-        requireSuccess(path, answer("PUT", path.asFolder(), ""));
+        requireSuccess(path, send("PUT", path.asFolder(), ""));
     }
 
     /** Renames or moves a file or folder. If there is a file at {@code to}, it gets a new version. */
@@ -125,7 +125,7 @@ final class DriveFiles {
     }
 
     void moveToTrash(DrivePath path) throws InterruptedException {
-        requireSuccess(path, answer("POST", path, "?trash"));
+        requireSuccess(path, send("POST", path, "?trash"));
     }
 
     /** Lists the trash of a space: passes each entry that the caller may restore to {@code items}. */
@@ -133,7 +133,7 @@ final class DriveFiles {
         Optional<String> after = Optional.of("0");
         while (after.isPresent()) {
             Document page = requireSuccess(top,
-                    answer("GET", top, "?trash&limit=1000&after=" + after.get())).document();
+                    send("GET", top, "?trash&limit=1000&after=" + after.get())).document();
             ServerResponse.documents(page, "Entries").forEach(items);
             after = page.text("Next");
         }
@@ -141,12 +141,12 @@ final class DriveFiles {
 
     /** Moves an item of the trash back to its old path. */
     void restore(DrivePath top, Document item) throws InterruptedException {
-        requireSuccess(top, answer("POST", top, "?restore=" + item.number("Number").orElseThrow()));
+        requireSuccess(top, send("POST", top, "?restore=" + item.number("Number").orElseThrow()));
     }
 
     /** Deletes a file with all its versions, or a folder with everything in it. */
     void delete(DrivePath path) throws InterruptedException {
-        requireSuccess(path, answer("DELETE", path, path.isFolder() ? "?recursive" : ""));
+        requireSuccess(path, send("DELETE", path, path.isFolder() ? "?recursive" : ""));
     }
 
     /** Writes a file, or only checks rights and quota if {@code query} says so. */
@@ -181,13 +181,13 @@ final class DriveFiles {
     private ServerResponse transfer(String operation, DrivePath from, DrivePath to) throws InterruptedException {
         String query = "?overwrite&" + operation + "=" + ServerUrl.encoded(to.path());
         if (space(from).equals(space(to))) {
-            return answer("POST", from, query);
+            return send("POST", from, query);
         }
         URI url = url(from, query + "&space=" + ServerUrl.encoded(space(to)));
         return await(http.slowExchange("POST", url, headers(Map.of()), MAX_ANSWER_BYTES));
     }
 
-    private ServerResponse answer(String method, DrivePath path, String query) throws InterruptedException {
+    private ServerResponse send(String method, DrivePath path, String query) throws InterruptedException {
         return await(http.exchange(method, url(path, query), BodyPublishers.noBody(), headers(Map.of()),
                 method.equals("HEAD") ? 0 : MAX_ANSWER_BYTES));
     }

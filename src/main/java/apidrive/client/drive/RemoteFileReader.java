@@ -20,17 +20,17 @@ final class RemoteFileReader {
     private static final int CHANGED = 412;
 
     private final DriveFiles files;
-    private final Duration patience;
+    private final Duration retryTimeout;
 
     RemoteFileReader(DriveFiles files, Duration retryTimeout) {
         this.files = files;
-        this.patience = retryTimeout;
+        this.retryTimeout = retryTimeout;
     }
 
     /** Writes the bytes from {@code position} on. Throws a {@link CommandFailure} if the file changes meanwhile. */
     void read(DrivePath path, DriveFile file, long position, StreamedBody.Sink sink)
             throws IOException, InterruptedException {
-        RetryPolicy retry = new RetryPolicy(patience);
+        RetryPolicy retry = new RetryPolicy(retryTimeout);
         long next = position;
         while (next < file.size()) {
             long length = Math.min(PART_BYTES, file.size() - next);

@@ -31,11 +31,11 @@ final class Upload {
     private static final String LIFETIME = "P1D";  // an uploaded object expires unless it is linked to a file
 
     private final DriveFiles files;
-    private final Duration patience;
+    private final Duration retryTimeout;
 
     Upload(DriveFiles files, Duration retryTimeout) {
         this.files = files;
-        this.patience = retryTimeout;
+        this.retryTimeout = retryTimeout;
     }
 
     /** Uploads a file. Returns false if the {@code existing} file at the target already has the same bytes. */
@@ -51,7 +51,7 @@ final class Upload {
             progress.advance(size);
             return true;
         }
-        DriveFiles.requireSuccess(target, new RetryPolicy(patience).answer(files.server(), () ->
+        DriveFiles.requireSuccess(target, new RetryPolicy(retryTimeout).send(files.server(), () ->
                 files.put(target, "?check&size=" + size, BodyPublishers.noBody(), Map.of())));
         putResumably(source, target, progress);
         return true;
@@ -60,15 +60,15 @@ final class Upload {
     private void putResumably(Path source, DrivePath target, Progress progress)
             throws IOException, InterruptedException {
         boolean isPrivate = files.isPrivate(target);
-        Path journal = UserFolders.unfinished(isPrivate ? "private upload" : "upload", files.server().toString(),
+        Path journal = UserFolders.resumeFile(isPrivate ? "private upload" : "upload", files.server().toString(),
                 source.toRealPath().toString(), target.toString());
         Files.createDirectories(journal.getParent());
         ObjectPut.Options options = new ObjectPut.Options("", Optional.of(LIFETIME), isPrivate);
-        ObjectPut upload = new ObjectPut(files.http(), files.server(), options, patience);
+        ObjectPut upload = new ObjectPut(files.http(), files.server(), options, retryTimeout);
         ObjectPut.Done object = upload.put(source, journal, progress);
         Map<String, String> headers = headers(source, object.sha256());
         object.key().ifPresent(key -> headers.put(ObjectPut.KEY, key));
-        ServerResponse answer = new RetryPolicy(patience).answer(files.server(), () ->
+        ServerResponse answer = new RetryPolicy(retryTimeout).send(files.server(), () ->
                 files.link(target, object.root(), headers));
         if (answer.isSuccess() || answer.problem().filter(Problem.DIGEST_MISMATCH::equals).isPresent()) {
             Files.delete(journal);

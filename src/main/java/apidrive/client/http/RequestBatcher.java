@@ -116,7 +116,7 @@ final class RequestBatcher {
                     failure);
             advance();
         });
-        cancelWithAll(List.of(request), exchange);
+        abortWhenAllCancelled(List.of(request), exchange);
     }
 
     private void sendBatch(List<QueuedRequest> batch) {
@@ -141,7 +141,7 @@ final class RequestBatcher {
             }
             advance();
         });
-        cancelWithAll(batch, exchange);
+        abortWhenAllCancelled(batch, exchange);
     }
 
     private static void answerNext(Iterator<QueuedRequest> unanswered, byte[] result) throws IOException {
@@ -206,7 +206,7 @@ final class RequestBatcher {
     }
 
     /** Aborts the exchange once all of its unanswered requests are cancelled. */
-    private static void cancelWithAll(List<QueuedRequest> batch, CompletableFuture<ServerResponse> exchange) {
+    private static void abortWhenAllCancelled(List<QueuedRequest> batch, CompletableFuture<ServerResponse> exchange) {
         AtomicInteger pending = new AtomicInteger(batch.size());
         batch.forEach(request -> request.answer().whenComplete((answer, failure) -> {
             if (pending.decrementAndGet() == 0 && request.answer().isCancelled()) {

@@ -14,20 +14,20 @@ public final class RetryPolicy {
     private static final Duration MIN_PAUSE = Duration.ofMillis(250);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(15);
 
-    private final Duration patience;
+    private final Duration retryTimeout;
     private long lastProgress = System.nanoTime();
     private Duration pause = MIN_PAUSE;
 
     /** Gives up after {@code retryTimeout} without progress. */
     public RetryPolicy(Duration retryTimeout) {
-        this.patience = retryTimeout;
+        this.retryTimeout = retryTimeout;
     }
 
     /**
      * Repeats a request until it succeeds or fails permanently, and returns that answer. {@code server} is used only
      * in error messages.
      */
-    public ServerResponse answer(ServerUrl server, Supplier<CompletableFuture<ServerResponse>> exchange)
+    public ServerResponse send(ServerUrl server, Supplier<CompletableFuture<ServerResponse>> exchange)
             throws InterruptedException {
         while (true) {
             RequestFailure failure;
@@ -53,7 +53,7 @@ public final class RetryPolicy {
     /** Waits before the next attempt. Throws a {@link CommandFailure} if the failure is permanent or time is up. */
     public void pause(ServerUrl server, RequestFailure failure) throws InterruptedException {
         Duration wait = failure.retryAfter().filter(delay -> delay.compareTo(pause) > 0).orElse(pause);
-        if (!isTransient(failure) || System.nanoTime() - lastProgress + wait.toNanos() > patience.toNanos()) {
+        if (!isTransient(failure) || System.nanoTime() - lastProgress + wait.toNanos() > retryTimeout.toNanos()) {
             throw new CommandFailure(isTransient(failure) ? ExitCode.INCOMPLETE : ExitCode.FAILED,
                     server + ": " + failure.message());
         }

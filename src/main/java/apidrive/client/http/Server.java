@@ -20,7 +20,7 @@ public final class Server {
     private static final double DEVIATION_SMOOTHING = 0.25;
 
     private final String name;
-    private final Duration patience;
+    private final Duration retryTimeout;
     private final Consumer<String> notes;
     private boolean hasAnswered;
     private boolean isGivenUp;
@@ -29,10 +29,10 @@ public final class Server {
     private long requestCount;
     private int failures;
     private int busy;
-    private int overtaken;
+    private int lostHedges;
     private long busySince;
-    private boolean hasMissed;
-    private long missedSince;
+    private boolean hasWaitedForChunk;
+    private long chunkWaitStart;
     private boolean isPaused;
     private long pausedUntil;
     private long lastFailure;
@@ -43,7 +43,7 @@ public final class Server {
     /** {@code retryTimeout} limits the wait for a busy server; {@code notes} receives messages for the user. */
     public Server(String name, Duration retryTimeout, Consumer<String> notes) {
         this.name = name;
-        this.patience = retryTimeout;
+        this.retryTimeout = retryTimeout;
         this.notes = notes;
     }
 
@@ -100,7 +100,7 @@ public final class Server {
         deviation = hasAnswered ? deviation + DEVIATION_SMOOTHING * (Math.abs(took - latency) - deviation) : took / 2;
         latency = hasAnswered ? latency + SMOOTHING * (took - latency) : took;
         hasAnswered = true;
-        overtaken = 0;
+        lostHedges = 0;
         if (hasFailed && startNanos - lastFailure < 0) {
             return;  // the request started before the failure, so it does not prove a recovery
         }
@@ -150,11 +150,11 @@ public final class Server {
         lastError = message;
         Duration requested = wait == null ? backOff(busy + 1) : wait;
         Duration pause = requested.isZero() ? MIN_PAUSE : requested;
-        if (now + pause.toNanos() - busySince > patience.toNanos()) {
+        if (now + pause.toNanos() - busySince > retryTimeout.toNanos()) {
             isGivenUp = true;
             pause(now, pause);
             lastError = message + "; it asks to wait " + format(pause) + (busy == 1 ? "" : " more")
-                    + ", longer than --retry-timeout allows (" + format(patience) + ")";
+                    + ", longer than --retry-timeout allows (" + format(retryTimeout) + ")";
             notes.accept("giving up on " + name + ": " + lastError);
             return;
         }
@@ -167,11 +167,11 @@ public final class Server {
      * {@code retryTimeout}.
      */
     synchronized boolean mayWaitForChunk(long now, Duration wait) {
-        if (!hasMissed) {
-            hasMissed = true;
-            missedSince = now;
+        if (!hasWaitedForChunk) {
+            hasWaitedForChunk = true;
+            chunkWaitStart = now;
         }
-        return now + wait.toNanos() - missedSince <= patience.toNanos();
+        return now + wait.toNanos() - chunkWaitStart <= retryTimeout.toNanos();
     }
 
     /** Prints a note for the user. */
@@ -181,7 +181,7 @@ public final class Server {
 
     /** Records that a hedged request to another server answered first. */
     public synchronized void recordSlow(long now) {
-        if (++overtaken % SLOW_AFTER == 0) {
+        if (++lostHedges % SLOW_AFTER == 0) {
             pause(now, SLOW_PAUSE);
         }
     }

@@ -22,7 +22,7 @@ public record Login(ServerUrl server, String account, String token) {
         try {
             Document saved = Format.JSON.readDocument(Files.readAllBytes(file()));
             return Optional.of(new Login(saved.text("Url").flatMap(ServerUrl::tryParse).orElseThrow(),
-                    saved.text("Name").orElseThrow(), saved.text("Token").filter(AdminToken::isValid).orElseThrow()));
+                    saved.text("Name").orElseThrow(), saved.text("Token").filter(TokenFile::isValid).orElseThrow()));
         } catch (IOException | ProblemException | NoSuchElementException e) {
             if (!Files.exists(file())) {
                 return Optional.empty();

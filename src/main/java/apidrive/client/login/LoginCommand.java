@@ -86,7 +86,7 @@ public final class LoginCommand implements Callable<Integer> {
     }
 
     private String member(Document answer, String name) {
-        return answer.text(name).filter(AdminToken::isValid).orElseThrow(() ->
+        return answer.text(name).filter(TokenFile::isValid).orElseThrow(() ->
                 new CommandFailure(ExitCode.FAILED, server + ": its answer has no usable " + name));
     }
 

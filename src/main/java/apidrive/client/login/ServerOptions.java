@@ -36,7 +36,7 @@ public class ServerOptions {
     /** The token from {@code --token-file}. It is cached, because standard input can be read only once. */
     public Optional<String> givenToken() {
         if (token == null && tokenFile != null) {
-            token = AdminToken.read(tokenFile);
+            token = TokenFile.read(tokenFile);
         }
         return Optional.ofNullable(token);
     }

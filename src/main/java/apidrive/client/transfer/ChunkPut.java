@@ -27,7 +27,7 @@ import apidrive.wire.ChunkId;
 
 /** Stores one chunk on several servers in parallel. If a server fails, tries another. */
 final class ChunkPut {
-    private static final int ID_VERSION_OF_DERIVED = 8;
+    private static final int DERIVED_ID_VERSION = 8;
     private static final int HEDGE_FACTOR = 3;  // times the expected latency of the server
     private static final Duration MIN_HEDGE_DELAY = Duration.ofSeconds(2);
     private static final Duration MAX_HEDGE_DELAY = Duration.ofSeconds(10);
@@ -85,7 +85,7 @@ final class ChunkPut {
     }
 
     /** Counts a copy that an earlier run stored. Its server must not be among the candidates. */
-    synchronized ChunkPut with(int server, ChunkId assignedId) {
+    synchronized ChunkPut addExistingCopy(int server, ChunkId assignedId) {
         countCopy(List.of(destination.servers().get(server)), assignedId);
         return this;
     }
@@ -226,7 +226,7 @@ final class ChunkPut {
             if (id.isEmpty()) {
                 return QueryResult.none(RequestFailure.wrong("its answer contains no id"));
             }
-            boolean isMismatch = id.get().uuid().version() == ID_VERSION_OF_DERIVED && !id.get().equals(derivedId);
+            boolean isMismatch = id.get().uuid().version() == DERIVED_ID_VERSION && !id.get().equals(derivedId);
             return isMismatch ? QueryResult.none(RequestFailure.wrong("it acknowledged the wrong bytes"))
                     : QueryResult.of(id.get());
         } catch (RuntimeException e) {

@@ -56,7 +56,7 @@ public final class LeaseRenewer {
         for (URI endpoint : manifest.endpoints()) {
             Optional<ServerUrl> url = ServerUrl.ofRetrieve(endpoint);
             Server server = url.map(this::server)
-                    .orElseGet(() -> new Server(endpoint.toString(), transfer.patience(), progress::printNote));
+                    .orElseGet(() -> new Server(endpoint.toString(), transfer.retryTimeout(), progress::printNote));
             url.ifPresent(known -> fallback.register(known, server));
             servers.add(server);
         }
@@ -214,6 +214,6 @@ public final class LeaseRenewer {
     }
 
     private Server server(ServerUrl url) {
-        return new Server(url.toString(), transfer.patience(), progress::printNote);
+        return new Server(url.toString(), transfer.retryTimeout(), progress::printNote);
     }
 }

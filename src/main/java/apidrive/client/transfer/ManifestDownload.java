@@ -40,10 +40,11 @@ public final class ManifestDownload {
         this.partialFile = partialFile;
         this.progress = progress;
         this.fallback = new NetworkFallback(http, manifest, extraServers,
-                url -> new Server(url.toString(), transfer.patience(), progress::printNote));
+                url -> new Server(url.toString(), transfer.retryTimeout(), progress::printNote));
         for (URI endpoint : manifest.endpoints()) {
             Optional<ServerUrl> url = ServerUrl.ofRetrieve(endpoint);
-            Server server = new Server(url.map(ServerUrl::toString).orElse(endpoint.toString()), transfer.patience(),
+            Server server = new Server(url.map(ServerUrl::toString).orElse(endpoint.toString()),
+                    transfer.retryTimeout(),
                     progress::printNote);
             url.ifPresent(known -> fallback.register(known, server));
             servers.add(server);

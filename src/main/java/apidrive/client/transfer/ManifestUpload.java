@@ -98,7 +98,7 @@ public final class ManifestUpload {
                 destination.candidates(derivedId, servers, alreadyStored),
                 (server, bytes) -> batchers.store(destination.servers().get(server), bytes),
                 (replicas, assignedId) -> addToJournal(order, replicas, derivedId, assignedId));
-        journal.replay(order, derivedId, put::with);
+        journal.replay(order, derivedId, put::addExistingCopy);
         resumedCopies += alreadyStored.cardinality();
         int needed = Math.max(0, destination.acknowledgements() - alreadyStored.cardinality());
         batchers.acquire(needed);

@@ -63,13 +63,13 @@ public final class ObjectPut {
     private final Http http;
     private final ServerUrl server;
     private final Options options;
-    private final Duration patience;
+    private final Duration retryTimeout;
 
     public ObjectPut(Http http, ServerUrl server, Options options, Duration retryTimeout) {
         this.http = http;
         this.server = server;
         this.options = options;
-        this.patience = retryTimeout;
+        this.retryTimeout = retryTimeout;
     }
 
     /**
@@ -80,7 +80,7 @@ public final class ObjectPut {
     public Done put(Path file, Path journal, Progress progress) throws IOException, InterruptedException {
         long length = Files.size(file);
         String state = length + " " + Files.getLastModifiedTime(file).toMillis();
-        RetryPolicy retry = new RetryPolicy(patience);
+        RetryPolicy retry = new RetryPolicy(retryTimeout);
         URI upload = readJournal(journal, state);
         ServerResponse uploadStatus = upload == null ? null : uploadStatus(upload, retry);
         if (uploadStatus == null || !uploadStatus.isSuccess()) {
@@ -138,7 +138,7 @@ public final class ObjectPut {
         URI url = server.upload(options.query());
         Map<String, String> headers = Map.of("Tus-Resumable", "1.0.0", "Upload-Length", Long.toString(length),
                 "Upload-Metadata", metadata, SecretFile.HEADER, SecretFile.ofUser().readOrCreate());
-        ServerResponse answer = retry.answer(server,
+        ServerResponse answer = retry.send(server,
                 () -> http.exchange("POST", url, BodyPublishers.noBody(), headers, MAX_ANSWER_BYTES));
         if (!answer.isSuccess()) {
             throw new CommandFailure(ExitCode.FAILED, server + ": " + answer.describe());
@@ -147,7 +147,7 @@ public final class ObjectPut {
     }
 
     private ServerResponse uploadStatus(URI upload, RetryPolicy retry) throws InterruptedException {
-        return retry.answer(server, () -> http.exchange("HEAD", upload, BodyPublishers.noBody(), PROTOCOL, 0));
+        return retry.send(server, () -> http.exchange("HEAD", upload, BodyPublishers.noBody(), PROTOCOL, 0));
     }
 
     /** Sends one part and returns a response with the server's offset. After a failure, gets the offset with HEAD. */
@@ -189,7 +189,7 @@ public final class ObjectPut {
         if (options.isPrivate()) {  // the object's digest covers the encrypted bytes, so the caller must verify
             return new Done(root, url, length, sha256, answer.headers().firstValue(KEY), upload);
         }
-        ServerResponse object = new RetryPolicy(patience).answer(server, () -> http.head(url));
+        ServerResponse object = new RetryPolicy(retryTimeout).send(server, () -> http.head(url));
         if (!object.headers().firstValue("ETag").orElse("").equals('"' + sha256 + '"')) {
             Files.delete(journal);
             throw new CommandFailure(ExitCode.FAILED,

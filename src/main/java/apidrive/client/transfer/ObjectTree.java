@@ -38,13 +38,13 @@ public final class ObjectTree {
 
     private final Http http;
     private final List<ServerUrl> servers;
-    private final Duration patience;
+    private final Duration retryTimeout;
 
     /** Asks the servers in order; there must be at least one. */
     public ObjectTree(Http http, List<ServerUrl> servers, Duration retryTimeout) {
         this.http = http;
         this.servers = servers;
-        this.patience = retryTimeout;
+        this.retryTimeout = retryTimeout;
     }
 
     /** Returns a manifest of the object's leaves. Its name comes from a server, or else is the id of the root. */
@@ -81,8 +81,8 @@ public final class ObjectTree {
         String lastError = "";
         for (ServerUrl server : servers) {
             try {
-                ServerResponse answer = new RetryPolicy(patience)
-                        .answer(server, () -> http.get(server.chunk(id), Chunk.MAX_BYTES));
+                ServerResponse answer = new RetryPolicy(retryTimeout)
+                        .send(server, () -> http.get(server.chunk(id), Chunk.MAX_BYTES));
                 if (answer.isSuccess()) {
                     return answer.body();
                 }

@@ -76,7 +76,7 @@ public final class PutJournal implements Closeable {
     /** Passes the recorded copies of a chunk to {@code listener}, unless the id of the chunk has changed. */
     void replay(int order, ChunkId id, CopyListener listener) {
         long[] known = copies[order];
-        if (known != null && isDerived(order, id)) {
+        if (known != null && hasDerivedId(order, id)) {
             for (int i = 0; i < known.length; i += ACK_LONGS) {
                 listener.onCopy((int) known[i], new ChunkId(new UUID(known[i + 1], known[i + 2])));
             }
@@ -197,7 +197,7 @@ public final class PutJournal implements Closeable {
         }
     }
 
-    private boolean isDerived(int order, ChunkId id) {
+    private boolean hasDerivedId(int order, ChunkId id) {
         return derived[2 * order] == id.uuid().getMostSignificantBits()
                 && derived[2 * order + 1] == id.uuid().getLeastSignificantBits();
     }

@@ -35,7 +35,7 @@ public final class ReplicaCounter {
         private ServerCopies(URI retrieve, TransferOptions transfer, Progress progress) {
             this.retrieve = retrieve;
             this.url = ServerUrl.ofRetrieve(retrieve);
-            this.server = new Server(url.map(ServerUrl::toString).orElse(retrieve.toString()), transfer.patience(),
+            this.server = new Server(url.map(ServerUrl::toString).orElse(retrieve.toString()), transfer.retryTimeout(),
                     progress::printNote);
         }
     }
@@ -50,7 +50,7 @@ public final class ReplicaCounter {
     private final TransferOptions transfer;
     private final Progress progress;
     private final NetworkFallback fallback;
-    private final Map<URI, ServerCopies> places = new LinkedHashMap<>();
+    private final Map<URI, ServerCopies> endpoints = new LinkedHashMap<>();
     private final byte[] live;  // copies of each chunk; a manifest names at most 64
     private RequestBatchers batchers;
 
@@ -63,17 +63,17 @@ public final class ReplicaCounter {
         this.transfer = transfer;
         this.progress = progress;
         this.fallback = new NetworkFallback(http, manifest, extraServers,
-                url -> new Server(url.toString(), transfer.patience(), progress::printNote));
+                url -> new Server(url.toString(), transfer.retryTimeout(), progress::printNote));
         this.live = new byte[manifest.count()];
-        manifest.endpoints().forEach(this::place);
+        manifest.endpoints().forEach(this::endpointAt);
     }
 
     /** Counts the copies that the manifest lists, then searches the network until each chunk has {@code wanted}. */
     public void run(int wanted, int connections) throws InterruptedException {
-        batchers = new RequestBatchers(http, connections, places.size(), 1);
+        batchers = new RequestBatchers(http, connections, endpoints.size(), 1);
         for (int order = 0; order < manifest.count(); order++) {
             for (URI retrieve : manifest.urls(order)) {
-                begin(place(retrieve), order, true);
+                begin(endpointAt(retrieve), order, true);
             }
         }
         batchers.awaitAll();
@@ -86,12 +86,12 @@ public final class ReplicaCounter {
     private boolean checkMoreServers(int offset, int wanted, int connections) throws InterruptedException {
         int[] lacking = IntStream.range(0, manifest.count()).filter(order -> live[order] < wanted).toArray();
         boolean isAnyChecked = false;
-        batchers = new RequestBatchers(http, connections, places.size(), 1);
+        batchers = new RequestBatchers(http, connections, endpoints.size(), 1);
         for (int order : lacking) {
             List<ServerUrl> extraServers = fallback.serversFor(order).join();
             for (ServerUrl other : extraServers.subList(Math.min(offset, extraServers.size()),
                     Math.min(offset + wanted, extraServers.size()))) {
-                begin(place(other.retrieve()), order, false);
+                begin(endpointAt(other.retrieve()), order, false);
                 isAnyChecked = true;
             }
         }
@@ -104,7 +104,7 @@ public final class ReplicaCounter {
 
     /** Returns the servers that have the chunk. */
     synchronized List<ServerUrl> replicasOf(int order) {
-        return places.values().stream().filter(endpoint -> endpoint.live.get(order))
+        return endpoints.values().stream().filter(endpoint -> endpoint.live.get(order))
                 .flatMap(endpoint -> endpoint.url.stream()).toList();
     }
 
@@ -113,13 +113,13 @@ public final class ReplicaCounter {
     }
 
     public List<Count> counts() {
-        return places.values().stream().filter(endpoint -> endpoint.live.cardinality() + endpoint.missing > 0)
+        return endpoints.values().stream().filter(endpoint -> endpoint.live.cardinality() + endpoint.missing > 0)
                 .map(endpoint ->
                         new Count(endpoint.server.name(), endpoint.live.cardinality(), endpoint.missing)).toList();
     }
 
-    private ServerCopies place(URI retrieve) {
-        return places.computeIfAbsent(retrieve, unknown -> new ServerCopies(unknown, transfer, progress));
+    private ServerCopies endpointAt(URI retrieve) {
+        return endpoints.computeIfAbsent(retrieve, unknown -> new ServerCopies(unknown, transfer, progress));
     }
 
     private void begin(ServerCopies endpoint, int order, boolean isListed) throws InterruptedException {

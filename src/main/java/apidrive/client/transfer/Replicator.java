@@ -179,13 +179,13 @@ public final class Replicator {
                 destination.candidates(id, states, alreadyStored),
                 (server, bytes) -> batchers.store(destination.servers().get(server), bytes),
                 (added, assignedId) -> recordCopies(order, added, assignedId));
-        alreadyStored.stream().forEach(server -> put.with(server, id));
+        alreadyStored.stream().forEach(server -> put.addExistingCopy(server, id));
         return put.start();
     }
 
     private synchronized Server server(ServerUrl url) {
         return servers.computeIfAbsent(url,
-                unknown -> new Server(url.toString(), transfer.patience(), progress::printNote));
+                unknown -> new Server(url.toString(), transfer.retryTimeout(), progress::printNote));
     }
 
     private synchronized void recordReplicas(int order, Set<ServerUrl> found) {

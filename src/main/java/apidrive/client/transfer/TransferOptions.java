@@ -26,7 +26,7 @@ public final class TransferOptions {
 
     @Option(names = "--retry-timeout", paramLabel = "SECONDS", defaultValue = "600", description = "How long to try "
             + "again while a server is busy or cannot be reached. Default: ${DEFAULT-VALUE}.")
-    private long patienceSeconds;
+    private long retryTimeoutSeconds;
 
     @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "60", description = "How long one request may "
             + "take. Default: ${DEFAULT-VALUE}.")
@@ -54,8 +54,8 @@ public final class TransferOptions {
                 : (int) Math.min(MAX_CONNECTIONS, Math.max(MIN_CONNECTIONS, (long) CONNECTIONS_PER_SERVER * servers));
     }
 
-    public Duration patience() {
-        return Duration.ofSeconds(Math.max(0, Math.min(patienceSeconds, Duration.ofDays(30).toSeconds())));
+    public Duration retryTimeout() {
+        return Duration.ofSeconds(Math.max(0, Math.min(retryTimeoutSeconds, Duration.ofDays(30).toSeconds())));
     }
 
     public Http http(Tokens tokens) {
@@ -100,7 +100,7 @@ public final class TransferOptions {
     }
 
     /** Returns a progress bar that counts items instead of bytes. */
-    public Progress counting(String label, long total) {
+    public Progress itemProgress(String label, long total) {
         return new Progress(err(), isQuiet, Progress.isTerminal(), label, total, Progress.PLAIN_COUNT);
     }
 }

@@ -47,7 +47,7 @@ record TreeCursor(long leaf, Optional<ChunkId> root, UUID after) {
     }
 
     /** Returns how many leaves of the object have been checked. */
-    long leafOf(ChunkId object) {
+    long checkedLeaves(ChunkId object) {
         return root.filter(object::equals).isPresent() ? leaf : 0;
     }
 }

@@ -67,7 +67,7 @@ final class TreeScan {
     /** Adds chunks of the object, beginning at {@code cursor}, until the scan is full. Returns the new cursor. */
     TreeCursor add(PinnedObjects.PinnedObject pinned, TreeCursor cursor) {
         TreeCursor end = TreeCursor.afterObject(pinned.pin());
-        long first = cursor.leafOf(pinned.root());
+        long first = cursor.checkedLeaves(pinned.root());
         add(pinned, pinned.root(), "the root");
         last = pinned.root();
         try {

@@ -89,7 +89,7 @@ public final class ObjectWriter {
      * hash it, which counts against the limit on concurrent uploads; {@code observer} receives those bytes. Throws
      * MALFORMED for a wrong or missing key, DIGEST_MISMATCH or OBJECT_NOT_FOUND.
      */
-    public OpenObject plain(OpenObject stored, Optional<ContentKey> key, StorePreconditions condition,
+    public OpenObject openPlaintext(OpenObject stored, Optional<ContentKey> key, StorePreconditions condition,
             Consumer<byte[]> observer) {
         if (lookup.find(stored.object().id()).isEmpty()) {  // a root that a client made can claim any hashes
             throw OBJECT_NOT_FOUND.because("these chunks were not stored as an object or a file");

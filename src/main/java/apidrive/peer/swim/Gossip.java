@@ -185,7 +185,7 @@ final class Gossip {
     }
 
     /** The rumours to piggyback on a message, starting with {@code first}. */
-    List<Rumour> news(List<Rumour> first) {
+    List<Rumour> rumoursToSend(List<Rumour> first) {
         int bytes = first.stream().mapToInt(MessageCodec::size).sum();
         List<Rumour> news = new ArrayList<>(first);
         news.addAll(rumours.select(settings.rumourBytes() - bytes,

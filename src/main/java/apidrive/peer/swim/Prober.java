@@ -152,7 +152,7 @@ final class Prober {
         List<Call> requests = new ArrayList<>();
         for (Member helper : helpers(probe.target())) {
             Call call = call(Call.Kind.PING_REQUEST, helper, new Message.PingRequest(self.id(), probe.target(),
-                    probe.sequence(), millis, gossip.news(gossip.warning(helper.id()))), left);
+                    probe.sequence(), millis, gossip.rumoursToSend(gossip.warning(helper.id()))), left);
             probe.onSent(call);
             requests.add(call);
         }
@@ -171,7 +171,8 @@ final class Prober {
     }
 
     private Call ping(Member to, List<Rumour> first, Duration timeout) {
-        Message ping = new Message.Ping(self.id(), self.sequence(), to.id(), to.sequence(), gossip.news(first));
+        Message ping = new Message.Ping(self.id(), self.sequence(), to.id(), to.sequence(),
+                gossip.rumoursToSend(first));
         return call(Call.Kind.PING, to, ping, timeout);
     }
 

@@ -131,7 +131,8 @@ public final class Swim {
         if (request.sequence() < table.sequence(request.from())) {
             table.entry(request.from()).ifPresent(newer -> first.add(new Rumour.Announced(newer.announcement())));
         }
-        return MessageCodec.encode(new Message.Ack(self.id(), self.sequence(), loadReport.get(), gossip.news(first)));
+        return MessageCodec.encode(new Message.Ack(self.id(), self.sequence(), loadReport.get(),
+                gossip.rumoursToSend(first)));
     }
 
     /** Starts relaying a ping-request. Send the relay's call, if any, and pass its outcome to {@link #finishRelay}. */
@@ -153,7 +154,7 @@ public final class Swim {
         long now = advance(nanos);
         Optional<Message> answer = reply.flatMap(this::tryDecode);
         answer.ifPresent(message -> gossip.receive(message.rumours(), now));
-        List<Rumour> news = gossip.news(gossip.warning(relay.requester()));
+        List<Rumour> news = gossip.rumoursToSend(gossip.warning(relay.requester()));
         if (answer.isPresent() && answer.get() instanceof Message.Ack ack && ack.from().equals(relay.target())) {
             table.recordLoad(ack.from(), ack.loadReport());
             return MessageCodec.encode(new Message.Ack(ack.from(), ack.sequence(), ack.loadReport(), news));

@@ -86,7 +86,7 @@ public final class HealJob implements Job {
     private final AtomicLong healedBytes = new AtomicLong();
     private final RateMeter rate = new RateMeter();
     private final AtomicBoolean hasMissedRelease = new AtomicBoolean();
-    private Instant last = Instant.MAX;
+    private Instant lastStepAt = Instant.MAX;
 
     public HealJob(ClusterView network, ReplicaStores peers, LocalChunks local, HealQueue queue, Lease lease,
             Throttle throttle) {
@@ -138,10 +138,10 @@ public final class HealJob implements Job {
         if (!pause.isZero()) {
             return pause;
         }
-        if (now.isBefore(last)) {
+        if (now.isBefore(lastStepAt)) {
             queue.expedite(now.plus(MAX_PAUSE));
         }
-        last = now;
+        lastStepAt = now;
         int batch = (int) Math.max(ReplicaStore.MAX_CHUNKS,
                 Math.min(MAX_BATCH, throttle.rate() / BATCHES_PER_SECOND / Chunk.MAX_BYTES));
         List<HealQueue.Task> tasks = queue.claim(now, batch, CLAIM);

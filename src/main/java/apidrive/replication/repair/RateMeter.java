@@ -12,16 +12,16 @@ final class RateMeter {
 
     /** Adds {@code count} events at {@code now}. */
     synchronized void add(long count, Instant now) {
-        age(now);
+        decay(now);
         rate += count / MINUTE;
     }
 
     synchronized double perSecond(Instant now) {
-        age(now);
+        decay(now);
         return rate;
     }
 
-    private void age(Instant now) {
+    private void decay(Instant now) {
         double seconds = Math.max(0, Duration.between(last, now).toMillis() / 1e3);
         rate *= Math.exp(-seconds / MINUTE);
         last = now;

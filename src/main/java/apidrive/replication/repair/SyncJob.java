@@ -47,7 +47,7 @@ import org.slf4j.LoggerFactory;
 public final class SyncJob implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(SyncJob.class);
     private static final Duration INTERVAL = Duration.ofMinutes(10);  // between rounds, per PEERS_PER_INTERVAL peers
-    private static final int PEERS = 30;
+    private static final int PEERS_PER_INTERVAL = 30;
     /** Time until a second round after a change of the placement, for chunks that were too new for the first. */
     public static final Duration SECOND_ROUND_DELAY = LocalReplicaStore.SETTLE_TIME.plusSeconds(5);
     private static final Duration IDLE = Duration.ofSeconds(1);
@@ -76,7 +76,7 @@ public final class SyncJob implements Job {
     private List<Summary> localSummaries = List.of();
     private Instant due = Instant.MIN;
     private long round;
-    private long roundsOfLeases = 1;
+    private long leaseSyncRounds = 1;
     private int peersInRound;
     private volatile boolean isRequested;
 
@@ -160,7 +160,7 @@ public final class SyncJob implements Job {
     /** Returns the peer to compare with now; empty after the end of a round, until the next one is due. */
     private synchronized Optional<NodeId> next(Instant now) {
         boolean isChanged = placement != network.placement();
-        boolean isClockSetBack = due.isAfter(now.plus(INTERVAL.multipliedBy(1 + peersInRound / PEERS)));
+        boolean isClockSetBack = due.isAfter(now.plus(INTERVAL.multipliedBy(1 + peersInRound / PEERS_PER_INTERVAL)));
         boolean isDue = !now.isBefore(due) || isClockSetBack;
         boolean needsRound = isRequested || isChanged || isDue;
         if (remainingPeers.isEmpty() && needsRound) {
@@ -171,10 +171,10 @@ public final class SyncJob implements Job {
             comparisons.keySet().retainAll(order);
             remainingPeers.addAll(order);
             peersInRound = order.size();
-            Duration interval = INTERVAL.multipliedBy(1 + order.size() / PEERS);
+            Duration interval = INTERVAL.multipliedBy(1 + order.size() / PEERS_PER_INTERVAL);
             due = now.plus(isChanged ? SECOND_ROUND_DELAY : interval);
             round = round == 0 ? now.getEpochSecond() / interval.toSeconds() : round + 1;
-            roundsOfLeases = Math.max(1, LEASE_SYNC_INTERVAL.dividedBy(interval));
+            leaseSyncRounds = Math.max(1, LEASE_SYNC_INTERVAL.dividedBy(interval));
             localSummaries = order.isEmpty() ? List.of()
                     : inventory.summaries(List.of(IdPrefix.ALL), placement.bits(), now,
                             now.minus(LocalReplicaStore.SETTLE_TIME));
@@ -198,14 +198,14 @@ public final class SyncJob implements Job {
         Set<IdPrefix> toList = new TreeSet<>();
         List<IdPrefix> toSplit = new ArrayList<>();
         for (IdPrefix prefix : different) {
-            if (nonEmpty.contains(prefix) && !isLeaseTurn(prefix)) {
+            if (nonEmpty.contains(prefix) && !isLeaseSyncDue(prefix)) {
                 toSplit.add(prefix);
             } else {
                 toList.add(prefix);
             }
         }
         for (IdPrefix prefix : nonEmpty) {
-            if (isLeaseTurn(prefix) && placement.rank(prefix, peer) >= 0) {
+            if (isLeaseSyncDue(prefix) && placement.rank(prefix, peer) >= 0) {
                 toList.add(prefix);
             }
         }
@@ -225,8 +225,8 @@ public final class SyncJob implements Job {
         return SummaryDiff.between(mine, theirs, prefix -> rank(prefix, network.self()), prefix -> rank(prefix, peer));
     }
 
-    private boolean isLeaseTurn(IdPrefix partition) {
-        return partition.value() % roundsOfLeases == round % roundsOfLeases;
+    private boolean isLeaseSyncDue(IdPrefix partition) {
+        return partition.value() % leaseSyncRounds == round % leaseSyncRounds;
     }
 
     /** Compares ids and leases under these prefixes of equal length, a page at a time. */

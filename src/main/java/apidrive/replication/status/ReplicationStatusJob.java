@@ -9,7 +9,7 @@ import apidrive.job.Job;
 /** Counts the copies of chunks at intervals, and publishes the result. */
 public final class ReplicationStatusJob implements Job {
     private static final Duration INTERVAL = Duration.ofSeconds(10);
-    private static final Duration FOR_EACH_CHUNK = Duration.ofNanos(30_000);  // 30 times what it takes to count one
+    private static final Duration PAUSE_PER_CHUNK = Duration.ofNanos(30_000);  // 30 times what it takes to count one
 
     private final ReplicationStatusCollector statusCollector;
     private final Consumer<ReplicationStatus> listener;
@@ -33,6 +33,6 @@ public final class ReplicationStatusJob implements Job {
     public Duration step(Instant now) {
         ReplicationStatus status = statusCollector.collect(now);
         listener.accept(status);
-        return INTERVAL.plus(FOR_EACH_CHUNK.multipliedBy(status.chunks()));
+        return INTERVAL.plus(PAUSE_PER_CHUNK.multipliedBy(status.chunks()));
     }
 }

@@ -22,7 +22,7 @@ import apidrive.directory.right.Subjects;
  * @param mailer empty if the node has no mail server
  * @param url    the base URL of links; not taken from the request, because an attacker can forge its Host header
  */
-public record AccountMail(Optional<Mailer> mailer, Accounts accounts, Passwords passwords, LoginThrottle lock,
+public record AccountMail(Optional<Mailer> mailer, Accounts accounts, Passwords passwords, LoginThrottle throttle,
         URI url) {
 
     /** Confirms a new account, if it has an address and the node has a mail server. */
@@ -41,8 +41,8 @@ public record AccountMail(Optional<Mailer> mailer, Accounts accounts, Passwords 
     void sendReset(String email, String client) {
         Mailer sender = mailer.orElseThrow(() ->
                 NOT_READY.because("this server sends no e-mail; ask an administrator for a reset link"));
-        lock.count("reset from", client);
-        lock.count("reset to", email);
+        throttle.count("reset from", client);
+        throttle.count("reset to", email);
         boolean isQueued = sender.offer(() -> accounts.findByEmail(email)
                 .filter(account -> account.hasPassword() && !account.isDisabled())
                 .flatMap(account -> reset(account, client)));

@@ -21,7 +21,7 @@ import apidrive.wire.Document;
 
 /** The routes of django-rest-auth: login with a key and a cookie, the user's name, and passwords. */
 record RestAuthRoutes(AuthParts parts) {
-    private static final String REPEATED = "new_password2";
+    private static final String CONFIRMATION_FIELD = "new_password2";
 
     List<Route> routes() {
         return List.of(
@@ -73,7 +73,8 @@ record RestAuthRoutes(AuthParts parts) {
         Input input = Input.of(call);
         String password = newPassword(input);
         String client = call.actor().client();
-        return InvalidField.translate(Map.of(Problem.FORBIDDEN, "old_password", Problem.MALFORMED, REPEATED), () -> {
+        return InvalidField.translate(Map.of(Problem.FORBIDDEN, "old_password", Problem.MALFORMED, CONFIRMATION_FIELD),
+                () -> {
             input.text("old_password").ifPresentOrElse(
                     old -> parts.passwords().change(call.identity(), old, password, client),
                     () -> parts.passwords().changeAfterSignIn(call.identity(), password, client));
@@ -93,7 +94,8 @@ record RestAuthRoutes(AuthParts parts) {
         Input input = Input.of(call);
         String token = input.required("token");
         String password = newPassword(input);
-        return InvalidField.translate(Map.of(Problem.UNAUTHENTICATED, "token", Problem.MALFORMED, REPEATED), () -> {
+        return InvalidField.translate(Map.of(Problem.UNAUTHENTICATED, "token", Problem.MALFORMED, CONFIRMATION_FIELD),
+                () -> {
             Identity owner = parts.passwords().findLink(token).identity();
             if (!input.text("uid").map(Users.uid(owner.requireAccount())::equals).orElse(true)) {
                 throw new InvalidField("uid", "the token belongs to another user");
@@ -114,8 +116,8 @@ record RestAuthRoutes(AuthParts parts) {
 
     private static String newPassword(Input input) {
         String password = input.required("new_password1");
-        if (!password.equals(input.required(REPEATED))) {
-            throw new InvalidField(REPEATED, "the two passwords differ");
+        if (!password.equals(input.required(CONFIRMATION_FIELD))) {
+            throw new InvalidField(CONFIRMATION_FIELD, "the two passwords differ");
         }
         return password;
     }

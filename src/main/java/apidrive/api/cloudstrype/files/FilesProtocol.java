@@ -31,7 +31,7 @@ public final class FilesProtocol {
     /** The objects that the routes call. */
     public record Parts(Files files, Directory directory, Catalog catalog, Annotations annotations, Trash trash,
             Shares shares, Spaces spaces, Accounts accounts, ReplicatedChunks chunks, Supplier<NetworkSlots> slots,
-            ObjectResponder handout, StoreRateLimit admission, Authenticator authenticator) {
+            ObjectResponder responder, StoreRateLimit rateLimit, Authenticator authenticator) {
     }
 
     private FilesProtocol() {

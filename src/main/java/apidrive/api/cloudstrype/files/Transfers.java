@@ -49,12 +49,12 @@ record Transfers(FilesProtocol.Parts parts) {
         String disposition = Disposition.of(call.query("download").isPresent() || !isHarmless, label.fileName());
         Map<String, String> fields = Map.of("Cache-Control", "private, no-cache, no-transform",
                 "Content-Disposition", disposition.replaceFirst("^inline; ", ""));  // Cloudstrype omits the word
-        return parts.handout().of(file.object(), label, file.version().modifiedAt(), fields, call.request());
+        return parts.responder().of(file.object(), label, file.version().modifiedAt(), fields, call.request());
     }
 
     private Files.Upload content(Call call, UploadBody body, String name) {
         WriteConcern writeConcern = parts.chunks().writeConcern(body.durability().copies().orElse(null), null);
         return new Files.Upload(body.bytes(), -1, new Label(body.mediaType(name), Optional.empty()), Map.of(),
-                StorePreconditions.NONE, writeConcern, () -> parts.admission().admit(call.request()));
+                StorePreconditions.NONE, writeConcern, () -> parts.rateLimit().admit(call.request()));
     }
 }

@@ -9,11 +9,11 @@ import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 
 /** Reads a token from a file or from standard input. */
-public final class AdminToken {
+public final class TokenFile {
     private static final String STANDARD_INPUT = "-";
     private static final int MAX_BYTES = 4_096;
 
-    private AdminToken() {
+    private TokenFile() {
     }
 
     /** Whether the text can be sent in a header. */
