@@ -49,7 +49,7 @@ final class HashLines {
     }
 
     private String validate(String line) {
-        if (DtfcPath.of("/" + line).flatMap(DtfcPath::sha512).isEmpty()) {
+        if (new DtfcPath(line, Optional.empty()).sha512().isEmpty()) {
             throw MALFORMED.because("'" + line + "' is not a SHA-512 of 128 hexadecimal digits");
         }
         if (line.compareTo(last) < 0) {

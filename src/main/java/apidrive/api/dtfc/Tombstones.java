@@ -16,6 +16,9 @@ public final class Tombstones {
     private static final String SET = """
             INSERT INTO apidrive.dtfc_tombstone (sha512, status) VALUES (?, ?)
                 ON CONFLICT (sha512) DO UPDATE SET status = excluded.status, marked_at = now()""";
+    /** Does not replace a tombstone that an administrator has just set. */
+    private static final String SET_IF_ABSENT =
+            "INSERT INTO apidrive.dtfc_tombstone (sha512, status) VALUES (?, ?) ON CONFLICT DO NOTHING";
     private static final String FIND_ALL =
             "SELECT encode(sha512, 'hex') FROM apidrive.dtfc_tombstone WHERE sha512 = ANY (?)";
     private static final String REMOVE = "DELETE FROM apidrive.dtfc_tombstone WHERE sha512 = ? AND (status = 410) = ?";
@@ -51,7 +54,7 @@ public final class Tombstones {
     /** Notes that a client deleted the bytes, and removes their file names. */
     void recordDelete(String sha512) {
         database.inTransaction(connection -> {
-            Sql.run(connection, SET, bytes(sha512), Tombstone.DELETED.status());
+            Sql.run(connection, SET_IF_ABSENT, bytes(sha512), Tombstone.DELETED.status());
             return Sql.run(connection, DELETE_NAMES, bytes(sha512));
         });
     }

@@ -123,6 +123,15 @@ class PurgeTest {
     }
 
     @Test
+    void a_hash_followed_by_a_path_is_refused() {
+        List<String> hashes = store(1);
+        age("P30D");
+
+        assertThat(call("?limit=10", hashes.get(0) + "/data\n").statusCode()).isEqualTo(400);
+        assertThat(readable(hashes)).hasSize(1);
+    }
+
+    @Test
     void a_truncated_list_removes_nothing() throws IOException {
         List<String> hashes = store(3);
         age("P30D");
