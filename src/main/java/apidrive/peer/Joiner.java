@@ -93,8 +93,11 @@ final class Joiner {
     private void scheduleExchange() {
         long jittered = (long) (period.toNanos() * ThreadLocalRandom.current().nextDouble(0.8, 1.2));
         workers.schedule(() -> {
-            exchange.partner().ifPresent(partner -> join(partner.profile().url()));
-            scheduleExchange();
+            try {
+                exchange.partner().ifPresent(partner -> join(partner.profile().url()));
+            } finally {
+                scheduleExchange();
+            }
         }, Duration.ofNanos(jittered));
     }
 
