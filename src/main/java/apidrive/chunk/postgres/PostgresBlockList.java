@@ -117,7 +117,8 @@ public final class PostgresBlockList implements BlockList, Job {
         return database.inTransaction(connection -> delete(connection, now)) == BATCH ? Duration.ZERO : INTERVAL;
     }
 
-    private void reload() {
+    /** Synchronized, so that an older result never replaces a newer one. */
+    private synchronized void reload() {
         blocked = Set.copyOf(database.autocommit(connection -> Columns.ids(connection, BLOCKED)));
     }
 
