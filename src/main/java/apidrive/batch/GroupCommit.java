@@ -71,8 +71,9 @@ public final class GroupCommit<W, R> implements AutoCloseable {
     }
 
     /**
-     * Starts the threads with a given linger time: how long to wait for more writes after a transaction ends. After a
-     * transaction that took longer than that, the wait equals its duration, up to three times {@code linger}.
+     * Starts the threads with a given linger time: how long to wait for more writes after a transaction ends. If the
+     * transaction took longer than {@code linger}, the wait is as long as the transaction, up to three times
+     * {@code linger}.
      */
     GroupCommit(String name, Function<List<W>, List<R>> transaction, Limits limits, int capacity, Duration maxWait,
             Duration linger) {

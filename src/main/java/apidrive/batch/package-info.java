@@ -4,7 +4,7 @@
  * <p>{@link apidrive.batch.GroupCommit} combines concurrent writes into one transaction, on threads of its own.
  * {@link apidrive.batch.ReadBatcher} combines concurrent reads into one statement, on the callers' threads, so a
  * single read needs no thread switch. {@link apidrive.batch.Bulkhead} limits how many calls run at a time, and
- * {@link apidrive.batch.Throttle} how many bytes per second background jobs move. All queues are
- * bounded: an overloaded node answers BUSY instead of running out of memory.
+ * {@link apidrive.batch.Throttle} limits the bytes per second of background jobs. All queues are bounded: an
+ * overloaded node answers BUSY instead of running out of memory.
  */
 package apidrive.batch;

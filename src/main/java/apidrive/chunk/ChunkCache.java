@@ -21,7 +21,7 @@ final class ChunkCache {
     private static final int ENTRY_OVERHEAD = 256;  // approximate heap bytes per entry, excluding its data
     // one hit in 16 creates an off-heap copy, so cold chunks seldom get one
     private static final int HITS_PER_COPY = 16;
-    private static final int OFF_HEAP_FACTOR = 2;  // half of the limit
+    private static final int OFF_HEAP_FACTOR = 2;  // an off-heap copy doubles the size of an entry
 
     private final Cache<ChunkId, StoredChunk> chunks;
     private final OffHeapBudget offHeap;

@@ -40,7 +40,7 @@ public record IdRange(UUID first, UUID last) {
         return connection.createArrayOf("uuid", ranges.stream().map(IdRange::last).toArray());
     }
 
-    /** Whether no id of the range is above {@code id}. */
+    /** Whether the range ends at or before {@code id}. */
     public boolean isBelow(ChunkId id) {
         return new ChunkId(last).compareTo(id) <= 0;
     }

@@ -23,12 +23,12 @@ public final class OffHeapResponse {
         this.size = size;
     }
 
-    /** Creates the document of the answer: {@code Id} is null, and the data is the last member. */
+    /** Creates the response document: {@code Id} is null, and the data is the last field. */
     public static Document document(byte[] data) {
         return new Document().with("Id", null).with("Data", data);
     }
 
-    /** Creates the answer for a chunk in memory from {@code budget}; empty if there is too little. */
+    /** Builds the response for a chunk in a buffer from {@code budget}; empty if the budget is exhausted. */
     static Optional<OffHeapResponse> of(Chunk chunk, OffHeapBudget budget) {
         return budget.allocate(OVERHEAD_BYTES + chunk.size()).map(buffer -> new OffHeapResponse(
                 buffer.put(Format.BSON.encode(document(chunk.data()))).flip().asReadOnlyBuffer(), chunk.size()));

@@ -77,9 +77,9 @@ public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil,
     }
 
     /**
-     * Whether this put changes the row of an existing chunk. A client's put always writes a new lease, unless the
-     * previous one has only just begun, so that a node about to delete its copy notices that the chunk was stored
-     * again.
+     * Whether this put changes the row of an existing chunk. A client's put writes a new lease unless the previous one
+     * has only just begun. A concurrent handoff then sees that the chunk was stored again, and does not
+     * delete it.
      */
     public boolean changesRow(int knownCopies, Instant knownUntil) {
         boolean extendsLease = knownUntil.isBefore(isFresh ? leasedUntil.minus(LEASE_TOLERANCE) : leasedUntil);

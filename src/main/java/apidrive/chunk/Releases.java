@@ -34,7 +34,7 @@ public interface Releases {
     /** Makes all scheduled releases due now. */
     void expedite(Instant now);
 
-    /** Delays the scheduled releases that are due before {@code until} to that time. */
+    /** Postpones scheduled releases, so that none is due before {@code until}. */
     void postpone(Instant until);
 
     /** Releases at most {@code limit} scheduled pins whose time has come. */

@@ -15,10 +15,8 @@
  * object is deleted, when its upload fails, or when its owner has had no record of it for 30 days.
  * <li>A release is final, and the same bytes stored again get a new pin, so a release that arrives late or twice
  * deletes nothing newer.
- * <li>A copy without all pins of the chunk does not count as a copy, unless its node knows that the missing pins are
- * released.
- * <li>A node deletes a copy, or reports that it is drained, only after every node that should have the chunk confirmed
- * a copy that counts.
+ * <li>A copy is complete only if it has all of the chunk's pins, except those that its node knows to be released.
+ * <li>A node deletes a copy, or reports that it is drained, only after every replica has confirmed a complete copy.
  * <li>Every ten minutes nodes compare chunks and pins and copy missing ones; every three weeks they verify all bytes.
  * <li>No pin expires: a node may be off for years, or have its clock set to any date, without losing its objects. The
  * one exception is an open network, which releases a node's pins once it has been unreachable for 60 days.
@@ -38,8 +36,8 @@
  *
  * <p>Chunks that are deleted before they expire free their slots at once. A job deletes their bytes later
  * ({@link apidrive.chunk.postgres.DeferredDeletes}), because doing both in one transaction took 5 s for 1 GiB.
- * {@link apidrive.chunk.postgres.SlotCounter} counts slots in the transaction that takes them, in several rows: a
- * single one would make each commit wait for the one before.
+ * {@link apidrive.chunk.postgres.SlotCounter} counts slots in the transaction that allocates them. The count is split
+ * over several rows, because a single row would serialize all commits.
  *
  * <p>{@link apidrive.chunk.BlockList} lists the chunks that an administrator blocked. Each {@link apidrive.fsck.Check}
  * compares tables that must agree, page by page, and repairs each {@link apidrive.fsck.Finding} in its own transaction

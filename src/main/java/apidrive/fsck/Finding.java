@@ -25,7 +25,7 @@ public record Finding(Kind kind, String subject, String detail, Optional<Runnabl
         COPIES_MISSING,
         /** A chunk cannot be read as the tree node that its object expects. */
         TREE_BROKEN,
-        /** A chunk of an object is here without the object's pin. */
+        /** A chunk of an object is stored on this node, but lacks the object's pin. */
         PIN_MISSING,
         /** A chunk's pin flag or pin checksum does not match its pins. */
         PIN_MARK_WRONG,

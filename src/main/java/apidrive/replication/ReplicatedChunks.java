@@ -83,7 +83,7 @@ public final class ReplicatedChunks {
                 .executor(Runnable::run).build();
     }
 
-    /** Returns the write concern with these numbers; null stands for the default number. */
+    /** Returns the write concern that a client requested; a null argument selects the default. */
     public WriteConcern writeConcern(Integer copies, Integer ack) {
         if (copies == null && ack == null) {
             return defaultConcern;

@@ -10,24 +10,24 @@
  * <p>Nodes call each other through {@link apidrive.replication.replica.ReplicaStore}, which covers only the local
  * chunks of the called node. Each node runs four repair jobs. {@link apidrive.replication.repair.SyncJob} compares
  * this node's chunks and pins with those of its peers. {@link apidrive.replication.repair.HealJob} makes the missing
- * copies. {@link apidrive.replication.repair.HandoffJob} deletes copies that belong on other nodes, after all of these
- * have theirs. {@link apidrive.replication.repair.ScrubJob} reads all bytes and finds damage. A
- * {@link apidrive.batch.Throttle} limits how much they move. Clock, randomness and peers are
- * arguments, so the same classes run in a node and in a simulation.
+ * copies. {@link apidrive.replication.repair.HandoffJob} deletes copies that belong on other nodes, once all replicas
+ * have the chunk. {@link apidrive.replication.repair.ScrubJob} reads all bytes and finds damage. A
+ * {@link apidrive.batch.Throttle} limits the rate of heal and scrub. Clock, randomness and peers are injected, so the
+ * same classes run in a node and in a simulation.
  *
  * <p>Chunks are copied with their pins. Each pin belongs to the node that created it
  * ({@link apidrive.replication.release.PinId}), and only this owner may release it.
  * {@link apidrive.replication.release.PinReleaseJob} sends releases to all nodes, and deletes the chunks of released
  * pins. {@link apidrive.replication.release.PinCollectorJob} asks the owners for releases that this node has missed.
  *
- * <p>A retrieval extends one copy's lease, and the others follow when nodes compare their leases, within two days. If
- * less than three days were left, {@link apidrive.replication.repair.ExpiringLeaseSync} sends the new lease soon,
- * before the old ones end.
+ * <p>A retrieval extends the lease of only one copy; sync extends the others within two days. If the old lease had
+ * less than three days left, {@link apidrive.replication.repair.ExpiringLeaseSync} pushes the renewal to the other
+ * replicas before their copies expire.
  *
  * <p>{@link apidrive.replication.status.ReplicationStatusCollector} counts the known copies, for the admin page,
  * metrics and views.
  *
- * <p>A central repair coordinator was rejected: it could fail too, and its view of the nodes would be stale. So were
+ * <p>There is no central repair coordinator: it could fail too, and its view of the nodes would be stale. There are no
  * Merkle trees, because updating them would slow down every write; three levels of checksums, computed on demand, cost
  * only a metadata scan every ten minutes. Reads need no quorum: a chunk's id is derived from its bytes, so one valid
  * answer is enough.

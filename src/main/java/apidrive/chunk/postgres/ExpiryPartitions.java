@@ -100,8 +100,9 @@ final class ExpiryPartitions {
     }
 
     /**
-     * Returns the time up to which partitions exist without a gap; the start of the current one if it is missing. Gaps
-     * in the past do not count: a partition there would expire at once, and be dropped and created endlessly.
+     * Returns the time up to which partitions exist without a gap. If no partition covers {@code now}, returns the
+     * time at which it should start. Gaps in the past are ignored: a partition there would expire at once, and be
+     * dropped and recreated endlessly.
      */
     private Instant coveredUntil(List<Partition> partitions, Instant now) {
         long length = length().toMillis();
@@ -116,8 +117,8 @@ final class ExpiryPartitions {
     }
 
     /**
-     * Returns the end of a new partition: {@code until}, or the start of an existing partition before that. Such a
-     * partition was created when the length was different.
+     * Returns the end of a new partition: {@code until}, or earlier if it would overlap an existing partition. This
+     * can happen after the partition length has changed.
      */
     private static Instant endOfGap(List<Partition> partitions, Instant from, Instant until) {
         return partitions.stream().map(Partition::starts)

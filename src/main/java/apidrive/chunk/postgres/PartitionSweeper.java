@@ -81,8 +81,8 @@ final class PartitionSweeper {
      * available. Returns whether there is more to do.
      *
      * <p>If an expiry partition cannot be changed now, because its table is in use or the disk is full, the next one
-     * is tried. The failure is thrown only if no expiry partition could be changed. A step sits out the long lock
-     * timeout at most once. The partition that caused it then gets the short timeout until a step makes no progress.
+     * is tried. If none could be changed, the first failure is thrown, unless it was a lock timeout. A step waits for
+     * the long lock timeout at most once. A partition that timed out gets the short timeout until the sweeper is idle.
      */
     boolean step(Instant now) {
         partitions.createAhead(now);
@@ -148,8 +148,8 @@ final class PartitionSweeper {
     }
 
     /**
-     * Deletes chunks in the partition for pinned chunks that have no pin any more and whose lease has ended. Returns
-     * whether there were any.
+     * Deletes chunks that are still in the pinned partition, but no longer have a pin or a lease. Returns whether
+     * there were any.
      */
     private static boolean deleteUnpinned(Connection connection, Instant now) throws SQLException {
         List<ChunkId> expired = Columns.ids(connection, UNPINNED, now, MOVE_BATCH);

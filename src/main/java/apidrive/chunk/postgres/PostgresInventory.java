@@ -149,7 +149,7 @@ public final class PostgresInventory implements Inventory {
         });
     }
 
-    /** Deletes chunks without pins, and their rows in the heal queue; returns those that existed. */
+    /** Deletes these chunks, which must have no pins, and their hints; returns those that existed. */
     static Set<ChunkId> delete(Connection connection, Collection<ChunkId> ids) throws SQLException {
         Sql.run(connection, DELETE_HINTS, Columns.uuids(connection, ids));
         return deleteRows(connection, ids);

@@ -64,7 +64,7 @@ public final class PostgresPins implements PinOwners {
                 connection.createArrayOf("uuid", owners.stream().map(PostgresPins::owner).toArray())));
     }
 
-    /** Returns the first 8 bytes of a node's id, with which all its pins begin. */
+    /** Returns the owner prefix: the first 8 bytes, which a node's id shares with all of its pins. */
     private static UUID owner(UUID pinOrNode) {
         return new UUID(pinOrNode.getMostSignificantBits(), 0);
     }

@@ -20,8 +20,8 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.NodeId;
 
 /**
- * Finds out which nodes have a chunk, by asking all possible replicas. A node confirms only undamaged
- * copies that it will not delete. Thread-safe.
+ * Finds out which nodes have a chunk, by asking all possible replicas. A node confirms a copy only if it is undamaged
+ * and belongs on that node. Thread-safe.
  */
 public final class ReplicaLocator {
     /**

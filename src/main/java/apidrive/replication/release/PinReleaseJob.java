@@ -137,7 +137,7 @@ public final class PinReleaseJob implements Job {
         return hasMore;
     }
 
-    /** Sends releases until all nodes that answer have them; the others ask for them later. */
+    /** Sends releases, and retries if a reachable node fails. Nodes that miss them ask for them later. */
     private void send(Instant now) {
         List<UUID> unsent = now.isBefore(sendAgainAt) ? List.of() : releases.unsent(ReplicaStore.MAX_IDS);
         if (unsent.isEmpty()) {

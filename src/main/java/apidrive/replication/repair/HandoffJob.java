@@ -166,7 +166,7 @@ public final class HandoffJob implements Job {
         for (InventoryEntry entry : misplaced) {
             int replicas = placement.replicas(entry.id(), entry.copies()).size();
             boolean isConfirmedByAll = replicas > 0 && confirmed.getOrDefault(entry.id(), 0) == replicas;
-            // The placement may have too few replicas only because other nodes are unreachable.
+            // Unreachable nodes drop out of the placement, so also check that enough replicas are left.
             boolean isSafe = isConfirmedByAll && replicas >= Math.min(entry.copies(), network.size());
             unconfirmed += isSafe ? 0 : 1;
             if (isSafe && replicas == entry.copies() && !network.isDraining()) {
@@ -181,8 +181,8 @@ public final class HandoffJob implements Job {
     }
 
     /**
-     * Brings the replica's leases and pins up to date, and returns the chunks that it now holds in full; empty if it
-     * does not answer.
+     * Brings the replica's leases and pins up to date, and returns the chunks that it now has with all their pins;
+     * empty if it does not answer.
      */
     private Optional<Set<ChunkId>> confirmedBy(NodeId replica, Collection<InventoryEntry> chunks, Instant now) {
         if (!network.isReachable(replica)) {

@@ -280,7 +280,7 @@ public final class HealJob implements Job {
         }
     }
 
-    /** Whether the task is done: the copy is made, or not needed any more. Otherwise schedules the next attempt. */
+    /** Returns true if the copy was made or is no longer needed; otherwise schedules a retry. */
     private boolean recordResult(HealQueue.Task task, Optional<Problem> refusal, int bytes, Instant now) {
         throttle.consume(bytes, now);
         if (refusal.isEmpty()) {

@@ -40,20 +40,20 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Compares the chunks of this node with those of each peer: first the summaries of partitions, then those of smaller
- * ranges, then single ids. It adds chunks that this node lacks to the heal queue, extends leases to the later end,
- * sends pins, and in a closed network reads the peer's block list. Every node does this, so differences are repaired
- * on both sides. One step is one peer.
+ * ranges, then single ids. It adds chunks that this node lacks to the heal queue, adopts the peer's lease if it is
+ * longer, sends pins, and in a closed network reads the peer's block list. Every node does this, so differences are
+ * repaired on both sides. Each step handles one peer.
  */
 public final class SyncJob implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(SyncJob.class);
     private static final Duration INTERVAL = Duration.ofMinutes(10);  // between rounds, per PEERS_PER_INTERVAL peers
     private static final int PEERS_PER_INTERVAL = 30;
-    /** Time until a second round after a change of the placement, for chunks that were too new for the first. */
+    /** A placement change triggers a second round after this delay, for chunks that were too new for the first. */
     public static final Duration SECOND_ROUND_DELAY = LocalReplicaStore.SETTLE_TIME.plusSeconds(5);
     private static final Duration IDLE = Duration.ofSeconds(1);
     /**
-     * A partition that differs is split into 2^6 ranges, which balances the ids to compare against the summaries to
-     * send.
+     * A partition that differs is split into 2^6 ranges. More ranges would mean fewer ids to compare, but more
+     * summaries to send.
      */
     private static final int FINER_BITS = 6;
     private static final int PARTITIONS_PER_CALL = 128;  // 8,192 finer summaries, below 200 KB

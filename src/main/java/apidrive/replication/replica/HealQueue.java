@@ -20,7 +20,8 @@ public interface HealQueue {
     int MAX_ERROR = 200;
 
     /**
-     * A missing copy: this node must send the chunk to {@code node}, or fetch it if that is this node itself.
+     * A copy that is missing on {@code node}. If that is the local node, heal fetches the chunk; otherwise it sends
+     * it.
      *
      * @param sources other nodes known to have the chunk; may be empty
      */
@@ -42,7 +43,7 @@ public interface HealQueue {
     record Backlog(long chunks, long hints, long failing, Duration oldest) {
     }
 
-    /** Adds missing copies, which are due at once. If one is known already, only its sources are added. */
+    /** Adds hints, which are due at once. If a hint already exists, only its sources are merged. */
     void add(Collection<Hint> hints, Instant now);
 
     /**

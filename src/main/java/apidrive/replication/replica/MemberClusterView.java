@@ -35,8 +35,8 @@ public final class MemberClusterView implements ClusterView {
         }
 
         /**
-         * Whether the view can still be used. In a large network it may be a second old, because something always
-         * changes there.
+         * Whether the view can still be used. In a large network, where the table changes constantly, a view may be up
+         * to a second out of date.
          */
         private boolean isFresh(long currentRevision) {
             if (revision == currentRevision) {

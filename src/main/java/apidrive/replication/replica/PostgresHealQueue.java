@@ -152,7 +152,7 @@ public final class PostgresHealQueue implements HealQueue {
                 .sorted(ORDER).toList();
     }
 
-    /** Locks the rows of {@code hints}, and returns their positions. */
+    /** Locks the rows of {@code hints}, and returns their ctids. */
     private static List<String> lock(Connection connection, Collection<Hint> hints) throws SQLException {
         List<Hint> ordered = hints.stream().sorted(ORDER).toList();
         return Sql.rows(connection, LOCK, row -> row.getString(1), chunks(connection, ordered),

@@ -34,7 +34,7 @@ public record Replica(Chunk chunk, int copies, Duration remaining, boolean isFre
         return new Replica(chunk, copies, remaining, false, List.of(), Set.of(), Optional.empty());
     }
 
-    /** A chunk that a client stores now, with a lease or for an object. */
+    /** A new write from a client, with either a lease or a pin. */
     public static Replica ofFresh(PendingWrite write, Duration remaining, Collection<NodeId> hints) {
         return new Replica(write.chunk(), write.writeConcern().copies(), remaining, true, hints,
                 write.pin().map(Set::of).orElse(Set.of()), write.object());

@@ -10,8 +10,8 @@ import apidrive.wire.IdPrefix;
 import apidrive.wire.NodeId;
 
 /**
- * Counts the complete copies of a partition: that of this node, and those of servers that had the same
- * chunks at the last comparison.
+ * Counts the complete copies of a partition: this node's own, plus one for each reachable replica that matched it at
+ * the last sync.
  */
 public final class CompleteReplicas {
     private final ClusterView network;

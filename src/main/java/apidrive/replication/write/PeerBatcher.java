@@ -46,8 +46,9 @@ final class PeerBatcher {
     }
 
     /**
-     * Sends a chunk. Completes with the reason if the node refused it, and empty if its copy is durable; fails if the
-     * call fails. Unless {@code isAwaited}, the chunk may wait for {@link ReplicatedWriter#LINGER}.
+     * Sends a chunk. The result is empty once the copy is durable, or holds the reason if the node refused it; the
+     * future fails if the call fails. Unless {@code isAwaited}, the chunk may wait for
+     * {@link ReplicatedWriter#LINGER}.
      */
     CompletableFuture<Optional<Problem>> send(NodeId node, Replica replica, boolean isAwaited) {
         return queues.computeIfAbsent(node, PeerQueue::new).send(replica, isAwaited);

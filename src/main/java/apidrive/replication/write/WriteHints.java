@@ -36,7 +36,7 @@ final class WriteHints {
         this.acks = acks;
     }
 
-    /** Returns the hints to send to this node with the chunk; empty if another node stores them. */
+    /** Returns the hints to send to {@code node} with the chunk; empty if another node stores them. */
     synchronized List<NodeId> hintsFor(NodeId node) {
         return storesHints(node) ? missingExcept(node) : List.of();
     }
