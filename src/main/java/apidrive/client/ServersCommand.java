@@ -42,7 +42,8 @@ final class ServersCommand implements Callable<Integer> {
     private String state;
 
     @Option(names = "--near", paramLabel = "ZONE", arity = "0..1", fallbackValue = "",
-            description = "Only some servers of this zone and a few of other zones. Default: the zone of --server.")
+            description = "Only a sample of this zone's servers, plus a few from other zones. "
+                    + "Default: the zone of --server.")
     private String near;
 
     @Option(names = "--json", description = "Print the answer as JSON.")

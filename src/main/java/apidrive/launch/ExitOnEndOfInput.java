@@ -12,7 +12,7 @@ import picocli.CommandLine.ParseResult;
  * system closes when the parent exits, even after kill -9.
  */
 final class ExitOnEndOfInput {
-    /** Hidden from the help: a user who sets it with a closed input would think that the program does not start. */
+    /** Hidden from the help: if standard input is already closed, the program exits at once and seems broken. */
     static final String OPTION = "--end-with-input";
 
     private ExitOnEndOfInput() {

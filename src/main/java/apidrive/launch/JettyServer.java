@@ -57,7 +57,7 @@ final class JettyServer {
         webapp.setWar(war.toString());
         webapp.setTempDirectory(Files.createDirectory(folder.resolve("webapp")).toFile());
         webapp.setThrowUnavailableOnStartupException(true);
-        webapp.setInitParameter("apidrive.fail-fast", "true");  // as NodeListener explains
+        webapp.setInitParameter("apidrive.fail-fast", "true");  // see NodeListener.FAIL_FAST
         server.setHandler(new GracefulHandler(webapp));
         server.setStopTimeout(STOP_MILLIS);
         accessLog.ifPresent(file -> server.setRequestLog(new AccessLog(file)));

@@ -29,9 +29,9 @@ import org.slf4j.LoggerFactory;
  * node started later stops talking to peers until it is restarted. A node restored from a dump counts as the
  * earlier one.
  *
- * <p>The database stores when its node last started; this time never decreases. The node requests this time from every
- * URL announced with its own key. An earlier time than its own must come from another database. An announcement alone
- * is no proof: it may be older than a restore.
+ * <p>The database stores its node's latest start time, which never decreases between restores. The node requests this
+ * time from every URL announced with its key. A time earlier than its own must come from another database. An
+ * announcement alone is no proof, because it may predate a restore.
  */
 final class DuplicateNodeDetector implements PeerRoute {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);

@@ -32,7 +32,7 @@ public final class PeerStore {
     private static final String START = """
             UPDATE apidrive.node
             SET started_at = greatest(clock_timestamp(), started_at + interval '1 microsecond')""";
-    /** Subtracting the epoch makes a node restored from a dump appear to have started before the one it replaces. */
+    /** Subtracting {@code node.epoch} makes a restored node appear to have started before the one it replaces. */
     private static final String STARTED = """
             SELECT (extract(epoch FROM started_at) * 1000000)::bigint - node.epoch * 10000000000000000
             FROM apidrive.node""";

@@ -24,7 +24,7 @@ public final class Placement {
     /** Weights are not corrected if servers × partitions exceeds this: the cost grows and the benefit shrinks. */
     private static final long MAX_CORRECTED_DRAWS = 1L << 20;
     /**
-     * How much of a deviation is corrected, as an exponent. A full correction moves more partitions than it evens out.
+     * The exponent that damps the weight correction. A full correction would move too many partitions for the gain.
      */
     private static final double CORRECTION = 0.7;
     private static final double MAX_CORRECTION = 2;

@@ -6,7 +6,7 @@
  * sets, and losing a few nodes at once rarely destroys all copies of a chunk. A partition's replicas are chosen with
  * weighted rendezvous hashing (Thaler and Ravishankar 1996): each server draws an exponentially distributed number
  * from its id and the partition, divided by its weight. The lowest draws win, preferring zones that have no replica
- * yet. Adding or removing a server moves only its own share.
+ * yet. Adding or removing a server moves its own share, plus a few partitions because the weights are corrected again.
  *
  * <p>A ring of virtual nodes was rejected: it needs thousands of points per server for the same balance, and ignores
  * zones.

@@ -12,7 +12,7 @@ public final class Table {
     private Table() {
     }
 
-    /** Returns the value of a member, or a hyphen if it is missing. */
+    /** Returns the value of a field, or a hyphen if it is missing. */
     public static String value(Document document, String name) {
         return document.get(name)
                 .map(value -> value instanceof Double number ? String.format(Locale.ROOT, "%.2f", number)

@@ -146,7 +146,7 @@ public final class CpCommand implements Callable<Integer> {
         return false;
     }
 
-    /** Creates the target if the copies go into it. Otherwise the folder that contains the target must exist. */
+    /** Creates the target folder if {@code isInto} is set; otherwise checks that the target's parent exists. */
     private static void requireFolder(Path target, boolean isInto) throws IOException {
         Path folder = isInto ? target : target.toAbsolutePath().getParent();
         if (isInto) {

@@ -68,8 +68,8 @@ final class DriveOptions extends ServerOptions {
 
     /**
      * The space that {@code drive:/} refers to: the account's own, or the public space if there is no account. Empty
-     * if the login is for another server; otherwise, spelling the server's URL differently would publish private
-     * files.
+     * if the login is for another server: with a fallback to the public space, a different spelling of the server's
+     * URL would publish private files.
      */
     private Optional<String> defaultSpace() throws InterruptedException {
         if (givenToken().isEmpty()) {

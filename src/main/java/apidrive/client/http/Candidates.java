@@ -151,7 +151,10 @@ public final class Candidates {
         }
     }
 
-    /** If a server may get the chunk later, prints {@code message} with the errors of all servers and returns true. */
+    /**
+     * If a server reported the chunk as temporarily unavailable and will be retried, prints {@code message} with the
+     * errors of all servers and returns true.
+     */
     boolean reportIfUnavailable(String message) {
         Optional<Candidate> unavailable = all.stream()
                 .filter(candidate -> candidate.isChunkUnavailable && candidate.isWaiting()).findFirst();

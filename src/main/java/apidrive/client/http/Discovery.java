@@ -15,7 +15,7 @@ import apidrive.wire.Document;
 public final class Discovery {
     private static final int MAX_INFO_BYTES = 64 * 1_024;
     private static final int MAX_PAGE_BYTES = 16 << 20;
-    private static final int MAX_SERVERS = 100_000;  // in a larger network, a server may have to forward a write
+    private static final int MAX_SERVERS = 100_000;  // longer lists are cut off, so writes may need forwarding
     private static final long TIMEOUT_SECONDS = 15;
 
     private final Http http;

@@ -10,9 +10,11 @@ import java.util.concurrent.Semaphore;
 /** Holds a {@link RequestBatcher} for each server and route, and limits the chunks in flight. Thread-safe. */
 public final class RequestBatchers {
     private static final int MAX_STORE_ANSWER = 64 * 1_024;
-    /** Store answers arrive together at the end of a batch, so the next batch should start before that. */
+    /** The answers to a batch of writes all arrive at its end, so the next batch should start before then. */
     private static final double STORE_MIN_FILL = 0.5;
-    /** Retrieve answers arrive one by one and refill the queue. Full batches cost both sides less. */
+    /**
+     * The answers to reads arrive one by one, so the queue refills steadily. Full batches are cheaper for both sides.
+     */
     private static final double RETRIEVE_MIN_FILL = 1;
     /** The limit of chunks in flight. 12 MiB fills a batch for each of five servers; more would sit in buffers. */
     private static final int MAX_CHUNKS = 192;

@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 /** The option that adds servers to those of a manifest. */
 public class ExtraServerOptions {
     @Option(names = "--server", paramLabel = "URL", split = ",", description = "Another server to ask for chunks "
-            + "that the manifest's servers lack. Their own network is always searched if any of them answers.")
+            + "that the manifest's servers lack. If any of those servers answers, its network is searched too.")
     private List<ServerUrl> servers = List.of();
 
     public List<ServerUrl> servers() {

@@ -8,7 +8,7 @@ import apidrive.client.http.Server;
 import apidrive.client.http.ServerUrl;
 import apidrive.wire.ChunkId;
 
-/** One server that gets all chunks and forwards them to its network, whose other servers would refuse the client. */
+/** A server that receives all chunks and forwards them, because the rest of its network would refuse the client. */
 public record GatewayServer(ServerUrl gateway, Destination network) implements Destination {
     @Override
     public List<ServerUrl> servers() {

@@ -70,8 +70,8 @@ final class NetworkFallback {
     }
 
     /**
-     * Returns servers that may have the chunk although the manifest does not list them for it, the likeliest first.
-     * They come either from the network or, without one, from the extra servers, so none appears under two addresses.
+     * Returns servers that may have the chunk but are not listed for it in the manifest, most likely first. The extra
+     * servers are used only if there is no network, so that no server appears under two addresses.
      */
     CompletableFuture<List<ServerUrl>> serversFor(int order) {
         return network().thenApply(found -> {

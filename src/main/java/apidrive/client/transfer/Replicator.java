@@ -130,7 +130,8 @@ public final class Replicator {
     }
 
     /**
-     * Returns the manifest with the new servers; empty if there are none, or in a network, which finds them itself.
+     * Returns the manifest with the new servers added. Empty if no copies were made, or if the servers form a network,
+     * which finds the new copies itself.
      */
     public synchronized Optional<Manifest> updatedManifest() {
         if (network.isPresent() || copiesMade == 0) {

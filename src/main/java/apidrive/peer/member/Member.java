@@ -14,7 +14,7 @@ import apidrive.wire.NodeId;
  * @param heard the time since its last direct answer or new announcement; empty if there was none since this node
  *              started
  * @param loadReport the last load report that it sent directly to this node, if any
- * @param placed whether it is in the placement: it offers room and has not been dead for longer than the heal delay
+ * @param placed whether it is in the placement: it accepts chunks and has not been dead for longer than the heal delay
  */
 public record Member(Announcement announcement, ObservedState observed, Duration since, Optional<Duration> heard,
                      Optional<LoadReport> loadReport, boolean placed) {

@@ -53,7 +53,7 @@ final class MemberColumns {
         return Announcement.sequenceOf(packed[slot]);
     }
 
-    /** Sets the announcement, and from it whether the node left. */
+    /** Stores the announcement and updates the {@code LEFT} flag to match. */
     void announcement(int slot, Announcement announcement) {
         packed[slot] = announcement.packed();
         flag(slot, LEFT, announcement.profile().declared() == AnnouncedState.LEFT);

@@ -239,7 +239,7 @@ final class Gossip {
         }
     }
 
-    /** Handles an announcement of this node that it has lost, or that another process on the same database made. */
+    /** Handles this node's own announcement, which may predate a restore or come from another of its processes. */
     private void reconcileSelf(Announcement newer) {
         if (newer.sequence() > self.sequence()) {
             if (newer.profile().equals(self.announcement().profile())) {

@@ -37,8 +37,7 @@ final class ReplayGuard {
     }
 
     /**
-     * Remembers a call; false when it was answered before or may have been. Throws BUSY when there is no room to
-     * remember it.
+     * Records a call; returns false if it is or may be a replay. Throws BUSY if there is no room to record it.
      *
      * @param time   when it was made, on this node's clock
      * @param digest a hash of all its signed fields
