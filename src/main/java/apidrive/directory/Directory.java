@@ -25,7 +25,7 @@ import apidrive.wire.NodeId;
  * and adds a row to the log of changes. If several clients change a file at the same time with the precondition that
  * it is unchanged, exactly one of them succeeds. Thread-safe.
  *
- * <p>Methods throw FILE_NOT_FOUND, FORBIDDEN, QUOTA_EXCEEDED, MALFORMED, and what the precondition throws.
+ * <p>Methods throw FILE_NOT_FOUND, FORBIDDEN, QUOTA_EXCEEDED, MALFORMED, and any error from the precondition.
  */
 public final class Directory {
     private static final String OWNER = "SELECT id FROM apidrive.node";
@@ -253,7 +253,9 @@ public final class Directory {
         }
     }
 
-    /** Returns the new path of a file or folder. It must be in the same space, because each has its own contents. */
+    /**
+     * Returns the new path of a file or folder. It must be in the same space, because spaces do not share contents.
+     */
     private static FilePath destination(FilePath from, FilePath to) {
         if (!from.space().equals(to.space())) {
             throw new IllegalArgumentException("rows cannot be moved or copied to another space");

@@ -68,7 +68,7 @@ final class FileRows {
                                 WHERE version.space = content.space AND version.content = content.content)
             RETURNING content, size""";
 
-    /** Waits for transactions that delete other versions with these contents. */
+    /** Waits for transactions that are deleting other versions that refer to these contents. */
     private static final String LOCK_CONTENT = """
             SELECT content FROM apidrive.content WHERE space = ? AND content = ANY (?) ORDER BY content FOR UPDATE""";
 

@@ -123,7 +123,7 @@ public final class HifadhiSpace {
     }
 
     /**
-     * Writes a file and sets its visibility in one transaction. An override deletes the old file with its versions and
+     * Writes a file and sets its visibility in one transaction. Overwriting deletes the old file with its versions and
      * shares, so old shares never expose the new bytes, and new shares never expose the old ones. Throws FILE_EXISTS
      * and QUOTA_EXCEEDED.
      */

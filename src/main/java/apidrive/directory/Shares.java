@@ -82,7 +82,7 @@ public final class Shares {
     }
 
     /**
-     * Gives rights to one of {@link Subjects}. Replaces its existing share of this file or folder. Throws
+     * Grants rights to a {@linkplain Subjects subject}, replacing its existing share of this file or folder. Throws
      * FILE_NOT_FOUND, FORBIDDEN and MALFORMED.
      */
     public Share create(Grant grant, String subject, Caller caller) {
@@ -144,7 +144,7 @@ public final class Shares {
     }
 
     /**
-     * Deletes the shares that an account granted to IP addresses or to everybody, because its owner could still use
+     * Deletes the shares that an account granted to IP addresses or to everybody, because the user could still use
      * them without signing in.
      */
     public static void deleteAnonymous(Connection connection, UUID creator) throws SQLException {

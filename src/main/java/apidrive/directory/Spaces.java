@@ -96,7 +96,7 @@ public final class Spaces {
         this.database = database;
     }
 
-    /** Counts the bytes of a space. Calls run one at a time, because each reads all its rows. Throws NOT_FOUND. */
+    /** Counts the bytes of a space. Calls run one at a time, because each scans the whole space. Throws NOT_FOUND. */
     public synchronized Usage usage(String name) {
         return database.autocommit(connection -> Sql.first(connection, USAGE, row -> new Usage(name, row.getBoolean(1),
                 Optional.ofNullable(row.getObject(2, Long.class)), row.getLong(3), row.getLong(4), row.getLong(5),

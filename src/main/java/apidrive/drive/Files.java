@@ -81,7 +81,7 @@ public final class Files {
 
     /**
      * Writes a file, and returns when its bytes and its name are durable. After a failure the file is unchanged.
-     * Throws what {@link Directory#put} throws, DIGEST_MISMATCH, TOO_LARGE, and what storing a chunk throws.
+     * Throws DIGEST_MISMATCH or TOO_LARGE, and propagates errors from {@link Directory#put} and chunk writes.
      */
     public WrittenVersion put(FilePath path, Caller caller, Precondition condition, Upload upload) throws IOException {
         boolean isSmall = upload.length() >= 0 && upload.length() <= Chunk.MAX_BYTES;
@@ -124,8 +124,8 @@ public final class Files {
 
     /**
      * Writes a file from an existing object; the stream of {@code upload} is not read. The bytes are stored again only
-     * if the space needs them in another form. Throws what {@link Directory#put} and
-     * {@link ObjectWriter#openPlaintext} throw, and OBJECT_NOT_FOUND if some of the bytes are missing.
+     * if the space needs them in another form. Throws OBJECT_NOT_FOUND if some of the bytes are missing, and
+     * propagates errors from {@link Directory#put} and {@link ObjectWriter#openPlaintext}.
      */
     public WrittenVersion putFromObject(FilePath path, Caller caller, Precondition condition, Source source,
             Upload upload) throws IOException {
@@ -151,8 +151,8 @@ public final class Files {
     }
 
     /**
-     * Opens a version of a file; the current one if {@code version} is empty. Throws what {@link Listing#open} throws,
-     * and what reading a chunk throws.
+     * Opens a version of a file; the current one if {@code version} is empty. Propagates errors from
+     * {@link Listing#open} and chunk reads.
      */
     public Open open(FilePath path, Caller caller, Optional<Integer> version) {
         FileVersion found = listing.open(path, caller, version);

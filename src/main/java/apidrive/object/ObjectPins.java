@@ -97,7 +97,7 @@ public final class ObjectPins implements PinnedObjects {
         return new Stored(pin, object, endsAt);
     }
 
-    /** Returns when a client last stored the object through this node; empty if none did. */
+    /** Returns the time at which a client last stored the object through this node; empty if none did. */
     Optional<Instant> storedAt(Selection selected) {
         return database.autocommit(connection ->
                 Sql.first(connection, STORED_AT, row -> Instants.nullable(row, 1),

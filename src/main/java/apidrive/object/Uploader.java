@@ -10,7 +10,7 @@ import apidrive.wire.Digest;
 /**
  * The client that stored an object without a path, and may delete it.
  *
- * @param subject names its account or secret; other clients cannot guess it
+ * @param subject identifies the client's account or secret; other clients cannot guess it
  */
 public record Uploader(String subject) {
     /** An uploader that matches no client, so only administrators can delete its objects. */

@@ -15,7 +15,10 @@ public final class Database {
         T on(Connection connection) throws SQLException;
     }
 
-    /** Also disables JIT, which the inflated cost of an unavoidable sequential scan would trigger on every run. */
+    /**
+     * Disables sequential scans. Also disables JIT: an unavoidable scan now gets a huge cost estimate, which would
+     * trigger compilation on every run.
+     */
     private static final String BY_INDEX =
             "SELECT set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true)";
 

@@ -12,9 +12,9 @@ import java.util.UUID;
  * @param uuid the id in RFC order
  */
 public record ChunkId(UUID uuid) implements Comparable<ChunkId> {
-    /** Bytes of an id. */
+    /** The length of an id in bytes. */
     public static final int BYTES = 16;
-    /** Below every other id. */
+    /** Sorts before every other id. */
     public static final ChunkId LOWEST = new ChunkId(new UUID(0, 0));
     private static final int HEX_DIGITS = 2 * BYTES;
     private static final long VERSION_MASK = 0xF000L;

@@ -9,10 +9,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A SHA-256 (FIPS 180-4), 32 bytes. Its array is never changed. */
 public final class Digest {
-    /** Bytes of a digest. */
+    /** The length of a digest in bytes. */
     public static final int BYTES = 32;
     private static final int WARM_UP_BYTES = 65_536;
-    private static final int WARM_UP_ROUNDS = 2_000;  // a tenth of a second once compiled, half a second before
+    private static final int WARM_UP_ROUNDS = 2_000;  // takes 0.1 s after JIT compilation, 0.5 s before
     private static final AtomicBoolean WARM = new AtomicBoolean();
 
     private final byte[] bytes;

@@ -51,7 +51,7 @@ public enum Format {
     public static final String TEXT_JSON_TYPE = "text/json";
     public static final String BSON_TYPE = "application/bson";
 
-    /** The format of a Content-Type or one range of an Accept header; empty for a type that is neither. */
+    /** The format of a Content-Type or one range of an Accept header; empty unless it is JSON or BSON. */
     public static Optional<Format> ofMediaType(String mediaType) {
         String type = mediaType.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
         return switch (type) {

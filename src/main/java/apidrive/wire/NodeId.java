@@ -10,9 +10,9 @@ import java.util.UUID;
  * @param uuid the id in RFC order
  */
 public record NodeId(UUID uuid) implements Comparable<NodeId> {
-    /** Bytes of an id. */
+    /** The length of an id in bytes. */
     public static final int BYTES = 16;
-    /** Below every other id. */
+    /** Sorts before every other id. */
     public static final NodeId LOWEST = new NodeId(new UUID(0, 0));
     private static final int KEY_BYTES = 32;
 

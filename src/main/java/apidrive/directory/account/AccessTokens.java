@@ -14,7 +14,7 @@ public record AccessTokens(JwtSigner signer, Sessions sessions) {
                 .with("sid", session.secret().id().toString()));
     }
 
-    /** Returns the client of a JWT; empty if it is not valid. */
+    /** Returns the identity that a JWT authenticates; empty if the JWT is invalid. */
     public Optional<Identity> verify(String jwt) {
         return signer.verify(jwt).flatMap(claims -> claims.text("sid")).map(UUID::fromString).flatMap(sessions::find)
                 .map(Sessions.Session::identity);

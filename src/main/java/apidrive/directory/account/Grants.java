@@ -69,7 +69,7 @@ public final class Grants {
     private final Database database;
     private final JwtSigner signer;
 
-    /** {@code signer} must sign nothing else. */
+    /** {@code signer} must not be used for any other tokens. */
     public Grants(Database database, JwtSigner signer) {
         this.database = database;
         this.signer = signer;
@@ -99,7 +99,7 @@ public final class Grants {
         return TokenText.parse(refreshToken).flatMap(secret -> rotate(application, secret.id(), secret.hash()));
     }
 
-    /** Returns an access token; empty if it has expired, or its grant has ended. */
+    /** Verifies an access token; empty if it has expired, or its grant has ended. */
     public Optional<Token> findAccessToken(String text) {
         return signer.verify(text).flatMap(claims -> find(UUID.fromString(claims.text("grant").orElseThrow()))
                 .map(grant -> new Token(grant, Instant.ofEpochSecond(claims.number("exp").orElseThrow()))));

@@ -76,7 +76,7 @@ public final class DumpList implements PeerRoute {
                 .map(dump -> Stored.of((Document) dump)).toList();
     }
 
-    /** Asks a peer whether it has heard of a directory that was restored in place of this node. */
+    /** Asks a peer whether this node has been replaced by one that was restored from its dump. */
     public boolean knowsSuccessor(NodeId peer) {
         long own = epoch();
         return fetch(client, network.url(peer).orElseThrow()).stream()

@@ -36,7 +36,7 @@ public record Caller(String name, String client, boolean isAdministrator, Option
         return new Caller(name, client, false, Optional.empty(), Optional.empty(), List.of(subject));
     }
 
-    /** The subjects under which the caller may have uploaded public files and objects; new uploads get the first. */
+    /** The subjects under which the caller may have uploaded public files and objects; new uploads use the first. */
     public List<String> uploaders() {
         return Stream.concat(account.map(Subjects::account).stream(), secret.stream()).toList();
     }

@@ -6,7 +6,7 @@ import apidrive.access.Secret;
 
 /** The subjects of rights, as the table {@code right} names them. */
 public final class Subjects {
-    /** All clients; those that are not signed in only as far as the node's public access allows. */
+    /** All clients. Anonymous clients are still limited by the node's public access setting. */
     public static final String EVERYBODY = "everybody";
     /** Clients of SOS and dtfc, whose protocols decide which files they may write. */
     static final String PROTOCOL = "protocol";

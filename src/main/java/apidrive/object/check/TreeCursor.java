@@ -41,7 +41,7 @@ record TreeCursor(long leaf, Optional<ChunkId> root, UUID after) {
         return root.map(id -> leaf + ":" + id).orElse("") + "/" + after;
     }
 
-    /** Whether no object has been checked in part. */
+    /** Whether the cursor is between two objects rather than partway through one. */
     boolean isBetweenObjects() {
         return root.isEmpty();
     }

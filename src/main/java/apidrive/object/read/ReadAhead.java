@@ -84,7 +84,7 @@ public final class ReadAhead implements AutoCloseable {
             }
             FutureTask<Map<ChunkId, Chunk>> fetching = new FutureTask<>(() -> reader.read(ids(group)));
             if (!groups.isEmpty()) {
-                executor.execute(fetching);  // the reader's thread fetches the first
+                executor.execute(fetching);  // the first group is fetched on the reader's thread
             }
             groups.add(new Group(group, fetching));
             groupSize = maxGroupSize;
@@ -105,7 +105,7 @@ public final class ReadAhead implements AutoCloseable {
     }
 
     private static Map<ChunkId, Chunk> join(FutureTask<Map<ChunkId, Chunk>> fetching) {
-        fetching.run();  // on this thread, unless another has begun
+        fetching.run();  // does nothing if another thread has already started the task
         try {
             return fetching.get();
         } catch (ExecutionException e) {

@@ -46,7 +46,7 @@ public final class Uploads {
     private static final int MAX_METADATA = 4_096;  // characters
     private static final int MAX_HASHES = 10_000;  // about half a KiB each
     private static final Duration HASH_TTL = Duration.ofHours(6);
-    /** Problems that show that stored chunks of an upload were deleted. */
+    /** Errors indicating that an upload's stored chunks were deleted. */
     private static final Set<Problem> GONE = Set.of(OBJECT_DELETED, CHUNK_NOT_FOUND, OBJECT_NOT_FOUND);
     private static final SecureRandom RANDOM = new SecureRandom();
 
