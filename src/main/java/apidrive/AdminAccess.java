@@ -14,7 +14,7 @@ public final class AdminAccess {
     }
 
     /**
-     * Creates a link that opens the admin page once, whether or not the node is running. Throws
+     * Creates a single-use link to the admin page, whether or not the node is running. Throws
      * {@link IllegalStateException} with a message for the operator.
      */
     public static String link(NodeConfig config) {

@@ -51,7 +51,7 @@ final class ChunkModule implements AutoCloseable {
         return service;
     }
 
-    /** Whether the expiry partition for a chunk that is stored now exists. */
+    /** Whether the expiry partition for new chunks exists. */
     boolean isReady() {
         return store.isReady(lease.from(clock.instant()));
     }

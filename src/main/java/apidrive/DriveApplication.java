@@ -23,8 +23,8 @@ public final class DriveApplication extends ResourceConfig {
     private static final String SUBPATHS = "(/.*)?";
 
     /**
-     * This logger warns about every resource that is registered as an instance, as all of ours are. The field prevents
-     * garbage collection, which would reset its level.
+     * This logger warns about every resource that is registered as an instance, as all of ours are. The field keeps
+     * the logger from being garbage collected, which would reset its level.
      */
     private static final Logger PROVIDERS = Logger.getLogger("org.glassfish.jersey.internal.inject.Providers");
 

@@ -26,8 +26,9 @@ import io.micrometer.core.instrument.binder.system.UptimeMetrics;
  * Registers the gauges and counters of {@code GET /metrics}. To add a metric, add a call here and a row to
  * {@code src/site/markdown/metrics.md}; a test compares the two.
  *
- * <p>The metrics here read a value when they are scraped. Metrics that are recorded as events happen are next to those
- * events: in {@link ChunkService}, {@link RequestMetrics}, {@code PeerMetrics} and {@link ReplicationMetrics}.
+ * <p>The metrics here are read at scrape time. Event-driven metrics are defined where they are updated: in
+ * {@link ChunkService} (which also registers its queue and cache metrics), {@link RequestMetrics},
+ * {@code PeerMetrics} and {@link ReplicationMetrics}.
  */
 final class NodeMetrics implements AutoCloseable {
     private final MeterRegistry registry;

@@ -11,7 +11,7 @@ import apidrive.directory.account.Credential;
 import apidrive.directory.account.Credentials;
 import apidrive.sql.Database;
 
-/** Links that open the admin page once. The token follows the #, so browsers do not send it to servers or logs. */
+/** Single-use links to the admin page. The token is in the URL fragment, so it stays out of requests and logs. */
 public final class AdminLink {
     /** How long a link can be used. */
     public static final Duration LIFETIME = Duration.ofHours(24);

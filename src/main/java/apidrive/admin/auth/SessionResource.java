@@ -45,7 +45,7 @@ public final class SessionResource {
     @Consumes(Format.JSON_TYPE)
     public Response open(Document body, @Context HttpServletRequest request) {
         Sessions.Device device = authenticator.device(request, Sessions.Kind.BROWSER);
-        // The target includes the address, so that other addresses cannot lock the administrators out.
+        // Throttle per address, so that failures from other addresses cannot lock the administrators out.
         Optional<Sessions.Opened> session = throttle.attempt("admin page from " + device.client(), device.client(),
                 () -> sessions.openWithToken(body.text("Token").orElse("").strip(), device));
         if (session.isEmpty()) {

@@ -38,7 +38,7 @@ public final class DtfcFiles {
     private final Tombstones tombstones;
     private final boolean isDeleteFinal;
 
-    /** If {@code isDeleteFinal}, bytes that were deleted cannot be stored again. */
+    /** If {@code isDeleteFinal} is true, deleted bytes cannot be stored again. */
     public DtfcFiles(Files files, Directory directory, Listing listing, ObjectReader reader, Tombstones tombstones,
             boolean isDeleteFinal) {
         this.files = files;

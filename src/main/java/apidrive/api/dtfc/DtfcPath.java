@@ -34,7 +34,7 @@ record DtfcPath(String first, Optional<String> option) {
         return option.filter(wanted::equals).isPresent();
     }
 
-    /** Whether the client wants only what this node has itself. Like dtfc, this searches the option for the word. */
+    /** Whether the client wants only local data. As in dtfc, {@code nopeerload} may appear anywhere in the option. */
     boolean isLocalOnly() {
         return option.filter(text -> text.contains("nopeerload")).isPresent();
     }

@@ -3,7 +3,7 @@ package apidrive.api.dtfc;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Why clients of dtfc cannot read the bytes with a SHA-512, whether or not the network has them. */
+/** The reason why dtfc clients cannot read a given SHA-512, whether or not the network has its bytes. */
 public enum Tombstone {
     /** Set by an administrator. */
     FORBIDDEN(403),

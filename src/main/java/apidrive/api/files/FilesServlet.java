@@ -50,7 +50,7 @@ public final class FilesServlet extends FileRoutes {
         return Optional.of("/{space}/{path}");
     }
 
-    /** A client that sends no secret gets a new one, to change its public files later. */
+    /** Handles a request. A client that sends no secret is given one, so that it can change its public files later. */
     @Override
     protected Answer answer(HttpServletRequest http) throws IOException {
         FileRequest request = new FileRequest(http, FileUrl.path(http, FileUrl.PATH));

@@ -36,7 +36,7 @@ final class FileCache {
     private final Supplier<Capacity> capacity;
     private final long configuredLimit;
     private final Map<String, Long> reads = new ConcurrentHashMap<>();
-    /** The files that are being copied; false if the owner has changed or deleted the file meanwhile. */
+    /** The files being copied. A value becomes false if the owner changes or deletes the file during the copy. */
     private final Map<QueryString, Boolean> copying = new ConcurrentHashMap<>();
 
     FileCache(LocalFiles files, HifadhiSpace space, Supplier<Capacity> capacity, long configuredLimit) {
@@ -51,7 +51,7 @@ final class FileCache {
         return Boolean.parseBoolean(metadata.get(PUBLIC));
     }
 
-    /** Whether a copy has the bytes that its owner sends now. */
+    /** Whether a cached copy still matches the owner's file. */
     static boolean isFresh(Files.Open copy, OwnerDownload download) {
         Map<String, String> metadata = copy.version().metadata();
         return isPublic(metadata) == download.isPublic()

@@ -23,7 +23,7 @@ import apidrive.replication.write.WriteConcern;
 
 /** Creates the parts of the protocol, and owns their threads and connections. */
 public final class HifadhiModule implements AutoCloseable {
-    /** What the protocol needs of the drive. */
+    /** The drive services that the protocol depends on. */
     public record Parts(Files files, Directory directory, HifadhiSpace space, HifadhiInstances instances,
             ObjectResponder responder, Bulkhead downloads, WriteConcern writeConcern, StoreRateLimit rateLimit,
             Authenticator authenticator, Supplier<Capacity> capacity) {

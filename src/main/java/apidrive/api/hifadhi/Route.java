@@ -10,7 +10,7 @@ import apidrive.api.http.Answer;
  * @param path below {@code /api/v1/}; a trailing slash means that a file id ({@link QueryString}) follows
  */
 record Route(String method, String path, Guard guard, Handler handler) {
-    /** What a client needs. */
+    /** The authorization that a route requires. */
     enum Guard {
         /** A right to the file, which the handler checks. */
         FILE,

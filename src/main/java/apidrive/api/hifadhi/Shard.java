@@ -96,7 +96,7 @@ final class Shard implements AutoCloseable {
         client.close();
     }
 
-    /** Renews the registration unless the last attempt failed; then only {@link ShardJob} retries, not requests. */
+    /** Renews the registration. After a failed attempt, does nothing and leaves the retries to {@link ShardJob}. */
     private void refresh() {
         if (!registration.hasFailed()) {
             registration.renew();

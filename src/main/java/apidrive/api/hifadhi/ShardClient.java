@@ -114,7 +114,7 @@ final class ShardClient implements AutoCloseable {
         this.key = key;
     }
 
-    /** Returns the URL of an address, whose scheme is http unless it has one. */
+    /** Converts an address to a URL; the scheme defaults to http. */
     static String url(String address) {
         return address.contains("://") ? address : "http://" + address;
     }

@@ -96,7 +96,7 @@ record ShardRoutes(Shard shard, Registration registration, HifadhiInstances inst
         Message alert =
                 Message.form("fail-over", InstanceStatistics.NAME + "=" + URLEncoder.encode(name, UTF_8),
                         ShardClient.MEDIUM);
-        // An instance with an old list may not know this one yet, so this one registers there first.
+        // Register with each instance first: its list may be stale and not include this instance yet.
         return Answers.json(shard.callAll(other ->
                 registration.announce(name, other.address()).flatMap(reply -> shard.send(other, alert))));
     }

@@ -68,7 +68,7 @@ public final class RequestMetrics implements ApplicationEventListener {
         };
     }
 
-    /** One request that is being answered. */
+    /** A request in progress. */
     public final class Exchange {
         private final String method;
         private final long startNanos;

@@ -149,7 +149,7 @@ public final class ObjectResource {
                 ack == null ? null : DriveRequest.ack(ack));
     }
 
-    /** Returns how long to keep an object; empty: until a client deletes it. */
+    /** Parses an object's lifetime; empty means that it is kept until a client deletes it. */
     static Optional<Duration> lifetime(String text) {
         return Optional.ofNullable(text).map(Lifetime::parse);
     }

@@ -12,8 +12,8 @@ import apidrive.problem.ProblemException;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
- * The routes of the SOS blob server, in both versions: {@code /blob/{id}}, {@code /blobs} and {@code /blob}, {@code
- * /alive}.
+ * The routes of the SOS blob server, in both versions: {@code /blob/{id}}, {@code /blobs}, {@code /blob} and
+ * {@code /alive}.
  */
 public final class BlobProtocol extends SosProtocol {
     private static final String ALIVE = "/alive";
@@ -74,7 +74,7 @@ public final class BlobProtocol extends SosProtocol {
                 : WRITE_FAILED);
     }
 
-    /** Whether the request is wrong, so that the answer gives the reason. */
+    /** Whether the client is at fault, in which case the answer includes the reason. */
     private static boolean isClientError(Exception thrown) {
         return thrown instanceof ProblemException failure
                 && failure.problem().status() < Problem.RATE_LIMITED.status();

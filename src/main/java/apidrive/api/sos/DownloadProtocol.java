@@ -8,8 +8,8 @@ import apidrive.config.ProtocolName;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
- * The download routes of the SOS API server: {@code GET} and {@code HEAD} of {@code /fetch/{id}} and {@code
- * /fetch/{id}.ext}.
+ * The download routes of the SOS API server: {@code GET} and {@code HEAD} of {@code /fetch/{id}} and
+ * {@code /fetch/{id}.ext}.
  */
 public final class DownloadProtocol extends SosProtocol {
     private static final String ROOT = "/fetch";

@@ -43,7 +43,7 @@ final class Metadata {
     private static final List<String> BROWSER_HEADERS = List.of("x-content-type-options", "x-content-security-policy",
             "x-content-security-policy-", "x-frame-options", "x-xss-protection", "x-webkit-", "x-ua-compatible",
             "x-dns-prefetch-control", "x-download-options", "x-permitted-cross-domain-policies");
-    /** Fields that a web server in front of this node obeys: it would send one of its own files, or wait. */
+    /** Fields that could make a reverse proxy serve one of its own files, or delay the response. */
     private static final List<String> SERVER_HEADERS = List.of("x-accel-", "x-sendfile", "x-sendfile-", "x-lighttpd-",
             "x-litespeed-", "x-reproxy-");
     private static final List<List<String>> IGNORED = List.of(PROXY_HEADERS, BROWSER_HEADERS, SERVER_HEADERS);

@@ -59,7 +59,7 @@ abstract class SosProtocol implements Protocol {
         return request.getMethod().equals("GET") || request.getMethod().equals("HEAD");
     }
 
-    /** Closes the connection after the answer, as SOS does after each HEAD and if nothing is found. */
+    /** Closes the connection after the answer, as SOS does after every HEAD request and every "not found". */
     static Answer withConnectionClose(Answer answer) {
         return answer.with("Connection", "close");
     }

@@ -68,7 +68,7 @@ record TokenRoutes(AuthParts parts) {
         return Answer.of(HttpServletResponse.SC_NO_CONTENT);
     }
 
-    /** Validates the token in the body, even an empty one; otherwise a service would validate its own token. */
+    /** Validates the body's token if present, even if empty, so a service never validates its own by mistake. */
     private Answer validate(Call call) {
         String name = Input.of(call).form().text("token").map(jwt -> parts.tokens().verify(jwt)
                 .orElseThrow(() -> UNAUTHENTICATED.because("the token is not valid")).name()).orElseGet(call::account);

@@ -48,7 +48,7 @@ record Transfers(FilesProtocol.Parts parts) {
         boolean isHarmless = ContentHeaders.isSafeInline(label.plainType()) || label.plainType().equals(Label.OCTETS);
         String disposition = Disposition.of(call.query("download").isPresent() || !isHarmless, label.fileName());
         Map<String, String> fields = Map.of("Cache-Control", "private, no-cache, no-transform",
-                "Content-Disposition", disposition.replaceFirst("^inline; ", ""));  // Cloudstrype omits the word
+                "Content-Disposition", disposition.replaceFirst("^inline; ", ""));  // Cloudstrype omits "inline"
         return parts.responder().of(file.object(), label, file.version().modifiedAt(), fields, call.request());
     }
 
