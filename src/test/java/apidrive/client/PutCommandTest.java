@@ -280,7 +280,8 @@ class PutCommandTest {
 
         assertThat(run.code()).isEqualTo(3);
         assertThat(run.err()).contains("404");
-        assertThat(servers.get(0).requests.size()).isLessThanOrEqualTo(16);
+        assertThat(servers.get(0).requests).as("no chunk is retried")
+                .filteredOn(route -> route.endsWith("/drive/store")).hasSizeBetween(1, CHUNKS);
     }
 
     @Test
