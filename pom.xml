@@ -235,6 +235,32 @@
       <version>${commonmark.version}</version>
     </dependency>
 
+    <!-- QR codes of links -->
+    <dependency>
+      <groupId>com.google.zxing</groupId>
+      <artifactId>core</artifactId>
+      <version>3.5.4</version>
+    </dependency>
+    <!-- Thumbnails: scaling and EXIF orientation -->
+    <dependency>
+      <groupId>net.coobird</groupId>
+      <artifactId>thumbnailator</artifactId>
+      <version>0.4.21</version>
+    </dependency>
+
+    <!-- In the browser: previews of PDF files; read from the class path -->
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>pdfjs-dist</artifactId>
+      <version>5.4.624</version>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- In the browser: charts; read from the class path -->
     <dependency>
       <groupId>org.webjars.npm</groupId>

@@ -25,10 +25,15 @@ import jakarta.servlet.http.HttpServletResponse;
  */
 public final class PageFilter extends HttpFilter {
     private static final long serialVersionUID = 1L;
-    /** Maps the URL path of each JavaScript library to its WebJar and the file in that jar. */
+    /** Maps the URL path of each library file or folder to its WebJar and the path in that jar. */
     private static final Map<String, List<String>> LIBRARIES = Map.of(
             "/lib/js-sha256.js", List.of("js-sha256", "build/sha256.min.js"),
-            "/lib/chart.js", List.of("chart.js", "dist/chart.umd.min.js"));
+            "/lib/chart.js", List.of("chart.js", "dist/chart.umd.min.js"),
+            // The default build of PDF.js runs only in the very latest browsers.
+            "/lib/pdfjs/pdf.mjs", List.of("pdfjs-dist", "legacy/build/pdf.min.mjs"),
+            "/lib/pdfjs/pdf.worker.mjs", List.of("pdfjs-dist", "legacy/build/pdf.worker.min.mjs"),
+            "/lib/pdfjs/standard_fonts/", List.of("pdfjs-dist", "standard_fonts/"),
+            "/lib/pdfjs/cmaps/", List.of("pdfjs-dist", "cmaps/"));
     private static final String JAR = "META-INF/maven/org.webjars.npm/%s/pom.properties";
     private static final String FILE = "META-INF/resources/webjars/%s/%s/%s";
     private static final Set<String> API = Set.of("api", "health", "metrics");
@@ -39,7 +44,9 @@ public final class PageFilter extends HttpFilter {
     private static final String NOT_FOUND = "/WEB-INF/not-found.html";
     private static final Set<String> HIDDEN = Set.of("WEB-INF", "META-INF", "apidrive");
     private static final Map<String, String> TYPES = Map.of("html", "text/html; charset=utf-8",
-            "css", "text/css; charset=utf-8", "js", "text/javascript; charset=utf-8", "svg", "image/svg+xml");
+            "css", "text/css; charset=utf-8", "js", "text/javascript; charset=utf-8", "svg", "image/svg+xml",
+            "mjs", "text/javascript; charset=utf-8", "ttf", "font/ttf", "pfb", "application/octet-stream",
+            "bcmap", "application/octet-stream");
     private static final Map<String, String> SECURITY_HEADERS = Map.of(
             "Content-Security-Policy",
             "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; media-src 'self'; "
@@ -53,7 +60,7 @@ public final class PageFilter extends HttpFilter {
 
     /** Returns the folders that this filter serves, below the context path. Protocols must not claim them. */
     public static Set<String> folders() {
-        return Set.of("/page", "/view", "/admin", "/account", "/link", "/lib", "/docs");
+        return Set.of("/page", "/drive", "/view", "/admin", "/account", "/link", "/lib", "/docs");
     }
 
     /** Whether the request is for the API or a page. Unknown pages count too, so that browsers get our 404 page. */
@@ -128,21 +135,27 @@ public final class PageFilter extends HttpFilter {
         if (!TYPES.containsKey(suffix(path)) || path.contains("..")) {
             return null;
         }
-        try (InputStream in = LIBRARIES.containsKey(path) ? library(LIBRARIES.get(path))
-                : getServletContext().getResourceAsStream(path)) {
+        try (InputStream in = open(path)) {
             return in == null ? null : in.readAllBytes();
         }
     }
 
+    /** Opens a file of a library or of the webapp; returns null if there is none. */
+    private InputStream open(String path) throws IOException {
+        String key = LIBRARIES.containsKey(path) ? path : path.substring(0, path.lastIndexOf('/') + 1);
+        List<String> jarAndPath = LIBRARIES.get(key);
+        return jarAndPath == null ? getServletContext().getResourceAsStream(path)
+                : library(jarAndPath.get(0), jarAndPath.get(1) + path.substring(key.length()));
+    }
+
     /** Opens a file in a WebJar. The version is read from the jar, so only the pom has to name it. */
-    private static InputStream library(List<String> jarAndFile) throws IOException {
+    private static InputStream library(String name, String file) throws IOException {
         ClassLoader loader = PageFilter.class.getClassLoader();
         Properties jar = new Properties();
-        try (InputStream in = loader.getResourceAsStream(JAR.formatted(jarAndFile.get(0)))) {
+        try (InputStream in = loader.getResourceAsStream(JAR.formatted(name))) {
             jar.load(in);
         }
-        return loader.getResourceAsStream(FILE.formatted(jarAndFile.get(0), jar.getProperty("version"),
-                jarAndFile.get(1)));
+        return loader.getResourceAsStream(FILE.formatted(name, jar.getProperty("version"), file));
     }
 
     /**
