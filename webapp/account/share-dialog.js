@@ -1,9 +1,9 @@
 // The dialog that shares a file or folder. A page that uses it loads the session first, links page.css, forms.css and
 // parts.css, and has an element #spoken.
 
-import { el } from '../page/dom.js';
+import { el, svg } from '../page/dom.js';
 import {
-  VERBATIM, button, copyField, endField, endsAt, field, form, openDialog, option, select, submit,
+  VERBATIM, button, copyField, endField, endsAt, field, form, openDialog, option, submit,
 } from '../page/forms.js';
 import { drive, send } from '../page/http.js';
 import { faceTile, iconTile } from '../page/icons.js';
@@ -15,7 +15,7 @@ const ADD = ['see read add', 'See, download and add files'];
 const EDIT = ['see read add change delete', 'See, download, add, change and delete'];
 const CHANGE = ['see read change', 'See, download and change'];
 const COLLECT = ['add', 'Only add files', 'They do not see what is in the folder'];
-const LIMITS = [['', 'No limit'], [1, 'Once'], [10, '10 times'], [100, '100 times']];
+const ON_DATE = 'date';
 const DEBOUNCE_MS = 150; // ms after the last keystroke until names are suggested
 
 /**
@@ -25,9 +25,10 @@ const DEBOUNCE_MS = 150; // ms after the last keystroke until names are suggeste
 export function openShareDialog(target) {
   const dialog = openDialog(`Share “${nameOf(target)}”`);
   const existing = el('div', { class: 'stack', 'aria-live': 'polite', hidden: true });
-  const create = async ({ rights = READ[0], days }, more) => {
+  const create = async ({ rights = READ[0], days, date }, more) => {
     const share = await send('POST', drive('shares'),
-      { ...target, Rights: rights.split(' '), EndsAt: endsAt(days), ...more });
+      { ...target, Rights: rights.split(' '), ...more,
+        EndsAt: days === ON_DATE ? new Date(`${date}T23:59:59`).toISOString() : endsAt(days) });
     await showExisting(existing, target);
     return share;
   };
@@ -44,18 +45,17 @@ export function openShareDialog(target) {
 }
 
 function linkPanel(target, create) {
-  const limit = select('Downloads', 'limit', LIMITS);
+  const limit = field('Downloads', { name: 'limit', type: 'number', min: 1, placeholder: 'No limit' });
   const settings = form([
-    isFolder(target) ? rightsField('Anyone with the link can', [READ, ADD, COLLECT])
-      : el('p', {}, 'Anyone with the link can see and download this file.'),
+    rightsField('Anyone with the link can', target),
     el('div', { class: 'columns' }, field('Password', { name: 'password', placeholder: 'None', ...VERBATIM }),
-      endField(), limit),
+      endFields(), limit),
   ], [submit('Create link')], async (values) => {
     const share = await create(values, {
       Kind: 'link', Password: values.password || undefined,
       MaxDownloads: values.limit && !limit.hidden ? Number(values.limit) : undefined,
     });
-    show(copyField('Your new link', share.Url, 'primary'),
+    show(qrCode(share.Url), copyField('Your new link', share.Url, 'primary'),
       el('div', { class: 'buttons' }, button('Create another link', () => show(settings), 'quiet')));
   });
   const panel = el('div', { class: 'stack' }, settings);
@@ -84,9 +84,9 @@ function peoplePanel(target, create) {
   const panel = form([
     el('div', { class: 'columns' },
       field('Person or group', { name: 'name', required: true, list: 'people', ...VERBATIM, input: suggest,
-        focus: suggest }), endField()),
+        focus: suggest }), endFields()),
     names,
-    rightsField('They can', isFolder(target) ? [READ, ADD, EDIT, COLLECT] : [READ, CHANGE]),
+    rightsField('They can', target),
   ], [submit('Share')], async (values) => {
     await create(values, { Kind: 'account', With: values.name.trim().toLowerCase() });
     panel.elements.name.value = '';
@@ -94,7 +94,36 @@ function peoplePanel(target, create) {
   return panel;
 }
 
-function rightsField(legend, choices) {
+/** The field `days`, and the field `date` that its last option shows. */
+function endFields() {
+  const days = endField();
+  const today = new Date().toLocaleDateString('sv'); // Swedish dates are ISO 8601
+  const date = field('Last day', { name: 'date', type: 'date', min: today, required: true });
+  const update = () => {
+    date.hidden = days.control.value !== ON_DATE;
+    date.control.disabled = date.hidden;
+  };
+  days.control.append(el('option', { value: ON_DATE }, 'On a date'));
+  days.addEventListener('change', update);
+  update();
+  return [days, date];
+}
+
+function qrCode(url) {
+  const code = svg('svg', { role: 'img', 'aria-label': 'QR code of the link' });
+  const caption = el('figcaption', {}, 'Scan to open');
+  send('POST', drive('shares/qr'), { Text: url }).then(({ Size, Path }) => {
+    code.setAttribute('viewBox', `0 0 ${Size} ${Size}`);
+    code.append(svg('path', { d: Path }));
+  }, () => {
+    code.remove();
+    caption.textContent = 'The QR code cannot be loaded now.';
+  });
+  return el('figure', { class: 'qr' }, code, caption);
+}
+
+function rightsField(legend, target) {
+  const choices = isFolder(target) ? [READ, ADD, EDIT, COLLECT] : [READ, CHANGE];
   return el('fieldset', {}, el('legend', {}, legend),
     choices.map(([value, label, hint], index) =>
       option(label, { type: 'radio', name: 'rights', value, checked: index === 0 }, hint)));
@@ -104,6 +133,8 @@ function rightsField(legend, choices) {
 async function showExisting(box, target) {
   const shareRow = (share) => row({ tile: share.With ? faceTile(share.With) : iconTile('link'), name: subjectOf(share),
     about: termsOf(share) },
+    share.Url && button('QR code', () => openDialog(`Link to “${nameOf(target)}”`)
+      .show(qrCode(share.Url), copyField('Link', share.Url, 'primary')), 'quiet', nameOf(target)),
     ...actionsOf(share, () => showExisting(box, target)));
   try {
     const shares = (await allShares('shares'))

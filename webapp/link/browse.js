@@ -9,15 +9,16 @@
 //   isCounted  true if downloads are limited; previews would use them up
 
 import { el } from '../page/dom.js';
+import { button, confirmAction } from '../page/forms.js';
 import { HttpError, encodePath, send } from '../page/http.js';
 import { fileTile, folderTile, icon } from '../page/icons.js';
 import { empty, head, pageCard, paged, row } from '../page/parts.js';
 import { bytes, date, plural } from '../page/format.js';
-import { preview } from '../view/preview.js';
+import { preview } from '../page/preview.js';
 import { uploader } from './uploader.js';
 
 const PICTURE = /^image\/(jpeg|png|gif|webp|avif)$/;
-const MAX_PICTURE_BYTES = 8_000_000; // bytes: the grid loads whole files, so larger pictures are rows
+const MAX_PICTURE_BYTES = 8_000_000; // of a picture that the grid loads whole because it has no thumbnail
 const REFRESH_DELAY = 300; // ms: uploads that finish together trigger only one refresh
 let album = []; // the links to the pictures of the last folder
 
@@ -67,7 +68,10 @@ async function folder(source, path) {
   await load();
   const { chooser = [], uploads } = source.rights.includes('add')
     ? uploader(url, source.rights, 'Add files', refresh) : {};
-  return [head(crumbs(source, path), about(source, sum), ...chooser), uploads, content];
+  const download = source.rights.includes('read')
+    && el('a', { class: 'button primary', href: `${url}?zip`, download: true }, icon('download'), 'Download all');
+  return [head(crumbs(source, path), about(source, sum), deleteButton(source, path), ...chooser, download),
+    uploads, content];
 }
 
 /** Lists a folder, and writes its totals into `sum`. */
@@ -79,10 +83,9 @@ async function listing(source, path, sum) {
     all.push(...entries);
     for (const entry of entries.toSorted((one, other) => isFile(one) - isFile(other))) {
       const place = encodePath(path + entry.Name);
-      if (hasPreviews(source) && PICTURE.test(entry.MediaType) && entry.Size <= MAX_PICTURE_BYTES) {
+      if (hasPreviews(source) && PICTURE.test(entry.MediaType)) {
         pictures.append(el('li', {},
-          el('a', { href: source.hash + place }, el('img', { loading: 'lazy', alt: '', src: source.url + place }),
-            entry.Name)));
+          el('a', { href: source.hash + place }, thumbnail(source.url + place, entry), entry.Name)));
       } else {
         rows.append(entryRow(source, place, entry));
       }
@@ -93,6 +96,28 @@ async function listing(source, path, sum) {
   return all.length > 0 ? el('div', {}, pictures, rows, more)
     : empty('folder', 'This folder is empty', source.rights.includes('add') ? 'Choose “Add files”, or drop files here.'
       : 'Check again later.');
+}
+
+function thumbnail(url, entry) {
+  const sources = [`${url}?thumbnail=640&tag=${encodeURIComponent(entry.ETag)}`,
+    ...(entry.Size <= MAX_PICTURE_BYTES ? [url] : [])];
+  return el('img', { loading: 'lazy', alt: '', src: sources.shift(), error: ({ target }) => {
+    if (sources.length > 0) {
+      target.src = sources.shift();
+    } else {
+      target.replaceWith(fileTile(entry.Name));
+    }
+  } });
+}
+
+/** Deletes the file or folder that the page shows, and opens the folder above it. */
+function deleteButton(source, path) {
+  const remove = async () => {
+    await send('DELETE', source.url + encodePath(path));
+    location.hash = source.hash + encodePath(path.replace(/[^/]*\/?$/, ''));
+  };
+  return path !== '' && source.rights.includes('delete') && button('Delete', () => confirmAction(
+    `Delete “${path.split('/').findLast(Boolean)}”?`, 'Only its owner can restore it.', 'Delete', remove));
 }
 
 function entryRow(source, place, entry) {
@@ -116,20 +141,25 @@ function summary(entries) {
 
 async function file(source, path) {
   const url = source.url + encodePath(path);
-  const { Name: name, MediaType: type, Size: size } = await send('GET', `${url}?info`);
   const mayRead = source.rights.includes('read');
-  const { element, note, canOpen } = hasPreviews(source) ? await preview({ name, type, size, url: `${url}?raw` })
-    : { note: mayRead ? 'There is no preview, because it would count as a download.'
-      : 'You can see this file, but not download it.' };
-  const stage = element ? el('div', { id: 'stage' }, element, note && el('p', { id: 'note' }, note))
-    : empty('file', name, note);
-  element?.addEventListener('error',
-    () => stage.replaceWith(empty('file', name, 'Your browser cannot show this file. Download it to open it.')));
-  return [head(crumbs(source, path), about(source, bytes(size)),
-    canOpen && el('a', { class: 'button', href: `${url}?raw`, target: '_blank', rel: 'noopener' }, 'Open'),
+  const size = el('span', {});
+  const stage = el('div', { id: 'stage' });
+  const load = async () => {
+    const info = await send('GET', `${url}?info`);
+    size.textContent = bytes(info.Size);
+    stage.replaceChildren(hasPreviews(source)
+      ? await preview({ ...info, url: `${url}?raw&tag=${encodeURIComponent(info.ETag)}` })
+      : empty('file', info.Name, mayRead ? 'There is no preview, because it would count as a download.'
+        : 'You can see this file, but not download it.'));
+    return info.Name;
+  };
+  const name = await load();
+  const { chooser = [], uploads } = source.rights.includes('change')
+    ? uploader(url, source.rights, 'Upload new version', load) : {};
+  return [head(crumbs(source, path), about(source, size), deleteButton(source, path), ...chooser,
     mayRead && el('a', { class: 'button primary', href: `${url}?download`, download: name }, icon('download'),
       'Download')),
-  stage, neighbours(album.indexOf(source.hash + encodePath(path)))];
+  uploads, stage, neighbours(album.indexOf(source.hash + encodePath(path)))];
 }
 
 /** Links to the pictures before and after the one at this index of the album. */

@@ -4,6 +4,7 @@ import { el } from '../page/dom.js';
 import { onDrop } from '../page/drop.js';
 import { button } from '../page/forms.js';
 import { csrfHeader, httpError, send, unreachable } from '../page/http.js';
+import { windowsWarning } from '../page/names.js';
 import { Row } from '../page/row.js';
 import { bytes, sentence } from '../page/format.js';
 
@@ -13,7 +14,7 @@ const MESSAGES = {
   0: 'Not added: the connection broke, there is not enough room, or this is a folder.',
   401: 'The password is needed again. Reload the page.',
   404: 'This folder is no longer shared.',
-  [EXISTS]: 'A file with this name is already there.',
+  [EXISTS]: 'A file is already there.',
   507: 'There is not enough room for this file.',
 };
 
@@ -22,30 +23,34 @@ const receivers = new WeakMap(); // upload handlers, by the file input of their 
 let queue = [];
 let running = 0;
 
-onDrop((files) => receivers.get(document.querySelector('input[type=file]'))?.(files));
+onDrop(({ files }) => receivers.get(document.querySelector('main input[type=file]'))?.([...files]));
 addEventListener('beforeunload', (event) => {
   if (running > 0) {
     event.preventDefault();
   }
 });
 
-/** Returns {chooser, uploads}: the elements that choose files for the folder at `url`, and the list of its uploads. */
+/**
+ * Returns {chooser, uploads}: the elements that choose files for the folder at `url`, and the list of its uploads. If
+ * `url` is a file, an upload replaces it once the user confirms.
+ */
 export function uploader(url, rights, label, onAdded) {
   const list = lists.get(url) ?? el('ul', { class: 'rows', id: 'upload-rows' });
+  const isFolder = url.endsWith('/');
   const receive = (files) => {
-    const uploads = files.map((file) => ({ file, url: url + encodeURIComponent(file.name), rights, onAdded,
-      row: new Row(file.name, file.size) }));
+    const uploads = files.map((file) => ({ file, url: isFolder ? url + encodeURIComponent(file.name) : url,
+      rights, onAdded, row: new Row(file.name, file.size) }));
     list.prepend(...uploads.map(({ row }) => row.root));
     uploads.forEach(enqueue);
   };
-  const input = el('input', { type: 'file', id: 'share-input', multiple: true, hidden: true, change: () => {
+  const input = el('input', { type: 'file', id: 'share-input', multiple: isFolder, hidden: true, change: () => {
     receive([...input.files]);
     input.value = ''; // so that the same file can be chosen again
   } });
   lists.set(url, list);
   receivers.set(input, receive);
   return {
-    chooser: [button(label, () => input.click(), 'primary'), input],
+    chooser: [button(label, () => input.click(), rights.includes('read') ? '' : 'primary'), input],
     uploads: el('section', { class: 'added' }, el('h2', {}, 'Added by you'), list),
   };
 }
@@ -91,7 +96,7 @@ function start(upload) {
 }
 
 function finish({ file, row, onAdded }) {
-  row.end('done', `Added · ${bytes(file.size)}`);
+  row.end('done', ['Added', bytes(file.size), windowsWarning(file.name)].filter(Boolean).join(' · '));
   row.actions();
   onAdded?.();
 }

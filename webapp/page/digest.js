@@ -2,6 +2,7 @@
 // that every chunk is still verified.
 
 export const DIGEST_BYTES = 32;
+const PART_BYTES = 1024 ** 2;
 const subtle = globalThis.crypto?.subtle;
 const library = subtle ? null : import('../lib/js-sha256.js');
 
@@ -12,4 +13,15 @@ export async function digestOf(data) {
   }
   await library; // no top-level await: a worker that is still loading loses its messages
   return new Uint8Array(globalThis.sha256.arrayBuffer(data));
+}
+
+/** Returns the SHA-256 of a file of any size, in hex. Uses the library, because Web Crypto cannot hash in parts. */
+export async function fileDigest(file, signal) {
+  await import('../lib/js-sha256.js');
+  const hash = globalThis.sha256.create();
+  for (let offset = 0; offset < file.size; offset += PART_BYTES) {
+    signal.throwIfAborted();
+    hash.update(await file.slice(offset, offset + PART_BYTES).arrayBuffer());
+  }
+  return hash.hex();
 }

@@ -1,20 +1,63 @@
-// Files that are dropped anywhere on the page.
+// Files and folders that are dropped anywhere on the page.
 
 /**
- * Calls `receive` with the files and the target of each drop. The body has the class is-dragged-over during a drag.
+ * Calls `receive` with the DataTransfer and the target of each drop of files from outside the page. The body has the
+ * class is-dragged-over during such a drag.
  */
 export function onDrop(receive) {
   let depth = 0;
+  let isFromPage = false; // a dragged thumbnail is a file, too
   const dragged = (by) => {
-    depth += by;
+    depth = Math.max(0, depth + by);
     document.body.classList.toggle('is-dragged-over', depth > 0);
   };
-  addEventListener('dragenter', () => dragged(1));
-  addEventListener('dragleave', () => dragged(-1));
-  addEventListener('dragover', (event) => event.preventDefault());
-  addEventListener('drop', (event) => {
-    event.preventDefault();
-    dragged(-depth);
-    receive([...event.dataTransfer.files], event.target);
+  const listen = (type, handle) => addEventListener(type, (event) => {
+    if (!isFromPage && event.dataTransfer.types.includes('Files')) {
+      event.preventDefault();
+      handle?.(event);
+    }
   });
+  addEventListener('dragstart', ({ target, defaultPrevented }) => {
+    isFromPage = !defaultPrevented;
+    target.addEventListener('dragend', () => {
+      isFromPage = false;
+    }, { once: true });
+  });
+  listen('dragenter', () => dragged(1));
+  listen('dragleave', () => dragged(-1));
+  listen('dragover');
+  listen('drop', (event) => {
+    dragged(-depth);
+    receive(event.dataTransfer, event.target);
+  });
+}
+
+/**
+ * Returns {path, file} for each file of a drop, including those in folders. An empty folder has a path that ends in a
+ * slash, and an empty file. `file` is null if it cannot be read. Works only while the drop event is being handled.
+ */
+export async function droppedTree(transfer) {
+  const trees = [...transfer.items].filter(({ kind }) => kind === 'file').map((item) => {
+    const entry = item.webkitGetAsEntry();
+    const file = item.getAsFile();
+    return entry?.isDirectory ? walk(entry, entry.name) : { path: file.name, file };
+  });
+  return (await Promise.all(trees)).flat();
+}
+
+async function walk(entry, path) {
+  try {
+    if (entry.isFile) {
+      return [{ path, file: await new Promise(entry.file.bind(entry)) }];
+    }
+    const reader = entry.createReader();
+    const nextEntries = () => new Promise(reader.readEntries.bind(reader)); // at most 100 in Chromium
+    const trees = [];
+    for (let entries = await nextEntries(); entries.length > 0; entries = await nextEntries()) {
+      trees.push(...await Promise.all(entries.map((child) => walk(child, `${path}/${child.name}`))));
+    }
+    return trees.length > 0 ? trees.flat() : [{ path: `${path}/`, file: new Blob() }];
+  } catch {
+    return [{ path, file: null }];
+  }
 }

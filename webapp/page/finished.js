@@ -5,7 +5,10 @@ import { isId } from './object.js';
 const KEY = 'uploads';
 const MAX_ENTRIES = 200;
 
-/** Returns {id, name, size, at} for each upload: `size` in bytes, `at` the time when it was chosen, in ms. */
+/**
+ * Returns {id, name, size, at, endsAt} for each upload: `size` in bytes, `at` the time when it was chosen, in ms, and
+ * `endsAt` the time of its deletion, or null.
+ */
 export function finished() {
   try {
     const entries = JSON.parse(localStorage.getItem(KEY));
@@ -40,5 +43,5 @@ function write(entries) {
 
 function isEntry(entry) {
   return isId(String(entry?.id)) && typeof entry.name === 'string' && Number.isFinite(entry.size)
-    && Number.isFinite(entry.at);
+    && Number.isFinite(entry.at) && Number.isFinite(entry.endsAt ?? 0);
 }

@@ -19,11 +19,12 @@ const mayRead = showAccess();
 
 /** Offers to upload, or to sign in if the server demands it. Returns whether this browser may read from the server. */
 async function showAccess() {
-  const { Name: name, PublicAccess: access } = await showSession();
+  const { Name: name, Account: account, PublicAccess: access } = await showSession();
   const mayUpload = name !== null || access === 'write';
   const show = (selector, isShown) =>
     document.querySelectorAll(selector).forEach((part) => part.toggleAttribute('hidden', !isShown));
-  show('#offer, #share-choose', mayUpload);
+  show('#offer, #choices', mayUpload);
+  show('#private', Boolean(account));
   show('[data-signed-out]', !mayUpload);
   show('#no-account', name === null);
   show('#closed', access === 'none');
@@ -34,7 +35,7 @@ async function showAccess() {
 async function transfer(files, mode) {
   await mayRead; // requests need the CSRF token of the session
   if (mode === 'share') {
-    upload(files);
+    upload(files, Number(document.getElementById('days').value));
     return;
   }
   advanced.open = true;
@@ -53,7 +54,8 @@ for (const mode of ['share', 'put', 'get']) {
   });
 }
 
-onDrop((files, target) => {
+onDrop((dropped, target) => {
+  const files = [...dropped.files];
   if (target instanceof Element && target.closest('[data-drop=put]')) {
     transfer(files, 'put');
     return;

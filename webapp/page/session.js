@@ -29,7 +29,8 @@ export async function showSession() {
   });
   const session = await Promise.race([loadSession().catch(() => UNKNOWN), late]);
   const link = document.getElementById('account');
-  link.textContent = session.Account ? 'Account' : 'Sign in';
+  link.textContent = session.Account ? 'My files' : 'Sign in';
+  link.href = new URL(session.Account ? '../drive/' : '../account/', import.meta.url);
   link.hidden = false;
   return session;
 }

@@ -24,10 +24,14 @@ export class Gone extends Error {
 export class TooLarge extends Error {
 }
 
-/** Starts an upload. Returns its status, {url, offset, until, object}; `object` is null until it is complete. */
-export function create(file, signal) {
-  const field = (name, value) => `${name} ${btoa(String.fromCharCode(...new TextEncoder().encode(value)))}`;
-  const metadata = [field('filename', file.name), ...(file.type ? [field('filetype', file.type)] : [])].join(',');
+/**
+ * Starts an upload, with `options` as further metadata. Returns its status, {url, offset, until, object, key}:
+ * `object` is null until it is complete, and only a private upload has a `key`.
+ */
+export function create(file, options, signal) {
+  const field = ([name, value]) => `${name} ${btoa(String.fromCharCode(...new TextEncoder().encode(value)))}`;
+  const metadata = Object.entries({ filename: file.name, ...(file.type && { filetype: file.type }), ...options })
+    .map(field).join(',');
   return exchange('POST', UPLOADS, { 'Upload-Length': file.size, 'Upload-Metadata': metadata }, null, { signal });
 }
 
@@ -47,14 +51,23 @@ export function terminate(url) {
   return exchange('DELETE', url, {}, null, {}).catch(() => {});
 }
 
-/** Sends a request with XMLHttpRequest, because fetch does not report upload progress. */
-function exchange(method, url, headers, body, { signal, progress }) {
+async function exchange(method, url, headers, body, options) {
+  const request = await transmit(method, url, { ...HEADERS, ...secretHeader(), ...headers }, body, options);
+  return parseResponse(request, url, body !== null);
+}
+
+/**
+ * Sends a request with XMLHttpRequest, because fetch does not report upload progress. Returns the answered request;
+ * throws TransientError if there is no answer. `workMs` is extra time that the server may need.
+ */
+export function transmit(method, url, headers, body, { signal, progress, workMs = 0 }) {
   return new Promise((resolve, reject) => {
+    signal?.throwIfAborted();
     const request = new XMLHttpRequest();
     let timer;
     const resetTimer = () => {
       clearTimeout(timer);
-      timer = setTimeout(() => request.abort(), IDLE_TIMEOUT_MS);
+      timer = setTimeout(() => request.abort(), IDLE_TIMEOUT_MS + workMs);
     };
     const stop = () => request.abort();
     const ended = (settle) => () => {
@@ -63,19 +76,13 @@ function exchange(method, url, headers, body, { signal, progress }) {
       settle();
     };
     request.open(method, url);
-    Object.entries({ ...HEADERS, ...csrfHeader(), ...secretHeader(), ...headers })
+    Object.entries({ ...csrfHeader(), ...headers })
       .forEach(([name, value]) => request.setRequestHeader(name, value));
     request.upload.onprogress = ({ loaded }) => {
       resetTimer();
       progress?.(loaded);
     };
-    request.onload = ended(() => {
-      try {
-        resolve(parseResponse(request, url, progress !== undefined));
-      } catch (failure) {
-        reject(failure);
-      }
-    });
+    request.onload = ended(() => resolve(request));
     request.onabort = ended(() => reject(signal?.aborted ? signal.reason
       : new TransientError('the server does not answer')));
     request.onerror = ended(() =>
@@ -86,13 +93,19 @@ function exchange(method, url, headers, body, { signal, progress }) {
   });
 }
 
+/** The seconds that an answer asks the client to wait, if any. */
+export function retryAfter(request) {
+  const seconds = Number.parseInt(request.getResponseHeader('Retry-After'), 10);
+  return Number.isNaN(seconds) ? undefined : seconds;
+}
+
 function parseResponse(request, url, isPart) {
   const field = (name) => request.getResponseHeader(name);
   const status = request.status;
   if (status >= 200 && status < 300) {
     const here = new URL(field('Location') ?? url, UPLOADS);
     return { url: here.pathname, offset: Number(field('Upload-Offset')), until: Date.parse(field('Upload-Expires')),
-      object: field('Object-Location') };
+      object: field('Object-Location'), key: field('Apidrive-Key') };
   }
   const isOurs = (field('Content-Type') ?? '').includes('problem+json');
   const reason = isOurs && request.responseText ? JSON.parse(request.responseText).detail
@@ -113,8 +126,7 @@ function parseResponse(request, url, isPart) {
     throw new TransientError('the connection broke', 0);
   }
   if (status === 423 || status === 429 || status >= 500) {
-    const retryAfter = Number.parseInt(field('Retry-After') ?? '', 10);
-    throw new TransientError(reason, Number.isNaN(retryAfter) ? undefined : retryAfter);
+    throw new TransientError(reason, retryAfter(request));
   }
   throw new Failure(`The server refused the file: ${reason}`);
 }

@@ -2,25 +2,27 @@
 
 const PREFIX = 'upload ';
 
-const key = (file) => `${PREFIX}${file.name} ${file.size} ${file.lastModified} ${file.type}`;
+/** The key of a file's upload. An upload with another `purpose`, such as another lifetime, does not resume it. */
+export const keyOf = (file, purpose) =>
+  PREFIX + JSON.stringify([file.name, file.size, file.lastModified, file.type, purpose]);
 
-/** Returns the URL of this file's unfinished upload, or null. */
-export function recall(file) {
-  return read(key(file))?.url ?? null;
+/** Returns the URL of an unfinished upload, or null. */
+export function recall(key) {
+  return read(key)?.url ?? null;
 }
 
-/** Saves the upload URL of this file. `until` is its expiry time in ms. */
-export function remember(file, url, until) {
+/** Saves the URL of an upload. `until` is its expiry time in ms. */
+export function remember(key, url, until) {
   try {
-    localStorage.setItem(key(file), JSON.stringify({ url, until }));
+    localStorage.setItem(key, JSON.stringify({ url, until }));
   } catch {
     // storage is unavailable or full: the upload can resume only while the page is open
   }
 }
 
-export function forget(file) {
+export function forget(key) {
   try {
-    localStorage.removeItem(key(file));
+    localStorage.removeItem(key);
   } catch {
     // without storage there is nothing to remove
   }

@@ -2,26 +2,49 @@
 
 import { Failure } from './batch.js';
 import { Gate } from './gate.js';
-import { forget, recall, remember } from './unfinished.js';
+import { forget, keyOf, recall, remember } from './unfinished.js';
 import { Gone, TransientError, TooLarge, create, terminate, fetchStatus, send } from './tus.js';
 
 const MIN_BACKOFF_MS = 500; // ms after the first failure, then doubled
 const MAX_BACKOFF_MS = 30_000;
 const MIN_PART_BYTES = 1024 ** 2;
 
+/** The ms until a retry: the `seconds` that the server asks for, or an exponential backoff with jitter. */
+export function retryDelay(failures, seconds) {
+  const max = Math.min(MAX_BACKOFF_MS, MIN_BACKOFF_MS * 2 ** (failures - 1));
+  return seconds === undefined ? max / 2 + Math.random() * max / 2 : seconds * 1_000;
+}
+
+/** Checks that the file is still readable: the browser reports a changed file like a broken connection. */
+export async function requireReadable(file) {
+  try {
+    await file.slice(0, 1).arrayBuffer();
+  } catch (cause) {
+    throw new Failure(
+      'This cannot be read: it is a folder, or the file was changed or moved. Choose the file again.', { cause });
+  }
+}
+
 export class Upload {
   #gate = new Gate();
+  #options;
+  #key;
   #url;
   #partSize = 64 * MIN_PART_BYTES; // bytes per request: proxies limit its duration, and some its size
   #pause = new AbortController();
   #failures = 0; // since the node last confirmed progress
   #offset = 0; // bytes that the node has confirmed
 
-  /** Calls `onProgress` with {done, waiting}: the bytes sent, and {reason, until} before a retry, otherwise null. */
-  constructor(file, onProgress) {
+  /**
+   * Calls `onProgress` with {done, waiting}: the bytes sent, and {reason, until} before a retry, otherwise null.
+   * `options` is metadata, such as a lifetime. `target` tells apart uploads of the same file to several places.
+   */
+  constructor(file, onProgress, options, target) {
     this.file = file;
     this.onProgress = onProgress;
-    this.#url = recall(file);
+    this.#options = options;
+    this.#key = keyOf(file, [options, target]);
+    this.#url = recall(this.#key);
   }
 
   pause() {
@@ -38,20 +61,20 @@ export class Upload {
   /** Cancels the upload and discards the bytes sent so far. */
   cancel() {
     this.#gate.cancel();
-    forget(this.file);
+    forget(this.#key);
     if (this.#url) {
       terminate(this.#url);
     }
   }
 
-  /** Uploads the file and returns the object's path once it is durable. Throws Failure or Cancelled. */
+  /** Uploads the file and returns its last status (see tus.js) once it is durable. Throws Failure or Cancelled. */
   async run() {
     for (;;) {
       await this.#gate.pass();
       try {
-        const object = await this.#attempt();
-        forget(this.file);
-        return object;
+        const status = await this.#attempt();
+        forget(this.#key);
+        return status;
       } catch (problem) {
         await this.#recover(problem);
       }
@@ -59,16 +82,17 @@ export class Upload {
   }
 
   async #attempt() {
-    let status = this.#url ? await fetchStatus(this.#url, this.#signal()) : await create(this.file, this.#signal());
+    let status = this.#url ? await fetchStatus(this.#url, this.#signal())
+      : await create(this.file, this.#options, this.#signal());
     this.#url = status.url;
     for (;;) {
       this.#report(status.offset);
       this.#failures = status.offset > this.#offset ? 0 : this.#failures;
       this.#offset = status.offset;
       if (status.object) {
-        return status.object;
+        return status;
       }
-      remember(this.file, this.#url, status.until);
+      remember(this.#key, this.#url, status.until);
       const from = status.offset;
       status = await send(this.#url, from, this.file.slice(from, from + this.#partSize), this.#signal(),
         (sent) => this.#report(Math.min(this.file.size, from + sent)));
@@ -87,7 +111,7 @@ export class Upload {
   async #recover(problem) {
     this.#gate.signal.throwIfAborted();
     if (problem instanceof Gone && this.#url) {
-      forget(this.file);
+      forget(this.#key);
       this.#url = null; // start again at the first byte
       await this.#backOff(new TransientError('the server no longer has the first part',
         this.#failures === 0 ? 0 : undefined));
@@ -104,27 +128,16 @@ export class Upload {
     if (!(problem instanceof TransientError)) {
       throw problem;
     }
-    await this.#requireFile();
+    await requireReadable(this.file);
     if (!this.#pause.signal.aborted) {
       await this.#backOff(problem);
     }
   }
 
-  /** Checks that the file is still readable: the browser reports a changed file like a broken connection. */
-  async #requireFile() {
-    try {
-      await this.file.slice(0, 1).arrayBuffer();
-    } catch (cause) {
-      throw new Failure(
-        'This cannot be read: it is a folder, or the file was changed or moved. Choose the file again.', { cause });
-    }
-  }
-
-  /** Waits for Retry-After, or backs off exponentially with jitter. Ends early when back online or paused. */
+  /** Waits before a retry. Ends early when back online or paused. */
   async #backOff({ message, seconds }) {
     this.#failures++;
-    const max = Math.min(MAX_BACKOFF_MS, MIN_BACKOFF_MS * 2 ** Math.min(this.#failures - 1, 10));
-    const milliseconds = seconds === undefined ? max / 2 + Math.random() * max / 2 : seconds * 1_000;
+    const milliseconds = retryDelay(this.#failures, seconds);
     this.#report(this.#offset, { reason: message, until: Date.now() + milliseconds });
     const early = new Promise((resolve) => {
       self.addEventListener('online', resolve, { once: true });

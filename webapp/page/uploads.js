@@ -7,9 +7,10 @@ import { Cancelled } from './gate.js';
 import { exists, link, remove } from './object.js';
 import { Row } from './row.js';
 import { Upload } from './upload.js';
-import { bytes, date } from './format.js';
+import { bytes, date, until } from './format.js';
 
 const MAX_CONCURRENT = 3; // a browser opens six connections to a server; the rest is for the page
+const DAY = 86_400_000; // ms
 const EARLIER = 10; // rows of earlier uploads that show without a click
 
 const list = document.getElementById('upload-rows');
@@ -23,9 +24,10 @@ export function isUploading() {
   return running > 0 || queue.length > 0;
 }
 
-export function upload(files) {
+/** Uploads files that are deleted after `days`; never if it is 0. */
+export function upload(files, days) {
   const now = Date.now(); // minus 1 ms per file, which keeps their order after a reload
-  const uploads = Array.from(files, (file, i) => ({ file, at: now - i, row: new Row(file.name, file.size) }));
+  const uploads = Array.from(files, (file, i) => ({ file, days, at: now - i, row: new Row(file.name, file.size) }));
   list.prepend(...uploads.map(({ row }) => row.root));
   uploads[0]?.row.root.scrollIntoView({ block: 'nearest' });
   uploads.forEach(enqueue);
@@ -66,13 +68,14 @@ function advance() {
 }
 
 async function run(item) {
-  const { file, at, row } = item;
+  const { file, days, at, row } = item;
   running++;
-  const sending = new Upload(file, ({ done, waiting }) => row.advance(done, waiting));
+  const sending = new Upload(file, ({ done, waiting }) => row.advance(done, waiting),
+    days ? { lifetime: `P${days}D` } : {});
   row.run(sending);
   try {
-    const object = await sending.run();
-    const entry = { id: object.slice(object.lastIndexOf('/') + 1), name: file.name, size: file.size, at };
+    const id = (await sending.run()).object.split('/').at(-1);
+    const entry = { id, name: file.name, size: file.size, at, endsAt: endOf(id, days) };
     rowsOf((other) => isSame(other, entry)).forEach(drop);
     add(entry);
     showLink(row, entry);
@@ -87,11 +90,18 @@ async function run(item) {
   advance();
 }
 
+/** The end of a new upload, or null. If the same bytes were uploaded before, the latest end counts. */
+function endOf(id, days) {
+  const earlier = finished().filter((entry) => entry.id === id).map(({ endsAt }) => endsAt);
+  return days && earlier.every(Boolean) ? Math.max(Date.now() + days * DAY, ...earlier) : null;
+}
+
 function showLink(row, entry) {
   const address = link(entry.id);
   entries.set(row, entry);
   row.link(address);
-  row.show('done', `${bytes(entry.size)} · ${date(entry.at)}`, ` · ${address.replace(/^https?:\/\//, '')}`);
+  row.show('done', `${bytes(entry.size)} · ${until(entry.endsAt) ?? 'until deleted'}`,
+    ` · uploaded ${date(entry.at)} · ${address.replace(/^https?:\/\//, '')}`);
   row.actions({ label: 'Copy link', act: ({ currentTarget }) => copyWithFeedback(currentTarget, address) },
     { label: 'Delete', icon: 'delete', act: () => confirmDelete(row, entry) });
 }

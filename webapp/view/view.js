@@ -3,11 +3,11 @@
 import { copyWithFeedback } from '../page/copy.js';
 import { SignedOut } from '../page/batch.js';
 import { NotFound, address, describe, isId, link } from '../page/object.js';
+import { preview } from '../page/preview.js';
 import { showSession } from '../page/session.js';
 import { TransientError } from '../page/tus.js';
 import { bytes } from '../page/format.js';
 import { details } from './details.js';
-import { preview } from './preview.js';
 
 const byId = (id) => document.getElementById(id);
 let latestRender = 0; // files shown so far
@@ -16,7 +16,7 @@ async function show() {
   const render = ++latestRender;
   const id = location.hash.slice(1);
   delete document.documentElement.dataset.ready;
-  for (const part of ['actions', 'open', 'next-steps', 'sign-in', 'again', 'stage', 'note', 'more']) {
+  for (const part of ['actions', 'next-steps', 'sign-in', 'again', 'stage', 'more']) {
     byId(part).hidden = true;
   }
   byId('home').hidden = false;
@@ -31,7 +31,7 @@ async function show() {
     try {
       const object = await describe(id);
       if (render === latestRender) {
-        await present(object);
+        await present(object, render);
       }
     } catch (failure) {
       if (render === latestRender) {
@@ -44,22 +44,18 @@ async function show() {
   }
 }
 
-async function present(object) {
+async function present(object, render) {
   title(object.name ?? 'A file without a name', object.size === null ? '' : bytes(object.size));
   byId('download').href = `${address(object.id)}?download`;
   byId('details').replaceChildren(...details(object));
   byId('actions').hidden = false;
   byId('more').hidden = false;
-  const { element, note, canOpen } = await preview(object);
-  byId('open').hidden = !canOpen;
-  byId('open').href = address(object.id);
-  byId('stage').hidden = element === null;
-  byId('stage').append(...(element ? [element] : []));
-  showNote(note);
-  element?.addEventListener('error', () => {
-    byId('stage').hidden = true;
-    showNote('Your browser cannot show this file. Download it to open it.');
-  });
+  const element = await preview({ Name: byId('name').textContent, Size: object.size, MediaType: object.type,
+    url: object.url });
+  if (render === latestRender) {
+    byId('stage').replaceChildren(element);
+    byId('stage').hidden = false;
+  }
 }
 
 function explain(failure) {
@@ -86,11 +82,6 @@ function title(name, about) {
   byId('name').textContent = name;
   document.title = `${name} · API Drive`;
   byId('about').textContent = about;
-}
-
-function showNote(note) {
-  byId('note').hidden = note === null;
-  byId('note').textContent = note ?? '';
 }
 
 byId('again').addEventListener('click', show);

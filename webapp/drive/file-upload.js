@@ -1,0 +1,136 @@
+// Uploads one file to a path. Every write has a condition, so a retry never stores the file twice, and a change that
+// the user has not seen is never replaced.
+
+import { fileDigest } from '../page/digest.js';
+import { Gate } from '../page/gate.js';
+import { drive, encodePath, httpError } from '../page/http.js';
+import { numbered } from '../page/names.js';
+import { TransientError, retryAfter, terminate, transmit } from '../page/tus.js';
+import { Upload, requireReadable, retryDelay } from '../page/upload.js';
+
+const MAX_SINGLE_REQUEST_BYTES = 4 * 1024 ** 2; // larger files are resumable
+const MAX_NUMBER = 1_000; // of a name like "cv (2).pdf"
+const HASHED_BYTES_PER_MS = 1_000; // by a very slow server, when it turns a resumable upload into a file
+const TRANSIENT = [408, 429, 502, 503, 504];
+
+export class FileUpload {
+  /** The ?info of the other file, if this one is stored under another name because of it. */
+  other = null;
+  #gate = new Gate();
+  #item;
+  #onProgress;
+  #tag;
+  #number = 1;
+  #failures = 0;
+  #isResumable;
+  #resumable;
+  #uploaded; // the last status of the resumable upload
+
+  /**
+   * `item` is {file, space, path, tag}; `tag` is the ETag of the file that it may replace, if any. Calls `onProgress`
+   * like Upload.
+   */
+  constructor(item, onProgress) {
+    this.#item = item;
+    this.#onProgress = onProgress;
+    this.#tag = item.tag;
+    this.#isResumable = item.file.size > MAX_SINGLE_REQUEST_BYTES;
+  }
+
+  /** The path at which the file is stored. */
+  get path() {
+    return this.#number === 1 ? this.#item.path : numbered(this.#item.path, this.#number);
+  }
+
+  cancel() {
+    this.#gate.cancel();
+    this.#resumable?.cancel();
+  }
+
+  /** Resolves once the file is stored. Throws HttpError, Failure or Cancelled. */
+  async run() {
+    for (let isStored = false; !isStored;) {
+      isStored = await this.#write().then(() => true, (refusal) => this.#adapt(refusal))
+        .catch((problem) => this.#backOff(problem));
+    }
+    if (this.#uploaded?.key) {
+      terminate(this.#uploaded.url);
+    }
+  }
+
+  async #write() {
+    const { file } = this.#item;
+    if (this.path.endsWith('/')) {
+      return this.#send('PUT', '');
+    }
+    const headers = { 'Content-Type': file.type || 'application/octet-stream',
+      ...(this.#tag ? { 'If-Match': this.#tag } : { 'If-None-Match': '*' }) };
+    // a refusal that comes before the body is sent can look like a broken connection
+    if (this.#isResumable || this.#failures > 0) {
+      await this.#send('PUT', `?check&size=${file.size}`, headers);
+    }
+    if (!this.#isResumable) {
+      return this.#send('PUT', '', headers, file, { progress: (done) => this.#onProgress({ done, waiting: null }) });
+    }
+    this.#uploaded ??= await this.#sendResumably();
+    const { object, key } = this.#uploaded;
+    return this.#send('PUT', `?root=${object.split('/').at(-1)}`, { ...headers, ...(key && { 'Apidrive-Key': key }) },
+      null, { workMs: file.size / HASHED_BYTES_PER_MS });
+  }
+
+  #sendResumably() {
+    const { file, space, path } = this.#item;
+    const options = space === 'public' ? { lifetime: 'P1D' } : { private: '' };
+    this.#resumable = new Upload(file, this.#onProgress, options, `${space}/${path}`);
+    return this.#resumable.run();
+  }
+
+  /** Changes the next write so that it can succeed, or throws. Returns true if the file is stored already. */
+  async #adapt(refusal) {
+    if (refusal.status === 413 && !this.#isResumable) {
+      this.#isResumable = true; // a proxy wants smaller requests
+      return false;
+    }
+    const mayNotReplace = refusal.status === 403 && this.#tag;
+    if ((refusal.status !== 412 && !mayNotReplace) || this.#number === MAX_NUMBER) {
+      throw refusal;
+    }
+    const other = await this.#send('GET', '?info').then(JSON.parse,
+      (failure) => ([403, 404].includes(failure.status) ? null : Promise.reject(failure)));
+    const { file } = this.#item;
+    if (other?.Size === file.size && other.Sha256 === await fileDigest(file, this.#gate.signal)) {
+      return true;
+    }
+    const wasDeleted = this.#tag && !other;
+    this.#number += wasDeleted ? 0 : 1;
+    this.#tag = undefined;
+    this.other ??= other;
+    return false;
+  }
+
+  async #backOff(problem) {
+    if (!(problem instanceof TransientError)) {
+      throw problem;
+    }
+    await requireReadable(this.#item.file);
+    const delay = retryDelay(++this.#failures, problem.seconds);
+    this.#onProgress({ done: this.#uploaded?.offset ?? 0,
+      waiting: { reason: problem.message, until: Date.now() + delay } });
+    await this.#gate.wait(delay, new Promise((resolve) => {
+      addEventListener('online', resolve, { once: true });
+    }));
+  }
+
+  async #send(method, query, headers = {}, body = null, options = {}) {
+    const url = drive(`files/${encodePath(`${this.#item.space}/${this.path}`)}${query}`);
+    const request = await transmit(method, url, { Accept: 'application/json', ...headers }, body,
+      { signal: this.#gate.signal, ...options });
+    if (TRANSIENT.includes(request.status)) {
+      throw new TransientError('the server is busy', retryAfter(request));
+    }
+    if (request.status >= 300) {
+      throw httpError(request.status, request.responseText);
+    }
+    return request.responseText;
+  }
+}

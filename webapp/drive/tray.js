@@ -1,0 +1,90 @@
+// The tray that sums up the uploads of uploads.js, and lists their errors and warnings.
+
+import { el } from '../page/dom.js';
+import { count, plural, portion, time } from '../page/format.js';
+import { button, iconButton } from '../page/forms.js';
+import { Rate } from '../page/rate.js';
+
+const MAX_NOTES = 100;
+const CLOSE_MS = 8_000; // after uploads without errors and warnings
+const FILE_COST_BYTES = 100_000; // storing a file takes about as long as sending this much
+
+export const isUnfinished = ({ state }) => state === 'queued' || state === 'busy';
+
+export const total = (items, field) => items.reduce((sum, item) => sum + item[field], 0);
+
+/** Builds the tray in `parent`, and returns a function that shows the items in it. */
+export function createTray(parent, { cancel, retry, close }) {
+  let unfinished = [];
+  let failed = [];
+  let timer;
+  const rate = new Rate();
+  const title = el('b');
+  const about = el('small');
+  const bar = el('progress', { 'aria-label': 'All uploads' });
+  const notes = el('ul', { tabindex: 0, 'aria-label': 'Errors and warnings' });
+  const spoken = el('p', { class: 'spoken', role: 'status' });
+  const cancelButton = button('Cancel', () => cancel(unfinished), 'quiet', 'all uploads');
+  const retryButton = button('Try again', () => retry(failed));
+  const closeButton = iconButton('remove', 'Close', 'uploads', close);
+  const box = el('div', { class: 'upload-tray', role: 'group', 'aria-label': 'Uploads', hidden: true },
+    el('div', {}, el('p', {}, title, about), cancelButton, retryButton, closeButton), bar, notes);
+  parent.append(box, spoken);
+
+  function showProgress(items) {
+    const ended = items.length - unfinished.length;
+    const size = total(items, 'size');
+    const sent = size - total(unfinished, 'size') + total(unfinished, 'sent');
+    const waiting = unfinished.find((item) => item.waiting)?.waiting;
+    bar.max = size + items.length * FILE_COST_BYTES;
+    bar.value = sent + ended * FILE_COST_BYTES;
+    rate.add(bar.value);
+    const left = rate.perSecond > 0 && sent < size ? ` · ${time((bar.max - bar.value) / rate.perSecond)} left` : '';
+    title.textContent = `Uploading ${items.length > 1 ? `${count(ended + 1)} of ` : ''}${amount(items)}`;
+    about.textContent = waiting ? `Waiting: ${waiting.reason}. The upload continues by itself.`
+      : portion(sent, size) + left;
+    announce(waiting ? about.textContent : 'Uploading');
+  }
+
+  function showResult(done, noted) {
+    rate.reset();
+    title.textContent = failed.length > 0 ? `${amount(failed)} not uploaded` : `${amount(done)} uploaded`;
+    about.textContent = failed.length > 0 && done.length > 0 ? `${amount(done)} uploaded` : '';
+    announce(box.hidden ? '' : `${title.textContent}. ${noted[0]?.note ?? ''}`);
+    if (!box.hidden && noted.length === 0) {
+      timer = setTimeout(close, CLOSE_MS);
+    }
+  }
+
+  function announce(text) {
+    if (spoken.textContent !== text) {
+      spoken.textContent = text;
+    }
+  }
+
+  return (items) => {
+    clearTimeout(timer);
+    unfinished = items.filter(isUnfinished);
+    failed = items.filter(({ state }) => state === 'failed');
+    const done = items.filter(({ state }) => state === 'done');
+    const noted = failed.concat(done.filter(({ note }) => note));
+    const isBusy = unfinished.length > 0;
+    box.hidden = items.length === 0;
+    bar.hidden = !isBusy;
+    cancelButton.hidden = !isBusy;
+    closeButton.hidden = isBusy;
+    retryButton.hidden = isBusy || failed.length === 0;
+    notes.replaceChildren(...noted.slice(0, MAX_NOTES).map(({ path, state, note }) =>
+      el('li', { 'data-state': state }, path.split('/').findLast(Boolean), el('small', {}, note))));
+    if (noted.length > MAX_NOTES) {
+      notes.append(el('li', {}, `and ${count(noted.length - MAX_NOTES)} more`));
+    }
+    if (isBusy) {
+      showProgress(items);
+    } else {
+      showResult(done, noted);
+    }
+  };
+}
+
+const amount = (items) => plural(items.length, items.some(({ path }) => path.endsWith('/')) ? 'item' : 'file');

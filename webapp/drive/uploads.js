@@ -1,0 +1,162 @@
+// The queue of uploads. An item is {file, space, path, tag, size, sent, state, waiting, note}; its state is queued,
+// busy, done or failed.
+
+import { el } from '../page/dom.js';
+import { droppedTree, onDrop } from '../page/drop.js';
+import { portion, sentence } from '../page/format.js';
+import { windowsWarning } from '../page/names.js';
+import { cleanUp } from '../page/unfinished.js';
+import { FileUpload } from './file-upload.js';
+import { createTray, isUnfinished, total } from './tray.js';
+
+const MAX_CONCURRENT = 5; // a browser opens six connections to a server; one is for the page
+const REDRAW_MS = 250;
+const MESSAGES = {
+  401: 'You are signed out. Sign in, then upload it again.',
+  403: 'You may not add files to this folder.',
+  507: 'There is not enough room. Delete files and empty the trash, or ask for more room.',
+};
+
+/**
+ * Uploads chosen and dropped files to `currentFolder()`, which is {Space, Path, Title} or null, and sums up in the
+ * element `tray`. `knownTag(space, path)` is the ETag that the user's list shows: only that version is replaced.
+ * Calls `onChange` when `rows` would return something new, and `onStored` with {Space, Path} after each file.
+ */
+export function createUploads({ tray, currentFolder, knownTag, onChange, onStored }) {
+  let items = [];
+  let queue = [];
+  let timer = null;
+  const running = new Map(); // FileUploads, by item
+  const drawTray = createTray(tray, { cancel, retry: enqueue, close });
+
+  function add(folder, files) {
+    const added = files.map(({ path, file }) => ({
+      file, space: folder.Space, path: folder.Path + path, tag: knownTag(folder.Space, folder.Path + path),
+      size: file?.size ?? 0, warning: path.split('/').map(windowsWarning).find(Boolean),
+    }));
+    items = (items.some(isUnfinished) ? items : items.filter(({ note }) => note)).concat(added);
+    enqueue(added);
+  }
+
+  function enqueue(some) {
+    some.forEach((item) => Object.assign(item, { state: 'queued', sent: 0, waiting: null, note: null }));
+    queue = queue.concat(some);
+    advance();
+    redraw();
+  }
+
+  function advance() {
+    while (running.size < MAX_CONCURRENT && queue.length > 0) {
+      run(queue.shift());
+    }
+  }
+
+  async function run(item) {
+    if (!item.file) {
+      update(item, { state: 'failed', note: 'The browser cannot read this. Choose it again.' });
+      return;
+    }
+    const upload = new FileUpload(item, ({ done, waiting }) => update(item, { sent: done, waiting }));
+    running.set(item, upload);
+    update(item, { state: 'busy' });
+    update(item, await upload.run().then(() => ({ state: 'done', sent: item.size, note: noteOf(item, upload) }),
+      (failure) => ({ state: 'failed', note: MESSAGES[failure.status] ?? sentence(failure.message) })));
+    running.delete(item);
+    advance();
+    if (item.state === 'done') {
+      onStored({ Space: item.space, Path: upload.path });
+    }
+  }
+
+  function cancel(some) {
+    const cancelled = new Set(some.filter(isUnfinished));
+    cancelled.forEach((item) => running.get(item)?.cancel());
+    items = items.filter((item) => !cancelled.has(item));
+    queue = queue.filter((item) => !cancelled.has(item));
+    redraw();
+  }
+
+  function close() {
+    items = [];
+    redraw();
+  }
+
+  function update(item, changes) {
+    Object.assign(item, changes);
+    timer ??= setTimeout(redraw, REDRAW_MS);
+  }
+
+  function redraw() {
+    clearTimeout(timer);
+    timer = null;
+    drawTray(items);
+    onChange();
+  }
+
+  /** One row for each file or subfolder of the folder that is being uploaded. */
+  function rows({ Space, Path }) {
+    const inside = items.filter(({ space, path }) => space === Space && path.startsWith(Path) && path !== Path);
+    return [...Map.groupBy(inside, ({ path }) => /^[^/]*\/?/.exec(path.slice(Path.length))[0])]
+      .filter(([, group]) => group.some(isUnfinished))
+      .map(([name, group]) => ({ name: name.replace('/', ''), isFolder: name.endsWith('/'), status: statusOf(group),
+        sent: total(group, 'sent'), size: total(group, 'size'), cancel: () => cancel(group) }));
+  }
+
+  cleanUp();
+  acceptDrops(currentFolder, add);
+  addEventListener('beforeunload', (event) => {
+    if (running.size > 0) {
+      event.preventDefault();
+    }
+  });
+  const addHere = (files) => add(currentFolder(), files);
+  return { rows, chooseFiles: picker({ id: 'upload-files', multiple: true }, addHere),
+    chooseFolder: picker({ id: 'upload-folder', webkitdirectory: true }, addHere) };
+}
+
+function acceptDrops(currentFolder, add) {
+  const hint = el('p');
+  document.body.append(el('div', { class: 'dropping', 'aria-hidden': 'true' }, hint));
+  addEventListener('dragenter', () => {
+    const folder = currentFolder();
+    hint.textContent = folder ? `Drop to upload to “${folder.Title}”` : 'You cannot add files here';
+    hint.parentElement.classList.toggle('refused', !folder);
+  });
+  onDrop(async (transfer) => {
+    const folder = currentFolder();
+    if (folder) {
+      add(folder, await droppedTree(transfer));
+    }
+  });
+}
+
+/** Returns a function that opens the browser's dialog for choosing files. */
+function picker(attributes, receive) {
+  const input = el('input', { type: 'file', hidden: true, ...attributes, change: () => {
+    receive(Array.from(input.files, (file) => ({ path: file.webkitRelativePath || file.name, file })));
+    input.value = ''; // so that the same file can be chosen again
+  } });
+  document.body.append(input);
+  return () => input.click();
+}
+
+function statusOf(group) {
+  if (group.some(({ state, waiting }) => state === 'busy' && waiting)) {
+    return 'Trying again …';
+  }
+  return group.every(({ state }) => state === 'queued') ? 'In the queue'
+    : portion(total(group, 'sent'), total(group, 'size'));
+}
+
+/** What the user should know about a stored file, if anything. */
+function noteOf(item, { other, path }) {
+  if (path === item.path) {
+    return item.warning;
+  }
+  const person = other?.ModifiedBy ?? 'another person';
+  let reason = `There is a different file from ${person}`;
+  if (item.tag) {
+    reason = other?.ETag === item.tag ? 'You may not replace it' : `${person} changed it too`;
+  }
+  return `${sentence(`${reason}: both kept`)} Yours is “${path.split('/').at(-1)}”. ${item.warning ?? ''}`;
+}

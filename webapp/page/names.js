@@ -1,0 +1,21 @@
+// Rules for the names of files and folders.
+
+const FORBIDDEN = /[<>:"\\|?*]/;
+const CONTROL = /[\u0000-\u001f]/;
+const DEVICE = /^(con|prn|aux|nul|(?:com|lpt)[1-9¹²³]) *(?:\.|$)/i;
+const MAX_LENGTH = 255; // UTF-16 code units, in NTFS
+
+/** Says why Windows cannot store a file or folder with this name; null if it can. */
+export function windowsWarning(name) {
+  const reason = [
+    FORBIDDEN.test(name) && `a name with “${FORBIDDEN.exec(name)[0]}”`,
+    CONTROL.test(name) && 'a name with control characters',
+    /[. ]$/.test(name) && 'a name that ends in a dot or a space',
+    DEVICE.test(name) && `the name “${DEVICE.exec(name)[1]}”`,
+    name.length > MAX_LENGTH && `a name of more than ${MAX_LENGTH} characters`,
+  ].find(Boolean);
+  return reason ? `Windows cannot store ${reason}.` : null;
+}
+
+/** Turns "plans/cv.pdf" and 2 into "plans/cv (2).pdf". */
+export const numbered = (path, number) => path.replace(/(?<=[^/])(\.[^./]+)?$/, ` (${number})$1`);

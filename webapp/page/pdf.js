@@ -1,0 +1,56 @@
+// Draws a PDF with PDF.js. Only visible pages have a canvas, so a long document needs little memory.
+
+import { el } from './dom.js';
+import { csrfHeader } from './http.js';
+
+const LIBRARY = new URL('../lib/pdfjs/', import.meta.url).href;
+const CANVAS_PIXELS = 4_000_000; // about 200 dpi on A4
+const MAX_PAGES = 5_000;
+
+/** Returns an element with the pages; it fires "error" if one cannot be drawn. `signal` releases the document. */
+export async function pdfPages(url, signal) {
+  const pdfjs = await import(`${LIBRARY}pdf.mjs`);
+  signal.throwIfAborted();
+  pdfjs.GlobalWorkerOptions.workerSrc = `${LIBRARY}pdf.worker.mjs`;
+  const loading = pdfjs.getDocument({ url, httpHeaders: csrfHeader(), disableAutoFetch: true, disableStream: true,
+    standardFontDataUrl: `${LIBRARY}standard_fonts/`, cMapUrl: `${LIBRARY}cmaps/`, wasmUrl: `${LIBRARY}wasm/`,
+    isEvalSupported: false, useWasm: false }); // the Content-Security-Policy forbids both
+  signal.addEventListener('abort', () => loading.destroy());
+  const pdf = await loading.promise;
+  const { width, height } = (await pdf.getPage(1)).getViewport({ scale: 1 });
+  const sheets = Array.from({ length: Math.min(pdf.numPages, MAX_PAGES) },
+    (_, index) => el('div', { role: 'group', 'aria-label': `Page ${index + 1} of ${pdf.numPages}` }));
+  const observer = new IntersectionObserver((changes) => changes.forEach(({ target, isIntersecting }) => {
+    if (isIntersecting) {
+      draw(pdf, sheets.indexOf(target) + 1, target)
+        .catch(() => signal.aborted || target.dispatchEvent(new Event('error')));
+    } else {
+      target.replaceChildren();
+    }
+  }), { scrollMargin: '100%' });
+  signal.addEventListener('abort', () => observer.disconnect());
+  for (const sheet of sheets) {
+    sheet.style.aspectRatio = width / height;
+    observer.observe(sheet);
+  }
+  return el('div', { class: 'pdf-pages' }, sheets,
+    pdf.numPages > MAX_PAGES && el('p', {}, 'Download the file to read the other pages.'));
+}
+
+async function draw(pdf, number, sheet) {
+  const canvas = el('canvas');
+  sheet.replaceChildren(canvas);
+  const page = await pdf.getPage(number);
+  if (!canvas.isConnected) {
+    return; // scrolled past
+  }
+  const { width, height } = page.getViewport({ scale: 1 });
+  const viewport = page.getViewport({ scale: Math.sqrt(CANVAS_PIXELS / (width * height)) });
+  sheet.style.aspectRatio = width / height;
+  canvas.width = viewport.width;
+  canvas.height = viewport.height;
+  await page.render({ canvas, viewport }).promise;
+  const { items } = await page.getTextContent();
+  canvas.textContent = items.map(({ str, hasEOL }) => (hasEOL ? `${str}\n` : str)).join(''); // for screen readers
+  page.cleanup();
+}
