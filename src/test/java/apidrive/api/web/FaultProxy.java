@@ -8,6 +8,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
@@ -18,7 +19,7 @@ import com.sun.net.httpserver.HttpServer;
 final class FaultProxy implements AutoCloseable {
     /** Answers or aborts a request instead of the node; returns false to forward it. */
     interface Fault {
-        boolean intercept(HttpExchange exchange, byte[] body) throws IOException;
+        boolean intercept(HttpExchange exchange, byte[] body) throws IOException, InterruptedException;
     }
 
     private final HttpClient client = HttpClient.newHttpClient();
@@ -53,22 +54,26 @@ final class FaultProxy implements AutoCloseable {
         exchange.close();
     }
 
+    /** Sends the request to the node, and returns its answer without passing it on. */
+    HttpResponse<byte[]> forward(HttpExchange exchange, byte[] body) throws IOException, InterruptedException {
+        HttpRequest.Builder request = HttpRequest.newBuilder(node.resolve(exchange.getRequestURI()))
+                .method(exchange.getRequestMethod(), HttpRequest.BodyPublishers.ofByteArray(body));
+        for (String name : List.of("Accept", "Apidrive-Key", "Content-Type", "Cookie", "If-Match", "If-None-Match",
+                "Range", "Tus-Resumable", "Upload-Length", "Upload-Metadata", "Upload-Offset", "X-CSRF-Token")) {
+            if (exchange.getRequestHeaders().getFirst(name) != null) {
+                request.header(name, exchange.getRequestHeaders().getFirst(name));
+            }
+        }
+        return client.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
+    }
+
     private void handle(HttpExchange exchange) throws IOException {
         try {
             byte[] body = exchange.getRequestBody().readAllBytes();
             if (fault.intercept(exchange, body)) {
                 return;
             }
-            HttpRequest.Builder request = HttpRequest.newBuilder(node.resolve(exchange.getRequestURI()))
-                    .method(exchange.getRequestMethod(), HttpRequest.BodyPublishers.ofByteArray(body));
-            for (String name : new String[] {"Accept", "Content-Type", "If-None-Match", "Range", "Tus-Resumable",
-                    "Upload-Length",
-                "Upload-Metadata", "Upload-Offset"}) {
-                if (exchange.getRequestHeaders().getFirst(name) != null) {
-                    request.header(name, exchange.getRequestHeaders().getFirst(name));
-                }
-            }
-            HttpResponse<byte[]> response = client.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
+            HttpResponse<byte[]> response = forward(exchange, body);
             response.headers().map().forEach((name, values) -> {
                 boolean isHeadLength = exchange.getRequestMethod().equals("HEAD")
                         && name.equalsIgnoreCase("content-length");

@@ -1,5 +1,6 @@
 package apidrive.api.web;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,6 +10,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.By;
+import org.openqa.selenium.logging.LogType;
 
 /** The list "Your uploads" of the start page, which the browser remembers. */
 class UploadListIT extends PageFixture {
@@ -63,6 +66,20 @@ class UploadListIT extends PageFixture {
         assertThat(links()).isEqualTo(links).hasSize(2);
         browser.open(URI.create(links.get(0)));
         assertThat(browser.find("#name").getText()).isEqualTo("small.bin");
+    }
+
+    @Test
+    void the_chosen_end_date_is_sent_and_shown_after_a_reload() throws IOException {
+        browser.find("#days [value='7']").click();
+        browser.choose("#share-input", file("week.bin", 1_000, 6));
+        awaitUploads(1);
+
+        browser.open(node.uri("/"));
+
+        assertThat(browser.row()).containsPattern("until \\d+ [A-Z]");
+        String lifetime = "lifetime " + Base64.getEncoder().encodeToString("P7D".getBytes(UTF_8));
+        assertThat(browser.driver.manage().logs().get(LogType.PERFORMANCE))
+                .anyMatch(entry -> entry.getMessage().contains(lifetime));
     }
 
     @Test

@@ -89,6 +89,9 @@ class ViewPageIT extends PageFixture {
         browser.await("the picture", () -> Long.valueOf(1_600)
                 .equals(browser.driver.executeScript("return document.querySelector('#stage img').naturalWidth")));
         assertThat(browser.find("#stage img").getDomAttribute("alt")).isEqualTo("sunset.png");
+        int fittingWidth = browser.find("#stage img").getSize().getWidth();
+        browser.find("[aria-label='Zoom in']").click();
+        assertThat(browser.find("#stage img").getSize().getWidth()).isEqualTo(fittingWidth * 3 / 2);
 
         String svg = "<svg xmlns='http://www.w3.org/2000/svg' width='90' height='90' onload='parent.ran = 1'>"
                 + "<script>parent.ran = 1; document.title = 'ran'</script><rect width='90' height='90' "
@@ -101,6 +104,27 @@ class ViewPageIT extends PageFixture {
     }
 
     @Test
+    void a_pdf_is_drawn_under_the_content_security_policy() throws Exception {
+        String pdf = """
+                %PDF-1.4
+                1 0 obj <</Type/Catalog/Pages 2 0 R>> endobj
+                2 0 obj <</Type/Pages/Kids[3 0 R]/Count 1>> endobj
+                3 0 obj <</Type/Page/Parent 2 0 R/MediaBox[0 0 595 842]/Contents 4 0 R
+                /Resources<</Font<</F<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>>>>>>> endobj
+                4 0 obj <</Length 40>> stream
+                BT /F 24 Tf 72 760 Td (Lake house) Tj ET
+                endstream endobj
+                trailer <</Root 1 0 R>>
+                """;
+        view(put("plan.pdf", "application/pdf", pdf.getBytes(UTF_8)));
+
+        browser.await("the text of the drawn page",
+                () -> "Lake house".equals(browser.find("#stage canvas").getDomProperty("textContent")));
+        assertThat(browser.consoleWarnings()).allMatch(warning -> warning.contains("Indexing all PDF objects"));
+        browser.screenshot("view-pdf");
+    }
+
+    @Test
     void text_is_escaped_and_html_is_only_a_download() throws Exception {
         String markup = "<b onclick=alert(1)>größer</b>\n<script>document.title = 'ran'</script>\n";
         view(put("notes.txt", "text/plain; charset=utf-8", markup.getBytes(UTF_8)));
@@ -109,13 +133,13 @@ class ViewPageIT extends PageFixture {
 
         view(put("long.txt", "text/plain", "ä".repeat(100_000).getBytes(UTF_8)));
         assertThat(browser.find("#stage pre").getDomProperty("textContent")).isEqualTo("ä".repeat(32_768));
-        assertThat(browser.find("#note").getText()).startsWith("This is only the beginning.");
+        assertThat(browser.find("#stage p").getText()).startsWith("This is only the beginning.");
 
         String page = put("page.html", "text/html",
                 "<script>top.location = 'https://evil.example'</script>".getBytes(UTF_8));
         view(page);
-        assertThat(browser.find("#stage").isDisplayed()).isFalse();
-        assertThat(browser.find("#note").getText()).isEqualTo("No preview for this type of file.");
+        assertThat(browser.driver.findElements(By.cssSelector(".file-preview > :not(p)"))).isEmpty();
+        assertThat(browser.find("#stage p").getText()).isEqualTo("No preview for this type of file.");
         HttpResponse<byte[]> download =
                 HTTP.send(HttpRequest.newBuilder(node.uri("/api/drive/object/" + page)).build(),
                 HttpResponse.BodyHandlers.ofByteArray());
@@ -135,7 +159,7 @@ class ViewPageIT extends PageFixture {
                     assertThat(browser.find("#next-steps a").isDisplayed()).isTrue();
                 });
         view(put("empty.txt", "text/plain", new byte[0]));
-        assertThat(browser.find("#note").getText()).isEqualTo("This file is empty.");
+        assertThat(browser.find("#stage p").getText()).isEqualTo("This file is empty.");
     }
 
     @Test

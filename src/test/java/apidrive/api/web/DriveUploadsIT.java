@@ -1,0 +1,129 @@
+package apidrive.api.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+import apidrive.api.account.Person;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
+
+/** Uploads on the page /drive/, and what happens when they go wrong. */
+class DriveUploadsIT extends PageFixture {
+    private static final String FILES = Person.FILES + "mara/";
+    private static Person mara;
+    private static Person jonas;
+
+    @BeforeAll
+    static void signIn() {
+        Person administrator = Person.administrator(node);
+        mara = administrator.invite("mara");
+        jonas = administrator.invite("jonas");
+        browser.size(1280, 800);
+        browser.open(node.uri("/account/"));
+        browser.find("[name=name]").sendKeys("mara", Keys.TAB, Person.PASSWORD, Keys.ENTER);
+        browser.await("a session", () -> !browser.driver.manage().getCookies().isEmpty());
+    }
+
+    @Test
+    void a_dropped_folder_arrives_whole_with_a_warning_about_windows() throws IOException {
+        Path trip = folder.resolve("Trip");
+        Files.createDirectories(trip.resolve("Day 1/Empty"));
+        Files.writeString(trip.resolve("Day 1/#1.txt"), "one");
+        Files.writeString(trip.resolve("when?.txt"), "two");
+        open(node.uri("/"), "Dropped");
+
+        drag("dragEnter", trip);
+        browser.await("the overlay", () -> browser.find(".dropping").getText().equals("Drop to upload to “Dropped”"));
+        browser.screenshot("drive-dropping");
+        drag("dragOver", trip);
+        drag("drop", trip);
+
+        assertThat(awaitTray("3 items uploaded")).contains("when?.txt", "Windows cannot store a name with “?”");
+        assertThat(mara.read(FILES + "Dropped/Trip/Day%201/%231.txt")).isEqualTo("one");
+        assertThat(mara.read(FILES + "Dropped/Trip/when%3F.txt")).isEqualTo("two");
+        assertThat(mara.status("GET", FILES + "Dropped/Trip/Day%201/Empty/")).isEqualTo(200);
+    }
+
+    @Test
+    void a_file_that_another_person_changed_is_not_replaced() throws IOException {
+        mara.write(FILES + "Team/budget.txt", "first");
+        mara.write(FILES + "Team/notes.txt", "first");
+        mara.share("mara/Team/", "With", "jonas", "Rights", List.of("read", "change"));
+        open(node.uri("/"), "Team");
+        jonas.write(FILES + "Team/budget.txt", "changed");
+
+        browser.choose("#upload-files", Files.writeString(folder.resolve("budget.txt"), "by Mara"),
+                Files.writeString(folder.resolve("notes.txt"), "second"));
+
+        assertThat(awaitTray("2 files uploaded")).contains("Jonas changed it too: both kept", "budget (2).txt");
+        assertThat(mara.read(FILES + "Team/budget.txt")).isEqualTo("changed");
+        assertThat(mara.read(FILES + "Team/budget%20(2).txt")).isEqualTo("by Mara");
+        assertThat(mara.read(FILES + "Team/notes.txt")).isEqualTo("second");
+        assertThat(browser.violations()).isEmpty();
+        browser.screenshot("drive-both-kept");
+    }
+
+    @Test
+    void a_lost_answer_stores_no_file_twice() throws IOException {
+        try (FaultProxy proxy = new FaultProxy(node.uri(""))) {
+            open(proxy.uri("/"), "Lost");
+            proxy.inject((exchange, body) -> {
+                boolean isWrite = exchange.getRequestMethod().equals("PUT")
+                        && !exchange.getRequestURI().toString().contains("?check");
+                if (isWrite) {
+                    proxy.forward(exchange, body);
+                    FaultProxy.answer(exchange, 502, new byte[0]);
+                }
+                return isWrite;
+            });
+
+            browser.choose("#upload-files", file("small.bin", 1_000, 1), file("large.bin", 4_500_000, 2));
+
+            assertThat(awaitTray("2 files uploaded")).doesNotContain("both kept");
+        }
+        assertThat(mara.read(FILES + "Lost/")).contains("small.bin", "large.bin")
+                .doesNotContain("(2)", "\"Version\":2");
+    }
+
+    @Test
+    void a_large_file_continues_where_the_connection_broke() throws IOException {
+        Path film = file("film.bin", 8_000_000, 3);
+        try (TcpProxy proxy = new TcpProxy(node.uri(""))) {
+            open(proxy.uri("/"), "Broken");
+            proxy.throttle(4_000_000);
+            browser.choose("#upload-files", film);
+            browser.await("half of the file", () -> proxy.sent() > 4_000_000);
+
+            proxy.disconnect();
+
+            awaitTray("1 file uploaded");
+            assertThat(proxy.sent()).isLessThan(12_000_000);
+        }
+        assertThat(mara.call("GET", FILES + "Broken/film.bin", null).body()).isEqualTo(Files.readAllBytes(film));
+    }
+
+    /** Creates one of Mara's folders and opens it. */
+    private static void open(URI server, String name) {
+        mara.status("PUT", FILES + name + "/");
+        browser.clearLogsAndOpen(server.resolve("/drive/#files/mara/" + name + "/"));
+    }
+
+    private static void drag(String step, Path path) {
+        browser.driver.executeCdpCommand("Input.dispatchDragEvent", Map.of("type", step, "x", 600, "y", 400, "data",
+                Map.of("items", List.of(), "files", List.of(path.toString()), "dragOperationsMask", 1)));
+    }
+
+    private static String awaitTray(String words) {
+        WebElement tray = browser.find(".upload-tray");
+        browser.await(() -> words + " in: " + tray.getText(), () -> tray.getText().contains(words));
+        return tray.getText();
+    }
+}
