@@ -1,0 +1,54 @@
+// The signed-in account: its spaces, its shares, and the rights that follow from them.
+
+import { allShares, isFolder, nameOf } from '../account/shares.js';
+import { drive, send } from '../page/http.js';
+import { parentOf } from './address.js';
+
+export const PUBLIC = 'public';
+
+/** `shares` are in the spaces of the account, `received` in those of others. */
+export const account = { name: null, spaces: [], shares: [], received: [] };
+
+export async function loadAccount() {
+  const [{ Spaces }, shares, received] = await Promise.all([send('GET', drive('account')), allShares('shares'),
+    allShares('shares/received')]);
+  account.spaces = Spaces;
+  account.shares = shares.filter((share) => !share.IsInTrash);
+  account.received = received.filter((share) => !share.IsInTrash);
+}
+
+/** Whether the item is in the space of the account or of one of its groups. */
+export const isOwn = ({ Space }) => account.spaces.some(({ Name }) => Name === Space);
+
+export const isReceived = (item) => !isOwn(item) && item.Space !== PUBLIC;
+
+export const isSame = (one, other) => one.Space === other.Space && one.Path === other.Path;
+
+/** Whether `item` is `outer` or lies below it. */
+export const contains = (outer, item) => outer.Space === item.Space
+  && (isFolder(outer) ? item.Path.startsWith(outer.Path) : item.Path === outer.Path);
+
+/** Whether to offer an action that needs this right. In the public space, only the server knows who has it. */
+export const may = (right, item) => !isReceived(item) || item.Rights?.includes(right)
+  || account.received.some((share) => contains(share, item) && share.Rights.includes(right));
+
+/** The top folders of the account, of its groups and of the public space, in this order. */
+export const topFolders = () => [account.name, ...account.spaces.filter((space) => space.IsGroup)
+  .map((space) => space.Name), PUBLIC].map((Space) => ({ Space, Path: '' }));
+
+export function titleOf(item) {
+  if (item.Path === '' && item.Space === account.name) {
+    return 'My files';
+  }
+  return item.Path === '' && item.Space === PUBLIC ? 'Public files' : nameOf(item);
+}
+
+/** The folders above an item that the account may open, from the top down. */
+export function foldersAbove(item) {
+  const parent = parentOf(item);
+  return item.Path !== '' && may('see', parent) ? [...foldersAbove(parent), parent] : [];
+}
+
+/** Describes where an item is, for example "My files › Photos". */
+export const locationOf = (item) => [...isReceived(item) ? ['Shared with me'] : [], ...foldersAbove(item).map(titleOf)]
+  .join(' › ');

@@ -1,0 +1,44 @@
+// What can be done with files and folders. Menus, the selection bar and keys offer the same actions in the same order.
+
+import { el } from '../page/dom.js';
+import { sentence } from '../page/format.js';
+import { foldersAbove, isOwn, isSame, may } from './account.js';
+import { hashInParent, parentOf } from './address.js';
+import { downloadUrl } from './api.js';
+import { copy, deleteForever, move, rename, restore, share, trash } from './changes.js';
+import { openDetails } from './details.js';
+import { toast } from './toast.js';
+
+/** Returns groups of {label, icon, run, shortcut, isMenuOnly} for one or more items of a view. */
+export function actionsFor(items, view) {
+  if (view.isTrash) {
+    return [[{ label: 'Restore', icon: 'restore', run: () => restore(items) },
+      { label: 'Delete forever', icon: 'delete', shortcut: 'Delete', run: () => deleteForever(items) }]];
+  }
+  const [first] = items;
+  const isOne = items.length === 1;
+  const allow = (...rights) => items.every((item) => item.Path !== '' && rights.every((right) => may(right, item)));
+  const isOneDownload = items.every((item) => may('read', item) && isSame(parentOf(item), parentOf(first)));
+  return [[
+    isOneDownload && { label: 'Download', icon: 'download', run: () => download(items) },
+    isOne && isOwn(first) && { label: 'Share', icon: 'link', run: () => share(first) },
+    isOne && !view.folder && foldersAbove(first).length > 0
+      && { label: 'Show in folder', icon: 'folder', isMenuOnly: true, run: () => location.assign(hashInParent(first)) },
+  ], [
+    isOne && allow('change') && { label: 'Rename', icon: 'pen', shortcut: 'F2', run: () => rename(first) },
+    allow('read', 'change', 'delete') && { label: 'Move', icon: 'move', run: () => move(items) },
+    allow('read') && { label: 'Copy', icon: 'copy', run: () => copy(items) },
+    isOne && { label: first.Kind === 'file' ? 'Details and versions' : 'Details', icon: 'info', isMenuOnly: true,
+      run: () => openDetails(first) },
+  ], [
+    allow('delete') && { label: 'Delete', icon: 'delete', shortcut: 'Delete', run: () => trash(items) },
+  ]].map((group) => group.filter(Boolean));
+}
+
+async function download(items) {
+  try {
+    el('a', { href: await downloadUrl(items), download: true }).click();
+  } catch (failure) {
+    toast(`The download could not be started. ${sentence(failure.message)}`, { stays: true });
+  }
+}

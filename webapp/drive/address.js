@@ -1,0 +1,33 @@
+// The URL fragment names a view, and may name a file in it that is open or has the focus:
+// #files/mara/Photos/?open=dawn.jpg   #files/mara/?show=notes.txt   #search/plan   #received   #shared   #trash
+
+import { encodePath } from '../page/http.js';
+
+/** Returns {hash, names, open, show}. `hash` is the address of the view alone, `names` are its decoded parts. */
+export function currentAddress() {
+  const [path, query] = location.hash.slice(1).split('?');
+  const parameters = new URLSearchParams(query);
+  return { hash: `#${path}`, names: decode(path).split('/'), open: parameters.get('open'),
+    show: parameters.get('show') };
+}
+
+export const folderHash = ({ Space, Path }) => `#files/${encodePath(`${Space}/${Path}`)}`;
+
+export const previewHash = (file) => `${currentAddress().hash}?open=${encodePath(file.key)}`;
+
+export const parentOf = ({ Space, Path }) => ({ Space, Path: Path.replace(/[^/]*\/?$/, '') });
+
+/** The last part of the path. That of a folder ends in a slash. */
+export const keyInParent = (item) => item.Path.slice(parentOf(item).Path.length);
+
+export const hashInParent = (item) => `${folderHash(parentOf(item))}?show=${encodePath(keyInParent(item))}`;
+
+export const goToSignIn = () => location.replace(`../account/#back/drive/${location.hash.slice(1)}`);
+
+function decode(text) {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text; // a percent sign that was typed by hand
+  }
+}

@@ -1,0 +1,71 @@
+// Requests for files and folders. An item is an entry of a listing with its Space and Path, and a `key` that is
+// unique in its view.
+
+import { isFolder, urlOf } from '../account/shares.js';
+import { send } from '../page/http.js';
+import { keyInParent, parentOf } from './address.js';
+
+const FOLDER_PAGE = 10_000; // entries; the most that the server sends at once
+const TRASH_PAGE = 1_000;
+const THUMBNAIL_TYPES = /^image\/(jpeg|png|gif|bmp)\b/;
+
+export const fileUrl = (item, query) => `${urlOf(item)}?${Object.entries(query)
+  .map(([name, value]) => (value === true ? name : `${name}=${encodeURIComponent(value)}`)).join('&')}`;
+
+/** Null if the server makes no thumbnails of this type. */
+export const thumbnailUrl = (file, size) => (THUMBNAIL_TYPES.test(file.MediaType)
+  ? fileUrl(file, { thumbnail: size, tag: file.ETag.replaceAll('"', '') }) : null);
+
+export const childOf = ({ Space, Path }, name, asFolder) => ({ Space, Path: Path + name + (asFolder ? '/' : '') });
+
+/** Returns {items, Rights}. */
+export async function listFolder(folder) {
+  const { Entries: items, Rights } = await allPages(folder, { limit: FOLDER_PAGE });
+  for (const item of items) {
+    const key = item.Kind === 'folder' ? `${item.Name}/` : item.Name;
+    Object.assign(item, { key, Space: folder.Space, Path: folder.Path + key, Rights });
+  }
+  return { items, Rights };
+}
+
+export async function listTrash(Space) {
+  const { Entries } = await allPages({ Space, Path: '' }, { trash: true, limit: TRASH_PAGE });
+  return Entries.map((entry) => ({ ...entry, Space }));
+}
+
+export const info = (file) => send('GET', fileUrl(file, { info: true }));
+
+export const versions = async (file) => (await send('GET', fileUrl(file, { versions: true }))).Entries;
+
+export const move = (item, to) => send('POST', fileUrl(item, { move: to.Path, space: to.Space }));
+
+export const copy = (item, to) => send('POST', fileUrl(item, { copy: to.Path, space: to.Space }));
+
+export const restoreVersion = (file, version) => send('POST',
+  fileUrl(file, { copy: file.Path, version, overwrite: true }));
+
+export const trash = (item) => send('POST', fileUrl(item, { trash: true }));
+
+export const restore = (item) => send('POST', fileUrl({ ...item, Path: '' }, { restore: item.Number }));
+
+export const deleteForever = (item) => send('DELETE', fileUrl({ ...item, Path: '' }, { trash: item.Number }));
+
+/** The address of a file, or of a zip of a folder or of several items in one folder. */
+export async function downloadUrl(items) {
+  if (items.length === 1) {
+    return fileUrl(items[0], isFolder(items[0]) ? { zip: true } : { download: true });
+  }
+  const folder = parentOf(items[0]);
+  const { Query } = await send('POST', fileUrl(folder, { zip: true }), { Names: items.map(keyInParent) });
+  return `${urlOf(folder)}?${Query}`;
+}
+
+async function allPages(folder, query) {
+  let page = await send('GET', fileUrl(folder, query));
+  const { Entries } = page;
+  while (page.Next !== null) {
+    page = await send('GET', fileUrl(folder, { ...query, after: page.Next }));
+    Entries.push(...page.Entries);
+  }
+  return { ...page, Entries };
+}

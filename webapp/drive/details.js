@@ -1,0 +1,112 @@
+// The panel beside the list: who can open a file or folder, its versions and its checksums.
+
+import { isFolder, subjectOf, termsOf } from '../account/shares.js';
+import { copyWithFeedback } from '../page/copy.js';
+import { el } from '../page/dom.js';
+import { bytes, plural, sentence } from '../page/format.js';
+import { button, iconButton } from '../page/forms.js';
+import { icon } from '../page/icons.js';
+import { PUBLIC, account, contains, isOwn, isSame, locationOf, may, titleOf } from './account.js';
+import { fileUrl, info, thumbnailUrl, versions } from './api.js';
+import { restoreVersion, share } from './changes.js';
+
+const PICTURE_SIZE = 640; // px
+const DIGESTS = { Sha1: 'SHA-1', Sha256: 'SHA-256', Sha512: 'SHA-512' };
+const dateAndTime = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
+const panel = document.getElementById('panel');
+let shown = null;
+let opener = null;
+
+const timeOf = (entry) => dateAndTime.format(new Date(entry.ModifiedAt));
+const line = (text, note, ...buttons) => el('li', {}, el('span', {}, text, el('small', {}, note)), buttons);
+const copyButton = (label, subject, text) => button(label,
+  ({ currentTarget }) => copyWithFeedback(currentTarget, text), '', subject);
+
+export function openDetails(item) {
+  opener = document.activeElement;
+  panel.replaceChildren(heading(item));
+  panel.hidden = false;
+  panel.focus({ preventScroll: true });
+  draw(item);
+}
+
+/** Shows the new state of the panel's item, or closes the panel if that is not among `items`. */
+export function updateDetails(items) {
+  const item = shown && items.find((one) => !one.DeletedAt && isSame(one, shown));
+  if (item) {
+    draw(item);
+  } else {
+    closeDetails();
+  }
+}
+
+export function closeDetails() {
+  if (panel.contains(document.activeElement)) {
+    (opener.isConnected ? opener : document.getElementById('main')).focus({ preventScroll: true });
+  }
+  shown = null;
+  panel.hidden = true;
+}
+
+async function draw(item) {
+  shown = item;
+  const sections = isFolder(item) ? about(item) : await Promise.all([info(item), versions(item)]).then(
+    ([digests, all]) => [...versionList(item, all), ...about(item), ...checksums(digests)],
+    (failure) => [el('p', { class: 'notice' }, sentence(failure.message)), button('Try again', () => draw(item))]);
+  if (shown !== item) {
+    return;
+  }
+  if (panel.contains(document.activeElement)) {
+    panel.focus({ preventScroll: true });
+  }
+  const picture = may('read', item) && thumbnailUrl(item, PICTURE_SIZE);
+  panel.replaceChildren(heading(item), el('div', {},
+    picture && el('img', { src: picture, alt: '', error: ({ target }) => target.remove() }), access(item), sections));
+}
+
+const heading = (item) => el('div', { class: 'heading' }, el('h2', {}, item.Name),
+  iconButton('remove', 'Close', 'details', closeDetails));
+
+function access(item) {
+  const shares = (isOwn(item) ? account.shares : account.received).filter((one) => contains(one, item));
+  const shareLine = (one) => line(subjectOf(one),
+    termsOf(one) + (isSame(one, item) ? '' : ` · through “${titleOf(one)}”`),
+    one.Url && isSame(one, item) && copyButton('Copy link', item.Name, one.Url));
+  return [el('div', { class: 'heading' }, el('h3', {}, 'Who can open it'),
+    isOwn(item) && button('Share', () => share(item))),
+  el('ul', {}, line(ownerOf(item, shares.length > 0)), shares.map(shareLine))];
+}
+
+function ownerOf(item, isShared) {
+  if (item.Space === account.name) {
+    return isShared ? 'You' : 'Only you';
+  }
+  if (item.Space === PUBLIC) {
+    return 'Everyone';
+  }
+  return isOwn(item) ? `The members of ${item.Space}` : `The owner, ${item.Space}`;
+}
+
+function versionList(file, all) {
+  const buttons = (version) => [
+    el('a', { class: 'button only', href: fileUrl(file, { version, download: true }), download: true,
+      title: 'Download', 'aria-label': `Download: version ${version}` }, icon('download')),
+    may('change', file) && button('Restore', () => restoreVersion(file, version), '', `version ${version}`)];
+  return [el('h3', {}, 'Versions'), el('ul', {}, all.sort((one, other) => other.Version - one.Version)
+    .map((entry, index) => line(timeOf(entry),
+      [entry.ModifiedBy, bytes(entry.Size), index === 0 && 'current'].filter(Boolean).join(' · '),
+      ...index > 0 && may('read', file) ? buttons(entry.Version) : [])))];
+}
+
+function about(item) {
+  const facts = { Type: isFolder(item) ? 'Folder' : item.MediaType, Size: item.Size >= 0 && plural(item.Size, 'byte'),
+    Changed: item.ModifiedAt && timeOf(item), Location: locationOf(item) };
+  return [el('h3', {}, 'About'), el('dl', {}, Object.entries(facts).filter(([, value]) => value)
+    .flatMap(([name, value]) => [el('dt', {}, name), el('dd', {}, value)]))];
+}
+
+function checksums(digests) {
+  return [el('h3', {}, 'Checksums'), el('ul', {}, Object.entries(DIGESTS).filter(([key]) => digests[key])
+    .map(([key, name]) => line(name, el('code', { title: digests[key] }, digests[key]),
+      copyButton('Copy', name, digests[key]))))];
+}

@@ -1,0 +1,112 @@
+// What surrounds the list: the account's menu, the sidebar, the heading, and the texts for empty views.
+
+import { isFolder } from '../account/shares.js';
+import { el } from '../page/dom.js';
+import { bytes, plural, sentence } from '../page/format.js';
+import { button } from '../page/forms.js';
+import { faceTile, icon } from '../page/icons.js';
+import { empty } from '../page/parts.js';
+import { signOut } from '../page/session.js';
+import { PUBLIC, account, foldersAbove, isOwn, isReceived, may, titleOf, topFolders } from './account.js';
+import { folderHash } from './address.js';
+import { createFolder, deleteForever, share } from './changes.js';
+import { openMenu } from './menu.js';
+import { toast } from './toast.js';
+
+const byId = (id) => document.getElementById(id);
+
+export function setUpFrame(session) {
+  const name = session.DisplayName || session.Account;
+  const page = (label, picture, url) => ({ label, icon: picture, run: () => location.assign(url) });
+  const leave = () => signOut().then(() => location.replace('../account/'),
+    (failure) => toast(`You are still signed in. ${sentence(failure.message)}`, { stays: true }));
+  byId('open-side').append(icon('menu'));
+  byId('places').addEventListener('click', () => byId('side').togglePopover(false));
+  byId('me').append(faceTile(name));
+  byId('me').addEventListener('click', () => openMenu(byId('me'), name, [[
+    page('Account and password', 'lock', '../account/#security'),
+    page('Apps and keys', 'key', '../account/#apps'),
+    ...session.IsAdministrator ? [page('Administration', 'server', '../admin/')] : [],
+    page('Documentation', 'info', '../docs/'),
+  ], [{ label: 'Sign out', icon: 'out', run: leave }]]));
+}
+
+/** `currentView` returns the view on the page; buttons call it when they are pressed. */
+export function showFrame(currentView, uploads) {
+  const view = currentView();
+  document.title = `${view.title} · API Drive`;
+  fill('places', places(view));
+  fill('used', used(view));
+  fill('head', el('div', {}, crumbs(view), view.about && el('p', { class: 'soft' }, view.about)),
+    el('div', { class: 'actions' }, view.folder && folderButtons(currentView, uploads),
+      view.isTrash && view.items.length > 0 && button('Empty trash', () => deleteForever(currentView().items), 'danger')));
+  fill('placeholder', view.items.length === 0 && placeholder(view, uploads));
+  byId('total').textContent = total(view.items);
+}
+
+/** Leaves elements that have not changed in place, so that they keep the focus. */
+function fill(id, ...children) {
+  const next = el('div', {}, ...children);
+  if (next.innerHTML !== byId(id).innerHTML) {
+    byId(id).replaceChildren(...next.childNodes);
+  }
+}
+
+function places({ folder, hash }) {
+  const current = folder && (isReceived(folder) ? '#received' : folderHash({ ...folder, Path: '' }));
+  const link = (href, picture, text) => el('a', { href, 'aria-current': href === (current ?? hash) && 'page' },
+    icon(picture), text);
+  const [own, ...others] = topFolders();
+  return [link(folderHash(own), 'folder', titleOf(own)), link('#received', 'people', 'Shared with me'),
+    link('#shared', 'link', 'Shared by me'), link('#trash', 'delete', 'Trash'),
+    el('p', {}, others.length > 1 && 'Groups'),
+    ...others.map((top) => link(folderHash(top), top.Space === PUBLIC ? 'globe' : 'people', titleOf(top)))];
+}
+
+function used({ folder }) {
+  const space = account.spaces.find(({ Name }) => Name === (folder && isOwn(folder) ? folder.Space : account.name));
+  if (!space) {
+    return 'Storage';
+  }
+  const hasQuota = space.Quota !== null;
+  return [hasQuota && el('progress', { max: space.Quota, value: space.Used, 'aria-hidden': 'true' }),
+    bytes(space.Used), hasQuota && ` of ${bytes(space.Quota)}`, ' used', space.IsGroup && ` by ${space.Name}`];
+}
+
+function crumbs({ folder, title }) {
+  const crumb = (href, text) => el('span', {}, el('a', { href }, text), icon('right'));
+  return el('nav', { class: 'crumbs', 'aria-label': 'Folders' },
+    folder && isReceived(folder) && crumb('#received', 'Shared with me'),
+    folder && foldersAbove(folder).map((above) => crumb(folderHash(above), titleOf(above))), el('h1', {}, title));
+}
+
+function folderButtons(currentView, uploads) {
+  const { folder, items } = currentView();
+  const terse = (label, picture, act) => el('button', { type: 'button', class: 'button terse', 'aria-label': label,
+    click: () => act(currentView().folder) }, icon(picture), el('span', {}, label));
+  const chooseUpload = ({ currentTarget }) => openMenu(currentTarget, 'Upload', [[
+    { label: 'Files', icon: 'file', run: () => uploads.chooseFiles() },
+    { label: 'A folder', icon: 'folder', run: () => uploads.chooseFolder() }]]);
+  return [isOwn(folder) && folder.Path !== '' && terse('Share folder', 'link', share),
+    may('add', folder) && may('see', folder) && terse('New folder', 'newFolder', createFolder),
+    may('add', folder) && el('button', { type: 'button', class: items.length > 0 ? 'button primary' : 'button',
+      'aria-haspopup': 'menu', click: chooseUpload }, icon('upload'), 'Upload')];
+}
+
+function placeholder(view, uploads) {
+  const card = empty(...view.empty);
+  const takesUploads = Boolean(view.folder && may('add', view.folder));
+  card.classList.toggle('takes-uploads', takesUploads);
+  card.append(el('div', { class: 'actions' }, view.nextStep, takesUploads && [
+    button('Choose files', () => uploads.chooseFiles(), 'primary'),
+    button('Choose a folder', () => uploads.chooseFolder())]));
+  return card;
+}
+
+function total(items) {
+  const folders = items.filter(isFolder).length;
+  const files = items.length - folders;
+  const size = items.reduce((sum, item) => sum + (item.Size ?? 0), 0);
+  return [folders && plural(folders, 'folder'), files && plural(files, 'file'), size && bytes(size)].filter(Boolean)
+    .join(' · ');
+}

@@ -1,0 +1,208 @@
+// The list of a view, with its selection and its keys. One row is active: only that row is reached with Tab.
+
+import { el } from '../page/dom.js';
+import { count, plural } from '../page/format.js';
+import { iconButton } from '../page/forms.js';
+import { icon } from '../page/icons.js';
+import { actionsFor } from './actions.js';
+import { openMenu } from './menu.js';
+import { RowWindow } from './row-window.js';
+import { columnTitles, itemRow, showProgress, uploadRow } from './rows.js';
+import { sortBy, sorted } from './sorting.js';
+
+const STEPS = { ArrowDown: 1, ArrowUp: -1, PageDown: 10, PageUp: -10, End: Infinity, Home: -Infinity };
+const [list, table, columns, body, bar] = ['list', 'files', 'columns', 'file-rows', 'selection']
+  .map((id) => document.getElementById(id));
+const rowWindow = new RowWindow(body, { id: rowId, create: createRow, update: updateRow });
+const selectedKeys = new Set();
+let view = null;
+let items = []; // those of the view, sorted
+let uploads = [];
+let entries = []; // the rows: uploads, then items
+let active = 0;
+let rangeStart = null; // the key from which Shift selects
+
+export const listedItems = () => items;
+
+/** Shows a view. If it is the same one as before, selection and focus stay. */
+export function showList(next, nextUploads) {
+  const isSameView = view?.hash === next.hash;
+  view = next;
+  items = sorted(view.items);
+  const stillSelected = isSameView ? selectedItems() : [];
+  selectedKeys.clear();
+  if (!isSameView) {
+    entries = [];
+    active = 0;
+    drawColumns();
+  }
+  showUploads(nextUploads);
+  select(stillSelected, true);
+}
+
+/** Shows unfinished uploads as the first rows, in place of the items with their names. */
+export function showUploads(next) {
+  const hadFocus = body.contains(document.activeElement);
+  const activeKey = entries[active]?.key;
+  uploads = next;
+  const uploadEntries = new Map(uploads.map((upload) => {
+    const key = upload.name + (upload.isFolder ? '/' : '');
+    return [key, { key, upload }];
+  }));
+  for (const item of items.filter(({ key }) => uploadEntries.has(key))) {
+    uploadEntries.get(item.key).stored = item;
+  }
+  entries = [...uploadEntries.values(), ...items.filter(({ key }) => !uploadEntries.has(key))];
+  list.hidden = entries.length === 0;
+  table.ariaRowCount = entries.length + 1;
+  activate(indexOf(activeKey) < 0 ? active : indexOf(activeKey));
+  if (hadFocus && !body.contains(document.activeElement)) {
+    focusList();
+  }
+}
+
+/** Gives the focus to the active row, or to the page if there are no rows. */
+export function focusList() {
+  const row = activeRow();
+  (row?.querySelector('a') ?? row?.querySelector('input, button') ?? list.closest('main')).focus({ preventScroll: true });
+}
+
+/** Scrolls to the item with this key, if there is one, and gives it the focus. */
+export function reveal(key) {
+  if (indexOf(key) >= 0) {
+    goTo(indexOf(key));
+  }
+}
+
+export const selectAll = (isSelected) => select(items, isSelected);
+
+export const selectKey = (key) => select(items.filter((item) => item.key === key), true);
+
+/** Runs the action with this shortcut on the selected items, or else on the one that has the focus. */
+export function runShortcut(shortcut) {
+  const focused = body.contains(document.activeElement) && !entries[active].upload ? [entries[active]] : [];
+  const targets = selectedKeys.size > 0 ? selectedItems() : focused;
+  if (targets.length > 0) {
+    actionsFor(targets, view).flat().find((action) => action.shortcut === shortcut)?.run();
+  }
+}
+
+const selectedItems = () => items.filter(({ key }) => selectedKeys.has(key));
+const indexOf = (key) => entries.findIndex((entry) => entry.key === key);
+const activeRow = () => body.querySelector(`[data-index="${active}"]`);
+const rowIndexOf = (event) => Number(event.target.closest('[role=row]').dataset.index);
+
+function activate(index) {
+  active = Math.max(0, Math.min(index, entries.length - 1));
+  rowWindow.show(entries, active);
+}
+
+function goTo(index) {
+  activate(index);
+  activeRow().scrollIntoView({ block: 'nearest' });
+  focusList();
+}
+
+function rowId(entry) {
+  return JSON.stringify([view.hash, entry.key,
+    entry.upload ? Boolean(entry.stored) : [entry.ModifiedAt, entry.ETag, view.column.text(entry)]]);
+}
+
+function createRow(entry) {
+  return entry.upload ? uploadRow(entry, (event) => entries[rowIndexOf(event)].upload.cancel())
+    : itemRow(entry, view, { onSelect: toggle, onMenu: (opener) => showMenu([entry], opener) });
+}
+
+function updateRow(row, entry, index) {
+  for (const control of row.querySelectorAll('a, button, input')) {
+    control.tabIndex = index === active ? 0 : -1;
+  }
+  if (entry.upload) {
+    showProgress(row, entry.upload);
+  } else {
+    row.querySelector('input').checked = selectedKeys.has(entry.key);
+  }
+}
+
+function drawColumns() {
+  columns.replaceChildren(...columnTitles(view, { onSelectAll: selectAll, onSort: (column) => {
+    sortBy(column);
+    drawColumns();
+    showList(view, uploads);
+    activate(0);
+    columns.querySelector('[aria-sort] button').focus();
+  } }));
+}
+
+function showMenu(targets, opener, event) {
+  openMenu(opener, targets.length === 1 ? targets[0].Name : plural(targets.length, 'item'), actionsFor(targets, view),
+    event);
+}
+
+const range = (one, other) => entries.slice(Math.min(one, other), Math.max(one, other) + 1);
+
+/** Selects or deselects the row of the event; with Shift, all rows from the previous one on. */
+function toggle(event) {
+  const index = rowIndexOf(event);
+  const start = event.shiftKey && selectedKeys.size > 0 ? indexOf(rangeStart) : -1;
+  rangeStart = entries[index].key;
+  select(range(start < 0 ? index : start, index), !selectedKeys.has(rangeStart));
+}
+
+function select(some, isSelected) {
+  for (const { key } of some.filter((entry) => !entry.upload)) {
+    selectedKeys[isSelected ? 'add' : 'delete'](key);
+  }
+  rowWindow.show(entries, active);
+  drawBar(selectedItems());
+}
+
+function drawBar(selected) {
+  const text = selected.length > 0 ? `${count(selected.length)} selected` : '';
+  const actions = selected.length > 0 ? actionsFor(selected, view).flat().filter((one) => !one.isMenuOnly) : [];
+  if (bar.contains(document.activeElement)) {
+    focusList();
+  }
+  bar.hidden = selected.length === 0;
+  bar.replaceChildren(el('p', {}, text), el('div', {}, actions.map((action) => el('button',
+    { type: 'button', class: 'button quiet', title: action.label, click: action.run },
+    icon(action.icon), el('span', {}, action.label)))),
+  iconButton('remove', 'Clear', 'selection', () => selectAll(false)));
+  Object.assign(columns.querySelector('input'), { checked: !bar.hidden && selected.length === items.length,
+    indeterminate: !bar.hidden && selected.length < items.length });
+  document.getElementById('spoken').textContent = text;
+}
+
+body.addEventListener('focusin', (event) => activate(rowIndexOf(event)));
+body.addEventListener('keydown', (event) => {
+  const from = active;
+  if (event.key in STEPS && !event.altKey) {
+    event.preventDefault();
+    goTo(from + STEPS[event.key]);
+    if (event.shiftKey) {
+      select(range(from, active), true);
+    }
+  } else if (event.key === ' ' && event.target.matches('a')) {
+    event.preventDefault();
+    toggle(event);
+  }
+});
+body.addEventListener('click', (event) => {
+  if (event.shiftKey && event.target.matches('a')) {
+    event.preventDefault();
+    toggle(event);
+  }
+});
+body.addEventListener('contextmenu', (event) => {
+  const entry = entries[rowIndexOf(event)];
+  const opener = event.target.closest('[role=row]').querySelector('[aria-haspopup]');
+  const show = () => showMenu(selectedKeys.has(entry.key) ? selectedItems() : [entry], opener, event);
+  if (opener) {
+    event.preventDefault();
+    if (event.buttons === 0) {
+      show();
+    } else {
+      addEventListener('pointerup', () => setTimeout(show), { once: true }); // releasing the button closes menus
+    }
+  }
+});

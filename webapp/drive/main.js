@@ -1,0 +1,154 @@
+// The Files page. It shows the view that the address names, and loads it again after each change.
+
+import { el } from '../page/dom.js';
+import { sentence } from '../page/format.js';
+import { button } from '../page/forms.js';
+import { errorCard } from '../page/parts.js';
+import { loadSession } from '../page/session.js';
+import { account, isSame, loadAccount, may } from './account.js';
+import { currentAddress, goToSignIn } from './address.js';
+import { closeDetails, updateDetails } from './details.js';
+import { setUpFrame, showFrame } from './frame.js';
+import { focusList, reveal, runShortcut, selectAll, selectKey, showList, showUploads } from './list.js';
+import { closeFile, openFile } from './open-file.js';
+import { focusSearch, showSearchText } from './search.js';
+import { undoLast } from './toast.js';
+import { createUploads } from './uploads.js';
+import { loadView } from './views.js';
+
+const RELOAD_PAUSE = 1_000; // ms between two loads of the view while uploads finish
+const KEYS = {
+  '/': focusSearch,
+  F2: () => runShortcut('F2'),
+  Delete: () => runShortcut('Delete'),
+  Escape: () => {
+    closeDetails();
+    selectAll(false);
+  },
+};
+const CONTROL_KEYS = { a: () => selectAll(true), z: undoLast, Backspace: KEYS.Delete };
+const main = document.getElementById('main');
+const scrollPositions = new Map();
+let view = null;
+let latestLoad = 0;
+let isReloading = false;
+let hasNewFiles = false;
+
+const uploads = createUploads({
+  tray: document.getElementById('tray'),
+  currentFolder: () => (view?.folder && may('add', view.folder) ? { ...view.folder, Title: view.title } : null),
+  knownTag: (Space, Path) => view.items.find((item) => isSame(item, { Space, Path }))?.ETag,
+  onChange: () => showUploads(uploadRows()),
+  onStored: showNewFiles,
+});
+const uploadRows = () => (view.folder ? uploads.rows(view.folder) : []);
+
+function navigate({ oldURL }) {
+  const address = currentAddress();
+  closeFile();
+  showSearchText(address);
+  if (address.hash !== view?.hash || main.ariaBusy) {
+    document.querySelectorAll('dialog.sheet').forEach((dialog) => dialog.close());
+    load();
+  }
+  if (address.hash === view?.hash && address.open) {
+    openFile(address.open, (new URL(oldURL).hash || '#') === view.hash);
+  }
+}
+
+/** Loads and shows the view of the address. If calls overlap, the last one wins. */
+async function load() {
+  const number = ++latestLoad;
+  const { hash, names } = currentAddress();
+  main.ariaBusy = 'true';
+  const accountLoaded = loadAccount();
+  const [next] = await Promise.all([loadView(names, accountLoaded), accountLoaded])
+    .catch(async (failure) => [await viewAfter(failure, hash)]);
+  if (number === latestLoad) {
+    show({ ...next, hash });
+    main.ariaBusy = null;
+    document.documentElement.dataset.ready = '';
+  }
+}
+
+function show(next) {
+  const previous = view;
+  scrollPositions.set(previous?.hash, scrollY);
+  view = next;
+  showFrame(() => view, uploads);
+  updateDetails(view.items);
+  showList(view, uploadRows());
+  if (previous && document.activeElement === document.body) {
+    focusList();
+  }
+  if (view.hash !== previous?.hash) {
+    arrive(currentAddress());
+  }
+}
+
+function arrive(address) {
+  scrollTo(0, scrollPositions.get(view.hash) ?? 0);
+  document.getElementById('spoken').textContent = view.items.length > 0 ? view.title : view.empty[1];
+  if (address.show) {
+    selectKey(address.show);
+    reveal(address.show);
+  } else if (address.open && !view.nextStep) {
+    openFile(address.open, false);
+  }
+}
+
+/** The view to show when loading has failed. A list that is on the page stays there while the server is away. */
+async function viewAfter(failure, hash) {
+  const blank = { items: [], column: {} };
+  if (failure.status === 401 && (await loadSession().catch(() => null))?.Account === null) {
+    goToSignIn();
+  }
+  if (failure.status === 403 || failure.status === 404) {
+    return { ...blank, title: 'Not found', nextStep: el('a', { class: 'button primary', href: '#' }, 'Go to my files'),
+      empty: ['folder', 'This folder is not here', 'It was moved or deleted, or it is not shared with you.'] };
+  }
+  if (hash === view?.hash && !view.nextStep) {
+    return { ...view, about: `This list may be out of date. ${sentence(failure.message)}` };
+  }
+  return { ...blank, title: 'Files', nextStep: button('Try again', load, 'primary'),
+    empty: ['server', 'This cannot be loaded now', sentence(failure.message)] };
+}
+
+async function showNewFiles() {
+  hasNewFiles = true;
+  while (hasNewFiles && !isReloading) {
+    hasNewFiles = false;
+    isReloading = true;
+    await load();
+    await new Promise((resolve) => {
+      setTimeout(resolve, RELOAD_PAUSE);
+    });
+    isReloading = false;
+  }
+}
+
+function handleKey(event) {
+  const act = (event.ctrlKey || event.metaKey ? CONTROL_KEYS : KEYS)[event.key];
+  if (act && view && !event.repeat && !document.querySelector('dialog[open], :popover-open, #search:focus')) {
+    event.preventDefault();
+    act();
+  }
+}
+
+function start(session) {
+  account.name = session.Account;
+  history.scrollRestoration = 'manual';
+  setUpFrame(session);
+  addEventListener('hashchange', navigate);
+  addEventListener('keydown', handleKey);
+  addEventListener('fileschange', ({ detail: key }) => load().then(() => reveal(key)));
+  document.querySelector('.skip').addEventListener('click', (event) => {
+    event.preventDefault(); // the URL fragment names the view
+    focusList();
+  });
+  showSearchText(currentAddress());
+  load();
+}
+
+loadSession().then((session) => (session.Account === null ? goToSignIn() : start(session)),
+  (failure) => main.replaceChildren(errorCard(failure, () => location.reload())));

@@ -1,0 +1,52 @@
+// The dialogs that ask for the name of a file or folder.
+
+import { urlOf } from '../account/shares.js';
+import { el } from '../page/dom.js';
+import { VERBATIM, button, field, form, openDialog, submit } from '../page/forms.js';
+import { exchange, withMessages } from '../page/http.js';
+import { windowsWarning } from '../page/names.js';
+import { childOf } from './api.js';
+
+const TAKEN = 'This name is already used in this folder. Choose another one.';
+
+/** The part of a file name before its extension. */
+export const stemOf = (name) => name.replace(/(?<=.)\.\w+$/, '');
+
+/** Asks until `act` succeeds with a name. Resolves with the result of `act`, or with null if the user cancels. */
+export function askName({ title, label, name = '' }, act) {
+  const dialog = openDialog(title);
+  const warning = el('p', { class: 'name-warning', role: 'status' }, name && windowsWarning(name));
+  const nameField = field('Name', { name: 'name', value: name, required: true, ...VERBATIM, input: ({ target }) => {
+    warning.textContent = windowsWarning(target.value.trim());
+  } });
+  let result = null;
+  dialog.show(form([nameField, warning], [button('Cancel', dialog.close, 'quiet'), submit(label)], async (values) => {
+    if (values.name !== name) {
+      result = await act(checked(values.name.trim())).catch(withMessages({ 409: TAKEN }));
+    }
+    dialog.close();
+  }));
+  nameField.control.setSelectionRange(0, stemOf(name).length);
+  return dialog.closed.then(() => result);
+}
+
+/** Creates a folder in `parent`. Resolves with it, or with null. */
+export function askNewFolder(parent) {
+  return askName({ title: 'New folder', label: 'Create' }, async (name) => {
+    const folder = childOf(parent, name, true);
+    if ((await exchange('PUT', urlOf(folder))).status !== 201) {
+      throw new Error(TAKEN);
+    }
+    return folder;
+  });
+}
+
+function checked(name) {
+  if (/[/\\\p{Cc}]/u.test(name)) {
+    throw new Error('A name cannot contain / or \\ or control characters. Leave them out.');
+  }
+  if (/^\.{0,2}$/.test(name)) {
+    throw new Error('A name needs more than spaces or dots.');
+  }
+  return name;
+}

@@ -1,0 +1,42 @@
+// Keeps the viewer and the address in step, so that an open file can be bookmarked and Back closes it.
+
+import { urlOf } from '../account/shares.js';
+import { openViewer } from '../page/preview.js';
+import { may } from './account.js';
+import { currentAddress, previewHash } from './address.js';
+import { listedItems, reveal } from './list.js';
+import { toast } from './toast.js';
+
+let viewer = null;
+
+export function closeFile() {
+  viewer?.close();
+  viewer = null;
+}
+
+/** Opens the listed file with this key. `cameFromList` says that the list is the previous step in the history. */
+export async function openFile(key, cameFromList) {
+  const files = listedItems().filter((item) => item.ETag && may('read', item));
+  const { hash } = currentAddress();
+  let index = files.findIndex((file) => file.key === key);
+  if (index < 0) {
+    history.replaceState(null, '', hash);
+    toast('This file is no longer here. It may have been renamed, moved or deleted.', { stays: true });
+    return;
+  }
+  const opened = openViewer(files.map((file) => ({ ...file, url: urlOf(file) })), index, { onMove: (next) => {
+    index = next;
+    history.replaceState(null, '', previewHash(files[index]));
+  } });
+  viewer = opened;
+  await opened.closed;
+  if (viewer === opened) { // the user closed it, not a change of the address
+    viewer = null;
+    reveal(files[index].key);
+    if (cameFromList) {
+      history.back();
+    } else {
+      history.replaceState(null, '', hash);
+    }
+  }
+}

@@ -1,0 +1,57 @@
+// The dialog that chooses the folder to move or copy to.
+
+import { isFolder } from '../account/shares.js';
+import { el } from '../page/dom.js';
+import { sentence } from '../page/format.js';
+import { button, iconButton, openDialog } from '../page/forms.js';
+import { folderTile, icon } from '../page/icons.js';
+import { PUBLIC, account, contains, foldersAbove, may, titleOf, topFolders } from './account.js';
+import { parentOf } from './address.js';
+import { listFolder } from './api.js';
+import { askNewFolder } from './name-dialog.js';
+import { byName } from './sorting.js';
+
+const takesFiles = (folder) => may('see', folder) && may('add', folder);
+
+/** Resolves with a folder outside of `items` that passes `isAllowed`, or with null if the user cancels. */
+export function pickFolder({ title, label, items, isAllowed = () => true }) {
+  const dialog = openDialog(title);
+  let chosen = null;
+  let wanted = null;
+
+  const choice = (folder) => el('button', { type: 'button', class: 'choose', click: () => showFolder(folder) },
+    folderTile(), el('span', { class: 'named' }, titleOf(folder)), icon('right'));
+  const choices = (folders) => {
+    const outside = folders.filter((folder) => !items.some((item) => contains(item, folder)));
+    return outside.length > 0 ? outside.map(choice) : el('p', { class: 'soft' }, 'There are no folders in here.');
+  };
+  const buttons = (folder) => el('div', { class: 'buttons picker-buttons' },
+    folder && button('New folder', async () => showFolder(await askNewFolder(folder) ?? folder)),
+    button('Cancel', dialog.close, 'quiet'),
+    el('button', { type: 'button', class: 'button primary', disabled: !folder || !isAllowed(folder), click: () => {
+      chosen = folder;
+      dialog.close();
+    } }, label));
+
+  function showTop() {
+    dialog.show(el('p', { class: 'place' }, 'All files'), el('div', { class: 'choices' },
+      choices([...topFolders(), ...account.received.filter(isFolder).filter(takesFiles)])), buttons(null));
+  }
+
+  async function showFolder(folder) {
+    wanted = folder;
+    const above = foldersAbove(folder);
+    const up = () => (above.length > 0 ? showFolder(above.at(-1)) : showTop());
+    const content = await listFolder(folder).then((listing) => choices(listing.items.filter(isFolder).sort(byName)),
+      (failure) => el('p', { class: 'error' }, sentence(failure.message)));
+    if (wanted === folder) {
+      dialog.show(el('p', { class: 'place' }, iconButton('left', 'Back', 'the folder above', up),
+        [...above, folder].map(titleOf).join(' › ')), el('div', { class: 'choices' }, content),
+      folder.Space === PUBLIC && el('p', { class: 'name-warning' }, 'Everyone can open the files in this folder.'),
+      buttons(folder));
+    }
+  }
+
+  showFolder([parentOf(items[0]), ...topFolders()].find(takesFiles));
+  return dialog.closed.then(() => chosen);
+}

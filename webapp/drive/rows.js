@@ -1,0 +1,69 @@
+// The elements of the list: column titles, files, folders and unfinished uploads.
+
+import { isFolder, tileOf } from '../account/shares.js';
+import { el } from '../page/dom.js';
+import { bytes, date, portion } from '../page/format.js';
+import { button, iconButton } from '../page/forms.js';
+import { icon } from '../page/icons.js';
+import { isOwn, may } from './account.js';
+import { folderHash, previewHash } from './address.js';
+import { thumbnailUrl } from './api.js';
+import { restore, share } from './changes.js';
+import { order } from './sorting.js';
+
+const THUMBNAIL_SIZE = 96; // px
+
+const cell = (column, ...content) => el('div', { role: 'cell', 'data-column': column }, ...content);
+const checkbox = (label, click) => el('label', {}, el('input', { type: 'checkbox', 'aria-label': label, click }));
+
+export function columnTitles(view, { onSort, onSelectAll }) {
+  const direction = order.isAscending ? 'ascending' : 'descending';
+  const title = (column, content) => el('div', { role: 'columnheader', 'data-column': column,
+    'aria-sort': column === order.column && direction }, content);
+  const sortable = (column, text) => title(column,
+    el('button', { type: 'button', click: () => onSort(column) }, text, column === order.column && icon('right')));
+  return [cell('pick', checkbox('Select all', ({ target }) => onSelectAll(target.checked))), sortable('name', 'Name'),
+    title('note', view.column.title), view.isTrash ? cell('size') : sortable('size', 'Size'),
+    sortable('changed', view.isTrash ? 'Deleted' : 'Changed'),
+    title('actions', el('span', { class: 'spoken' }, 'Actions'))];
+}
+
+export function itemRow(item, view, { onSelect, onMenu }) {
+  const note = view.column.text(item);
+  const menuButton = iconButton('more', 'Actions', item.Name, () => onMenu(menuButton));
+  menuButton.ariaHasPopup = 'menu';
+  return el('div', { role: 'row' },
+    cell('pick', checkbox(`Select: ${item.Name}`, onSelect)),
+    nameCell(item, !view.isTrash && hashOf(item)),
+    cell('note', note ? [view.column.icon && icon(view.column.icon(item)), el('span', { title: note }, note)] : null),
+    cell('size', item.Size >= 0 && bytes(item.Size)),
+    cell('changed', item.ModifiedAt && el('time', { datetime: item.ModifiedAt }, date(item.ModifiedAt))),
+    cell('actions', view.isTrash ? button('Restore', () => restore([item]), '', item.Name)
+      : isOwn(item) && iconButton('link', 'Share', item.Name, () => share(item)), menuButton));
+}
+
+/** `stored` is the item that already has the name of the upload, if there is one. */
+export function uploadRow({ key, upload, stored }, onCancel) {
+  return el('div', { role: 'row' }, cell('pick'), nameCell({ Name: upload.name, Path: key }, stored && hashOf(stored)),
+    cell('progress', el('progress', { 'aria-label': upload.name }), el('span')),
+    cell('actions', iconButton('remove', 'Cancel upload', upload.name, onCancel)));
+}
+
+export function showProgress(row, { sent, size, status }) {
+  row.querySelector('progress').value = sent / (size || 1);
+  row.querySelector('progress + span').textContent = status || portion(sent, size);
+}
+
+const hashOf = (item) => (isFolder(item) ? folderHash(item) : may('read', item) && previewHash(item));
+
+function nameCell(item, href) {
+  const tile = tileOf(item);
+  const thumbnail = href && thumbnailUrl(item, THUMBNAIL_SIZE);
+  if (thumbnail) {
+    tile.append(el('img', { loading: 'lazy', src: thumbnail, alt: '', error: ({ target }) => target.remove(),
+      load: ({ target }) => tile.replaceChildren(target) }));
+  }
+  return el('div', { role: 'rowheader', 'data-column': 'name' }, tile,
+    el(href ? 'a' : 'span', { class: 'file-name', href, title: item.Name, draggable: 'false',
+      'aria-description': isFolder(item) && 'folder' }, item.Name));
+}

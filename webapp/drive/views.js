@@ -1,0 +1,95 @@
+// Loads what an address shows. A view has a `title`, its `items`, a `column` that says more about each item, and the
+// icon, heading and text for the case that it is `empty`. It may have a `folder`, and a line `about` itself.
+
+import { isFolder } from '../account/shares.js';
+import { HttpError, drive, send } from '../page/http.js';
+import { PUBLIC, account, contains, isReceived, isSame, locationOf, may, titleOf, topFolders } from './account.js';
+import { info, listFolder, listTrash } from './api.js';
+
+const MOST_RESULTS = 50;
+const LOCATION = { title: 'Location', text: locationOf };
+const SHARED_WITH = {
+  title: 'Shared with',
+  text: (item) => distinct(sharesOf(item).map((share) => (share.Kind === 'link' ? 'Link' : share.With ?? 'Everyone'))),
+  icon: (item) => (sharesOf(item).some((share) => share.Kind === 'link') ? 'link' : 'people'),
+};
+const SHARED_BY = {
+  title: 'Shared by',
+  text: (item) => distinct(account.received.filter((share) => contains(share, item)).map((share) => share.CreatedBy)),
+};
+const VIEWS = new Map(Object.entries({ files, search, received, shared, trash }));
+
+const sharesOf = (item) => account.shares.filter((share) => isSame(share, item));
+const distinct = (texts) => [...new Set(texts)].join(', ');
+const keyOf = ({ Space, Path }) => `${Space}/${Path}`;
+
+/** `accountLoaded` resolves when `account` is up to date; a folder is listed meanwhile. */
+export function loadView([name, ...rest], accountLoaded) {
+  return VIEWS.has(name) ? VIEWS.get(name)(accountLoaded, rest) : files(accountLoaded, []);
+}
+
+async function files(accountLoaded, [space, ...names]) {
+  if ([space, ...names].some((name) => name === '.' || name === '..')) {
+    throw new HttpError(404, 'There is no such folder.');
+  }
+  const folder = { Space: space || account.name, Path: names.join('/').replace(/[^/]$/, '$&/') };
+  const [listing] = await Promise.allSettled([listFolder(folder), accountLoaded]);
+  const isAddOnly = !may('see', folder) && may('add', folder);
+  if (listing.reason && !isAddOnly) {
+    throw listing.reason;
+  }
+  folder.Rights = listing.value?.Rights;
+  return { title: titleOf(folder), folder, items: listing.value?.items ?? [], empty: emptyFolder(folder),
+    column: isReceived(folder) ? SHARED_BY : SHARED_WITH,
+    about: folder.Space === PUBLIC && 'Everyone who can use this server can open these files.' };
+}
+
+function emptyFolder(folder) {
+  if (!may('add', folder)) {
+    return ['folder', 'This folder is empty', 'Files appear here when its owner adds them.'];
+  }
+  if (!may('see', folder)) {
+    return ['upload', 'Add files to this folder', 'You can add files, but you cannot see what is in the folder.'];
+  }
+  return isSame(folder, topFolders()[0])
+    ? ['upload', 'Upload your first files', 'Choose them, or drop them here. They stay private until you share them.']
+    : ['upload', 'This folder is empty', 'Choose files, or drop them here.'];
+}
+
+async function search(accountLoaded, names) {
+  const text = names.join('/');
+  const found = await send('GET', drive(`search?q=${encodeURIComponent(text)}&limit=${MOST_RESULTS}`));
+  return { title: `Results for “${text}”`, column: LOCATION,
+    items: found.Entries.map((entry) => ({ ...entry, key: keyOf(entry) })),
+    about: !found.IsComplete && 'There may be more. Type more of the name to find them.',
+    empty: ['search', 'Nothing found', 'Try another part of the name. The trash is not searched.'] };
+}
+
+async function received(accountLoaded) {
+  await accountLoaded;
+  return { title: 'Shared with me', items: await sharedItems(account.received), column: SHARED_BY,
+    empty: ['people', 'Nothing is shared with you yet', `Others find you by your name: ${account.name}.`] };
+}
+
+async function shared(accountLoaded) {
+  await accountLoaded;
+  return { title: 'Shared by me', items: await sharedItems(account.shares), column: SHARED_WITH,
+    empty: ['link', 'You have not shared anything yet', 'Choose “Share” in the menu of a file or folder.'] };
+}
+
+/** One item for each shared file or folder. A file whose size and type cannot be loaded is listed without them. */
+function sharedItems(shares) {
+  return Promise.all(Array.from(new Map(shares.map((share) => [keyOf(share), share])), async ([key, share]) => ({
+    MediaType: '', ...!isFolder(share) && await info(share).catch(() => null),
+    key, Space: share.Space, Path: share.Path, Name: titleOf(share) })));
+}
+
+async function trash(accountLoaded) {
+  await accountLoaded;
+  const entries = (await Promise.all(topFolders().map(({ Space }) => listTrash(Space)))).flat();
+  const about = 'Deleted files and folders can be restored for 30 days.';
+  return { title: 'Trash', isTrash: true, column: { ...LOCATION, title: 'Was in' }, about: entries.length > 0 && about,
+    items: entries.map((entry) => ({ ...entry, key: `${entry.Space}/${entry.Number}`, Name: titleOf(entry),
+      ModifiedAt: entry.DeletedAt })),
+    empty: ['delete', 'The trash is empty', about] };
+}
