@@ -1,20 +1,17 @@
-// The account page. The URL fragment names a view, then the item to show: #storage/mara/Photos/
+// The account page. The URL fragment names a view. Without one, a signed-in user goes on to the Files page.
 
 import { el } from '../page/dom.js';
-import { drive, send } from '../page/http.js';
 import { faceTile, icon } from '../page/icons.js';
 import { router, errorCard } from '../page/parts.js';
-import { loadSession } from '../page/session.js';
+import { loadSession, signOut } from '../page/session.js';
 import { consentForm } from './consent.js';
 import { passwordLinkForm, registrationForm, signInForm } from './sign-in.js';
 import { apps } from './views/apps.js';
-import { received } from './views/received.js';
 import { security } from './views/security.js';
-import { shared } from './views/shared.js';
 import { storage } from './views/storage.js';
 
-const VIEWS = new Map(Object.entries({ storage, shared, received, apps, security }));
-const BACK = /^#back\/(view\/[0-9a-f-]*)?$/i; // the only allowed redirect targets after a sign-in
+const VIEWS = new Map(Object.entries({ storage, apps, security }));
+const BACK = /^#back\/(view\/[0-9a-f-]*|drive\/.*)?$/i; // the only allowed redirect targets after a sign-in
 const byId = (id) => document.getElementById(id);
 
 const show = router(async () => {
@@ -28,22 +25,24 @@ const show = router(async () => {
     return passwordLinkForm(wanted, startOver);
   }
   if (!isSignedIn) {
-    return wanted === 'register' && session.Registration ? registrationForm(startOver) : signInForm(session, proceed);
+    return wanted === 'register' && session.Registration ? registrationForm(startOver) : signInForm(session, show);
   }
   if (wanted === 'authorize') {
     return consentForm(session, rest.join('/'));
   }
-  const name = VIEWS.has(wanted) ? wanted : 'storage';
-  showSide(session, name);
-  return VIEWS.get(name).build({ session, reload: show, item: name === wanted && rest[0],
-    place: rest.slice(1).join('/') });
+  if (!VIEWS.has(wanted)) {
+    return proceed();
+  }
+  showSide(session, wanted);
+  return VIEWS.get(wanted).build({ session, reload: show });
 });
 
 function showSide(session, current) {
   const name = session.DisplayName || session.Account;
   if (!byId('tabs').hasChildNodes()) {
     byId('tabs')
-      .append(...Array.from(VIEWS, ([key, view]) => el('a', { href: `#${key}` }, icon(view.icon), view.title)),
+      .append(el('a', { href: '../drive/' }, icon('left'), 'Back to files'),
+      ...Array.from(VIEWS, ([key, view]) => el('a', { href: `#${key}` }, icon(view.icon), view.title)),
       el('a', { href: '../admin/', id: 'administration' }, icon('server'), 'Administration'));
   }
   byId('who').replaceChildren(faceTile(name),
@@ -56,27 +55,27 @@ function showSide(session, current) {
   byId('tabs').querySelector('[aria-current]').scrollIntoView({ block: 'nearest', inline: 'center' });
 }
 
-/** Shows the first view, and removes a used token from the address and the history. */
+/** Goes on to the files, and removes a used token from the address and the history. */
 function startOver() {
   history.replaceState(null, '', location.pathname);
   return show();
 }
 
+/** Goes to the page that asked for the sign-in, or to the files. Never resolves: there is nothing to show here. */
 function proceed() {
   const back = BACK.exec(location.hash);
-  return back ? location.replace(`../${back[1]?.replace('/', '/#') ?? ''}`) : show();
+  location.replace(back ? `../${back[1]?.replace('/', '/#') ?? ''}` : '../drive/');
+  return new Promise(() => {});
 }
 
-async function signOut() {
+async function leave() {
   try {
-    if ((await loadSession()).Name !== null) {
-      await send('DELETE', drive('session'));
-    }
+    await signOut();
     location.replace('./');
   } catch (failure) {
-    byId('main').replaceChildren(errorCard(failure, signOut, 'You are still signed in'));
+    byId('main').replaceChildren(errorCard(failure, leave, 'You are still signed in'));
   }
 }
 
-byId('sign-out').addEventListener('click', signOut);
+byId('sign-out').addEventListener('click', leave);
 show();

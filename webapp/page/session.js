@@ -22,6 +22,12 @@ export function signIn(name, password) {
     .catch(withMessages({ 401: 'The name or the password is wrong. Try again.', 429: LOCKED_OUT }));
 }
 
+export async function signOut() {
+  if ((await loadSession()).Name !== null) {
+    await send('DELETE', drive('session'));
+  }
+}
+
 /** Loads the session and shows it in the link #account. Never fails: objects work without the directory. */
 export async function showSession() {
   const late = new Promise((resolve) => {
