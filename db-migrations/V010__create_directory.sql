@@ -130,6 +130,7 @@ CREATE TABLE apidrive.version (
     media_type  text        NOT NULL,
     metadata    jsonb       NOT NULL,
     modified_at timestamptz NOT NULL,
+    modified_by uuid,
     PRIMARY KEY (space, entry, version),
     FOREIGN KEY (space, entry) REFERENCES apidrive.entry ON DELETE CASCADE,
     FOREIGN KEY (space, content) REFERENCES apidrive.content
@@ -146,6 +147,8 @@ COMMENT ON COLUMN apidrive.version.content IS 'Content of the version; copies of
 COMMENT ON COLUMN apidrive.version.media_type IS 'Media type that the client gave';
 COMMENT ON COLUMN apidrive.version.metadata IS 'Metadata that the client gave';
 COMMENT ON COLUMN apidrive.version.modified_at IS 'When the version was written';
+COMMENT ON COLUMN apidrive.version.modified_by IS
+    'Account that wrote the version, which may have been deleted since; null: the client had no account';
 
 CREATE TABLE apidrive.right (
     space        integer          NOT NULL,

@@ -31,6 +31,7 @@ import apidrive.api.cloudstrype.oauth.ApplicationRoutes;
 import apidrive.api.cloudstrype.oauth.ApplicationTokens;
 import apidrive.api.cloudstrype.oauth.ClientRoutes;
 import apidrive.api.cloudstrype.oauth.ConsentRoutes;
+import apidrive.api.files.SearchResource;
 import apidrive.api.forward.DirectoryProxy;
 import apidrive.api.forward.DirectoryUrl;
 import apidrive.api.http.ClientAddressResolver;
@@ -40,6 +41,7 @@ import apidrive.config.ProtocolName;
 import apidrive.config.PublicAccess;
 import apidrive.directory.Directory;
 import apidrive.directory.Listing;
+import apidrive.directory.Search;
 import apidrive.directory.Shares;
 import apidrive.directory.Spaces;
 import apidrive.directory.account.AccessTokens;
@@ -114,7 +116,7 @@ final class AccessModule implements AutoCloseable {
         return Forwarded.verifier(forwarding);
     }
 
-    /** The resources for accounts and shares. {@code database} is the directory's database. */
+    /** The resources for accounts, shares and search. {@code database} is the directory's database. */
     List<Object> resources(Database database, Directory directory) {
         Accounts accounts = new Accounts(database);
         Passwords passwords = new Passwords(database, clock);
@@ -127,6 +129,7 @@ final class AccessModule implements AutoCloseable {
                         new AccessTokens(jwts, sessions), config.access().isRegistrationOpen()),
                 new AccountResource(authenticator, accounts, passwords, sessions, credentials, spaces, clock),
                 new ShareResource(authenticator, shares, accounts, config.url(), clock),
+                new SearchResource(authenticator, new Search(database)),
                 new AccountAdminResource(accounts, passwords, spaces, config.url()));
     }
 

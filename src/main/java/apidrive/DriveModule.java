@@ -11,6 +11,7 @@ import apidrive.api.cloudstrype.files.FilesProtocol;
 import apidrive.api.files.FileRoutes;
 import apidrive.api.files.FilesServlet;
 import apidrive.api.files.LinkServlet;
+import apidrive.api.files.ZipDownloads;
 import apidrive.api.forward.DirectoryProxy;
 import apidrive.api.forward.ForwardedProtocol;
 import apidrive.api.hifadhi.HifadhiModule;
@@ -36,6 +37,7 @@ import apidrive.directory.TrashCleanupJob;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.dump.DumpJob;
 import apidrive.drive.Files;
+import apidrive.drive.Thumbnails;
 import apidrive.job.Job;
 import apidrive.job.JobRunner;
 import apidrive.replication.ReplicatedChunks;
@@ -74,7 +76,8 @@ final class DriveModule implements AutoCloseable {
         this.files = new Files(directory, listing, objects.writer(), objects.pinner(), objects.reader());
         this.contents = new Contents(database);
         FileRoutes.Parts parts = new FileRoutes.Parts(files, directory, listing, new Trash(directory, database),
-                objects.responder(), chunks, access.authenticator());
+                objects.responder(), chunks, access.authenticator(),
+                new ZipDownloads(files, listing, objects.downloadLimit()), new Thumbnails());
         this.servlets = List.of(new FilesServlet(parts, traffic.metrics(), rateLimit),
                 new LinkServlet(parts, new Links(database, clock), traffic.metrics(), rateLimit));
         this.blobs = new Blobs(new Blobs.Services(files, directory, listing, objects.writer(), objects.reader(),

@@ -136,7 +136,7 @@ final class Change {
         FileVersion version = draft.version(1, now);
         Optional<Long> created = EntryRows.insertFile(connection, folder.space(), folder.last(),
                 existing.isPresent() ? freeName(folder, key) : key, caller.uploader(folder.path()),
-                new FileRows.Stored(version, draft.content()));
+                new FileRows.Stored(version, draft.content()), caller.account());
         return created.isPresent() ? new WrittenVersion(version, true)
                 : write(folder, key, draft, condition);  // another transaction created it meanwhile
     }
@@ -170,7 +170,8 @@ final class Change {
     private FileVersion replace(Found folder, EntryRows.Locked file, VersionDraft draft) throws SQLException {
         FileVersion version = draft.version(file.version().orElseThrow() + 1, now);
         FileRows.insertVersion(connection, folder.space(), file.entry(),
-                new FileRows.Stored(version, draft.content()));
+                new FileRows.Stored(version, draft.content()),
+                caller.account());
         EntryRows.setVersion(connection, folder.space(), file.entry(), version);
         addedBytes -= FileRows.deleteOld(connection, folder.space(), file.entry(), version.number(), releaseAt);
         return version;

@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 import apidrive.sql.Sql;
 
@@ -27,8 +28,9 @@ final class EntryRows {
                   FROM created, (SELECT ?::text) AS given (owner) WHERE owner IS NOT NULL)""";
     private static final String INSERT_FOLDER = INSERT + "SELECT entry FROM created";
     private static final String INSERT_FILE = INSERT + """
-            INSERT INTO apidrive.version (space, entry, version, content, media_type, metadata, modified_at)
-            SELECT space, entry, ?, ?, ?, ?::jsonb, ? FROM created
+            INSERT INTO apidrive.version (space, entry, version, content, media_type, metadata, modified_at,
+                                          modified_by)
+            SELECT space, entry, ?, ?, ?, ?::jsonb, ?, ?::uuid FROM created
             RETURNING entry""";
     private static final String LOCK = """
             SELECT entry, version FROM apidrive.entry WHERE space = ? AND parent = ? AND key = ? FOR UPDATE""";
@@ -58,11 +60,12 @@ final class EntryRows {
 
     /** Returns the number of the new file; empty if the key exists already. */
     static Optional<Long> insertFile(Connection connection, int space, long parent, String key, String owner,
-            FileRows.Stored first) throws SQLException {
+            FileRows.Stored first, Optional<UUID> author) throws SQLException {
         FileVersion version = first.version();
         return Sql.first(connection, INSERT_FILE, row -> row.getLong(1), space, parent, key, version.number(),
                 version.modifiedAt(), version.modifiedAt(), owner, version.number(), first.content(),
-                version.object().label().mediaType(), FileRows.json(version.metadata()), version.modifiedAt());
+                version.object().label().mediaType(), FileRows.json(version.metadata()), version.modifiedAt(),
+                author.orElse(null));
     }
 
     static Optional<Long> find(Connection connection, int space, long parent, String key) throws SQLException {

@@ -88,7 +88,7 @@ public record FilePath(String space, List<String> keys) {
     }
 
     /** Returns {@code a (2).txt} for {@code a.txt} and 2; only {@code (2)} if the name would be too long. */
-    static String numbered(String name, long number) {
+    public static String numbered(String name, long number) {
         int dot = name.lastIndexOf('.') > 0 ? name.lastIndexOf('.') : name.length();
         String numbered = name.substring(0, dot) + " (" + number + ")" + name.substring(dot);
         return numbered.getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES ? "(" + number + ")" : numbered;

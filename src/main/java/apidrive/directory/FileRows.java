@@ -48,8 +48,9 @@ final class FileRows {
             SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?
             WHERE NOT EXISTS (SELECT FROM apidrive.content WHERE content = ?)""";
     private static final String INSERT_VERSION = """
-            INSERT INTO apidrive.version (space, entry, version, content, media_type, metadata, modified_at)
-            VALUES (?, ?, ?, ?, ?, ?::jsonb, ?)""";
+            INSERT INTO apidrive.version (space, entry, version, content, media_type, metadata, modified_at,
+                                          modified_by)
+            VALUES (?, ?, ?, ?, ?, ?::jsonb, ?, ?::uuid)""";
     private static final String DELETE_OLD = """
             DELETE FROM apidrive.version
              WHERE space = ? AND entry = ?
@@ -116,10 +117,12 @@ final class FileRows {
         }
     }
 
-    static void insertVersion(Connection connection, int space, long entry, Stored stored) throws SQLException {
+    static void insertVersion(Connection connection, int space, long entry, Stored stored, Optional<UUID> author)
+            throws SQLException {
         FileVersion version = stored.version();
         Sql.run(connection, INSERT_VERSION, space, entry, version.number(), stored.content(),
-                version.object().label().mediaType(), json(version.metadata()), version.modifiedAt());
+                version.object().label().mediaType(), json(version.metadata()), version.modifiedAt(),
+                author.orElse(null));
     }
 
     static Map<String, String> metadata(String json) {

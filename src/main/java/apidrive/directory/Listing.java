@@ -2,12 +2,15 @@ package apidrive.directory;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
+import apidrive.directory.right.Rights;
 import apidrive.sql.Database;
 import apidrive.sql.Sql;
 
@@ -20,6 +23,9 @@ public final class Listing {
     private static final String VERSIONS = """
             SELECT %s FROM apidrive.version JOIN apidrive.content USING (space, content)
              WHERE space = ? AND entry = ? ORDER BY version DESC""".formatted(FileRows.COLUMNS);
+    private static final String AUTHORS = """
+            SELECT version, name FROM apidrive.version JOIN apidrive.account ON account = modified_by
+             WHERE space = ? AND entry = ?""";
 
     /**
      * A page of a listing.
@@ -65,8 +71,26 @@ public final class Listing {
 
     /** Checks that a file or folder exists, and that the caller has these rights to it. */
     public void require(FilePath path, Caller caller, Right... needed) {
-        database.inTransactionByIndex(connection -> PathLookup.require(connection, path, caller)).rights()
-                .require(path, needed);
+        rights(path, caller).require(path, needed);
+    }
+
+    /** Returns the caller's rights to a file or folder that the caller may see. */
+    public Rights rights(FilePath path, Caller caller) {
+        return database.inTransactionByIndex(connection -> PathLookup.require(connection, path, caller)).rights();
+    }
+
+    /** Returns the names of the accounts that wrote a file, by version number. Anonymous callers get none. */
+    public Map<Integer, String> authors(FilePath file, Caller caller) {
+        if (caller.account().isEmpty() && !caller.isAdministrator()) {
+            return Map.of();
+        }
+        return database.inTransactionByIndex(connection -> {
+            Found found = PathLookup.require(connection, file, caller);
+            Map<Integer, String> authors = new HashMap<>();
+            Sql.each(connection, AUTHORS, row -> authors.put(row.getInt(1), row.getString(2)), found.space(),
+                    found.last());
+            return authors;
+        });
     }
 
     /** Returns all versions that a file still has, the newest first. */

@@ -107,6 +107,16 @@ public final class ShareResource {
         shares.delete(Fields.id(id), caller);
     }
 
+    /** Draws a QR code. It uses POST, because the secret of a link must not appear in logged URLs. */
+    @POST
+    @Path("shares/qr")
+    @Consumes(Format.JSON_TYPE)
+    public Document qrCode(Document body, @Context HttpServletRequest request) {
+        authenticator.requireSignInUnlessPublic(request);
+        QrCode code = QrCode.of(new Fields(body).only("Text").required("Text"));
+        return new Document().with("Size", code.size()).with("Path", code.path());
+    }
+
     /** Suggests accounts and groups to share with. */
     @GET
     @Path("people")

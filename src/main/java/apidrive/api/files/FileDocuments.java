@@ -9,6 +9,7 @@ import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Spaces;
 import apidrive.directory.Trash;
+import apidrive.manifest.ObjectDigests;
 import apidrive.wire.Document;
 
 /** Writes files and folders as documents, such as JSON, and as header fields. */
@@ -30,11 +31,13 @@ public final class FileDocuments {
                 .with("Root", version.encrypted().isPresent() ? null : version.object().id());
     }
 
-    /** A version with its metadata. */
+    /** A version with its metadata and digests. */
     static Document info(FilePath path, FileVersion version) {
         Document metadata = new Document();
         version.metadata().forEach(metadata::with);
-        return file(path.name(), version).with("Metadata", metadata);
+        ObjectDigests digests = version.object().digests();
+        return file(path.name(), version).with("Metadata", metadata).with("Sha1", digests.sha1())
+                .with("Sha256", digests.sha256()).with("Sha512", digests.sha512());
     }
 
     /** The quota of a space and what it uses, in bytes. */

@@ -17,7 +17,8 @@ import jakarta.servlet.http.HttpServletRequest;
 /** A request for a file or folder: its path, parameters and header fields. */
 final class FileRequest {
     private static final int PAGE = 100;
-    private static final int MAX_PAGE = 1_000;
+    private static final int MAX_PAGE = 10_000;
+    private static final int MAX_PAGE_OF_PATHS = 1_000;  // a path can be a hundred times as long as a name
 
     private final HttpServletRequest http;
     private final FilePath path;
@@ -58,7 +59,9 @@ final class FileRequest {
 
     /** How many entries a page has at most. */
     int limit() {
-        return has("limit") ? Math.max(1, (int) number("limit", MAX_PAGE)) : PAGE;
+        int limit = has("limit") ? Math.max(1, (int) number("limit", MAX_PAGE)) : PAGE;
+        boolean hasPaths = isSet("recursive") || has("trash") || text("prefix").contains("/");
+        return hasPaths ? Math.min(limit, MAX_PAGE_OF_PATHS) : limit;
     }
 
     /** The number of the version that is asked for; empty for the current one. */
@@ -87,9 +90,14 @@ final class FileRequest {
     }
 
     private long number(String parameter, long max) {
-        if (!text(parameter).matches("\\d{1,18}") || Long.parseLong(text(parameter)) > max) {
+        return number(parameter, text(parameter), max);
+    }
+
+    /** Reads the value of a parameter. Throws MALFORMED. */
+    static long number(String parameter, String value, long max) {
+        if (!value.matches("\\d{1,18}") || Long.parseLong(value) > max) {
             throw MALFORMED.because(parameter + " is not a whole number up to " + max);
         }
-        return Long.parseLong(text(parameter));
+        return Long.parseLong(value);
     }
 }

@@ -2,6 +2,8 @@ package apidrive.api.files;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -20,6 +22,8 @@ import apidrive.directory.Listing;
 import apidrive.directory.Trash;
 import apidrive.directory.right.Caller;
 import apidrive.drive.Files;
+import apidrive.drive.Thumbnail;
+import apidrive.drive.Thumbnails;
 import apidrive.manifest.Label;
 import apidrive.object.write.StorePreconditions;
 import apidrive.replication.ReplicatedChunks;
@@ -33,10 +37,12 @@ import jakarta.servlet.http.HttpServletRequest;
 public abstract class FileRoutes extends ApiServlet {
     private static final long serialVersionUID = 1L;
     private static final String CACHE_CONTROL = "no-cache, no-transform";  // a new version has the same URL
+    private static final String CACHE_FOR_A_DAY = "max-age=86400, immutable";
+    private static final int BATCH = 1_000;  // entries in memory with their metadata, which can be large
 
     /** The objects that the servlets call. */
     public record Parts(Files files, Directory directory, Listing listing, Trash trash, ObjectResponder responder,
-            ReplicatedChunks chunks, Authenticator authenticator) {
+            ReplicatedChunks chunks, Authenticator authenticator, ZipDownloads zips, Thumbnails thumbnails) {
     }
 
     final transient Parts parts;
@@ -53,11 +59,24 @@ public abstract class FileRoutes extends ApiServlet {
 
     /** Answers with a page of a folder. */
     final Answer list(FileRequest request, Caller caller) {
-        Listing.Page page = parts.listing().page(request.path(), caller, new Listing.Query(request.text("prefix"),
-                request.text("after"), request.limit(), request.isSet("recursive")));
-        return request.answer(new Document()
-                .with("Entries", page.entries().stream().map(FileDocuments::entry).toList())
-                .with("Next", page.next().orElse(null)));
+        List<Document> entries = new ArrayList<>();
+        Optional<String> next = Optional.of(request.text("after"));
+        while (next.isPresent() && entries.size() < request.limit()) {
+            Listing.Page page = parts.listing().page(request.path(), caller, new Listing.Query(request.text("prefix"),
+                    next.get(), Math.min(BATCH, request.limit() - entries.size()), request.isSet("recursive")));
+            page.entries().forEach(entry -> entries.add(FileDocuments.entry(entry)));
+            next = page.next();
+        }
+        return request.answer(new Document().with("Entries", entries).with("Next", next.orElse(null))
+                .with("Rights", parts.listing().rights(request.path(), caller).texts()));
+    }
+
+    /** Answers with a thumbnail. A browser may cache it if the URL contains the file's entity tag. */
+    final Answer thumbnail(FileRequest request, Files.Open file) {
+        Thumbnail thumbnail = parts.thumbnails().of(file.object(), request.number("thumbnail"));
+        boolean hasTag = request.text("tag").contains(file.version().object().digests().sha256());
+        return Answer.of(200).body(thumbnail.mediaType(), thumbnail.bytes()).with("X-Content-Type-Options", "nosniff")
+                .with("Cache-Control", hasTag ? CACHE_FOR_A_DAY : CACHE_CONTROL);
     }
 
     /** Answers with the bytes of a file, or with the range that the client asks for. */
@@ -89,7 +108,7 @@ public abstract class FileRoutes extends ApiServlet {
 
     /** Keeps an answer out of shared caches. */
     static Answer asPrivate(Answer answer) {
-        return answer.with("Cache-Control", "private, " + CACHE_CONTROL);
+        return answer.with("Cache-Control", "private, " + answer.header("Cache-Control").orElse(CACHE_CONTROL));
     }
 
     /** Opens the body on first read: Jetty sends 100 Continue on opening, so rights must be checked before that. */

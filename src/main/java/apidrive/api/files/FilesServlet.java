@@ -6,6 +6,7 @@ import static apidrive.problem.Problem.MALFORMED;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -17,6 +18,7 @@ import apidrive.api.http.RequestMetrics;
 import apidrive.api.http.StoreRateLimit;
 import apidrive.api.object.UploadResource;
 import apidrive.directory.FilePath;
+import apidrive.directory.FileVersion;
 import apidrive.directory.Precondition;
 import apidrive.directory.Spaces;
 import apidrive.directory.Trash;
@@ -64,7 +66,8 @@ public final class FilesServlet extends FileRoutes {
         try {
             Answer answer = switch (http.getMethod()) {
                 case "PUT" -> put(request, caller, isPublic ? shownSecret : null);
-                case "POST" -> change(request, caller, shownSecret);
+                case "POST" -> request.has("zip") ? parts.zips().select(request, caller)
+                        : change(request, caller, shownSecret);
                 case "DELETE" -> delete(request, caller);
                 default -> get(request, caller);
             };
@@ -87,16 +90,22 @@ public final class FilesServlet extends FileRoutes {
                     .with("Next", next));
         }
         if (path.isFolder()) {
-            return list(request, caller);
+            return request.has("zip") ? parts.zips().download(request, caller) : list(request, caller);
         }
         if (request.has("versions")) {
+            Map<Integer, String> authors = parts.listing().authors(path, caller);
             return request.answer(new Document().with("Entries", parts.listing().versions(path, caller).stream()
-                    .map(version -> FileDocuments.file(path.name(), version)).toList()));
+                    .map(version -> FileDocuments.file(path.name(), version)
+                            .with("ModifiedBy", authors.get(version.number()))).toList()));
         }
         if (request.isSet("info")) {
-            return request.answer(FileDocuments.info(path, parts.listing().open(path, caller, request.version())));
+            FileVersion version = parts.listing().open(path, caller, request.version());
+            return request.answer(FileDocuments.info(path, version)
+                    .with("ModifiedBy", parts.listing().authors(path, caller).get(version.number()))
+                    .with("Rights", parts.listing().rights(path, caller).texts()));
         }
-        return bytes(request, parts.files().open(path, caller, request.version()));
+        Files.Open file = parts.files().open(path, caller, request.version());
+        return request.has("thumbnail") ? thumbnail(request, file) : bytes(request, file);
     }
 
     /** Writes a file, or creates a folder. The answer for a new one contains {@code secret}, which may be null. */
@@ -156,7 +165,7 @@ public final class FilesServlet extends FileRoutes {
         if (request.has("restore")) {
             return moved(request, parts.trash().restore(path.space(), request.number("restore"), caller), null);
         }
-        throw MALFORMED.because("the query needs one of the parameters move, copy, trash and restore");
+        throw MALFORMED.because("the query needs one of the parameters move, copy, trash, restore and zip");
     }
 
     private SpaceTransfer transfer(FileRequest request, Caller caller) {

@@ -3,10 +3,12 @@ package apidrive.api.files;
 import static apidrive.problem.Problem.FILE_NOT_FOUND;
 import static apidrive.problem.Problem.FORBIDDEN;
 import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.problem.Problem.NOT_FOUND;
 
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 import apidrive.access.Secret;
 import apidrive.api.auth.AuthHeaders;
@@ -128,19 +130,30 @@ public final class LinkServlet extends FileRoutes {
                         link.link().maxDownloads().map(limit -> limit - link.link().downloads()).orElse(null));
     }
 
-    /** Counts every answer with file data as a download, even a range; otherwise ranges would bypass the limit. */
     private Answer get(FileRequest request, Links.Open link, Caller caller) {
         if (request.path().isFolder()) {
-            return list(request, caller);
+            return request.has("zip") ? counted(request, link, () -> parts.zips().download(request, caller))
+                    : list(request, caller);
         }
         Files.Open file = parts.files().open(request.path(), caller, Optional.empty());
+        if (!request.has("thumbnail")) {
+            return counted(request, link, () -> bytes(request, file));
+        }
+        if (link.link().maxDownloads().isPresent()) {
+            throw NOT_FOUND.because("a link with a download limit has no thumbnails");
+        }
+        return thumbnail(request, file);
+    }
+
+    /** Counts every answer with file data as a download, even a range; otherwise ranges would bypass the limit. */
+    private Answer counted(FileRequest request, Links.Open link, Supplier<Answer> download) {
         if (request.http().getMethod().equals("HEAD")) {
-            return bytes(request, file);
+            return download.get();
         }
         links.countDownload(link);
         boolean hasBytes = false;
         try {
-            Answer answer = bytes(request, file);
+            Answer answer = download.get();
             hasBytes = answer.status() != HttpServletResponse.SC_NOT_MODIFIED;
             return answer;
         } finally {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 import apidrive.wire.Document;
 import apidrive.wire.Format;
@@ -96,6 +97,11 @@ public final class Answer {
 
     public int status() {
         return status;
+    }
+
+    /** Returns a header field that {@link #with} has set. */
+    public Optional<String> header(String name) {
+        return Optional.ofNullable(headers.get(name));
     }
 
     Map<String, String> headers() {

@@ -101,7 +101,7 @@ public final class PageFilter extends HttpFilter {
     private static boolean isLinkPage(HttpServletRequest request) {
         String query = Objects.requireNonNullElse(request.getQueryString(), "");  // mail programs may add parameters
         return wantsPage(request) && RequestPath.of(request).matches(LINKS + "[^/]+")
-                && !query.matches("(.*&)?(download|raw|info)([=&].*)?");
+                && !query.matches("(.*&)?(download|raw|info|zip|thumbnail)([=&].*)?");
     }
 
     private static boolean isRead(HttpServletRequest request) {

@@ -1,0 +1,53 @@
+package apidrive.api.files;
+
+import java.time.Duration;
+import java.util.Optional;
+
+import apidrive.api.auth.Authenticator;
+import apidrive.batch.Bulkhead;
+import apidrive.directory.Search;
+import apidrive.directory.right.Caller;
+import apidrive.wire.Document;
+import apidrive.wire.Format;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+
+/** Finds files and folders by name. */
+@Path("/api/drive/search")
+@Produces(Format.JSON_TYPE)
+public final class SearchResource {
+    private static final int MAX_LIMIT = 1_000;
+    private static final int MAX_RUNNING = 2;  // each search keeps a processor of the database busy
+    private static final int MAX_WAITING = 20;
+
+    private final Authenticator authenticator;
+    private final Search search;
+    private final Bulkhead searchLimit = new Bulkhead(MAX_RUNNING, MAX_WAITING, "too many searches are waiting",
+            Duration.ofSeconds(1));
+
+    public SearchResource(Authenticator authenticator, Search search) {
+        this.authenticator = authenticator;
+        this.search = search;
+    }
+
+    @GET
+    public Document find(@QueryParam("q") @DefaultValue("") String text,
+            @QueryParam("limit") @DefaultValue("50") String limit, @Context HttpServletRequest request) {
+        authenticator.requireSignInUnlessPublic(request);
+        Caller caller = authenticator.caller(request, Optional.empty());
+        int maxMatches = (int) FileRequest.number("limit", limit, MAX_LIMIT);
+        Search.Result result = searchLimit.run(() -> search.find(text, caller, maxMatches));
+        return new Document().with("Entries", result.matches().stream().map(SearchResource::describe).toList())
+                .with("IsComplete", result.isComplete());
+    }
+
+    private static Document describe(Search.Match match) {
+        return FileDocuments.entry(match.entry()).with("Space", match.path().space())
+                .with("Path", match.path().toString());
+    }
+}

@@ -1,0 +1,117 @@
+package apidrive.api.files;
+
+import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.problem.Problem.NOT_FOUND;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+
+import apidrive.access.Secret;
+import apidrive.api.http.AbortedResponseFilter;
+import apidrive.api.http.Answer;
+import apidrive.api.http.Bodies;
+import apidrive.batch.Bulkhead;
+import apidrive.directory.FilePath;
+import apidrive.directory.Listing;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
+import apidrive.drive.Files;
+import apidrive.drive.ZipArchive;
+import apidrive.wire.Disposition;
+import apidrive.wire.Document;
+import apidrive.wire.Format;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import jakarta.servlet.http.HttpServletRequest;
+
+/**
+ * Answers with a folder, or a selection from it, as one zip file. A selection can be too long for a URL, so the client
+ * posts it first and gets a short id. The id grants no rights. Thread-safe.
+ */
+public final class ZipDownloads {
+    private static final int MAX_SELECTION_BYTES = 1 << 20;
+    private static final int CACHE_BYTES = 16 << 20;
+    private static final int CACHE_ENTRY_BYTES = 256;
+    private static final Duration SELECTION_LIFETIME = Duration.ofMinutes(10);
+
+    private final Files files;
+    private final Listing listing;
+    private final Bulkhead downloadLimit;
+    private final Semaphore memory = new Semaphore(ZipArchive.SHARED_KIB);
+    /** The posted bodies, which take less memory than their parsed names. */
+    private final Cache<String, byte[]> selections = Caffeine.newBuilder().maximumWeight(CACHE_BYTES)
+            .weigher((String id, byte[] body) -> CACHE_ENTRY_BYTES + body.length)
+            .expireAfterWrite(SELECTION_LIFETIME).executor(Runnable::run).build();
+
+    /** {@code downloadLimit} limits concurrent downloads. */
+    public ZipDownloads(Files files, Listing listing, Bulkhead downloadLimit) {
+        this.files = files;
+        this.listing = listing;
+        this.downloadLimit = downloadLimit;
+    }
+
+    /** Saves a selection, and answers with the query that downloads it. */
+    Answer select(FileRequest request, Caller caller) throws IOException {
+        listing.require(request.path(), caller, Right.READ);
+        HttpServletRequest http = request.http();
+        byte[] body = Bodies.read(http.getInputStream(), Bodies.contentLength(http), MAX_SELECTION_BYTES);
+        if (!request.path().isFolder() || !names(body).stream().allMatch(ZipDownloads::isOneName)) {
+            throw MALFORMED.because("Names must be names directly in a folder, such as a.txt and sub/");
+        }
+        String id = Secret.random();
+        selections.put(id, body);
+        return request.answer(new Document().with("Query", "zip&selection=" + id));
+    }
+
+    /** Answers with the zip file. Throws TOO_LARGE and BUSY. A failure while it is sent aborts the connection. */
+    Answer download(FileRequest request, Caller caller) {
+        FilePath folder = request.path();
+        listing.require(folder, caller, Right.READ);
+        String name = (folder.isTop() ? folder.space() : folder.name()) + ".zip";
+        Answer answer = Answer.of(200).with("Content-Type", "application/zip").with("Cache-Control", "no-store")
+                .with("Content-Disposition", Disposition.of(true, Optional.of(name)));
+        if (request.http().getMethod().equals("HEAD")) {
+            return answer.body(OutputStream::flush);  // otherwise the container adds Content-Length: 0
+        }
+        Bulkhead.Permit permit = downloadLimit.acquire();
+        ZipArchive archive = new ZipArchive(files, listing, folder, caller, memory);
+        Runnable release = () -> {
+            archive.close();
+            permit.close();
+        };
+        try {
+            if (request.has("selection")) {
+                archive.add(selection(request.text("selection")));
+            } else {
+                archive.addAll();
+            }
+        } catch (RuntimeException e) {
+            release.run();
+            throw e;
+        }
+        return answer.body(out -> AbortedResponseFilter.guard(request.http(), "zip", () -> archive.writeTo(out)))
+                .onComplete(release);
+    }
+
+    private List<String> selection(String id) {
+        return Optional.ofNullable(selections.getIfPresent(id)).map(ZipDownloads::names)
+                .orElseThrow(() -> NOT_FOUND.because("this selection has expired; start the download again"));
+    }
+
+    /** Parses one body at a time, because hostile JSON takes 30 times its size in memory. */
+    private static synchronized List<String> names(byte[] body) {
+        List<?> names = Format.JSON.readDocument(body).get("Names", List.class).orElse(List.of());
+        if (names.isEmpty() || !names.stream().allMatch(String.class::isInstance)) {
+            throw MALFORMED.because("Names must be a list of one or more strings");
+        }
+        return names.stream().map(String.class::cast).distinct().toList();
+    }
+
+    private static boolean isOneName(String name) {
+        return FilePath.parse("", name).keys().size() == 1;
+    }
+}

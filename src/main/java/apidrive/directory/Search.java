@@ -1,0 +1,151 @@
+package apidrive.directory;
+
+import static apidrive.problem.Problem.MALFORMED;
+
+import java.sql.Array;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
+import apidrive.sql.Database;
+import apidrive.sql.Instants;
+import apidrive.sql.Sql;
+
+/**
+ * Finds files and folders by a part of their name: in the caller's own and group spaces, in the shares that the caller
+ * has received, and in {@code public}. Thread-safe.
+ *
+ * <p>It scans the names, because a trigram index would slow down every write.
+ */
+public final class Search {
+    /** The best plan depends on the size of the space, and compiling it takes longer than running it. */
+    private static final String SETTINGS = """
+            SELECT set_config('plan_cache_mode', 'force_custom_plan', true), set_config('jit', 'off', true)""";
+    private static final String SPACES = """
+            SELECT name FROM apidrive.space WHERE 'account ' || account = ANY (?) ORDER BY account <> ?::uuid, name""";
+    private static final String SHARES = Share.SELECT + "WHERE subject = ANY (?) AND top = '/' ORDER BY id";
+    /** Going up from each match gives its path, and shows whether it is in the trash. */
+    private static final String MATCHES = """
+            SELECT path, found.modified_at, current.*
+              FROM (SELECT named.*, path
+                      FROM (SELECT space, entry, parent, key, version, modified_at FROM %s
+                             WHERE space = ? AND CASE WHEN lower(key) LIKE ? THEN key ~ ? END OFFSET 0) AS named
+                     CROSS JOIN LATERAL (
+                           WITH RECURSIVE up (parent, key, path) AS (
+                               SELECT named.parent, named.key, '' COLLATE "C"
+                                UNION ALL
+                               SELECT above.parent, above.key, up.key || up.path
+                                 FROM up, LATERAL (SELECT parent, key FROM apidrive.entry
+                                                    WHERE space = named.space AND entry = up.parent LIMIT 1) AS above)
+                           SELECT path FROM up WHERE parent IS NULL AND key = '/') AS place
+                     LIMIT ?) AS found
+              LEFT JOIN LATERAL (
+                   SELECT %s FROM apidrive.version JOIN apidrive.content USING (space, content)
+                    WHERE (version.space, version.entry, version.version) = (found.space, found.entry, found.version)
+                    LIMIT 1) AS current ON true
+             ORDER BY path""";
+    private static final String IN_SPACE = MATCHES.formatted("apidrive.entry", FileRows.COLUMNS);
+    /** Compares no name outside the share, so even the time that it takes reveals none. */
+    private static final String IN_SHARE = """
+            WITH RECURSIVE below AS (
+                SELECT * FROM apidrive.entry WHERE space = ? AND entry = ?
+                 UNION ALL
+                SELECT entry.*
+                  FROM below JOIN apidrive.entry ON entry.space = below.space AND entry.parent = below.entry
+                 WHERE below.version IS NULL)
+            """ + MATCHES.formatted("below", FileRows.COLUMNS);
+    private static final int MAX_TEXT_LENGTH = 255;
+    private static final int LAST_ASCII = 127;
+
+    /** A file or folder that was found. */
+    public record Match(FilePath path, Entry entry) {
+    }
+
+    /** {@code isComplete} is false if there are more matches than the limit. */
+    public record Result(List<Match> matches, boolean isComplete) {
+    }
+
+    private final Database database;
+
+    public Search(Database database) {
+        this.database = database;
+    }
+
+    /** Returns up to {@code limit} entries whose name contains the text, ignoring case. Throws MALFORMED. */
+    public Result find(String text, Caller caller, int limit) {
+        if (text.isEmpty() || text.length() > MAX_TEXT_LENGTH) {
+            throw MALFORMED.because("the text to search for must have 1 to " + MAX_TEXT_LENGTH + " characters");
+        }
+        FilePath.requireCharacters(text);
+        if (text.contains("/")) {
+            return new Result(List.of(), true);  // no name contains a slash, but the key of each folder does
+        }
+        return database.inTransaction(connection -> {
+            Sql.first(connection, SETTINGS, row -> row.getString(1));
+            Map<FilePath, Match> matches = new LinkedHashMap<>();  // shares can overlap
+            Iterator<FilePath> places = places(connection, caller).iterator();
+            while (places.hasNext() && matches.size() <= limit) {
+                matches(connection, PathLookup.find(connection, places.next(), caller), text, limit + 1)
+                        .forEach(match -> matches.put(match.path(), match));
+            }
+            return new Result(matches.values().stream().limit(limit).toList(), matches.size() <= limit);
+        });
+    }
+
+    /** Returns where to search, the caller's own space first. Does not check rights. */
+    private static Set<FilePath> places(Connection connection, Caller caller) throws SQLException {
+        Array subjects = connection.createArrayOf("text", caller.accountAndGroups(connection).toArray());
+        Set<FilePath> places = new LinkedHashSet<>(Sql.rows(connection, SPACES,
+                row -> FilePath.parse(row.getString(1), ""), subjects, caller.account().orElse(null)));
+        places.addAll(Sql.rows(connection, SHARES, row -> Share.of(row).path(), subjects));
+        places.add(FilePath.parse("public", ""));
+        return places;
+    }
+
+    private static List<Match> matches(Connection connection, PathLookup.Found place, String text, int limit)
+            throws SQLException {
+        if (!place.isVisible() || place.path().isFolder() && !place.inherited().has(Right.SEE)) {
+            return List.of();
+        }
+        String space = place.path().space();
+        return place.path().isTop()
+                ? Sql.rows(connection, IN_SPACE, row -> match(space, row), place.space(), like(text), regex(text),
+                        limit)
+                : Sql.rows(connection, IN_SHARE, row -> match(space, row), place.space(), place.last(), place.space(),
+                        like(text), regex(text), limit);
+    }
+
+    private static Match match(String space, ResultSet row) throws SQLException {
+        FilePath path = FilePath.parse(space, row.getString(1));
+        return new Match(path, new Entry(path.name(), Instants.instant(row, 2),
+                path.isFolder() ? Optional.empty() : Optional.of(FileRows.version(row, 3, path.name()).version())));
+    }
+
+    /** Returns a quick first filter. In the collation "C", {@code lower} changes only ASCII letters. */
+    private static String like(String text) {
+        return text.codePoints().mapToObj(point -> point > LAST_ASCII && cases(point).count() > 1 ? "_"
+                : Character.toString(Character.toLowerCase(point)).replaceAll("[%_\\\\]", "\\\\$0"))
+                .collect(Collectors.joining("", "%", "%"));
+    }
+
+    /** Returns the exact filter. It lists the cases of each letter, so the database's locale does not matter. */
+    private static String regex(String text) {
+        return text.codePoints().mapToObj(point -> cases(point).mapToObj("\\U%08X"::formatted)
+                .collect(Collectors.joining("", "[", "]"))).collect(Collectors.joining());
+    }
+
+    private static IntStream cases(int point) {
+        return IntStream.of(point, Character.toLowerCase(point), Character.toUpperCase(point)).distinct();
+    }
+}

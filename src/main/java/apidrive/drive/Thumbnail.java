@@ -1,0 +1,93 @@
+package apidrive.drive;
+
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import javax.imageio.ImageIO;
+import javax.imageio.ImageReadParam;
+import javax.imageio.ImageReader;
+import javax.imageio.stream.ImageOutputStream;
+import javax.imageio.stream.MemoryCacheImageOutputStream;
+
+import net.coobird.thumbnailator.util.exif.ExifFilterUtils;
+import net.coobird.thumbnailator.util.exif.ExifUtils;
+import net.coobird.thumbnailator.util.exif.Orientation;
+
+/** A small, upright copy of a picture, without its metadata. */
+public record Thumbnail(String mediaType, byte[] bytes) {
+    /** The formats by their first bytes. Other decoders never see the input. */
+    private static final Map<String, String> FORMATS = Map.of("\u00FF\u00D8", "jpeg", "\u0089PNG", "png",
+            "GIF8", "gif");
+    private static final int HEAD_BYTES = 128 * 1_024;
+    private static final long MAX_PIXELS = 30_000_000;  // a progressive JPEG needs up to 8 native bytes for each
+    private static final int MAX_SIDE = 30_000;  // decoders keep whole rows
+    private static final int MAX_DECODED_SIDE = 1_280;  // decoders skip pixels to stay below this
+    private static final int MAX_PASSES = 16;  // a usual progressive JPEG has 10
+
+    static {
+        System.getProperties().putIfAbsent("java.awt.headless", "true");  // otherwise scaling opens the display
+    }
+
+    /** Scales an untrusted picture down to fit a square. Returns empty if it is malformed or exceeds a limit. */
+    static Optional<Thumbnail> of(byte[] file, int size) {
+        String head = new String(file, 0, Math.min(file.length, HEAD_BYTES), StandardCharsets.ISO_8859_1);
+        Optional<String> format = FORMATS.keySet().stream().filter(head::startsWith).map(FORMATS::get).findFirst();
+        if (format.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            BufferedImage small = scale(decode(file, format.get()), size);
+            return Optional.of(encode(orientation(head).map(ExifFilterUtils::getFilterForOrientation)
+                    .map(filter -> filter.apply(small)).orElse(small)));
+        } catch (IOException | RuntimeException e) {  // decoders also throw unchecked exceptions for malformed input
+            return Optional.empty();
+        }
+    }
+
+    private static BufferedImage decode(byte[] file, String format) throws IOException {
+        ImageReader reader = ImageIO.getImageReadersByFormatName(format).next();
+        try (PictureInput input = new PictureInput(file)) {
+            reader.setInput(input, true, true);
+            int side = Math.max(reader.getWidth(0), reader.getHeight(0));
+            if (side > MAX_SIDE || (long) reader.getWidth(0) * reader.getHeight(0) > MAX_PIXELS) {
+                throw new IOException("too many pixels");
+            }
+            int step = (side - 1) / MAX_DECODED_SIDE + 1;
+            ImageReadParam parameters = reader.getDefaultReadParam();
+            parameters.setSourceSubsampling(step, step, 0, 0);
+            parameters.setSourceProgressivePasses(0, MAX_PASSES);
+            return reader.read(0, parameters);
+        } finally {
+            reader.dispose();
+        }
+    }
+
+    private static BufferedImage scale(BufferedImage picture, int size) throws IOException {
+        int side = Math.min(size, Math.max(picture.getWidth(), picture.getHeight()));
+        int type = picture.getColorModel().hasAlpha() ? BufferedImage.TYPE_INT_ARGB : BufferedImage.TYPE_INT_RGB;
+        return net.coobird.thumbnailator.Thumbnails.of(picture).size(side, side).imageType(type).asBufferedImage();
+    }
+
+    /** Reads only the EXIF orientation. ImageIO would parse all metadata, and fails on that of many cameras. */
+    private static Optional<Orientation> orientation(String head) {
+        int start = head.indexOf("Exif\0\0");
+        try {
+            return start < 0 ? Optional.empty() : Optional.ofNullable(
+                    ExifUtils.getOrientationFromExif(head.substring(start).getBytes(StandardCharsets.ISO_8859_1)));
+        } catch (RuntimeException e) {  // browsers ignore malformed EXIF data, too
+            return Optional.empty();
+        }
+    }
+
+    private static Thumbnail encode(BufferedImage picture) throws IOException {
+        String format = picture.getColorModel().hasAlpha() ? "png" : "jpeg";
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ImageOutputStream out = new MemoryCacheImageOutputStream(bytes)) {  // the default uses a temporary file
+            ImageIO.write(picture, format, out);
+        }
+        return new Thumbnail("image/" + format, bytes.toByteArray());
+    }
+}

@@ -1,0 +1,70 @@
+package apidrive.drive;
+
+import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.problem.Problem.UNSUPPORTED_MEDIA_TYPE;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+
+import apidrive.batch.Bulkhead;
+import apidrive.object.read.OpenObject;
+import apidrive.wire.Digest;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+
+/** Makes thumbnails, a few at a time. Caches them only in memory, because they may be private. Thread-safe. */
+public final class Thumbnails {
+    private static final Set<Long> SIZES = Set.of(96L, 640L);
+    /** A decoder can need three times the size of its file. */
+    private static final long MAX_FILE_BYTES = Math.min(24 << 20, Runtime.getRuntime().maxMemory() / 16);
+    private static final long CACHE_BYTES = Runtime.getRuntime().maxMemory() / 32;
+    private static final int CACHE_ENTRY_BYTES = 512;
+    private static final int MAX_RUNNING = 2;
+    private static final int MAX_WAITING = 50;  // a screen full of pictures
+
+    /** Equal private files have different roots, so a quick answer reveals nothing about other people's files. */
+    private record Key(Digest root, String sha256, long size) {
+    }
+
+    private final Bulkhead decoderLimit = new Bulkhead(MAX_RUNNING, MAX_WAITING, "too many thumbnails are waiting",
+            Duration.ofSeconds(1));
+    private final Cache<Key, Optional<Thumbnail>> cache = Caffeine.newBuilder().maximumWeight(CACHE_BYTES)
+            .weigher((Key key, Optional<Thumbnail> value) ->
+                    CACHE_ENTRY_BYTES + value.map(thumbnail -> thumbnail.bytes().length).orElse(0))
+            .executor(Runnable::run).build();
+
+    /**
+     * Returns the thumbnail of a file that the caller was allowed to open. Throws MALFORMED, UNSUPPORTED_MEDIA_TYPE
+     * and BUSY.
+     *
+     * @param size the maximum width and height in pixels
+     */
+    public Thumbnail of(OpenObject file, long size) {
+        if (!SIZES.contains(size)) {
+            throw MALFORMED.because("the size of a thumbnail is 96 or 640");
+        }
+        if (file.object().size() > MAX_FILE_BYTES) {
+            throw UNSUPPORTED_MEDIA_TYPE.because("this file is too large for a thumbnail");
+        }
+        Key key = new Key(file.object().root(), file.object().digests().sha256(), size);
+        Optional<Thumbnail> thumbnail = cache.getIfPresent(key);
+        if (thumbnail == null) {
+            thumbnail = decoderLimit.run(() -> cache.get(key, missing -> Thumbnail.of(read(file), (int) size)));
+        }
+        return thumbnail.orElseThrow(() -> UNSUPPORTED_MEDIA_TYPE.because(
+                "this file is not a JPEG, PNG or GIF picture, or it is too large for a thumbnail"));
+    }
+
+    private static byte[] read(OpenObject file) {
+        byte[] bytes = new byte[(int) file.object().size()];
+        try (OpenObject.RangeReader all = file.openRange(0, bytes.length)) {
+            all.stream().readNBytes(bytes, 0, bytes.length);
+            return bytes;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,153 @@
+package apidrive.drive;
+
+import static apidrive.problem.Problem.BUSY;
+import static apidrive.problem.Problem.FILE_NOT_FOUND;
+import static apidrive.problem.Problem.TOO_LARGE;
+
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipOutputStream;
+
+import apidrive.directory.Entry;
+import apidrive.directory.FilePath;
+import apidrive.directory.Listing;
+import apidrive.directory.right.Caller;
+import apidrive.object.read.OpenObject;
+
+/**
+ * A zip file of the files and folders in one folder. Their bytes are streamed, but their names stay in memory, because
+ * a zip file ends with a list of them. Adding entries throws TOO_LARGE and BUSY if that memory is used up.
+ */
+public final class ZipArchive implements AutoCloseable {
+    /** The memory for the names in all archives of a node: a quarter of the heap. One archive may use half of it. */
+    public static final int SHARED_KIB = (int) (Runtime.getRuntime().maxMemory() / 4 / 1_024);
+    private static final int PATH_CHARACTERS_PER_KIB = 100;  // each path is kept in several forms
+    private static final int PAGE = 500;
+
+    /** {@code path} is relative to the folder, and {@code name} is its safe form. */
+    private record Item(String path, String name, Instant modifiedAt) {
+    }
+
+    private final Files files;
+    private final Listing listing;
+    private final FilePath folder;
+    private final Caller caller;
+    private final Semaphore memory;
+    private final ZipNames names = new ZipNames();
+    private final List<Item> items = new ArrayList<>();
+    private int usedKib;
+
+    /** {@code memory} is shared by all archives, and has {@link #SHARED_KIB} permits. */
+    public ZipArchive(Files files, Listing listing, FilePath folder, Caller caller, Semaphore memory) {
+        this.files = files;
+        this.listing = listing;
+        this.folder = folder;
+        this.caller = caller;
+        this.memory = memory;
+    }
+
+    /** Adds everything in the folder. */
+    public void addAll() {
+        list("", true, this::add);
+    }
+
+    /** Adds some of the folder's files and subfolders, such as {@code a} and {@code b/}. Throws FILE_NOT_FOUND. */
+    public void add(List<String> selection) {
+        Set<String> missing = new HashSet<>(selection);
+        list("", false, entry -> {
+            if (missing.remove(path(entry))) {
+                add(entry);
+                if (entry.isFolder()) {
+                    list(path(entry), true, this::add);
+                }
+            }
+        });
+        if (!missing.isEmpty()) {
+            throw FILE_NOT_FOUND.because("there is no file or folder '" + missing.iterator().next() + "'");
+        }
+    }
+
+    /** Writes the archive, with ZIP64 where needed. Checks the caller's rights to each file when its turn comes. */
+    public void writeTo(OutputStream out) throws IOException {
+        try (ZipOutputStream zip = new Output(new BufferedOutputStream(out))) {
+            zip.setLevel(Deflater.NO_COMPRESSION);  // most large files are compressed already
+            for (Item item : items) {
+                write(item, zip);
+            }
+            zip.finish();
+            zip.flush();
+        } catch (ZipException e) {
+            throw new IllegalStateException("invalid zip entry", e);  // an IOException means that the client left
+        }
+    }
+
+    @Override
+    public void close() {
+        memory.release(usedKib);
+        usedKib = 0;
+    }
+
+    private void list(String prefix, boolean isRecursive, Consumer<Entry> action) {
+        Optional<String> after = Optional.of("");
+        while (after.isPresent()) {
+            Listing.Page page = listing.page(folder, caller,
+                    new Listing.Query(prefix, after.get(), PAGE, isRecursive));
+            page.entries().forEach(action);
+            after = page.next();
+        }
+    }
+
+    private void add(Entry entry) {
+        String path = path(entry);
+        int kib = 1 + path.length() / PATH_CHARACTERS_PER_KIB;
+        if (usedKib + kib > SHARED_KIB / 2) {
+            throw TOO_LARGE.because("these are too many files for one zip file; download them in parts");
+        }
+        if (!memory.tryAcquire(kib)) {
+            throw BUSY.because("this node is sending too many zip files", Duration.ofMinutes(1));
+        }
+        usedKib += kib;
+        items.add(new Item(path, names.assign(path), entry.modifiedAt()));
+    }
+
+    private void write(Item item, ZipOutputStream zip) throws IOException {
+        ZipEntry entry = new ZipEntry(item.name()).setLastModifiedTime(FileTime.from(item.modifiedAt()));
+        zip.putNextEntry(entry);
+        if (!entry.isDirectory()) {
+            OpenObject file = files.open(folder.resolve(item.path()), caller, Optional.empty()).object();
+            try (OpenObject.RangeReader all = file.openRange(0, file.object().size())) {
+                all.writeTo(zip);
+            }
+        }
+    }
+
+    private static String path(Entry entry) {
+        return entry.isFolder() ? entry.name() + "/" : entry.name();
+    }
+
+    /** Closing only frees native memory. The usual close would make an archive look complete after a failure. */
+    private static final class Output extends ZipOutputStream {
+        Output(OutputStream out) {
+            super(out);
+        }
+
+        @Override
+        public void close() {
+            def.end();
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package apidrive.drive;
+
+import static apidrive.problem.Problem.TOO_LARGE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.text.Normalizer;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+import apidrive.directory.FilePath;
+
+/** Names the entries of one zip file, so that unpacking it neither leaves the target folder nor overwrites a file. */
+final class ZipNames {
+    /** Characters that Windows forbids or drops, an empty name, and the position before the name of a device. */
+    private static final Pattern UNSAFE = Pattern.compile(
+            "[\\\\:*?\"<>|\\p{Cntrl}]|[. ]\\z|^\\z|^(?=(con|prn|aux|nul|com\\d|lpt\\d) *(\\.|\\z))",
+            Pattern.CASE_INSENSITIVE);
+    private static final int MAX_BYTES = 65_535;  // the zip format has two bytes for the length
+
+    private final Map<String, String> folders = new HashMap<>(Map.of("", ""));
+    /** How often each name was asked for. Keys ignore case and Unicode form, as some file systems do. */
+    private final Map<String, Integer> uses = new HashMap<>();
+
+    /** Returns the name for a relative path; for a folder, both end in a slash. Throws TOO_LARGE. */
+    String assign(String path) {
+        if (folders.containsKey(path)) {
+            return folders.get(path);
+        }
+        FilePath parsed = FilePath.parse("", path);
+        String name = unused(assign(parsed.parent().toString()), UNSAFE.matcher(parsed.name()).replaceAll("_"));
+        if (name.getBytes(UTF_8).length >= MAX_BYTES) {
+            throw TOO_LARGE.because("a path is too long for a zip file");
+        }
+        return parsed.isFolder() ? folders.computeIfAbsent(path, key -> name + "/") : name;
+    }
+
+    private String unused(String folder, String name) {
+        String key = Normalizer.normalize(folder + name, Normalizer.Form.NFC).toLowerCase(Locale.ROOT);
+        int number = uses.merge(key, 1, Integer::sum);
+        return number == 1 ? folder + name : unused(folder, FilePath.numbered(name, number));
+    }
+}
