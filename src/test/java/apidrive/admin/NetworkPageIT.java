@@ -1,13 +1,11 @@
 package apidrive.admin;
 
-import static apidrive.admin.AdminCaller.document;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
 
-import apidrive.wire.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -61,17 +59,17 @@ class NetworkPageIT extends NetworkPageFixture {
 
     @Test
     void partitions_are_complete_after_a_sync_and_selectable_by_keyboard() {
+        // A sync leaves out new chunks, and each server decides at a different moment which ones are new. A round that
+        // runs while chunks reach that age finds differences, even if the round before it found none.
+        NODES.forEach(node -> node.database().execute("UPDATE apidrive.chunk SET stored_at = 'epoch'"));
         browser.click("Sync now");
         browser.awaitNotice("comparing its chunks");
         AdminCaller admin = new AdminCaller(firstNode).signedIn();
         await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
             admin.send("POST", "network/sync", null);
-            List<?> partitions = document(admin.get("network/partitions")).get("Partitions", List.class).orElseThrow();
-            assertThat(partitions).hasSize(1_024)
-                    .allMatch(partition -> ((Document) partition).number("Complete").orElse(0) == 3);
+            browser.show("network");
+            assertThat(browser.text()).contains("Complete partitions\n1,024\nof 1,024 stored here");
         });
-        browser.show("network");
-        assertThat(browser.text()).contains("Complete partitions\n1,024\nof 1,024 stored here");
         assertThat(browser.find(".key").getText()).contains("3 of 3 copies complete: 1,024");
 
         WebElement field = browser.find("[role=slider]");
