@@ -23,9 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
-import org.openqa.selenium.WebElement;
 
 /** The pages for accounts, people and links in a real browser, on a node that is closed to the public. */
 class AccountPagesIT {
@@ -75,110 +73,108 @@ class AccountPagesIT {
     @Test
     void the_first_administrator_creates_an_account_and_manages_people() {
         open("/admin/#" + new AdminCaller(node).linkToken());
-        click("Create your account");
-        type("name", "ada", Keys.ENTER);
-        type("password", PASSWORD, Keys.ENTER);
-        awaitText("My files");
+        browser.click("Create your account");
+        browser.type("name", "ada", Keys.ENTER);
+        browser.type("password", PASSWORD, Keys.ENTER);
+        browser.awaitText("My files");
         assertThat(browser.driver.getCurrentUrl()).doesNotContain("apidrive_");
 
         open("/admin/#people");
-        click("Invite a person");
-        type("name", "ben", Keys.ENTER);
-        URI invitation = URI.create(copyFieldValue());
-        click("Done");
-        awaitText("Invited");
-        click("New group");
-        type("member:ben", Keys.SPACE);
-        type("name", "family", Keys.ENTER);
-        click("Edit family");
-        type("quota", "2.5");
-        assertFitsAndIsAccessible("people");
-        click("Save");
-        awaitText("are saved");
+        browser.click("Invite a person");
+        browser.type("name", "ben", Keys.ENTER);
+        URI invitation = URI.create(browser.copyFieldValue());
+        browser.click("Done");
+        browser.awaitText("Invited");
+        browser.click("New group");
+        browser.type("member:ben", Keys.SPACE);
+        browser.type("name", "family", Keys.ENTER);
+        browser.click("Edit family");
+        browser.type("quota", "2.5");
+        browser.assertFitsAndIsAccessible("account-people");
+        browser.click("Save");
+        browser.awaitText("are saved");
 
         browser.clearLogsAndOpen(invitation);
-        type("password", PASSWORD, Keys.ENTER);
-        awaitText("0 B of 2.5 GB used");
-        assertFitsAndIsAccessible("storage");
+        browser.type("password", PASSWORD, Keys.ENTER);
+        browser.click("0 B used");
+        browser.awaitText("0 B of 2.5 GB used");
+        browser.assertFitsAndIsAccessible("account-storage");
         browser.clearLogsAndOpen(invitation);
-        awaitText("This link has ended");
+        browser.awaitText("This link has ended");
         open("/admin/#people");
-        awaitText("only for administrators");
+        browser.awaitText("only for administrators");
         browser.find("#account").sendKeys("ada", Keys.TAB, PASSWORD, Keys.ENTER);
-        click("Edit ben");
-        type("disabled", Keys.SPACE);
-        click("Save");
-        awaitText("are saved");
+        browser.click("Edit ben");
+        browser.type("disabled", Keys.SPACE);
+        browser.click("Save");
+        browser.awaitText("are saved");
         assertThat(call(null, "POST", "jwt", credentials("ben")).statusCode()).isEqualTo(401);
     }
 
     @Test
     void a_new_account_makes_a_token_and_changes_its_password() {
         open("/account/#register");
-        type("name", "cleo", Keys.TAB, PASSWORD, Keys.ENTER);
-        click("Apps and keys");
-        click("New token");
-        type("name", MARKUP, Keys.ENTER);
-        String token = copyFieldValue();
-        click("Done");
-        awaitText(MARKUP);
+        browser.type("name", "cleo", Keys.TAB, PASSWORD, Keys.ENTER);
+        browser.click("Your account");
+        browser.click("Apps and keys");
+        browser.click("New token");
+        browser.type("name", MARKUP, Keys.ENTER);
+        String token = browser.copyFieldValue();
+        browser.click("Done");
+        browser.awaitText(MARKUP);
         assertThat(call(token, "GET", "account", null).statusCode()).isEqualTo(200);
-        click("Delete: " + MARKUP);
-        click("Delete");
-        click("Security");
+        browser.click("Delete: " + MARKUP);
+        browser.click("Delete");
+        browser.click("Security");
         assertThat(call(token, "GET", "account", null).statusCode()).isEqualTo(401);
 
-        awaitText("This browser");
-        assertFitsAndIsAccessible("security");
-        click("Change password");
-        type("old", PASSWORD, Keys.TAB, PASSWORD + "!", Keys.ENTER);
-        click("Done");
-        click("Sign out");
+        browser.awaitText("This browser");
+        browser.assertFitsAndIsAccessible("account-security");
+        browser.click("Change password");
+        browser.type("old", PASSWORD, Keys.TAB, PASSWORD + "!", Keys.ENTER);
+        browser.click("Done");
+        browser.click("Sign out");
         signIn("cleo");
-        awaitText("The name or the password is wrong");
-        assertFitsAndIsAccessible("sign-in");
-        type("password", "!", Keys.ENTER);
-        awaitText("My files");
+        browser.awaitText("The name or the password is wrong");
+        browser.assertFitsAndIsAccessible("account-sign-in");
+        browser.type("password", "!", Keys.ENTER);
+        browser.awaitText("My files");
     }
 
     @Test
     void a_link_opens_a_folder_after_its_password() {
-        share("Plans");
-        type("password", PASSWORD, Keys.ENTER);
-        URI link = URI.create(copyFieldValue());
-        click("Create another link");
-        assertFitsAndIsAccessible("share");
-
-        forgetSession();
+        URI link = link("'Path': 'Plans/', 'Password': '" + PASSWORD + "'");
         browser.clearLogsAndOpen(link);
-        type("password", PASSWORD + "x", Keys.ENTER);
-        awaitText("That is not the password");
-        type("password", Keys.BACK_SPACE, Keys.ENTER);
-        click("2027");
-        awaitText(MARKUP);
-        assertFitsAndIsAccessible("link-folder");
-        click(MARKUP);
-        awaitText("by Mara");
+        browser.type("password", PASSWORD + "x", Keys.ENTER);
+        browser.awaitText("That is not the password");
+        browser.type("password", Keys.BACK_SPACE, Keys.ENTER);
+        browser.click("2027");
+        browser.awaitText(MARKUP);
+        browser.assertFitsAndIsAccessible("account-link-folder");
+        browser.click(MARKUP);
+        browser.awaitText("by Mara");
         browser.driver.get(link + "#%2E%2E/%2E%2E/api/drive/files/public/");
-        awaitText("This is no longer here");
+        browser.awaitText("This is no longer here");
 
-        open("/account/#shared");
+        open("/drive/#shared");
         signIn("mara");
-        click("Delete link: Plans");
-        click("Delete link");
-        click("Storage");
+        browser.click("Actions: Plans");
+        browser.click("Share");
+        browser.click("Delete link: Plans");
+        browser.click("Delete link");
+        browser.click("Close: Share “Plans”");
         browser.clearLogsAndOpen(link);
-        awaitText("This link has ended");
+        browser.awaitText("This link has ended");
     }
 
     @Test
     void opening_a_link_does_not_use_up_its_only_download() {
         browser.clearLogsAndOpen(link("'Path': 'Inbox/offer.txt', 'MaxDownloads': 1"));
-        awaitText("1 download left");
-        click("Download");
+        browser.awaitText("1 download left");
+        browser.click("Download");
         assertThat(browser.download("offer.txt")).hasContent("by Mara");
-        click("Download");
-        awaitText("This link has ended");
+        browser.click("Download");
+        browser.awaitText("This link has ended");
     }
 
     @Test
@@ -187,27 +183,17 @@ class AccountPagesIT {
         browser.choose("#share-input", Files.writeString(folder.resolve("reply #2.txt"), "by a guest"));
         browser.awaitState("done");
 
-        assertThat(text()).doesNotContain("offer.txt");
+        assertThat(browser.text()).doesNotContain("offer.txt");
         assertThat(Web.text(call(mara, "GET", "files/mara/Inbox/reply%20%232.txt", null))).isEqualTo("by a guest");
-        assertFitsAndIsAccessible("link-add");
+        browser.assertFitsAndIsAccessible("account-link-add");
     }
 
     @Test
     void a_shared_file_is_replaced_only_after_confirmation() throws IOException {
-        register("jonas");
-        share("Team");
-        click("With people");
-        browser.find("[value$=delete]").click();
-        type("name", "jonas", Keys.ENTER);
-        awaitText("can see, download, add, change and delete");
-
-        forgetSession();
-        open("/account/#received");
-        signIn("jonas");
-        click("Team");
-        awaitText("list.txt");
+        browser.clearLogsAndOpen(link("'Path': 'Team/', 'Rights': ['read', 'add', 'change']"));
+        browser.awaitText("list.txt");
         browser.choose("#share-input", Files.writeString(folder.resolve("list.txt"), "by Jonas"));
-        awaitText("already there");
+        browser.awaitText("already there");
         assertThat(Web.text(call(mara, "GET", "files/mara/Team/list.txt", null))).isEqualTo("by Mara");
         browser.press("Replace");
         browser.awaitState("done");
@@ -218,19 +204,19 @@ class AccountPagesIT {
     void a_closed_node_uploads_and_shows_files_after_a_sign_in() throws IOException {
         Path file = Files.writeString(folder.resolve("closed.txt"), "for members");
         open("/");
-        click("Sign in to upload");
+        browser.click("Sign in to upload");
         signIn("mara");
-        awaitText("Any size.");
+        browser.awaitText("Any size.");
         assertThat(browser.get(browser.put(file), "closed (1).txt")).hasContent("for members");
         browser.choose("#share-input", file);
         browser.awaitState("done");
 
         forgetSession();
         browser.clearLogsAndOpen(URI.create(browser.link("closed.txt")));
-        awaitText("Sign in to open this file");
+        browser.awaitText("Sign in to open this file");
         browser.find("#sign-in").click();
         signIn("mara");
-        awaitText("for members");
+        browser.awaitText("for members");
     }
 
     @Test
@@ -241,18 +227,18 @@ class AccountPagesIT {
 
         open(request);
         signIn("mara");
-        awaitText(MARKUP);
-        assertFitsAndIsAccessible("consent");
-        click("Cancel");
+        browser.awaitText(MARKUP);
+        browser.assertFitsAndIsAccessible("account-consent");
+        browser.click("Cancel");
         browser.await("a refusal", () -> browser.driver.getCurrentUrl().endsWith("/?error=access_denied&state=a%2Fb"));
         open(request);
-        click("Allow");
+        browser.click("Allow");
         browser.await("a code", () -> browser.driver.getCurrentUrl().contains("/?code="));
 
         open("/account/#apps");
-        click("Delete: " + MARKUP);
-        click("Delete");
-        browser.await("no connected app", () -> !text().contains("Connected apps"));
+        browser.click("Delete: " + MARKUP);
+        browser.click("Delete");
+        browser.await("no connected app", () -> !browser.text().contains("Connected apps"));
     }
 
     @Test
@@ -262,22 +248,13 @@ class AccountPagesIT {
                 "redirect_uris", "https.evil://bank.example/").get("client_id");
         open("/oauth2/authorize/?response_type=code&REDIRECT_URI=&client_id=" + id);
         signIn("mara");
-        awaitText("runs at https.evil");
+        browser.awaitText("runs at https.evil");
 
         developer.expect(200, "POST /oauth2/applications/" + id + "/update/", "redirect_uris",
                 node.uri("/").toString());
-        click("Allow");
+        browser.click("Allow");
 
-        awaitText("has not registered this address");
-    }
-
-    /** Opens the share dialog for one of Mara's folders. */
-    private static void share(String name) {
-        open("/account/#shared");
-        signIn("mara");
-        click("Share a file or folder");
-        click(name);
-        click("Choose this folder");
+        browser.awaitText("has not registered this address");
     }
 
     private static void open(String path) {
@@ -285,47 +262,7 @@ class AccountPagesIT {
     }
 
     private static void signIn(String name) {
-        type("name", name, Keys.TAB, PASSWORD, Keys.ENTER);
-    }
-
-    private static void type(String field, CharSequence... keys) {
-        awaitElement(By.name(field)).sendKeys(keys);
-    }
-
-    /** Clicks the button or link with this text or label, as soon as no dialog covers it. */
-    private static void click(String label) {
-        awaitElement(By.xpath("(//a | //button)[normalize-space() = '%1$s' or @aria-label = '%1$s']".formatted(label)
-                + "[ancestor::dialog[@open] or not(//dialog[@open])]")).click();
-    }
-
-    /** The link or secret that a dialog offers to copy. */
-    private static String copyFieldValue() {
-        return awaitElement(By.cssSelector("dialog input[readonly]")).getDomProperty("value");
-    }
-
-    private static WebElement awaitElement(By locator) {
-        browser.await(() -> locator + " in: " + text(), () -> browser.driver.findElement(locator).isDisplayed());
-        return browser.driver.findElement(locator);
-    }
-
-    private static void awaitText(String words) {
-        browser.await(() -> words + " in: " + text(), () -> text().contains(words));
-    }
-
-    private static String text() {
-        return (String) browser.driver.executeScript("return document.body?.innerText ?? ''");
-    }
-
-    /** Checks the page in dark colours on a small phone, and in light colours on a wide screen. */
-    private static void assertFitsAndIsAccessible(String name) {
-        for (int width : List.of(320, 1280)) {
-            browser.size(width, 900);
-            browser.colours(width == 320 ? "dark" : "light");
-            browser.screenshot("account-" + name + "-" + width);
-            assertThat((Long) browser.driver.executeScript("return document.documentElement.scrollWidth"))
-                    .as("width of " + name).isEqualTo(width);
-            assertThat(browser.violations()).as("%s at %d", name, width).isEmpty();
-        }
+        browser.type("name", name, Keys.TAB, PASSWORD, Keys.ENTER);
     }
 
     /** Creates an account and returns a JWT of it. */

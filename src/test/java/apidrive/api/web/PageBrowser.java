@@ -1,23 +1,75 @@
 package apidrive.api.web;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import java.util.stream.Collectors;
 
 import apidrive.Browser;
 import org.openqa.selenium.By;
 import org.openqa.selenium.NoSuchElementException;
 import org.openqa.selenium.StaleElementReferenceException;
+import org.openqa.selenium.WebElement;
 
-/** A browser that uploads and downloads files through the start page. */
+/** A browser that uses the pages as a person does. */
 final class PageBrowser extends Browser {
     private String list = "#upload-rows";
 
     /** Downloads go to {@code downloads}. */
     PageBrowser(Path downloads) {
         super(downloads);
+    }
+
+    void type(String field, CharSequence... keys) {
+        awaitElement(By.name(field)).sendKeys(keys);
+    }
+
+    /** Clicks the button or link with this text or label, as soon as no dialog or menu covers it. */
+    void click(String label) {
+        await(() -> label + " in: " + text(), () -> {
+            WebElement control = (WebElement) driver.executeScript("""
+                    const top = [...document.querySelectorAll('dialog[open], :popover-open')].at(-1) ?? document;
+                    return [...top.querySelectorAll('a, button, input')].find((one) => one.checkVisibility()
+                        && !one.disabled && [one.ariaLabel, one.textContent.trim()].includes(arguments[0]));""", label);
+            if (control != null) {
+                control.click();
+            }
+            return control != null;
+        });
+    }
+
+    /** The link or secret that a dialog offers to copy. */
+    String copyFieldValue() {
+        return awaitElement(By.cssSelector("dialog input[readonly]")).getDomProperty("value");
+    }
+
+    WebElement awaitElement(By locator) {
+        await(() -> locator + " in: " + text(), () -> driver.findElement(locator).isDisplayed());
+        return driver.findElement(locator);
+    }
+
+    void awaitText(String words) {
+        await(() -> words + " in: " + text(), () -> text().contains(words));
+    }
+
+    String text() {
+        return (String) driver.executeScript("return document.body?.innerText ?? ''");
+    }
+
+    /** Checks the page in dark colours on a small phone, and in light colours on a wide screen. */
+    void assertFitsAndIsAccessible(String name) {
+        for (int width : List.of(320, 1280)) {
+            size(width, 900);
+            colours(width == 320 ? "dark" : "light");
+            screenshot(name + "-" + width);
+            assertThat((Long) driver.executeScript("return document.documentElement.scrollWidth"))
+                    .as("width of " + name).isEqualTo(width);
+            assertThat(violations()).as("%s at %d", name, width).isEmpty();
+        }
     }
 
     /** Chooses files in the field that {@code input} selects. Later calls refer to the newest row of its list. */

@@ -4,27 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.awt.Color;
-import java.awt.GradientPaint;
-import java.awt.Graphics2D;
-import java.awt.image.BufferedImage;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.imageio.ImageIO;
 
 import apidrive.wire.Format;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,7 +41,8 @@ class ViewPageIT extends PageFixture {
 
     @Test
     void video_plays_and_seeks_with_range_requests() throws Exception {
-        String root = put("Dolomites.webm", "video/webm", film());
+        browser.clearLogsAndOpen(node.uri("/"));
+        String root = put("Dolomites.webm", "video/webm", SampleFiles.film(browser, SECONDS, PADDING));
         view(root);
         assertThat(browser.find("#name").getText()).isEqualTo("Dolomites.webm");
         assertThat(browser.find("#about").getText()).endsWith(" MB");
@@ -69,23 +60,14 @@ class ViewPageIT extends PageFixture {
     @Test
     void audio_plays_and_seeks_with_range_requests() throws Exception {
         int rate = 96_000;
-        int bytes = 100 * rate * 2;
-        ByteBuffer sound = ByteBuffer.allocate(44 + bytes).order(ByteOrder.LITTLE_ENDIAN);
-        sound.put("RIFF".getBytes(UTF_8)).putInt(36 + bytes).put("WAVEfmt ".getBytes(UTF_8)).putInt(16)
-                .putShort((short) 1)
-                .putShort((short) 1).putInt(rate).putInt(2 * rate).putShort((short) 2).putShort((short) 16)
-                .put("data".getBytes(UTF_8)).putInt(bytes);
-        for (int i = 0; i < bytes / 2; i++) {
-            sound.putShort((short) (8_000 * Math.sin(2 * Math.PI * 440 * i / rate)));
-        }
-        view(put("tone.wav", "audio/wav", sound.array()));
+        view(put("tone.wav", "audio/wav", SampleFiles.sound(100, rate)));
         assertSeeks("audio", 90, 80L * rate * 2);
         browser.screenshot("view-sound");
     }
 
     @Test
     void a_picture_is_shown_and_scripts_in_one_never_run() throws Exception {
-        view(put("sunset.png", "image/png", picture()));
+        view(put("sunset.png", "image/png", SampleFiles.picture()));
         browser.await("the picture", () -> Long.valueOf(1_600)
                 .equals(browser.driver.executeScript("return document.querySelector('#stage img').naturalWidth")));
         assertThat(browser.find("#stage img").getDomAttribute("alt")).isEqualTo("sunset.png");
@@ -105,18 +87,7 @@ class ViewPageIT extends PageFixture {
 
     @Test
     void a_pdf_is_drawn_under_the_content_security_policy() throws Exception {
-        String pdf = """
-                %PDF-1.4
-                1 0 obj <</Type/Catalog/Pages 2 0 R>> endobj
-                2 0 obj <</Type/Pages/Kids[3 0 R]/Count 1>> endobj
-                3 0 obj <</Type/Page/Parent 2 0 R/MediaBox[0 0 595 842]/Contents 4 0 R
-                /Resources<</Font<</F<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>>>>>>> endobj
-                4 0 obj <</Length 40>> stream
-                BT /F 24 Tf 72 760 Td (Lake house) Tj ET
-                endstream endobj
-                trailer <</Root 1 0 R>>
-                """;
-        view(put("plan.pdf", "application/pdf", pdf.getBytes(UTF_8)));
+        view(put("plan.pdf", "application/pdf", SampleFiles.pdf()));
 
         browser.await("the text of the drawn page",
                 () -> "Lake house".equals(browser.find("#stage canvas").getDomProperty("textContent")));
@@ -188,7 +159,7 @@ class ViewPageIT extends PageFixture {
         browser.size(width, height);
         browser.colours(scheme);
         for (String root : List.of(put("Sunset over the Ligurian coast, the third evening of our holiday.png",
-                "image/png", picture()),
+                "image/png", SampleFiles.picture()),
                 put("words.txt", "text/plain",
                         "one line that is far too long for a phone, and then some; ".repeat(40).getBytes(UTF_8)),
                 put("archive.zip", "application/zip", new byte[5_000]))) {
@@ -271,40 +242,6 @@ class ViewPageIT extends PageFixture {
                 .filter(message -> message.contains("\"Network.requestWillBeSent")).map(RANGE::matcher)
                 .filter(Matcher::find)
                 .mapToLong(range -> Long.parseLong(range.group(1))).max().orElse(-1);
-    }
-
-    /** A minute of moving squares, encoded by the browser itself. */
-    private static byte[] film() {
-        browser.clearLogsAndOpen(node.uri("/"));
-        Object frames = browser.driver.executeAsyncScript("const [seconds, end] = arguments; const frames = [];"
-                + "const encoder = new VideoEncoder({error: (error) => end(String(error)), output: (chunk) => {"
-                + "  const data = new Uint8Array(chunk.byteLength); chunk.copyTo(data);"
-                + "  frames.push(btoa(String.fromCharCode(...data))); }});"
-                + "encoder.configure({codec: 'vp8', width: 320, height: 240, bitrate: 200_000});"
-                + "const canvas = new OffscreenCanvas(320, 240); const context = canvas.getContext('2d');"
-                + "for (let i = 0; i < seconds; i++) { context.fillStyle = `hsl(${6 * i} 60% 50%)`; "
-                + "context.fillRect(0, 0, 320, 240);"
-                + "  context.fillStyle = 'white'; context.fillRect(5 * i, 2 * i, 40, 40);"
-                + "  const frame = new VideoFrame(canvas, {timestamp: i * 1_000_000});"
-                + "  encoder.encode(frame, {keyFrame: true}); frame.close(); }"
-                + "encoder.flush().then(() => end(frames));", SECONDS);
-        assertThat(frames).isInstanceOf(List.class);
-        return WebM.film(((List<?>) frames).stream().map(frame -> Base64.getDecoder().decode((String) frame)).toList(),
-                320, 240,
-                PADDING);
-    }
-
-    private static byte[] picture() throws IOException {
-        BufferedImage image = new BufferedImage(1_600, 900, BufferedImage.TYPE_INT_RGB);
-        Graphics2D graphics = image.createGraphics();
-        graphics.setPaint(new GradientPaint(0, 0, new Color(0x2B4162), 0, 900, new Color(0xF5B94A)));
-        graphics.fillRect(0, 0, 1_600, 900);
-        graphics.setPaint(new Color(0xFFF3C4));
-        graphics.fillOval(700, 380, 200, 200);
-        graphics.dispose();
-        ByteArrayOutputStream png = new ByteArrayOutputStream();
-        ImageIO.write(image, "png", png);
-        return png.toByteArray();
     }
 
     private static String put(String name, String type, byte[] bytes) throws Exception {
