@@ -1,11 +1,10 @@
-// Shows a shared file or folder, for a link and for an account. A source describes it:
+// Shows the file or folder of a link. A source describes it:
 //
 //   url        the address of the file, or of the folder with a slash at its end
 //   name       its name
 //   rights     what the visitor may do
 //   from       the name of the person who shares it, if any
 //   about      a text or an element with details, if any
-//   hash       the prefix of the URL fragments of its files and folders
 //   isCounted  true if downloads are limited; previews would use them up
 
 import { el } from '../page/dom.js';
@@ -41,7 +40,7 @@ export async function browse(source, place) {
       throw failure;
     }
     return pageCard('This is no longer here', 'It was moved, renamed or deleted.',
-      place !== '' && el('a', { class: 'button primary', href: source.hash }, 'Go to the top folder'));
+      place !== '' && el('a', { class: 'button primary', href: '#' }, 'Go to the top folder'));
   }
 }
 
@@ -85,7 +84,7 @@ async function listing(source, path, sum) {
       const place = encodePath(path + entry.Name);
       if (hasPreviews(source) && PICTURE.test(entry.MediaType)) {
         pictures.append(el('li', {},
-          el('a', { href: source.hash + place }, thumbnail(source.url + place, entry), entry.Name)));
+          el('a', { href: `#${place}` }, thumbnail(source.url + place, entry), entry.Name)));
       } else {
         rows.append(entryRow(source, place, entry));
       }
@@ -114,7 +113,7 @@ function thumbnail(url, entry) {
 function deleteButton(source, path) {
   const remove = async () => {
     await send('DELETE', source.url + encodePath(path));
-    location.hash = source.hash + encodePath(path.replace(/[^/]*\/?$/, ''));
+    location.hash = hashOf(path.replace(/[^/]*\/?$/, ''));
   };
   return path !== '' && source.rights.includes('delete') && button('Delete', () => confirmAction(
     `Delete “${path.split('/').findLast(Boolean)}”?`, 'Only its owner can restore it.', 'Delete', remove));
@@ -122,9 +121,9 @@ function deleteButton(source, path) {
 
 function entryRow(source, place, entry) {
   if (!isFile(entry)) {
-    return row({ tile: folderTile(), name: entry.Name, href: `${source.hash}${place}/` });
+    return row({ tile: folderTile(), name: entry.Name, href: `#${place}/` });
   }
-  return row({ tile: fileTile(entry.Name), name: entry.Name, href: source.hash + place,
+  return row({ tile: fileTile(entry.Name), name: entry.Name, href: `#${place}`,
     about: `${bytes(entry.Size)} · ${date(entry.ModifiedAt)}` },
     source.rights.includes('read') && el('a', { class: 'button only', href: `${source.url}${place}?download`,
       download: entry.Name,
@@ -159,7 +158,7 @@ async function file(source, path) {
   return [head(crumbs(source, path), about(source, size), deleteButton(source, path), ...chooser,
     mayRead && el('a', { class: 'button primary', href: `${url}?download`, download: name }, icon('download'),
       'Download')),
-  uploads, stage, neighbours(album.indexOf(source.hash + encodePath(path)))];
+  uploads, stage, neighbours(album.indexOf(hashOf(path)))];
 }
 
 /** Links to the pictures before and after the one at this index of the album. */
@@ -174,7 +173,7 @@ function neighbours(index) {
 function crumbs(source, path) {
   const below = path === '' ? [] : path.replace(/\/$/, '').split('/');
   const names = [source.name, ...below];
-  const href = (depth) => source.hash + encodePath([...below.slice(0, depth), ''].join('/'));
+  const href = (depth) => hashOf([...below.slice(0, depth), ''].join('/'));
   return el('div', { class: 'crumbs' },
     names.slice(0, -1).flatMap((name, depth) => [el('a', { href: href(depth) }, name), icon('right')]),
     el('h1', {}, names.at(-1)));
@@ -185,5 +184,7 @@ const about = (source, first) => dotted(first, source.from && `from ${source.fro
 const dotted = (...parts) => parts.filter(Boolean).flatMap((part) => [' · ', part]).slice(1);
 
 const hasPreviews = (source) => source.rights.includes('read') && !source.isCounted;
+
+const hashOf = (path) => `#${encodePath(path)}`;
 
 const isFile = (entry) => entry.Kind === 'file';

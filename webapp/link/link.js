@@ -21,7 +21,7 @@ const show = router(async () => {
   showLimits();
   return browse({
     url: info.Kind === 'folder' ? `${LINK}/` : LINK, name: info.Name, rights: info.Rights, from: info.SharedBy,
-    about: limits.textContent && limits, hash: '#', isCounted: info.DownloadsLeft !== null,
+    about: limits.textContent && limits, isCounted: info.DownloadsLeft !== null,
   }, location.hash.slice(1));
 });
 

@@ -33,6 +33,7 @@ public final class PageFilter extends HttpFilter {
             "/lib/pdfjs/pdf.mjs", List.of("pdfjs-dist", "legacy/build/pdf.min.mjs"),
             "/lib/pdfjs/pdf.worker.mjs", List.of("pdfjs-dist", "legacy/build/pdf.worker.min.mjs"),
             "/lib/pdfjs/standard_fonts/", List.of("pdfjs-dist", "standard_fonts/"),
+            "/lib/pdfjs/wasm/", List.of("pdfjs-dist", "wasm/"),  // has a JPEG 2000 decoder in JavaScript
             "/lib/pdfjs/cmaps/", List.of("pdfjs-dist", "cmaps/"));
     private static final String JAR = "META-INF/maven/org.webjars.npm/%s/pom.properties";
     private static final String FILE = "META-INF/resources/webjars/%s/%s/%s";
