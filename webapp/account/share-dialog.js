@@ -3,7 +3,7 @@
 
 import { el, svg } from '../page/dom.js';
 import {
-  VERBATIM, button, copyField, endField, endsAt, field, form, openDialog, option, submit,
+  VERBATIM, button, copyField, endField, endsAt, field, form, iconButton, openDialog, option, submit,
 } from '../page/forms.js';
 import { drive, send } from '../page/http.js';
 import { faceTile, iconTile } from '../page/icons.js';
@@ -133,8 +133,8 @@ function rightsField(legend, target) {
 async function showExisting(box, target) {
   const shareRow = (share) => row({ tile: share.With ? faceTile(share.With) : iconTile('link'), name: subjectOf(share),
     about: termsOf(share) },
-    share.Url && button('QR code', () => openDialog(`Link to “${nameOf(target)}”`)
-      .show(qrCode(share.Url), copyField('Link', share.Url, 'primary')), 'quiet', nameOf(target)),
+    share.Url && iconButton('qr', 'QR code', nameOf(target), () => openDialog(`Link to “${nameOf(target)}”`)
+      .show(qrCode(share.Url), copyField('Link', share.Url, 'primary'))),
     ...actionsOf(share, () => showExisting(box, target)));
   try {
     const shares = (await allShares('shares'))

@@ -4,7 +4,7 @@ import { el } from './dom.js';
 import { csrfHeader } from './http.js';
 
 const LIBRARY = new URL('../lib/pdfjs/', import.meta.url).href;
-const CANVAS_PIXELS = 4_000_000; // about 200 dpi on A4
+const MAX_CANVAS_PIXELS = 16_000_000; // the limit of Safari on phones
 const MAX_PAGES = 5_000;
 
 /** Returns an element with the pages; it fires "error" if one cannot be drawn. `signal` releases the document. */
@@ -28,13 +28,20 @@ export async function pdfPages(url, signal) {
       target.replaceChildren();
     }
   }), { scrollMargin: '100%' });
-  signal.addEventListener('abort', () => observer.disconnect());
-  for (const sheet of sheets) {
-    sheet.style.aspectRatio = width / height;
-    observer.observe(sheet);
-  }
-  return el('div', { class: 'pdf-pages' }, sheets,
+  const pages = el('div', { class: 'pdf-pages' }, sheets,
     pdf.numPages > MAX_PAGES && el('p', {}, 'Download the file to read the other pages.'));
+  let drawnWidth;
+  const resizes = new ResizeObserver(([{ contentRect }]) => {
+    if (contentRect.width !== drawnWidth) {
+      drawnWidth = contentRect.width;
+      observer.disconnect(); // observing anew draws the visible pages again
+      sheets.forEach((sheet) => observer.observe(sheet));
+    }
+  });
+  pages.style.setProperty('--shape', width / height);
+  resizes.observe(pages);
+  signal.addEventListener('abort', () => [observer, resizes].forEach((one) => one.disconnect()));
+  return pages;
 }
 
 async function draw(pdf, number, sheet) {
@@ -45,10 +52,11 @@ async function draw(pdf, number, sheet) {
     return; // scrolled past
   }
   const { width, height } = page.getViewport({ scale: 1 });
-  const viewport = page.getViewport({ scale: Math.sqrt(CANVAS_PIXELS / (width * height)) });
+  const maxScale = Math.sqrt(MAX_CANVAS_PIXELS / (width * height));
+  const viewport = page.getViewport({ scale: Math.min(maxScale, sheet.clientWidth * devicePixelRatio / width) });
   sheet.style.aspectRatio = width / height;
-  canvas.width = viewport.width;
-  canvas.height = viewport.height;
+  canvas.width = Math.round(viewport.width);
+  canvas.height = Math.round(viewport.height);
   await page.render({ canvas, viewport }).promise;
   const { items } = await page.getTextContent();
   canvas.textContent = items.map(({ str, hasEOL }) => (hasEOL ? `${str}\n` : str)).join(''); // for screen readers

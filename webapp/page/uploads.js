@@ -100,7 +100,7 @@ function showLink(row, entry) {
   const address = link(entry.id);
   entries.set(row, entry);
   row.link(address);
-  row.show('done', `${bytes(entry.size)} · ${until(entry.endsAt) ?? 'until deleted'}`,
+  row.show('done', `${until(entry.endsAt) ?? 'until deleted'} · ${bytes(entry.size)}`,
     ` · uploaded ${date(entry.at)} · ${address.replace(/^https?:\/\//, '')}`);
   row.actions({ label: 'Copy link', act: ({ currentTarget }) => copyWithFeedback(currentTarget, address) },
     { label: 'Delete', icon: 'delete', act: () => confirmDelete(row, entry) });

@@ -18,12 +18,13 @@ import org.openqa.selenium.WebElement;
 /** Uploads on the page /drive/, and what happens when they go wrong. */
 class DriveUploadsIT extends PageFixture {
     private static final String FILES = Person.FILES + "mara/";
+    private static Person administrator;
     private static Person mara;
     private static Person jonas;
 
     @BeforeAll
     static void signIn() {
-        Person administrator = Person.administrator(node);
+        administrator = Person.administrator(node);
         mara = administrator.invite("mara");
         jonas = administrator.invite("jonas");
         browser.size(1280, 800);
@@ -108,6 +109,25 @@ class DriveUploadsIT extends PageFixture {
             assertThat(proxy.sent()).isLessThan(12_000_000);
         }
         assertThat(mara.call("GET", FILES + "Broken/film.bin", null).body()).isEqualTo(Files.readAllBytes(film));
+    }
+
+    @Test
+    void a_chosen_folder_that_exceeds_the_quota_can_be_tried_again() throws IOException {
+        Path scans = Files.createDirectory(folder.resolve("Scans"));
+        Files.writeString(scans.resolve("page.txt"), "a page");
+        open(node.uri("/"), "Full");
+        administrator.json("PUT", "/api/admin/spaces/mara", "Quota", 1);
+        try {
+            browser.choose("#upload-folder", scans);
+            assertThat(awaitTray("1 file not uploaded")).contains("There is not enough room");
+        } finally {
+            administrator.json("PUT", "/api/admin/spaces/mara", "Quota", Integer.MAX_VALUE);
+        }
+
+        browser.click("Try again");
+
+        awaitTray("1 file uploaded");
+        assertThat(mara.read(FILES + "Full/Scans/page.txt")).isEqualTo("a page");
     }
 
     /** Creates one of Mara's folders and opens it. */

@@ -8,6 +8,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import apidrive.api.account.Person;
 import apidrive.wire.Format;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,7 +27,7 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 
-/** Opens the links of objects in a real browser, and runs tus-js-client in it. */
+/** Opens the links of objects and folders in a real browser, and runs tus-js-client in it. */
 class ViewPageIT extends PageFixture {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final Pattern RANGE = Pattern.compile("\"Range\":\"bytes=(\\d+)-");
@@ -93,6 +95,24 @@ class ViewPageIT extends PageFixture {
                 () -> "Lake house".equals(browser.find("#stage canvas").getDomProperty("textContent")));
         assertThat(browser.consoleWarnings()).allMatch(warning -> warning.contains("Indexing all PDF objects"));
         browser.screenshot("view-pdf");
+    }
+
+    @Test
+    void a_folder_link_offers_thumbnails_a_zip_and_deletion() throws Exception {
+        Person mara = Person.administrator(node).invite("mara");
+        String sunset = Person.FILES + "mara/Photos/sunset.png";
+        mara.with("Content-Type", "image/png").call("PUT", sunset, SampleFiles.picture());
+        browser.clearLogsAndOpen(node.uri(mara.link("mara/Photos/", "Rights", List.of("read", "delete"))));
+        browser.await("a thumbnail", () -> "640".equals(browser.find(".pictures img").getDomProperty("naturalWidth")));
+
+        browser.click("Download all");
+        assertThat(browser.download("Photos.zip")).content(StandardCharsets.ISO_8859_1).contains("sunset.png");
+
+        browser.click("sunset.png");
+        browser.click("Delete");
+        browser.click("Delete");
+        browser.awaitText("This folder is empty");
+        assertThat(mara.status("GET", sunset)).isEqualTo(404);
     }
 
     @Test
