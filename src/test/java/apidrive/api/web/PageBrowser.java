@@ -34,7 +34,8 @@ final class PageBrowser extends Browser {
             WebElement control = (WebElement) driver.executeScript("""
                     const top = [...document.querySelectorAll('dialog[open], :popover-open')].at(-1) ?? document;
                     return [...top.querySelectorAll('a, button, input')].find((one) => one.checkVisibility()
-                        && !one.disabled && [one.ariaLabel, one.textContent.trim()].includes(arguments[0]));""", label);
+                        && !one.disabled && [one.ariaLabel, one.textContent.trim()].includes(arguments[0]));
+                    """, label);
             if (control != null) {
                 control.click();
             }
