@@ -22,6 +22,7 @@ import apidrive.config.ProtocolName;
 import apidrive.config.PublicAccess;
 import apidrive.directory.right.Right;
 import apidrive.directory.right.Rights;
+import apidrive.drive.Pictures;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -36,6 +37,7 @@ class RightsTableIT {
     private static final List<Row> BY_PATH = rows("""
             see                     | GET ?recursive, GET file?versions
             read                    | GET file, HEAD file, GET file?info, GET file?version=1
+            read                    | GET folder/?zip, HEAD ?zip, POST ?zip, GET picture?thumbnail=96
             add                     | PUT new, PUT new-folder/, PUT checked?check
             read add                | POST file?copy=~copy, POST folder/?copy=~copy/
             change                  | POST renamed?move=~other-name
@@ -45,7 +47,7 @@ class RightsTableIT {
             delete                  | POST trashed?trash, DELETE deleted, DELETE gone/?recursive""");
     private static final List<Row> BY_LINK = rows("""
             see                     | GET ?recursive
-            read                    | GET file, HEAD file
+            read                    | GET file, HEAD file, GET folder/?zip, GET picture?thumbnail=96
             add                     | PUT new, PUT new-folder/
             delete                  | DELETE deleted, DELETE gone/""");
     /** The rights that Cloudstrype requests need; its clients name a shared file by its uid. */
@@ -63,10 +65,10 @@ class RightsTableIT {
             secret  | PUT /s/{secret}/{path}, POST /s/{secret}/{path}, DELETE /s/{secret}/{path}
             read    | POST retrieve, POST batch/retrieve, POST batch/renew, GET chunk/{id}, HEAD chunk/{id}
             read    | GET object/{root}, HEAD object/{root}, GET object/{root}.apidrive
-            read    | GET slots, GET network, GET load, GET servers
+            read    | GET slots, GET network, GET load, GET servers, GET search
             read    | GET files/{space}/{path}, HEAD files/{space}/{path}
             read    | OPTIONS upload, OPTIONS upload/{id}, HEAD upload/{id}
-            write   | POST store, POST batch/store, PUT chunk, POST chunk, PUT chunk/{id}
+            write   | POST store, POST batch/store, PUT chunk, POST chunk, PUT chunk/{id}, POST shares/qr
             write   | PUT object, POST object, DELETE object/{root}, POST upload, PATCH upload/{id}, DELETE upload/{id}
             write   | PUT files/{space}/{path}, POST files/{space}/{path}, DELETE files/{space}/{path}
             account | GET account, GET people, GET shares, POST shares, GET shares/received, DELETE shares/{id}
@@ -126,6 +128,10 @@ class RightsTableIT {
                     write | PUT /a.txt, DELETE /{sha512}, PUT /refreshpeers.html"""));
 
     private record Row(List<String> needs, String method, String path) {
+        byte[] body() {
+            return method.equals("POST") && path.equals("?zip") ? "{\"Names\":[\"file\"]}".getBytes(UTF_8) : null;
+        }
+
         String route() {
             return path.startsWith("/") ? path : "/api/drive/" + path;
         }
@@ -142,6 +148,7 @@ class RightsTableIT {
         guest = Person.administrator(node).invite("guest");
         Stream.of("file", "folder/a", "renamed", "moved", "replaced", "consumed", "trashed", "deleted", "gone/a")
                 .forEach(name -> owner.write(FILES + "owner/template/" + name, "original"));
+        owner.call("PUT", FILES + "owner/template/picture", Pictures.of("png", 2, 2));
     }
 
     @AfterAll
@@ -255,7 +262,7 @@ class RightsTableIT {
 
     private static void check(List<Row> rows, List<String> rights, Person client, String url, String folder) {
         for (Row row : rows) {
-            HttpResponse<byte[]> answer = client.call(row.method(), url + row.path().replace("~", folder), null);
+            HttpResponse<byte[]> answer = client.call(row.method(), url + row.path().replace("~", folder), row.body());
             List<String> missing = row.needs().stream().filter(right -> !rights.contains(right)).toList();
             String what = row + " with " + rights + ": " + Web.text(answer);
             if (missing.isEmpty()) {

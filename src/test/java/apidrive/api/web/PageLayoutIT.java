@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -82,7 +81,8 @@ class PageLayoutIT extends PageFixture {
     @ParameterizedTest
     @ValueSource(strings = {"/", "/index.html", "/style.css", "/favicon.svg", "/page/page.js", "/view/",
             "/view/view.js",
-        "/lib/js-sha256.js"})
+        "/lib/js-sha256.js", "/lib/pdfjs/pdf.mjs", "/lib/pdfjs/pdf.worker.mjs",
+        "/lib/pdfjs/standard_fonts/FoxitSerif.pfb", "/lib/pdfjs/cmaps/H.bcmap"})
     void static_files_have_security_headers_and_an_etag(String path) throws Exception {
         HttpResponse<byte[]> first = get(path, null);
         assertThat(first.statusCode()).isEqualTo(200);

@@ -1,0 +1,233 @@
+package apidrive.api.files;
+
+import static apidrive.api.account.Person.FILES;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+import apidrive.TestNetwork;
+import apidrive.TestNode;
+import apidrive.access.Secret;
+import apidrive.api.account.Person;
+import apidrive.api.object.Web;
+import apidrive.config.JoinToken;
+import apidrive.config.NodeConfig;
+import apidrive.drive.Pictures;
+import apidrive.wire.Document;
+import com.google.zxing.common.BitMatrix;
+import com.google.zxing.qrcode.decoder.Decoder;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Search, zip files, thumbnails, details and QR codes. All requests pass through a forwarding node. */
+@Timeout(120)
+class BrowsingIT {
+    @TempDir
+    private static Path folder;
+    private static TestNode first;
+    private static TestNode forwarding;
+    private static Person admin;
+    private static Person stranger;
+    private static Person ada;
+    private static Person ben;
+
+    @BeforeAll
+    static void start() throws IOException {
+        Path key = Files.writeString(folder.resolve("key"), "a key that both nodes of this test share");
+        first = TestNode.start(TestNetwork.closed(key));
+        JoinToken token = new JoinToken(first.uri(""), first.uri(""), new NodeConfig.Key(Files.readAllBytes(key)));
+        forwarding = TestNode.start(Map.of("join", token.text(), "allow-private-peers", "true"));
+        admin = Person.administrator(forwarding);
+        stranger = Person.stranger(forwarding);
+        ada = admin.invite("ada");
+        ben = admin.invite("ben");
+    }
+
+    @AfterAll
+    static void stop() {
+        forwarding.close();
+        first.close();
+    }
+
+    @Test
+    void search_finds_only_what_the_caller_may_see() {
+        admin.ok("POST", "/api/admin/accounts", "Name", "team", "IsGroup", true);
+        admin.ok("PUT", "/api/admin/accounts/team/members/ben");
+        write("ben/plan", "ben/old/plan", "team/plan", "public/plan", "ada/plan", "ada/one/plan", "ada/plans/a/plan",
+                "ada/drop/plan", "ada/ended/plan", "ada/old/plan", "ada/unlisted/plan");
+        Stream.of("one/plan", "plans/", "plans/a/", "old/").forEach(path -> ada.share("ada/" + path, "With", "ben"));
+        ada.share("ada/drop/", "With", "ben", "Rights", List.of("add"));
+        ada.share("ada/ended/", "With", "ben", "EndsAt", Instant.now().plusSeconds(600));
+        ada.share("ada/unlisted/", "Kind", "everybody");
+        first.database().execute("UPDATE apidrive.right SET ends_at = now() WHERE ends_at IS NOT NULL");
+        ada.ok("POST", FILES + "ada/old/?trash");
+        ben.ok("POST", FILES + "ben/old/?trash");
+
+        assertThat(search(ben, "LAN")).containsExactlyInAnyOrder("ben/plan", "team/plan", "public/plan",
+                "ada/one/plan", "ada/plans/", "ada/plans/a/plan");
+        assertThat(search(stranger, "LAN")).containsExactly("public/plan");
+        assertThat(ben.read("/api/drive/search?q=lan&limit=6")).contains("\"IsComplete\":true");
+        assertThat(ben.read("/api/drive/search?q=lan&limit=5")).contains("\"IsComplete\":false");
+    }
+
+    @Test
+    void search_ignores_case_and_has_no_wildcards() {
+        write("ada/%C3%84rger_1", "ada/%C3%96rger-1");
+
+        assertThat(search(ada, "äRG")).containsExactly("ada/Ärger_1");
+        assertThat(search(ada, "r_1")).containsExactly("ada/Ärger_1");
+        assertThat(List.of("%", "r.1", "\\", "[", "/", "trash")).allMatch(text -> search(ada, text).isEmpty());
+        assertThat(List.of("", "%00", "a&limit=x"))
+                .allMatch(query -> ada.status("GET", "/api/drive/search?q=" + query) == 400);
+    }
+
+    @Test
+    void a_zip_has_the_whole_folder_or_the_selection() throws IOException {
+        write("ada/zip/a", "ada/zip/ab", "ada/zip/sub/c");
+        ada.write(FILES + "ada/zip/%C3%A9", "");
+        String url = FILES + "ada/zip/?";
+        String query = ada.ok("POST", url + "zip", "Names", List.of("a", "sub/", "a")).text("Query").orElseThrow();
+
+        assertThat(unzip(ada, url + "zip"))
+                .containsExactly("a=ada/zip/a", "ab=ada/zip/ab", "sub/=", "sub/c=ada/zip/sub/c", "é=");
+        assertThat(unzip(ada, url + query)).containsExactly("a=ada/zip/a", "sub/=", "sub/c=ada/zip/sub/c");
+        assertThat(List.of(ben.status("GET", url + query), ada.status("GET", url + query + "x"))).containsOnly(404);
+        assertThat(List.of("../", "sub/c", "", 1))
+                .allMatch(name -> ada.json("POST", url + "zip", "Names", List.of(name)).statusCode() == 400);
+        ada.ok("DELETE", FILES + "ada/zip/a");
+        assertThat(ada.status("GET", url + query)).isEqualTo(404);
+    }
+
+    @Test
+    void a_file_that_cannot_be_read_aborts_the_zip() {
+        ada.call("PUT", FILES + "ada/broken/a", Web.random(300_000));
+        ada.call("PUT", FILES + "ada/broken/b", Web.random(4_321));
+        first.database().execute("UPDATE apidrive.content SET root = sha256('lost') WHERE size = 4321");
+
+        for (TestNode node : List.of(first, forwarding)) {
+            assertThatThrownBy(() -> ada.at(node).read(FILES + "ada/broken/?zip"))
+                    .hasCauseInstanceOf(IOException.class);
+        }
+    }
+
+    @Test
+    void a_download_limit_counts_zips_and_forbids_thumbnails() {
+        ada.call("PUT", FILES + "ada/limited/a", Pictures.of("png", 2, 2));
+        String link = ada.link("ada/limited/", "MaxDownloads", 1);
+
+        assertThat(stranger.status("GET", ada.link("ada/limited/") + "/a?thumbnail=96")).isEqualTo(200);
+        assertThat(stranger.status("HEAD", link + "/?zip")).isEqualTo(200);
+        assertThat(Stream.of("/a?thumbnail=96", "/missing/?zip", "/?zip", "/?zip")
+                .map(rest -> stranger.status("GET", link + rest))).containsExactly(404, 404, 200, 404);
+    }
+
+    @Test
+    void a_cached_thumbnail_needs_the_right_and_follows_its_file() throws IOException {
+        String url = FILES + "ada/photo";
+        String tag = Web.header(ada.call("PUT", url, Pictures.of("jpeg", 200, 100)), "ETag");
+        String thumbnail = url + "?thumbnail=96&tag=" + URLEncoder.encode(tag, UTF_8);
+
+        HttpResponse<byte[]> old = ada.json("GET", thumbnail);
+        assertThat(ben.status("GET", thumbnail)).isEqualTo(404);
+        ada.call("PUT", url, Pictures.of("jpeg", 100, 200));
+        HttpResponse<byte[]> current = ada.json("GET", thumbnail);
+
+        assertThat(Pictures.read(old.body()).getWidth()).isEqualTo(96);
+        assertThat(Web.header(old, "Cache-Control")).startsWith("private, max-age");
+        assertThat(Pictures.read(current.body()).getWidth()).isEqualTo(48);
+        assertThat(Web.header(current, "Cache-Control")).startsWith("private, no-cache");
+        assertThat(ada.status("GET", url + "?thumbnail=97")).isEqualTo(400);
+    }
+
+    @Test
+    void details_have_digests_rights_and_authors() {
+        String url = FILES + "ada/details/a";
+        ada.write(url, "one");
+        ada.share("ada/details/", "With", "ben", "Rights", List.of("read", "change"));
+        ben.write(url, "two");
+        ada.ok("POST", FILES + "ada/details/?copy=copied/");
+        ada.write(FILES + "public/signed", "one");
+
+        assertThat(ben.ok("GET", url + "?info").members()).containsEntry("Sha256", Secret.hash("two"))
+                .containsEntry("ModifiedBy", "ben").containsEntry("Rights", List.of("see", "read", "change"));
+        assertThat(ben.ok("GET", FILES + "ada/details/").get("Rights")).contains(List.of("see", "read", "change"));
+        assertThat(entries(ada, url + "?versions").map(entry -> entry.get("ModifiedBy")))
+                .containsExactly("ben", "ada");
+        assertThat(ada.ok("GET", FILES + "ada/copied/a?info").text("ModifiedBy")).contains("ada");
+        assertThat(stranger.ok("GET", FILES + "public/signed?info").text("ModifiedBy")).isEmpty();
+    }
+
+    @Test
+    void a_large_folder_fits_one_page_and_one_zip() throws IOException {
+        String url = FILES + "ada/large/";
+        ada.ok("PUT", url);
+        first.database().execute("""
+                INSERT INTO apidrive.entry (space, parent, key, modified_at)
+                SELECT space, entry, generate_series(1001, 2100) || '/', now()
+                  FROM apidrive.entry WHERE key = 'large/'""");
+
+        assertThat(entries(ada, url + "?limit=10000")).hasSize(1_100);
+        assertThat(ada.read(url + "?limit=1050")).contains("\"Next\":\"2050/\"");
+        assertThat(ada.status("GET", url + "?limit=10001")).isEqualTo(400);
+        assertThat(unzip(ada, url + "?zip")).hasSize(1_100);
+    }
+
+    @Test
+    void a_qr_code_decodes_to_its_text() throws Exception {
+        String text = "https://drive.example/s/é" + Secret.random();
+        int margin = 4;
+
+        Document code = ada.ok("POST", "/api/drive/shares/qr", "Text", text);
+
+        BitMatrix squares = new BitMatrix((int) code.number("Size").orElseThrow() - 2 * margin);
+        Pattern.compile("M(\\d+) (\\d+)h1v1h-1z").matcher(code.text("Path").orElseThrow()).results().forEach(at ->
+                squares.set(Integer.parseInt(at.group(1)) - margin, Integer.parseInt(at.group(2)) - margin));
+        assertThat(new Decoder().decode(squares).getText()).isEqualTo(text);
+        assertThat(ada.json("POST", "/api/drive/shares/qr", "Text", "x".repeat(2_001)).statusCode()).isEqualTo(400);
+    }
+
+    /** Writes files that contain their own paths. */
+    private static void write(String... paths) {
+        assertThat(paths).allMatch(path -> admin.write(FILES + path, path) == 201);
+    }
+
+    private static List<String> search(Person person, String text) {
+        return entries(person, "/api/drive/search?q=" + URLEncoder.encode(text, UTF_8))
+                .map(entry -> entry.get("Space") + "/" + entry.get("Path")).toList();
+    }
+
+    private static Stream<Map<String, Object>> entries(Person person, String url) {
+        List<?> entries = person.ok("GET", url).get("Entries", List.class).orElseThrow();
+        return entries.stream().map(entry -> ((Document) entry).members());
+    }
+
+    /** Returns {@code name=text} for each entry. */
+    private static List<String> unzip(Person person, String url) throws IOException {
+        Path file = Files.write(Files.createTempFile(folder, null, null), person.json("GET", url).body());
+        List<String> entries = new ArrayList<>();
+        try (ZipFile zip = new ZipFile(file.toFile())) {
+            for (ZipEntry entry : Collections.list(zip.entries())) {
+                entries.add(entry.getName() + "=" + new String(zip.getInputStream(entry).readAllBytes(), UTF_8));
+            }
+        }
+        return entries;
+    }
+}

@@ -1,0 +1,24 @@
+package apidrive.drive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.Test;
+
+class ZipNamesTest {
+    private final ZipNames names = new ZipNames();
+
+    @Test
+    void no_name_leaves_the_folder_or_names_a_device() {
+        assertThat(Stream.of("/etc/passwd", "..\\..\\a", "C:/a", ".. /a", "NUL.txt", "a\nb", "null", "Café/")
+                .map(names::assign))
+                .containsExactly("_/etc/passwd", ".._.._a", "C_/a", ".._/a", "_NUL.txt", "a_b", "null", "Café/");
+    }
+
+    @Test
+    void names_that_would_collide_get_a_number() {
+        assertThat(Stream.of("A.txt", "a (2).txt", "a.txt", "b", "b/", "b/c?", "b/c*").map(names::assign))
+                .containsExactly("A.txt", "a (2).txt", "a (2) (2).txt", "b", "b (2)/", "b (2)/c_", "b (2)/c_ (2)");
+    }
+}
