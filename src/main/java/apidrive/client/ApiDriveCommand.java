@@ -38,8 +38,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
             ShareCommand.class, SharesCommand.class, UnshareCommand.class,
             PutCommand.class, GetCommand.class, VerifyCommand.class, RenewCommand.class, ReplicateCommand.class,
             SlotsCommand.class, ServersCommand.class, JoinCommand.class, StateCommand.class, DrainCommand.class,
-            SyncCommand.class, FsckCommand.class, VersionCommand.class, CommandsCommand.class, FlagsCommand.class,
-            GenerateCompletion.class, HelpCommand.class})
+            SyncReplicasCommand.class, FsckCommand.class, VersionCommand.class, CommandsCommand.class,
+            FlagsCommand.class, GenerateCompletion.class, HelpCommand.class})
 public final class ApiDriveCommand {
     private ApiDriveCommand() {
     }

@@ -95,8 +95,8 @@ class NetworkCommandsTest {
     }
 
     @Test
-    void sync_starts_a_comparison_and_waits_for_it() {
-        Cli.Run run = Cli.run("sync", "--server", one.uri(""), "--token-file", token, "--wait", "60");
+    void sync_replicas_starts_a_comparison_and_waits_for_it() {
+        Cli.Run run = Cli.run("sync-replicas", "--server", one.uri(""), "--token-file", token, "--wait", "60");
 
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(run.out()).startsWith("0 copies are pending");

@@ -14,10 +14,11 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code sync}: makes a server compare its chunks with all peers. */
-@Command(name = "sync", description = "Makes a server compare its chunks with all peers and fetch missing ones.",
+/** {@code sync-replicas}: makes a server compare its chunks with all peers. */
+@Command(name = "sync-replicas",
+        description = "Makes a server compare its chunks with all peers and fetch missing ones.",
         mixinStandardHelpOptions = true)
-final class SyncCommand implements Callable<Integer> {
+final class SyncReplicasCommand implements Callable<Integer> {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Document NOTHING = new Document();
