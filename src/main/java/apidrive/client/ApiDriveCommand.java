@@ -18,6 +18,7 @@ import apidrive.client.drive.RmCommand;
 import apidrive.client.drive.ShareCommand;
 import apidrive.client.drive.SharesCommand;
 import apidrive.client.drive.SpacesCommand;
+import apidrive.client.drive.SyncCommand;
 import apidrive.client.drive.UnshareCommand;
 import apidrive.client.http.ServerUrl;
 import apidrive.client.login.LoginCommand;
@@ -33,9 +34,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @Command(name = "apidrive", description = "A distributed hard drive: stores files as chunks on several servers.",
         mixinStandardHelpOptions = true, versionProvider = Version.class, exitCodeListHeading = "%nExit codes:%n",
         synopsisSubcommandLabel = "COMMAND",
-        subcommands = {LoginCommand.class, LogoutCommand.class, CpCommand.class, LsCommand.class, MvCommand.class,
-            RmCommand.class, RestoreCommand.class, MkdirCommand.class, CatCommand.class, SpacesCommand.class,
-            ShareCommand.class, SharesCommand.class, UnshareCommand.class,
+        subcommands = {LoginCommand.class, LogoutCommand.class, CpCommand.class, SyncCommand.class, LsCommand.class,
+            MvCommand.class, RmCommand.class, RestoreCommand.class, MkdirCommand.class, CatCommand.class,
+            SpacesCommand.class, ShareCommand.class, SharesCommand.class, UnshareCommand.class,
             PutCommand.class, GetCommand.class, VerifyCommand.class, RenewCommand.class, ReplicateCommand.class,
             SlotsCommand.class, ServersCommand.class, JoinCommand.class, StateCommand.class, DrainCommand.class,
             SyncReplicasCommand.class, FsckCommand.class, VersionCommand.class, CommandsCommand.class,

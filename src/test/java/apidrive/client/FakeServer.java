@@ -1,5 +1,6 @@
 package apidrive.client;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -149,6 +150,7 @@ public final class FakeServer implements AutoCloseable {
     private void handle(HttpExchange exchange) throws IOException {
         try {
             byte[] body = exchange.getRequestBody().readAllBytes();
+            exchange.setStreams(new ByteArrayInputStream(body), null);  // an interceptor can read it again
             String path = exchange.getRequestURI().getPath();
             String prefix = context + "/api/drive/";
             String route = exchange.getRequestMethod() + " "

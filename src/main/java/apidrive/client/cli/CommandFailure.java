@@ -1,7 +1,7 @@
 package apidrive.client.cli;
 
 /** Ends a command with an exit code and a message for the user. */
-public final class CommandFailure extends RuntimeException {
+public class CommandFailure extends RuntimeException {
     private final int exitCode;
 
     public CommandFailure(int exitCode, String message) {

@@ -56,6 +56,10 @@ public final class Report {
         files.add(document);
     }
 
+    public synchronized boolean hasFailures() {
+        return exitCode != ExitCode.DONE;
+    }
+
     /** Prints the JSON object, if requested; returns the command's exit code. */
     public synchronized int finish() {
         if (transfer.isJson()) {
@@ -79,9 +83,10 @@ public final class Report {
         return failure.getMessage() == null ? failure.toString() : failure.getMessage();
     }
 
-    private synchronized void addFailure(String file, int code, String message) {
+    /** Reports a failure on stderr and in the JSON object, and sets the exit code. */
+    public synchronized void addFailure(String file, int code, String message) {
         files.add(new Document().with("File", file).with("Error", message));
         exitCode = ExitCode.worse(exitCode, code);
-        transfer.error(file + ": " + message);
+        transfer.error(Table.printable(file) + ": " + message);
     }
 }

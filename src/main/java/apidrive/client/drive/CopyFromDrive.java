@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
+import apidrive.client.cli.CommandFailure;
+import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Report;
 import apidrive.client.cli.Table;
 import apidrive.manifest.FileName;
@@ -45,12 +47,10 @@ final class CopyFromDrive {
             if (!entry.isFolder()) {
                 addFile(source, entry, target);
             }
-        } catch (FileAlreadyExistsException e) {
-            tasks.addFailure(name, e.getFile() + " is not a folder, so nothing can be copied into it");
         } catch (IOException e) {
             tasks.addFailure(name, Report.describe(e));
-        } catch (ProblemException e) {
-            tasks.addFailure(name, e.detail() + "; rename it on the drive, or copy it alone to a name of your choice");
+        } catch (CommandFailure e) {
+            tasks.addFailure(name, e.getMessage());
         }
     }
 
@@ -59,16 +59,36 @@ final class CopyFromDrive {
     }
 
     /** Returns the local path of an entry and creates its folders. Follows no symbolic link below {@code folder}. */
-    private static Path createFolders(Path folder, DriveFile entry) throws IOException {
+    static Path createFolders(Path folder, DriveFile entry) throws IOException {
         String[] names = entry.name().split("/", -1);
         Path path = folder;
         for (int i = 0; i < names.length; i++) {
-            path = path.resolve(FileName.of(names[i]));
+            path = path.resolve(localName(names[i]));
             boolean isFolder = entry.isFolder() || i < names.length - 1;
             if (isFolder && !Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-                Files.createDirectory(path);
+                createFolder(path);
             }
         }
         return path;
+    }
+
+    private static Path localName(String name) {
+        try {
+            return FileName.of(name);
+        } catch (ProblemException e) {
+            throw new CommandFailure(ExitCode.INCOMPLETE,
+                    e.detail() + "; rename it on the drive, or copy it alone to a name of your choice");
+        }
+    }
+
+    private static void createFolder(Path path) throws IOException {
+        try {
+            Files.createDirectory(path);
+        } catch (FileAlreadyExistsException e) {
+            if (!Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {  // another thread may have created it
+                throw new CommandFailure(ExitCode.INCOMPLETE,
+                        path + " is not a folder, so nothing can be copied into it");
+            }
+        }
     }
 }

@@ -48,10 +48,10 @@ final class CopyTasks {
     }
 
     /** Runs all tasks; failures are reported and do not stop the others. */
-    void run(TransferOptions transfer, Report report) throws InterruptedException {
+    void run(String label, TransferOptions transfer, Report report) throws InterruptedException {
         long startNanos = System.nanoTime();
         ExecutorService threads = Executors.newFixedThreadPool(transfer.connections(1));
-        try (Progress progress = transfer.progress("cp", tasks.stream().mapToLong(Task::bytes).sum(), 0)) {
+        try (Progress progress = transfer.progress(label, tasks.stream().mapToLong(Task::bytes).sum(), 0)) {
             List<Future<?>> running = new ArrayList<>();
             for (Task task : tasks) {
                 running.add(threads.submit(() -> {

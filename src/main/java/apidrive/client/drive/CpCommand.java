@@ -70,15 +70,12 @@ public final class CpCommand implements Callable<Integer> {
         try (Http http = transfer.http(drive.tokens())) {
             if (DrivePath.isOnDrive(target)) {
                 DriveFiles files = drive.writableFiles(http);
-                if (!target.startsWith("drive:@") && !files.isPrivate(drive.path(target))) {
-                    spec.commandLine().getErr().println("apidrive: without an account, drive:/ is the public space, "
-                            + "which others can read; write drive:@public/ to hide this note");
-                }
+                drive.noteIfPublic(drive.path(target), files);
                 addToDrive(drive.path(target), files, unfinished);
             } else {
                 addFromDrive(target, drive.files(http), unfinished);
             }
-            tasks.run(transfer, report);
+            tasks.run("cp", transfer, report);
         }
         int code = report.finish();
         if (code == ExitCode.DONE || tasks.isEmpty()) {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
+import java.util.Optional;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
@@ -31,14 +32,24 @@ final class Download {
     /** Returns false if the local file has these bytes already. */
     boolean run(DrivePath source, DriveFile file, Path target, Progress progress)
             throws IOException, InterruptedException {
+        Optional<Path> part = fetch(source, file, target, progress);
+        if (part.isPresent()) {
+            Files.move(part.get(), target, StandardCopyOption.ATOMIC_MOVE);
+        }
+        return part.isPresent();
+    }
+
+    /** Returns the complete partial file, which the caller renames; empty if the target has these bytes already. */
+    Optional<Path> fetch(DrivePath source, DriveFile file, Path target, Progress progress)
+            throws IOException, InterruptedException {
         if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
             if (!Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS)) {
                 throw new CommandFailure(ExitCode.FAILED, target + " is not a regular file and stays as it is; "
-                        + "copy to another name");
+                        + "move it away, or copy to another name");
             }
-            if (Files.size(target) == file.size() && FileDigest.of(target).equals(file.sha256())) {
+            if (file.hasBytesOf(target)) {
                 progress.advance(file.size());
-                return false;
+                return Optional.empty();
             }
         }
         Path part = target.resolveSibling(target.getFileName() + ".part-" + file.sha256().substring(0, TAG_DIGITS));
@@ -55,8 +66,7 @@ final class Download {
                     + "run the same command again");
         }
         copyPermissions(target, part);
-        Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
-        return true;
+        return Optional.of(part);
     }
 
     private static void write(ByteBuffer bytes, FileChannel channel, Progress progress) throws IOException {

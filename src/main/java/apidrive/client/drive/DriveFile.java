@@ -2,10 +2,15 @@ package apidrive.client.drive;
 
 import static apidrive.problem.Problem.MALFORMED;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 
 import apidrive.client.cli.Table;
+import apidrive.client.transfer.FileDigest;
 import apidrive.wire.Digest;
 import apidrive.wire.Document;
 
@@ -27,6 +32,16 @@ record DriveFile(Document document) {
 
     Optional<Instant> modifiedAt() {
         return document.text("ModifiedAt").map(Instant::parse);
+    }
+
+    /** Whether this is a file with the same bytes as the local one. */
+    boolean hasBytesOf(Path local) throws IOException {
+        return !isFolder() && Files.size(local) == size() && FileDigest.of(local).equals(sha256());
+    }
+
+    /** The headers that make a request fail if the file has other bytes by now. */
+    Map<String, String> ifUnchanged() {
+        return Map.of("If-Match", '"' + sha256() + '"');
     }
 
     /** The digest of a file's bytes in lower-case hexadecimal digits. Throws MALFORMED. */

@@ -7,9 +7,12 @@ import java.net.http.HttpResponse.BodyHandler;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
@@ -36,6 +39,7 @@ final class DriveFiles {
     private static final int BAD_REQUEST = 400;
     private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
+    private static final int PRECONDITION_FAILED = 412;
 
     private final Http http;
     private final ServerUrl server;
@@ -89,7 +93,7 @@ final class DriveFiles {
             return Optional.empty();
         }
         requireSuccess(path, answer);
-        return Optional.of(new DriveFile(new Document().with("Name", path.name()).with("Kind", "folder")));
+        return Optional.of(folder(path.name()));
     }
 
     /** Finds a file or folder like {@link #find}, and throws a {@link CommandFailure} if there is none. */
@@ -105,9 +109,19 @@ final class DriveFiles {
         while (after.isPresent()) {
             String query = "?limit=1000&after=" + ServerUrl.encoded(after.get()) + (isRecursive ? "&recursive" : "");
             Document page = requireSuccess(folder, send("GET", folder.asFolder(), query)).document();
+            if (page.get("Entries", List.class).isEmpty()) {
+                throw new CommandFailure(ExitCode.FAILED, server + " did not answer with a listing of " + folder);
+            }
             ServerResponse.documents(page, "Entries").stream().map(DriveFile::new).forEach(entries);
             after = page.text("Next");
         }
+    }
+
+    /** Lists a folder with everything in it, by the same relative paths as {@link LocalFile#list}. */
+    NavigableMap<String, DriveFile> listAll(DrivePath folder) throws InterruptedException {
+        NavigableMap<String, DriveFile> all = new TreeMap<>(Map.of("", folder("")));
+        list(folder, true, file -> all.put(file.name() + (file.isFolder() ? "/" : ""), file));
+        return all;
     }
 
     void createFolder(DrivePath path) throws InterruptedException {
@@ -124,8 +138,23 @@ final class DriveFiles {
         return transfer("copy", from, to);
     }
 
+    /** Copies a file to an unused path in its space. Throws {@link FileChanged} unless it is still {@code listed}. */
+    void copyIfUnchanged(DrivePath from, DriveFile listed, DrivePath to) throws InterruptedException {
+        requireSuccess(from, send("POST", from, "?copy=" + ServerUrl.encoded(to.path()), listed.ifUnchanged()));
+    }
+
     void moveToTrash(DrivePath path) throws InterruptedException {
         requireSuccess(path, send("POST", path, "?trash"));
+    }
+
+    /** Moves a file to the trash; false if it is gone. Throws {@link FileChanged} unless it is {@code listed}. */
+    boolean moveToTrashIfUnchanged(DrivePath path, DriveFile listed) throws InterruptedException {
+        return isRemoved(path, send("POST", path, "?trash", listed.ifUnchanged()));
+    }
+
+    /** Deletes an empty folder; returns false if it is gone or not empty. */
+    boolean deleteIfEmpty(DrivePath folder) throws InterruptedException {
+        return isRemoved(folder, send("DELETE", folder.asFolder(), ""));
     }
 
     /** Lists the trash of a space: passes each entry that the caller may restore to {@code items}. */
@@ -171,11 +200,22 @@ final class DriveFiles {
             throw new CommandFailure(ExitCode.FAILED, Table.printable(path.toString()) + ": the web server refuses "
                     + "this path; give the file a name without backslashes and control characters");
         }
+        if (answer.status() == PRECONDITION_FAILED) {
+            throw new FileChanged(path);
+        }
         if (!answer.isSuccess()) {
             throw new CommandFailure(ExitCode.FAILED, path + ": " + answer.describe()
                     + (answer.isUnauthorized() ? "; to log in, run apidrive login URL" : ""));
         }
         return answer;
+    }
+
+    private static boolean isRemoved(DrivePath path, ServerResponse answer) {
+        if (answer.problem().filter(Set.of(Problem.FILE_NOT_FOUND, Problem.FOLDER_NOT_EMPTY)::contains).isPresent()) {
+            return false;
+        }
+        requireSuccess(path, answer);
+        return true;
     }
 
     private ServerResponse transfer(String operation, DrivePath from, DrivePath to) throws InterruptedException {
@@ -188,7 +228,12 @@ final class DriveFiles {
     }
 
     private ServerResponse send(String method, DrivePath path, String query) throws InterruptedException {
-        return await(http.exchange(method, url(path, query), BodyPublishers.noBody(), headers(Map.of()),
+        return send(method, path, query, Map.of());
+    }
+
+    private ServerResponse send(String method, DrivePath path, String query, Map<String, String> condition)
+            throws InterruptedException {
+        return await(http.exchange(method, url(path, query), BodyPublishers.noBody(), headers(condition),
                 method.equals("HEAD") ? 0 : MAX_ANSWER_BYTES));
     }
 
@@ -209,6 +254,10 @@ final class DriveFiles {
         headers.put("Accept", Format.JSON_TYPE);
         secret.ifPresent(text -> headers.put(SecretFile.HEADER, text));
         return headers;
+    }
+
+    private static DriveFile folder(String name) {
+        return new DriveFile(new Document().with("Name", name).with("Kind", "folder"));
     }
 
     private static DriveFile file(DrivePath path, ServerResponse head) {

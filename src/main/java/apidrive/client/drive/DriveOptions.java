@@ -56,6 +56,14 @@ final class DriveOptions extends ServerOptions {
         return code;
     }
 
+    /** Prints a note if the path is in the public space although the user did not name that space. */
+    void noteIfPublic(DrivePath path, DriveFiles files) {
+        if (path.space().isEmpty() && !files.isPrivate(path)) {
+            spec.commandLine().getErr().println("apidrive: without an account, drive:/ is the public space, "
+                    + "which others can read; write drive:@public/ to hide this note");
+        }
+    }
+
     /** The drive for a command that creates no files. Uses the user's secret if it exists, but never creates it. */
     DriveFiles files(Http http) throws InterruptedException {
         return new DriveFiles(http, server(), defaultSpace(), SecretFile.ofUser().read());

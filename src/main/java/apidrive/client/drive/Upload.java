@@ -38,26 +38,29 @@ final class Upload {
         this.retryTimeout = retryTimeout;
     }
 
-    /** Uploads a file. Returns false if the {@code existing} file at the target already has the same bytes. */
-    boolean run(Path source, DrivePath target, Optional<DriveFile> existing, Progress progress)
-            throws IOException, InterruptedException {
+    /**
+     * Uploads a file. Returns false if the {@code existing} file at the target already has the same bytes.
+     *
+     * @param condition headers such as {@code If-Match}; if they are not met, this throws {@link FileChanged}
+     */
+    boolean run(Path source, DrivePath target, Optional<DriveFile> existing, Map<String, String> condition,
+            Progress progress) throws IOException, InterruptedException {
         long size = Files.size(source);
-        if (existing.filter(file -> !file.isFolder() && file.size() == size).isPresent()
-                && FileDigest.of(source).equals(existing.get().sha256())) {
+        if (existing.isPresent() && existing.get().hasBytesOf(source)) {
             progress.advance(size);
             return false;
         }
-        if (size <= MAX_SINGLE_REQUEST_BYTES && tryPut(source, target)) {
+        if (size <= MAX_SINGLE_REQUEST_BYTES && tryPut(source, target, condition)) {
             progress.advance(size);
             return true;
         }
         DriveFiles.requireSuccess(target, new RetryPolicy(retryTimeout).send(files.server(), () ->
-                files.put(target, "?check&size=" + size, BodyPublishers.noBody(), Map.of())));
-        putResumably(source, target, progress);
+                files.put(target, "?check&size=" + size, BodyPublishers.noBody(), condition)));
+        putResumably(source, target, condition, progress);
         return true;
     }
 
-    private void putResumably(Path source, DrivePath target, Progress progress)
+    private void putResumably(Path source, DrivePath target, Map<String, String> condition, Progress progress)
             throws IOException, InterruptedException {
         boolean isPrivate = files.isPrivate(target);
         Path journal = UserFolders.resumeFile(isPrivate ? "private upload" : "upload", files.server().toString(),
@@ -66,7 +69,7 @@ final class Upload {
         ObjectPut.Options options = new ObjectPut.Options("", Optional.of(LIFETIME), isPrivate);
         ObjectPut upload = new ObjectPut(files.http(), files.server(), options, retryTimeout);
         ObjectPut.Done object = upload.put(source, journal, progress);
-        Map<String, String> headers = headers(source, object.sha256());
+        Map<String, String> headers = headers(source, object.sha256(), condition);
         object.key().ifPresent(key -> headers.put(ObjectPut.KEY, key));
         ServerResponse answer = new RetryPolicy(retryTimeout).send(files.server(), () ->
                 files.link(target, object.root(), headers));
@@ -80,8 +83,9 @@ final class Upload {
     }
 
     /** Sends the file in one request; returns false after a failure that is worth a retry. */
-    private boolean tryPut(Path source, DrivePath target) throws IOException, InterruptedException {
-        Map<String, String> headers = headers(source, FileDigest.of(source));
+    private boolean tryPut(Path source, DrivePath target, Map<String, String> condition)
+            throws IOException, InterruptedException {
+        Map<String, String> headers = headers(source, FileDigest.of(source), condition);
         BodyPublisher body = BodyPublishers.ofFile(source);
         try {
             ServerResponse answer = files.put(target, "", body, headers).get();
@@ -95,8 +99,9 @@ final class Upload {
         }
     }
 
-    private static Map<String, String> headers(Path source, String sha256) throws IOException {
-        Map<String, String> headers = new HashMap<>();
+    private static Map<String, String> headers(Path source, String sha256, Map<String, String> condition)
+            throws IOException {
+        Map<String, String> headers = new HashMap<>(condition);
         byte[] digest = HexFormat.of().parseHex(sha256);
         headers.put("Repr-Digest", "sha-256=:" + Base64.getEncoder().encodeToString(digest) + ":");
         Optional.ofNullable(Files.probeContentType(source)).ifPresent(type -> headers.put("Content-Type", type));

@@ -1,0 +1,98 @@
+package apidrive.client.drive;
+
+import java.io.IOException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+import apidrive.client.cli.CommandFailure;
+import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Progress;
+import apidrive.client.cli.Report;
+
+/** Syncs a local folder to the drive. Each request that changes a file is conditional on its listed bytes. */
+final class SyncToDrive implements SyncDirection<LocalFile, DriveFile> {
+    private static final Map<String, String> IF_ABSENT = Map.of("If-None-Match", "*");
+
+    private final Path source;
+    private final DrivePath target;
+    private final DriveFiles files;
+    private final Upload upload;
+    private final Report report;
+
+    SyncToDrive(Path source, DrivePath target, DriveFiles files, Upload upload, Report report) {
+        this.source = source;
+        this.target = target;
+        this.files = files;
+        this.upload = upload;
+        this.report = report;
+    }
+
+    @Override
+    public NavigableMap<String, LocalFile> listSource() throws IOException {
+        if (!Files.isDirectory(source)) {
+            throw new CommandFailure(ExitCode.FAILED, "there is no folder " + source);
+        }
+        return LocalFile.list(source, (path, reason) -> report.addFailure(path, ExitCode.INCOMPLETE, reason),
+                FileVisitOption.FOLLOW_LINKS);
+    }
+
+    @Override
+    public NavigableMap<String, DriveFile> listTarget() throws InterruptedException {
+        return files.find(target.asFolder()).isPresent() ? files.listAll(target) : new TreeMap<>();
+    }
+
+    @Override
+    public long size(LocalFile file) {
+        return file.attributes().size();
+    }
+
+    @Override
+    public boolean hasSameBytes(LocalFile file, DriveFile existing) throws IOException {
+        return existing.hasBytesOf(file.regularFile());
+    }
+
+    @Override
+    public boolean copy(String path, LocalFile file, Optional<DriveFile> existing, Progress progress)
+            throws IOException, InterruptedException {
+        DrivePath to = target.child(path);
+        try {
+            return replace(file, to, existing, progress);
+        } catch (FileChanged e) {
+            Optional<DriveFile> current = files.find(to).filter(found -> !found.isFolder());
+            // Equal bytes are no conflict: they may be this upload, whose answer was lost.
+            if (current.isPresent() && !hasSameBytes(file, current.get())) {
+                DrivePath copy = target.child(ConflictCopy.pathFor(path));
+                files.copyIfUnchanged(to, current.get(), copy);
+                ConflictCopy.report(report, to, copy);
+            }
+            return replace(file, to, current, progress);
+        }
+    }
+
+    @Override
+    public void createFolder(String path, LocalFile folder) throws InterruptedException {
+        files.createFolder(target.child(path));
+    }
+
+    @Override
+    public boolean isDeletable(String path, DriveFile existing) {
+        return true;
+    }
+
+    @Override
+    public boolean delete(String path, DriveFile existing) throws InterruptedException {
+        return existing.isFolder() ? files.deleteIfEmpty(target.child(path))
+                : files.moveToTrashIfUnchanged(target.child(path), existing);
+    }
+
+    private boolean replace(LocalFile file, DrivePath to, Optional<DriveFile> existing, Progress progress)
+            throws IOException, InterruptedException {
+        Map<String, String> condition = existing.map(DriveFile::ifUnchanged).orElse(IF_ABSENT);
+        return upload.run(file.regularFile(), to, existing, condition, progress);
+    }
+}

@@ -1,0 +1,411 @@
+package apidrive.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import apidrive.TestNode;
+import apidrive.client.cli.Report;
+import apidrive.client.drive.SecretFile;
+import apidrive.wire.Digest;
+import apidrive.wire.Document;
+import com.sun.net.httpserver.HttpExchange;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code sync} against a real node, through a proxy that lets a test act between two requests. */
+@Timeout(120)
+class SyncCommandIT {
+    private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private static final Pattern NOT_FORWARDED =
+            Pattern.compile("(?i)host|connection|content-length|transfer-encoding|expect|upgrade|http2-settings");
+    private static TestNode node;
+
+    private final String name = UUID.randomUUID().toString();
+    private final String drive = "drive:@public/" + name;
+    private final FakeServer proxy = FakeServer.start().with((route, exchange) -> forward(exchange));
+
+    @TempDir
+    private Path local;
+
+    @TempDir
+    private Path outside;
+
+    @BeforeAll
+    static void start() {
+        node = TestNode.start();
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    @AfterEach
+    void stopProxy() {
+        proxy.close();
+    }
+
+    @Test
+    void deletes_on_the_drive_only_on_request_and_into_the_trash() throws Exception {
+        write("a", "a");
+        put("old/deep/b", "b");
+
+        sync(0, local, drive);
+        assertThat(onDrive()).containsExactly("a", "old/", "old/deep/", "old/deep/b");
+        assertThat(sync(0, local, drive, "--delete").out()).contains("deleted " + drive + "/old/deep/b\n");
+        assertThat(onDrive()).containsExactly("a");
+
+        assertThat(Cli.run("restore", drive + "/old/deep/b", "--server", node.uri("")).code()).isZero();
+        assertThat(read("old/deep/b")).isEqualTo("b");
+    }
+
+    @Test
+    void deletes_local_files_only_on_request_and_follows_no_link() throws Exception {
+        put("a", "a");
+        write("old/b", "b");
+        Path precious = Files.writeString(outside.resolve("precious"), "p");
+        Files.createSymbolicLink(local.resolve("link"), outside);
+
+        sync(0, drive, local);
+        assertThat(inLocal()).containsExactly("a", "link", "old");
+        sync(0, drive, Files.createSymbolicLink(outside.resolve("target"), local), "--delete");
+        assertThat(inLocal()).containsExactly("a", "link");
+
+        put("link/precious", "other");
+        assertThat(sync(3, drive, local).err()).contains("link is not a folder");
+        assertThat(precious).hasContent("p");
+    }
+
+    @Test
+    void deletes_nothing_through_a_link_that_appears_meanwhile() throws Exception {
+        put("a", "a");
+        Path old = write("old/b", "b").getParent();
+        before("GET", "a", () -> Files.createSymbolicLink(old, Files.move(old, outside.resolve("moved"))));
+
+        sync(3, drive, local, "--delete");
+
+        assertThat(outside.resolve("moved/b")).hasContent("b");
+    }
+
+    @Test
+    void refuses_a_missing_empty_or_ambiguous_source() throws Exception {
+        write("mine", "m");
+        put("theirs", "t");
+
+        assertThat(sync(1, local.resolve("none"), drive, "--delete").err()).contains("there is no folder");
+        assertThat(sync(1, drive + "/none", local, "--delete").err()).contains("there is no folder");
+        assertThat(sync(1, outside, drive, "--delete").err()).contains("the source is empty");
+        assertThat(sync(2, "drive:/" + name, local, "--delete").err()).contains("log in");
+        sync(2, drive, "", "--dry-run");
+        sync(2, outside, local, "--delete");
+
+        assertThat(inLocal()).containsExactly("mine");
+        assertThat(onDrive()).containsExactly("theirs");
+    }
+
+    @Test
+    void deletes_nothing_after_an_incomplete_local_listing() throws Exception {
+        write("a", "a");
+        put("loop/b", "b");
+        Files.createSymbolicLink(local.resolve("loop"), local);
+
+        assertThat(sync(3, local, drive, "--delete").err()).contains("nothing was deleted");
+
+        assertThat(onDrive()).containsExactly("a", "loop/", "loop/b");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {200, 404, 500})
+    void deletes_nothing_if_a_page_of_the_listing_is_missing(int status) throws Exception {
+        write("b", "b");
+        proxy.with((route, exchange) -> {
+            if (exchange.getRequestURI().getQuery().contains("after=a")) {
+                FakeServer.refuse(exchange, status, "no listing");
+            } else {
+                FakeServer.answer(exchange, new Document().with("Next", "a/")
+                        .with("Entries", List.of(new Document().with("Name", "a").with("Kind", "folder"))));
+            }
+            return true;
+        });
+
+        sync(1, drive, local, "--delete");
+
+        assertThat(inLocal()).containsExactly("b");
+    }
+
+    @Test
+    void deletes_nothing_after_a_failed_copy() throws Exception {
+        put("a", "a");
+        write("back\\slash", "refused by the web server");
+        before("GET", "a", () -> put("a", "changed"));
+
+        assertThat(sync(1, local, drive, "--delete").err()).contains("nothing was deleted");
+        assertThat(sync(3, drive, local, "--delete").err()).contains("was changed", "nothing was deleted");
+
+        assertThat(onDrive()).containsExactly("a");
+        assertThat(inLocal()).contains("back\\slash");
+    }
+
+    @Test
+    void keeps_files_on_the_drive_that_change_or_appear_meanwhile() throws Exception {
+        write("a", "a");
+        put("changed", "1");
+        put("old/b", "b");
+        put("returned", "r");
+        before("PUT", "a", () -> {
+            put("changed", "2");
+            put("old/new", "n");
+            write("returned", "r");
+        });
+
+        assertThat(sync(3, local, drive, "--delete").err()).contains("changed was changed meanwhile");
+
+        assertThat(onDrive()).containsExactly("a", "changed", "old/", "old/new", "returned");
+    }
+
+    @Test
+    void keeps_local_files_that_change_or_appear_meanwhile() throws Exception {
+        put("a", "a");
+        Files.setLastModifiedTime(write("changed", "1"), FileTime.fromMillis(0));
+        write("old/b", "b");
+        before("GET", "a", () -> {
+            write("changed", "2");
+            write("old/new", "n");
+        });
+
+        assertThat(sync(3, drive, local, "--delete").err()).contains("changed was changed meanwhile");
+
+        assertThat(local.resolve("changed")).hasContent("2");
+        assertThat(local.resolve("old").toFile().list()).containsExactly("new");
+    }
+
+    @Test
+    void keeps_a_file_that_the_file_system_spells_differently() throws Exception {
+        put("Plan", "p");
+        Path plan = write("plan", "p");
+        if (Files.notExists(local.resolve("Plan"))) {
+            Files.createLink(local.resolve("Plan"), plan);  // one file with both names, as if case were ignored
+        }
+
+        sync(0, drive, local, "--delete");
+
+        assertThat(plan).hasContent("p");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_conflict_on_the_drive_keeps_both_versions(boolean isListed) throws Exception {
+        write("a.txt", "mine");
+        put(isListed ? "a.txt" : "other", "old");
+        before("PUT", "a.txt", () -> put("a.txt", "theirs"));
+
+        assertThat(sync(3, local, drive).err()).contains("is kept as " + drive + "/a (conflict ");
+        sync(0, local, drive, "--delete");
+
+        assertThat(onDrive()).allMatch(file -> file.endsWith(".txt")).map(this::read)
+                .containsExactly("theirs", "mine");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_local_conflict_keeps_both_versions(boolean isListed) throws Exception {
+        put("a.txt", "theirs");
+        write(isListed ? "a.txt" : "other", "old");
+        before("GET", "a.txt", () -> write("a.txt", "mine"));
+
+        assertThat(sync(3, drive, local).err()).contains("is kept as " + local + "/a (conflict ");
+        sync(0, drive, local, "--delete");
+
+        assertThat(inLocal()).map(file -> Files.readString(local.resolve(file))).containsExactly("mine", "theirs");
+    }
+
+    @Test
+    void a_resumable_upload_notices_a_conflict_at_its_end() throws Exception {
+        write("a.txt", "mine");
+        AtomicBoolean isFirst = new AtomicBoolean(true);
+        proxy.with((route, exchange) -> {
+            String query = exchange.getRequestURI().getQuery();
+            if (route.startsWith("PUT") && query == null) {
+                FakeServer.refuse(exchange, 503, "busy");
+                return true;
+            }
+            if (route.startsWith("PUT") && query.startsWith("root=") && isFirst.getAndSet(false)) {
+                put("a.txt", "theirs");
+            }
+            return forward(exchange);
+        });
+
+        sync(3, local, drive);
+
+        assertThat(onDrive()).map(this::read).containsExactly("theirs", "mine");
+        assertThat(proxy.requests).containsOnlyOnce("POST upload");
+    }
+
+    @Test
+    void equal_bytes_that_arrive_meanwhile_are_no_conflict() throws Exception {
+        write("a", "same");
+        before("PUT", "a", () -> put("a", "same"));
+
+        sync(0, local, drive);
+
+        assertThat(onDrive()).containsExactly("a");
+    }
+
+    @Test
+    void copies_by_digest_in_both_directions() throws Exception {
+        Path changed = write("deep/größe ☺", "one");
+        Path touched = write("deep/touched", "");
+        Files.createDirectories(local.resolve("empty/folder"));
+        Path back = outside.resolve("back");
+        sync(0, local, drive);
+        sync(0, drive, back);
+        FileTime time = Files.getLastModifiedTime(changed);
+        Files.setLastModifiedTime(Files.writeString(changed, "two"), time);
+        Files.setLastModifiedTime(touched, FileTime.fromMillis(0));
+
+        assertThat(sync(0, local + "/", drive + "/").err()).startsWith("1 copied").endsWith("1 already there\n");
+        assertThat(sync(0, drive, back).err()).startsWith("1 copied").endsWith("1 already there\n");
+
+        assertThat(back.resolve("deep/größe ☺")).hasContent("two");
+        assertThat(back.resolve("empty/folder")).isEmptyDirectory();
+    }
+
+    @Test
+    void a_download_resumes_from_its_partial_file() throws Exception {
+        put("a", "12345");
+        write("a.part-" + Digest.of("12345".getBytes(UTF_8)).toString().substring(0, 8), "123");
+        List<String> ranges = new CopyOnWriteArrayList<>();
+        proxy.with((route, exchange) -> {
+            Optional.ofNullable(exchange.getRequestHeaders().getFirst("Range")).ifPresent(ranges::add);
+            return forward(exchange);
+        });
+
+        assertThat(sync(0, drive, local, "--delete", "--json").file().get("Copied")).contains(true);
+
+        assertThat(ranges).containsExactly("bytes=3-4");
+        assertThat(inLocal()).containsExactly("a");
+    }
+
+    @Test
+    void a_dry_run_prints_the_changes_and_makes_none() throws Exception {
+        write("differs", "1");
+        write("here", "h");
+        write("same", "s");
+        put("differs", "2");
+        put("same", "s");
+        put("there/t", "t");
+
+        assertThat(sync(0, local, drive, "--delete", "--dry-run").out().replace(drive + "/", "").lines())
+                .containsExactly("would replace differs", "would add here", "would delete there/t",
+                        "would delete there/");
+        assertThat(sync(0, drive, local, "--delete", "-n", "--json").file().text("Planned")).contains("replace");
+        sync(0, drive, local.resolve("new"), "-n");
+
+        assertThat(proxy.requests).allMatch(route -> route.startsWith("GET"));
+        assertThat(inLocal()).containsExactly("differs", "here", "same");
+        assertThat(local.resolve("differs")).hasContent("1");
+    }
+
+    @Test
+    void copies_names_that_windows_cannot_store_with_a_warning() throws Exception {
+        for (String file : List.of("a:b/fine", "aux.txt", "auxiliary", "dot.", "Twin", "twin")) {
+            write(file, "");
+        }
+
+        assertThat(sync(0, local, drive).err().lines().filter(line -> line.startsWith("warning")))
+                .map(line -> line.replace("warning: Windows cannot store ", ""))
+                .containsExactly("a:b/: the name contains :", "aux.txt: the name is reserved for a device",
+                        "dot.: the name ends in a dot or a space", "twin: it counts as the same name as Twin");
+        assertThat(onDrive()).hasSize(7);
+    }
+
+    private Cli.Run sync(int expectedCode, Object... arguments) {
+        Cli.Run run = Cli.run(Stream.concat(Stream.of("sync", "--server", proxy.url()), Stream.of(arguments))
+                .toArray());
+        assertThat(run.code()).as(run.err()).isEqualTo(expectedCode);
+        return run;
+    }
+
+    /** Runs a step before the first such request reaches the node. */
+    private void before(String method, String path, Report.Step step) {
+        AtomicBoolean isFirst = new AtomicBoolean(true);
+        proxy.with((route, exchange) -> {
+            if (route.equals(method + " files/public/" + name + "/" + path) && isFirst.getAndSet(false)) {
+                step.run();
+            }
+            return forward(exchange);
+        });
+    }
+
+    private boolean forward(HttpExchange exchange) throws IOException, InterruptedException {
+        HttpRequest.Builder request = HttpRequest.newBuilder(node.uri(exchange.getRequestURI().toString())).method(
+                exchange.getRequestMethod(), BodyPublishers.ofByteArray(exchange.getRequestBody().readAllBytes()));
+        exchange.getRequestHeaders().forEach((header, values) -> {
+            if (!NOT_FORWARDED.matcher(header).matches()) {
+                request.header(header, values.get(0));
+            }
+        });
+        HttpResponse<byte[]> answer = HTTP.send(request.build(), BodyHandlers.ofByteArray());
+        answer.headers().map().forEach((header, values) -> exchange.getResponseHeaders()
+                .set(header, values.get(0).replace(node.uri("").toString(), proxy.url())));
+        exchange.getResponseHeaders().remove("Transfer-Encoding");
+        exchange.sendResponseHeaders(answer.statusCode(), answer.body().length == 0 ? -1 : answer.body().length);
+        if (answer.body().length > 0) {
+            exchange.getResponseBody().write(answer.body());
+        }
+        exchange.close();
+        return true;
+    }
+
+    private Path write(String path, String text) throws IOException {
+        Files.createDirectories(local.resolve(path).getParent());
+        return Files.writeString(local.resolve(path), text);
+    }
+
+    private void put(String path, String text) throws IOException, InterruptedException {
+        HttpRequest.Builder request = request(path).header("Apidrive-Secret", SecretFile.ofUser().readOrCreate());
+        assertThat(HTTP.send(request.PUT(BodyPublishers.ofString(text)).build(), BodyHandlers.discarding())
+                .statusCode()).isIn(200, 201);
+    }
+
+    private String read(String path) throws IOException, InterruptedException {
+        return HTTP.send(request(path).build(), BodyHandlers.ofString()).body();
+    }
+
+    private HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(node.uri("/api/drive/files/public/" + name + "/" + path.replace(" ", "%20")));
+    }
+
+    /** The last column of {@code ls -r}. */
+    private List<String> onDrive() {
+        return Cli.run("ls", "-r", drive, "--server", node.uri("")).out().lines().map(line -> line.substring(38))
+                .toList();
+    }
+
+    private List<String> inLocal() {
+        return Stream.of(local.toFile().list()).sorted().toList();
+    }
+}
