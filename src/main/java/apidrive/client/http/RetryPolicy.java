@@ -64,7 +64,7 @@ public final class RetryPolicy {
     /** Whether the same request may succeed later. */
     public static boolean isTransient(RequestFailure failure) {
         return switch (failure.kind()) {
-            case BUSY, SERVER_ERROR, UNREACHABLE -> true;
+            case BUSY, CHUNK_UNAVAILABLE, SERVER_ERROR, UNREACHABLE -> true;
             default -> false;
         };
     }
