@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
@@ -121,7 +122,7 @@ public final class PutJournal implements Closeable {
         }
         ByteBuffer names = read(channel, HEADER_BYTES, length);
         List<String> lines = List.of(StandardCharsets.UTF_8.decode(names).toString().split("\n"));
-        if (Instant.parse(lines.get(0)).plus(MAX_AGE).isBefore(now)) {
+        if (lines.isEmpty() || !isRecent(lines.get(0), now)) {
             rewrite(now);
             return;
         }
@@ -132,6 +133,16 @@ public final class PutJournal implements Closeable {
         channel.position(end);
         if (!known.equals(servers)) {
             rewrite(Instant.parse(lines.get(0)));
+        }
+    }
+
+    /** Whether the text is a valid time close to {@code now}. */
+    private static boolean isRecent(String timestamp, Instant now) {
+        try {
+            Instant time = Instant.parse(timestamp);
+            return !time.isBefore(now.minus(MAX_AGE)) && time.isBefore(now.plus(MAX_AGE));
+        } catch (DateTimeParseException e) {
+            return false;
         }
     }
 
