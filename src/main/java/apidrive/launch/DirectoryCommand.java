@@ -30,7 +30,7 @@ final class DirectoryCommand {
                 "Then start the server with the same options: apidrive serve --url URL --join TOKEN. It takes the "
                 + "place of the lost one. The network makes a dump every hour; newer files are not restored.");
         SettingOptions.addTo(restore);
-        CommandSpec directory = CommandSpec.wrapWithoutInspection((Runnable) () -> { });
+        CommandSpec directory = CommandSpec.create();  // not runnable, so picocli requires a subcommand
         directory.name(NAME).mixinStandardHelpOptions(true);
         directory.usageMessage().description("Restores the folders and files of a network.");
         directory.addSubcommand("restore", restore);
