@@ -130,6 +130,11 @@ final class PutCommand implements Callable<Integer> {
         Report report = new Report(transfer);
         try (Http http = transfer.http(Tokens.forAll(Optional.ofNullable(tokenFile).map(TokenFile::read)))) {
             for (Path file : files) {
+                if (Files.isDirectory(file)) {
+                    report.addFailure(file.toString(), ExitCode.FAILED,
+                            "it is a folder; apidrive cp -r FOLDER drive:/ copies it to the drive");
+                    continue;
+                }
                 report.attempt(file.toString(), asObject ? () -> putObject(file, http, report) : () -> {
                     Path manifestPath = manifestPath(file);
                     checkOverwrite(manifestPath, file);
@@ -165,12 +170,13 @@ final class PutCommand implements Callable<Integer> {
             done = new ObjectPut(http, servers.get(0), options, transfer.retryTimeout()).put(file, journal, progress);
         }
         Files.delete(journal);
+        String link = servers.get(0).view(done.root()).toString();
         Duration took = Duration.ofNanos(System.nanoTime() - startNanos);
         report.addResult(new Document().with("File", file.toString()).with("Root", done.root().toString())
-                .with("Url", done.url().toString())
+                .with("Url", done.url().toString()).with("Link", link)
                 .with("Bytes", done.bytes()).with("Sha256", done.sha256()).with("Seconds", took.toNanos() / 1e9),
                 file + ": " + Progress.bytes(done.bytes()) + " in " + Progress.duration(took) + ", object "
-                + done.root() + " " + done.url(),
+                + done.root() + " " + link,
                 ExitCode.DONE);
     }
 

@@ -60,6 +60,8 @@ class FileCommandsTest {
         Cli.Run up = run("cp", "-r", photos, "drive:/round/");
         assertThat(up.code()).as(up.err()).isZero();
         assertThat(up.err()).contains("drive:/ is the public space");
+        assertThat(run("ls", "drive:/round/photos/film").out()).contains(" 20.0 MiB  ");
+        assertThat(run("ls", "--bytes", "drive:/round/photos/film").out()).contains(" 20971520  ");
         assertThat(run("cp", "-r", photos, "drive:@public/round/").err()).startsWith("0 copied, 0 B in");
         Files.writeString(Files.createDirectories(folder.resolve("back/photos")).resolve("~"), "changed");
         Cli.Run down = run("cp", "-r", "drive:/round/photos", folder.resolve("back"));

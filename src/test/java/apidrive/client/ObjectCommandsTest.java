@@ -48,6 +48,7 @@ class ObjectCommandsTest {
         assertThat(put.code()).isZero();
         assertThat(put.file().text("Sha256")).contains(Digest.of(DATA).toString());
         assertThat(put.file().text("Url")).contains(node.uri("/api/drive/object/" + root).toString());
+        assertThat(put.file().text("Link")).contains(node.uri("/view/#" + root).toString());
         assertThat(folder.toFile().list()).containsExactly("naïve film.bin");
         assertThat(Cli.run("get", root, "--server", node.uri(""), "--out", folder.resolve("back")).code()).isZero();
         assertThat(folder.resolve("back")).hasBinaryContent(DATA);

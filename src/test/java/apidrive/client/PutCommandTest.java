@@ -300,7 +300,8 @@ class PutCommandTest {
         Cli.Run run = Cli.run("put", folder, "/dev/null", "--server", servers.get(0).url(), "--out", folder);
 
         assertThat(run.code()).isEqualTo(1);
-        assertThat(run.err()).contains("/dev/null is not a regular file", folder + " is not a regular file");
+        assertThat(run.err()).contains("/dev/null is not a regular file", folder + ": it is a folder", "cp -r");
+        assertThat(Cli.run("put", "--object", folder, "--server", servers.get(0).url()).err()).contains("cp -r");
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.concurrent.Callable;
 
 import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Progress;
 import apidrive.client.cli.Table;
 import apidrive.client.http.Http;
 import picocli.CommandLine.Command;
@@ -16,7 +17,7 @@ import picocli.CommandLine.Spec;
 
 /** {@code ls}: lists a folder of the drive. */
 @Command(name = "ls", mixinStandardHelpOptions = true, description = {"Lists files and folders of the drive.",
-    "Prints the size in bytes, the time of the last change and the name. Folders end in a slash."},
+    "Prints the size, the time of the last change and the name. Folders end in a slash."},
     footerHeading = "%nExample:%n", footer = "  apidrive ls drive:/photos")
 public final class LsCommand implements Callable<Integer> {
     private static final String ROW = "%14s  %-20s  %s%n";
@@ -30,6 +31,9 @@ public final class LsCommand implements Callable<Integer> {
 
     @Option(names = {"-r", "-R", "--recursive"}, description = "Also list the contents of subfolders.")
     private boolean isRecursive;
+
+    @Option(names = "--bytes", description = "Print exact sizes in bytes.")
+    private boolean isExact;
 
     @Option(names = "--json", description = "Print one JSON document per line, with the SHA-256 of each file as "
             + "its ETag.")
@@ -58,7 +62,8 @@ public final class LsCommand implements Callable<Integer> {
         if (isJson) {
             out.println(Table.json(file.document()));
         } else {
-            out.printf(ROW, file.isFolder() ? "" : file.size(),
+            String size = isExact ? Long.toString(file.size()) : Progress.bytes(file.size());
+            out.printf(ROW, file.isFolder() ? "" : size,
                     file.modifiedAt().map(time -> time.truncatedTo(ChronoUnit.SECONDS).toString()).orElse(""),
                     Table.printable(file.name()) + (file.isFolder() ? "/" : ""));
         }

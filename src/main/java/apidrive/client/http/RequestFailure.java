@@ -75,6 +75,9 @@ public record RequestFailure(Kind kind, String message, Optional<Duration> retry
         if (cause instanceof ConnectException && cause.getMessage() == null) {
             return "connection refused";
         }
+        if (String.valueOf(cause.getMessage()).contains("plaintext connection")) {  // the JDK has no type for this
+            return "the server speaks http, not https";
+        }
         if (cause instanceof TimeoutException || cause instanceof IOException) {
             return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
         }

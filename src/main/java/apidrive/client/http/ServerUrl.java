@@ -85,6 +85,11 @@ public record ServerUrl(URI base) {
         return at(API + "/" + path);
     }
 
+    /** The page that shows an object in a browser. */
+    public URI view(ChunkId root) {
+        return at("/view/#" + root);
+    }
+
     public URI store() {
         return at(STORE);
     }
