@@ -4,7 +4,7 @@ import { openShareDialog } from '../account/share-dialog.js';
 import { isFolder } from '../account/shares.js';
 import { count, plural, sentence } from '../page/format.js';
 import { confirmAction } from '../page/forms.js';
-import { isReceived, isSame, titleOf } from './account.js';
+import { account, isReceived, isSame, titleOf } from './account.js';
 import { keyInParent, parentOf } from './address.js';
 import * as api from './api.js';
 import { askName, askNewFolder, stemOf } from './name-dialog.js';
@@ -24,7 +24,8 @@ const describe = (items) => (items.length === 1 ? `“${titleOf(items[0])}”` :
 const into = (folder, item, name = item.Name) => api.childOf(folder, name, isFolder(item));
 
 /** Makes the page load its view again. The item `focus` then gets the focus. */
-const announceChange = (focus) => dispatchEvent(new CustomEvent('fileschange', { detail: focus && keyInParent(focus) }));
+const announceChange = (focus) => dispatchEvent(new CustomEvent('fileschange',
+  { detail: focus && keyInParent(focus) }));
 
 export async function createFolder(parent) {
   announceChange(await askNewFolder(parent));
@@ -74,7 +75,10 @@ export const restoreVersion = (file, version) => changeEach([file], () => api.re
   'restored to the earlier version');
 
 export function deleteForever(items) {
-  confirmChange(`Delete ${describe(items)} forever?`, 'You cannot undo this.', 'Delete forever',
+  const others = new Set(items.filter(({ Space }) => Space !== account.name)
+    .map(({ Space }) => describe([{ Space, Path: '' }])));
+  const warning = others.size > 0 ? `This affects ${[...others].join(' and ')}, which other people use too. ` : '';
+  confirmChange(`Delete ${describe(items)} forever?`, `${warning}You cannot undo this.`, 'Delete forever',
     () => changeEach(items, api.deleteForever, 'deleted forever'));
 }
 

@@ -39,7 +39,8 @@ export function showFrame(currentView, uploads) {
   fill('used', used(view));
   fill('head', el('div', {}, crumbs(view), view.about && el('p', { class: 'soft' }, view.about)),
     el('div', { class: 'actions' }, view.folder && folderButtons(currentView, uploads),
-      view.isTrash && view.items.length > 0 && button('Empty trash', () => deleteForever(currentView().items), 'danger')));
+      view.isTrash && view.items.length > 0
+        && button('Empty trash', () => deleteForever(currentView().items), 'danger')));
   fill('placeholder', view.items.length === 0 && placeholder(view, uploads));
   byId('total').textContent = total(view.items);
 }

@@ -64,7 +64,8 @@ export function showUploads(next) {
 /** Gives the focus to the active row, or to the page if there are no rows. */
 export function focusList() {
   const row = activeRow();
-  (row?.querySelector('a') ?? row?.querySelector('input, button') ?? list.closest('main')).focus({ preventScroll: true });
+  (row?.querySelector('a') ?? row?.querySelector('input, button') ?? list.closest('main'))
+    .focus({ preventScroll: true });
 }
 
 /** Scrolls to the item with this key, if there is one, and gives it the focus. */

@@ -1,12 +1,13 @@
 // The Files page. It shows the view that the address names, and loads it again after each change.
 
+import { isFolder } from '../account/shares.js';
 import { el } from '../page/dom.js';
 import { sentence } from '../page/format.js';
 import { button } from '../page/forms.js';
 import { errorCard } from '../page/parts.js';
 import { loadSession } from '../page/session.js';
 import { account, isSame, loadAccount, may } from './account.js';
-import { currentAddress, goToSignIn } from './address.js';
+import { currentAddress, goToSignIn, keyInParent, parentOf } from './address.js';
 import { closeDetails, updateDetails } from './details.js';
 import { setUpFrame, showFrame } from './frame.js';
 import { focusList, reveal, runShortcut, selectAll, selectKey, showList, showUploads } from './list.js';
@@ -29,19 +30,28 @@ const KEYS = {
 const CONTROL_KEYS = { a: () => selectAll(true), z: undoLast, Backspace: KEYS.Delete };
 const main = document.getElementById('main');
 const scrollPositions = new Map();
+const justStored = new Set(); // uploaded files that the view does not list yet
 let view = null;
 let latestLoad = 0;
 let isReloading = false;
-let hasNewFiles = false;
 
 const uploads = createUploads({
   tray: document.getElementById('tray'),
   currentFolder: () => (view?.folder && may('add', view.folder) ? { ...view.folder, Title: view.title } : null),
   knownTag: (Space, Path) => view.items.find((item) => isSame(item, { Space, Path }))?.ETag,
   onChange: () => showUploads(uploadRows()),
-  onStored: showNewFiles,
+  onStored: showStored,
 });
-const uploadRows = () => (view.folder ? uploads.rows(view.folder) : []);
+
+/** A finished upload keeps its row until the list has the file. */
+function uploadRows() {
+  if (!view.folder) {
+    return [];
+  }
+  const finished = [...justStored].filter((file) => !isFolder(file) && isSame(parentOf(file), view.folder))
+    .map((file) => ({ name: keyInParent(file), sent: 1, size: 1, status: 'Uploaded' }));
+  return [...finished, ...uploads.rows(view.folder)];
+}
 
 function navigate({ oldURL }) {
   const address = currentAddress();
@@ -60,11 +70,13 @@ function navigate({ oldURL }) {
 async function load() {
   const number = ++latestLoad;
   const { hash, names } = currentAddress();
+  const storedBefore = [...justStored];
   main.ariaBusy = 'true';
   const accountLoaded = loadAccount();
   const [next] = await Promise.all([loadView(names, accountLoaded), accountLoaded])
     .catch(async (failure) => [await viewAfter(failure, hash)]);
   if (number === latestLoad) {
+    storedBefore.forEach((file) => justStored.delete(file));
     show({ ...next, hash });
     main.ariaBusy = null;
     document.documentElement.dataset.ready = '';
@@ -114,10 +126,9 @@ async function viewAfter(failure, hash) {
     empty: ['server', 'This cannot be loaded now', sentence(failure.message)] };
 }
 
-async function showNewFiles() {
-  hasNewFiles = true;
-  while (hasNewFiles && !isReloading) {
-    hasNewFiles = false;
+async function showStored(file) {
+  justStored.add(file);
+  while (justStored.size > 0 && !isReloading) {
     isReloading = true;
     await load();
     await new Promise((resolve) => {

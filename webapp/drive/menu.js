@@ -19,7 +19,8 @@ export function openMenu(opener, title, groups, event = null) {
     'aria-keyshortcuts': action.shortcut, click: () => {
       close();
       action.run();
-    } }, icon(action.icon), action.label, action.shortcut && el('kbd', { 'aria-hidden': 'true' }, action.shortcut));
+    } }, icon(action.icon), action.label,
+  action.shortcut && el('kbd', { 'aria-hidden': 'true' }, action.shortcut.replace('Delete', 'Del')));
   const menu = el('div', { class: 'menu', popover: true, role: 'menu', 'aria-label': title,
     keydown: (press) => handleKey(press, close),
     toggle: ({ newState }) => newState === 'closed' && menu.remove() },

@@ -2,7 +2,7 @@
 
 import { isFolder, tileOf } from '../account/shares.js';
 import { el } from '../page/dom.js';
-import { bytes, date, portion } from '../page/format.js';
+import { bytes, date } from '../page/format.js';
 import { button, iconButton } from '../page/forms.js';
 import { icon } from '../page/icons.js';
 import { isOwn, may } from './account.js';
@@ -49,9 +49,10 @@ export function uploadRow({ key, upload, stored }, onCancel) {
     cell('actions', iconButton('remove', 'Cancel upload', upload.name, onCancel)));
 }
 
-export function showProgress(row, { sent, size, status }) {
+export function showProgress(row, { sent, size, status, cancel }) {
+  row.querySelector('button').hidden = !cancel;
   row.querySelector('progress').value = sent / (size || 1);
-  row.querySelector('progress + span').textContent = status || portion(sent, size);
+  row.querySelector('progress + span').textContent = status;
 }
 
 const hashOf = (item) => (isFolder(item) ? folderHash(item) : may('read', item) && previewHash(item));
