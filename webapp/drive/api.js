@@ -7,7 +7,7 @@ import { keyInParent, parentOf } from './address.js';
 
 const FOLDER_PAGE = 10_000; // entries; the most that the server sends at once
 const TRASH_PAGE = 1_000;
-const THUMBNAIL_TYPES = /^image\/(jpeg|png|gif|bmp)\b/;
+const THUMBNAIL_TYPES = /^image\/(jpeg|png|gif)\b/;
 
 export const fileUrl = (item, query) => `${urlOf(item)}?${Object.entries(query)
   .map(([name, value]) => (value === true ? name : `${name}=${encodeURIComponent(value)}`)).join('&')}`;
