@@ -19,7 +19,8 @@ export function chart(canvas, unit, lines) {
       interaction: { mode: 'index', intersect: false },
       plugins: { legend: { align: 'end', labels: { boxWidth: 12, boxHeight: 2 } } },
       scales: {
-        x: { ticks: { maxTicksLimit: 6, maxRotation: 0 }, grid: { display: false }, border: { display: false } },
+        x: { ticks: { maxTicksLimit: 6, maxRotation: 0, autoSkipPadding: 16 },
+          grid: { display: false }, border: { display: false } },
         y: {
           beginAtZero: true, suggestedMax: 1, title: { display: true, text: unit },
           ticks: { maxTicksLimit: 5 }, grid: {},

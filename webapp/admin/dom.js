@@ -4,22 +4,34 @@ import { el, svg } from '../page/dom.js';
 
 export { el, svg };
 
+const PHONE_COLUMNS = 3; // on a phone, a table with more columns shows each row as a card
+
 /**
- * A table that scrolls sideways. Columns are {title, cell(row), kind, spoken}: `kind` is a CSS class, and `spoken`
- * shows the title only to screen readers. key(row) identifies a row across updates.
+ * A table, or the sentence `empty` if there are no rows. Columns are {title, cell(row), kind, spoken, has(row)}: `kind`
+ * is a CSS class, and `spoken` shows the title only to screen readers. If `has` is false for a row, its cell is empty;
+ * if for all, the column is hidden. key(row) identifies a row across updates.
  */
-export function table(caption, columns, rows, empty, key = () => null) {
+export function table(caption, allColumns, rows, empty, key = () => null) {
   if (rows.length === 0) {
     return el('p', { class: 'empty' }, empty);
   }
+  const columns = allColumns.filter(({ has }) => !has || rows.some(has));
+  const isStacked = columns.filter(({ kind }) => !kind?.includes('spread')).length > PHONE_COLUMNS;
   return el('div', { class: 'scroll', tabindex: 0, role: 'region', 'aria-label': caption },
-    el('table', {},
-      el('thead', {}, el('tr', {}, ...columns.map((column) =>
-        el('th', { scope: 'col', class: column.kind ?? null },
-          column.spoken ? el('span', { class: 'spoken' }, column.title) : column.title)))),
-      el('tbody', {}, ...rows.map((row) => el('tr', { 'data-key': key(row) }, ...columns.map((column) =>
-        el('td', { class: column.kind ?? null }, column.cell(row))))))));
+    el('table', { class: isStacked && 'stacked' },
+      el('thead', {}, el('tr', {}, columns.map(({ title, kind, spoken }) =>
+        el('th', { scope: 'col', class: kind }, spoken ? el('span', { class: 'spoken' }, title) : title)))),
+      el('tbody', {}, rows.map((row) => el('tr', { 'data-key': key(row) },
+        columns.map(({ title, kind, spoken, has, cell }) =>
+          el('td', { class: kind, 'data-title': !spoken && title }, !has || has(row) ? cell(row) : null)))))));
 }
+
+/** A card with a table; nothing if there are no rows. */
+export const tableCard = (title, columns, rows) => (rows.length === 0 ? '' : card(title, table(title, columns, rows)));
+
+/** A bar that shows `value` of `max`, and the same in words. */
+export const meter = (value, max, text) => el('div', { class: 'meter' },
+  el('progress', { max: max || 1, value, 'aria-hidden': 'true' }), el('span', {}, text));
 
 /** A description list; pairs without a value are omitted. */
 export function facts(pairs) {
@@ -40,4 +52,14 @@ export function card(title, ...children) {
 export function figure(title, value, hint) {
   return el('section', { class: 'card' }, el('h2', {}, title), el('p', { class: 'figure' }, value),
     el('p', { class: 'hint' }, hint));
+}
+
+/** When an element in `view` with the attribute data-do is clicked, calls the action of that name with its data. */
+export function onAction(view, attempt, actions) {
+  view.addEventListener('click', ({ target }) => {
+    const data = target.closest('[data-do]')?.dataset;
+    if (data) {
+      attempt(() => actions[data.do](data));
+    }
+  });
 }

@@ -4,8 +4,12 @@ import { withMessages } from '../page/http.js';
 import { signIn } from '../page/session.js';
 import * as api from './api.js';
 import { el } from './dom.js';
+import { icon } from './icons.js';
 import { overview } from './views/overview.js';
 import { network } from './views/network.js';
+import { partitions } from './views/partitions.js';
+import { shares } from './views/shares.js';
+import { slots } from './views/slots.js';
 import { activity } from './views/activity.js';
 import { jobs } from './views/jobs.js';
 import { clients } from './views/clients.js';
@@ -19,16 +23,24 @@ import { settings } from './views/settings.js';
 import { audit } from './views/audit.js';
 import { access } from './views/access.js';
 
-const VIEWS = { overview, files, people, network, activity, objects, chunks, clients, jobs, database, settings,
-  access, audit };
+const MAIN_VIEWS = { overview, files, people, shares, network, activity };
+const INTERNALS = { slots, chunks, objects, partitions, clients, jobs, database, settings, access, audit };
+const VIEWS = { ...MAIN_VIEWS, ...INTERNALS };
 const TOKEN = /^#(apidrive_[0-9a-f]{32}_[A-Za-z0-9_-]{43})$/;
 const byId = (id) => document.getElementById(id);
 let lacksAccount = false;
 let closeView = () => {};
 let latestRender = 0; // views shown so far
 
-byId('tabs').append(...Object.entries(VIEWS).map(([name, view]) =>
-  el('li', {}, el('a', { href: `#${name}` }, view.title))));
+for (const [id, views] of [['main-tabs', MAIN_VIEWS], ['internal-tabs', INTERNALS]]) {
+  byId(id).append(...Object.entries(views).map(([name, view]) =>
+    el('li', {}, el('a', { href: `#${name}` }, view.icon && icon(view.icon), view.title))));
+}
+byId('own-url').textContent = new URL('..', location.href).href.slice(0, -1);
+byId('skip').addEventListener('click', (event) => {
+  event.preventDefault(); // the fragment names the view
+  byId(byId('app').hidden ? 'account' : 'content').focus();
+});
 
 byId('sign-in-form').addEventListener('submit', async (event) => {
   event.preventDefault();
@@ -67,9 +79,12 @@ async function openSession(authenticate, quietly = false) {
       .catch(withMessages({ 403: 'You are signed in, but this page is only for administrators.' }));
     api.ownAccount().then((account) => {
       lacksAccount = account === null;
+      if (!lacksAccount) {
+        Object.assign(byId('name'), { textContent: session.Name, href: '../account/' });
+      }
       suggestAccount();
     }, () => {}); // while the directory is unavailable, no account can be created
-    byId('name').textContent = session.Name;
+    byId('name').textContent = 'Admin';
     byId('sign-in').hidden = true;
     byId('who').hidden = false;
     byId('app').hidden = false;
@@ -120,6 +135,9 @@ async function show() {
   notify('');
   suggestAccount();
   const view = el('div', { 'aria-busy': 'true' });
+  if (byId('view').contains(document.activeElement)) {
+    byId('content').focus({ preventScroll: true });
+  }
   byId('view').replaceChildren(view);
   await attempt(async () => {
     const close = (await VIEWS[name].show(view, { attempt, notify, reload: show, place })) ?? (() => {});

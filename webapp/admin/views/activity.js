@@ -2,7 +2,7 @@
 
 import * as api from '../api.js';
 import { chart, draw } from '../charts.js';
-import { card, el, head } from '../dom.js';
+import { card, el, figure, head } from '../dom.js';
 import { ms, rate } from '../format.js';
 
 const MAX_SAMPLES = 720; // samples, five seconds apart
@@ -20,6 +20,7 @@ const CHARTS = [
 
 export const activity = {
   title: 'Activity',
+  icon: 'activity',
   async show(view) {
     const samples = await api.get('history');
     const state = el('span', { class: 'pill', role: 'status' }, 'live');
@@ -61,13 +62,11 @@ function figures(sample) {
   if (!sample) {
     return [el('p', { class: 'empty' }, 'The first sample comes within five seconds.')];
   }
-  const figure = (title, value, hint) =>
-    el('section', { class: 'card' }, el('h2', {}, title), el('p', { class: 'figure' }, value),
-    el('p', { class: 'hint' }, hint));
-  return [
-    figure('Stored', `${rate(sample.Stores)}/s`, `99 % within ${ms(sample.StoreMs.P99)}`),
-    figure('Retrieved', `${rate(sample.Retrieves)}/s`, `99 % within ${ms(sample.RetrieveMs.P99)}`),
-    figure('Queue', rate(sample.Queue), 'chunks and retrievals waiting'),
-    figure('Failed', `${rate(sample.Failures)}/s`, `${rate(sample.Refusals)}/s refused`),
-  ];
+  const busy = [
+    sample.Stores && figure('Stored', `${rate(sample.Stores)}/s`, `99 % within ${ms(sample.StoreMs.P99)}`),
+    sample.Retrieves && figure('Retrieved', `${rate(sample.Retrieves)}/s`, `99 % within ${ms(sample.RetrieveMs.P99)}`),
+    sample.Queue && figure('Queue', rate(sample.Queue), 'chunks and retrievals waiting'),
+    sample.Failures && figure('Failed', `${rate(sample.Failures)}/s`, `${rate(sample.Refusals)}/s refused`),
+  ].filter(Boolean);
+  return busy.length > 0 ? busy : [figure('Now', 'Idle', 'nothing is being stored or retrieved')];
 }

@@ -4,6 +4,7 @@ import * as api from '../api.js';
 import { confirmByTyping } from '../confirm.js';
 import { card, el, head, table } from '../dom.js';
 import { ago, at, bytes, dayOf } from '../format.js';
+import { rowMenu } from '../menu.js';
 
 const ROWS = 50;
 const CONFIRM_CHARS = 8; // characters of an id that must be typed to block it
@@ -32,15 +33,11 @@ export const chunks = {
           { title: 'Stored', kind: 'nowrap',
             cell: (row) => el('span', { title: at(row.StoredAt) }, ago(row.StoredAt)) },
           { title: 'Last checked', kind: 'nowrap', cell: lastCheck },
-          { title: 'Actions', spoken: true, kind: 'nowrap', cell: (row) => [
-            row.Pinned ? ''
-              : el('button', { class: 'small quiet', type: 'button', 'aria-label': `Renew ${row.Id}`,
-                click: () => renew(row) }, 'Renew'), ' ',
-            row.Blocked ? unblockButton(row.Id)
-              : el('button', { class: 'small quiet', type: 'button', 'aria-label': `Block ${row.Id}`,
-                click: () => block(row.Id) }, 'Block')] },
+          { title: 'Actions', spoken: true, kind: 'actions', cell: (row) => rowMenu(row.Id, [
+            ...(row.Pinned ? [] : [['Renew', () => renew(row)]]),
+            row.Blocked ? ['Unblock', () => unblock(row.Id)] : ['Block', () => block(row.Id)]]) },
         ], found.Chunks, search.value ? 'No chunk id starts with this text.' : 'This server has no chunks yet.'),
-        el('div', { class: 'row end' },
+        el('div', { class: 'row end', hidden: pages.length === 1 && found.Next === null },
           el('button', { class: 'quiet', type: 'button', disabled: pages.length === 1,
             click: turnPage(() => pages.pop()) }, 'Previous'),
           el('button', { class: 'quiet', type: 'button', disabled: found.Next === null,
@@ -60,8 +57,9 @@ export const chunks = {
         await change(() => api.put(`blocks/${id}`), `${id} is blocked.`);
       }
     };
+    const unblock = (id) => change(() => api.remove(`blocks/${id}`), `${id} is unblocked.`);
     const unblockButton = (id) => el('button', { class: 'small quiet', type: 'button', 'aria-label': `Unblock ${id}`,
-      click: () => change(() => api.remove(`blocks/${id}`), `${id} is unblocked.`) }, 'Unblock');
+      click: () => unblock(id) }, 'Unblock');
     const change = (action, message) => attempt(async () => {
       await action();
       await Promise.all([load(), loadBlocked()]);
@@ -76,7 +74,7 @@ export const chunks = {
           event.preventDefault();
           block(id.value.trim());
         } }, el('label', {}, 'Block a chunk, or an object by its root', id),
-          el('button', { type: 'submit' }, 'Block')),
+          el('button', { class: 'quiet danger', type: 'submit' }, 'Block')),
         table('Blocked chunks', [
           { title: 'Id', kind: 'mono nowrap', cell: (row) => row.Id },
           { title: 'Blocked', kind: 'nowrap', cell: (row) => el('span', { title: at(row.Since) }, ago(row.Since)) },

@@ -1,14 +1,16 @@
 // The database's size, connections, expiry partitions and statements.
 
 import * as api from '../api.js';
-import { card, el, facts, head, table } from '../dom.js';
-import { ago, at, bytes, count, ms } from '../format.js';
+import { card, el, facts, head, table, tableCard } from '../dom.js';
+import { ago, at, bytes, count, ms, plural } from '../format.js';
 
 export const database = {
   title: 'Database',
   async show(view, { reload }) {
     const found = await api.get('database');
     const connected = found.Connections.reduce((total, group) => total + group.Count, 0);
+    const filled = found.Partitions.filter((row) => !row.IsEmpty);
+    const empty = found.Partitions.length - filled.length;
     view.replaceChildren(
       head('Database', `PostgreSQL ${found.Version}, ${bytes(found.Bytes)}`),
       el('div', { class: 'grid wide' },
@@ -23,22 +25,22 @@ export const database = {
           table('Connections', [{ title: 'Program', cell: (row) => row.Program || 'unnamed' },
             { title: 'State', cell: (row) => row.State },
             { title: 'Count', kind: 'number', cell: (row) => count(row.Count) }], found.Connections, 'None.'))),
-      card('Expiry partitions', table('Expiry partitions', [
+      card('Expiry partitions', filled.length > 0 && table('Expiry partitions', [
         { title: 'Table', kind: 'mono', cell: (row) => row.Name },
         { title: 'Chunks expire from', kind: 'nowrap', cell: (row) => (row.StartsAt ? at(row.StartsAt) : 'never') },
-        { title: 'until', kind: 'nowrap', cell: (row) => at(row.EndsAt) },
+        { title: 'until', kind: 'nowrap', has: (row) => row.EndsAt, cell: (row) => at(row.EndsAt) },
         { title: 'Size', kind: 'number', cell: (row) => bytes(row.Bytes) },
-        { title: 'Rows (estimate)', kind: 'number', cell: (row) => count(row.Rows) },
+        { title: 'Rows (estimate)', kind: 'number', has: (row) => row.Rows, cell: (row) => count(row.Rows) },
         { title: 'State', spoken: true,
           cell: (row) => (row.EndsAt && new Date(row.EndsAt) < Date.now()
             ? el('span', { class: 'pill warm' }, 'expired') : '') },
-      ], found.Partitions, 'There are no expiry partitions yet.')),
-      card('Running statements', table('Running statements', [
+      ], filled), empty > 0 && el('p', { class: 'hint' }, `${plural(empty, 'partition is', 'partitions are')} empty.`)),
+      tableCard('Running statements', [
         { title: 'Statement', kind: 'sql mono', cell: (row) => row.Sql },
         { title: 'Duration', kind: 'number', cell: (row) => ms(row.Ms) },
         { title: 'Waiting for', cell: (row) => row.WaitsFor || '–' },
-      ], found.Running, 'None.')),
-      card('Slowest statements', slowest(found.Slowest)),
+      ], found.Running),
+      slowest(found.Slowest),
       el('div', { class: 'row end' }, el('button', { type: 'button', class: 'quiet', click: reload }, 'Refresh')));
   },
 };
@@ -48,13 +50,13 @@ const safe = (isSafe, text) =>
 
 function slowest(statements) {
   if (statements === null) {
-    return el('p', { class: 'hint' }, 'PostgreSQL records them once the extension pg_stat_statements is loaded ',
+    return el('p', { class: 'hint' }, 'The slowest statements appear once the extension pg_stat_statements is loaded ',
       '(shared_preload_libraries) and created in this database (CREATE EXTENSION pg_stat_statements).');
   }
-  return table('Slowest statements', [
+  return tableCard('Slowest statements', [
     { title: 'Statement', kind: 'sql mono', cell: (row) => row.Sql },
     { title: 'Calls', kind: 'number', cell: (row) => count(row.Calls) },
     { title: 'Average', kind: 'number', cell: (row) => ms(row.MeanMs) },
     { title: 'Maximum', kind: 'number', cell: (row) => ms(row.MaxMs) },
-  ], statements, 'No statements have been recorded yet.');
+  ], statements);
 }

@@ -9,6 +9,7 @@ import { bytes, count, date, plural } from '../format.js';
 import { showHifadhi } from './hifadhi.js';
 
 const ROWS = 50;
+const UNNAMED = /^(sos|dtfc)\//; // the files of these spaces are read by their root, not by their path
 const PURPOSES = {
   public: 'Anyone can add files', sos: 'Files of SOS clients', dtfc: 'Files of dtfc clients',
   hifadhi: 'Files of Hifadhi clients',
@@ -16,6 +17,7 @@ const PURPOSES = {
 
 export const files = {
   title: 'Files',
+  icon: 'folder',
   async show(view, { attempt, notify, place }) {
     if (place) {
       await showFolder(view, decodeURIComponent(place), attempt, notify);
@@ -25,35 +27,40 @@ export const files = {
   },
 };
 
+/** Asks, then frees the space of deleted files before the restore window ends. */
+export async function freeDeleted({ notify }) {
+  if (await confirmByTyping({
+    title: 'Free the space of deleted files now?', button: 'Free space', word: 'free',
+    text: 'If you restore the database from a recent backup, files that were deleted since then '
+      + 'cannot be opened any more.',
+  })) {
+    await api.post('network/release');
+    notify('The space of deleted files is being freed.');
+  }
+}
+
 /** Lists all spaces, and adds their sizes once they are counted. */
 function showSpaces(view, spaces, attempt, notify) {
   const sum = el('p', { role: 'status' });
   const box = card('');
+  const figures = (usage, member, format) => ({
+    has: (name) => !usage || usage.get(name)?.[member],
+    cell: (name) => (usage ? format(usage.get(name)[member]) : '…'),
+  });
   const draw = (usage) => box.replaceChildren(table('Spaces', [
     { title: 'Space',
       cell: (name) => nameCell(folderTile(), el('a', { href: link(`${name}/`) }, name), PURPOSES[name]) },
-    { title: 'Files', kind: 'number', cell: (name) => (usage ? count(usage.get(name).Files) : '…') },
-    { title: 'Size', kind: 'number', cell: (name) => (usage ? bytes(usage.get(name).Bytes) : '…') },
-    { title: 'In the trash', kind: 'number spread', cell: (name) => (usage ? count(usage.get(name).InTrash) : '…') },
+    { title: 'Files', kind: 'number', ...figures(usage, 'Files', count) },
+    { title: 'Size', kind: 'number', ...figures(usage, 'Bytes', bytes) },
+    { title: 'In the trash', kind: 'number spread', ...figures(usage, 'InTrash', count) },
   ], spaces, 'There are no spaces.'));
-  const free = async () => {
-    if (await confirmByTyping({
-      title: 'Free the space of deleted files now?', button: 'Free space', word: 'free',
-      text: 'If you restore the database from a recent backup, files that were deleted since then '
-        + 'cannot be opened any more.',
-    })) {
-      await attempt(async () => {
-        await api.post('network/release');
-        notify('The space of deleted files is being freed.');
-      });
-    }
-  };
   draw(null);
   view.replaceChildren(el('div', { class: 'head' }, el('h1', {}, 'Files'), sum), box,
     card('Deleted files', el('div', { class: 'aside' },
       el('p', {},
         'Their space is freed after a few days. Until then, a restored backup of the database has all its files.'),
-      el('button', { class: 'quiet', type: 'button', click: free }, 'Free it now'))));
+      el('button', { class: 'quiet', type: 'button', click: () => attempt(() => freeDeleted({ notify })) },
+        'Free it now'))));
   attempt(async () => {
     const usage = await api.get('spaces');
     const total = (member) => usage.reduce((all, space) => all + space[member], 0);
@@ -83,7 +90,7 @@ async function showFolder(view, place, attempt, notify) {
     });
     box.replaceChildren(table('Files', [
       { title: 'Name', kind: 'name', cell: (entry) => entryName(place, entry) },
-      { title: 'Size', kind: 'number spread', cell: (entry) => (entry.Kind === 'file' ? bytes(entry.Size) : '') },
+      { title: 'Size', kind: 'number spread', has: ({ Kind }) => Kind === 'file', cell: ({ Size }) => bytes(Size) },
       { title: 'Changed', kind: 'nowrap spread', cell: (entry) => date(entry.ModifiedAt) },
       { title: 'Actions', spoken: true, kind: 'actions', cell: (entry) => [
         entry.Root
@@ -113,7 +120,9 @@ async function showFolder(view, place, attempt, notify) {
       });
     }
   };
-  view.replaceChildren(crumbs(place), box);
+  const canBrowse = !UNNAMED.test(place) && await api.ownAccount() !== null;
+  view.replaceChildren(el('div', { class: 'head' }, crumbs(place),
+    canBrowse && el('a', { class: 'button primary', href: `../drive/${link(place)}` }, 'Open in the drive')), box);
   await load();
   if (place === 'hifadhi/') {
     await showHifadhi(view, attempt, notify);
@@ -133,7 +142,7 @@ function entryName(place, entry) {
   if (entry.Kind === 'folder') {
     return nameCell(folderTile(), el('a', { href: link(`${place}${entry.Name}/`) }, entry.Name));
   }
-  const path = /^(sos|dtfc)\//.test(place) ? `object/${entry.Root}` : `files/${encodePath(place + entry.Name)}`;
+  const path = UNNAMED.test(place) ? `object/${entry.Root}` : `files/${encodePath(place + entry.Name)}`;
   return nameCell(fileTile(entry.Name),
     el('a', { href: `../api/drive/${path}` }, entry.Name),
     `${bytes(entry.Size)}, ${date(entry.ModifiedAt)}`, 'folded');

@@ -16,13 +16,13 @@ export const jobs = {
       box.replaceChildren(table('Jobs', [
         { title: 'Job', cell: (job) => [el('strong', {}, job.Name), el('p', { class: 'hint' }, job.Description)] },
         { title: 'State', cell: state },
-        { title: 'Last run', kind: 'nowrap',
+        { title: 'Last run', kind: 'nowrap', has: (job) => job.LastRun,
           cell: (job) => el('span', { title: at(job.LastRun) }, `${ago(job.LastRun)}, ${ms(job.LastMs)}`) },
         { title: 'Next run', kind: 'nowrap',
           cell: (job) => el('span', { title: at(job.NextRun) }, job.Running ? 'now' : ago(job.NextRun)) },
-        { title: 'Steps', kind: 'number', cell: (job) => count(job.Steps) },
-        { title: 'Failures', kind: 'number', cell: (job) => count(job.Failures) },
-        { title: 'Actions', spoken: true,
+        { title: 'Steps', kind: 'number', has: (job) => job.Steps, cell: (job) => count(job.Steps) },
+        { title: 'Failures', kind: 'number', has: (job) => job.Failures, cell: (job) => count(job.Failures) },
+        { title: 'Actions', spoken: true, kind: 'actions',
           cell: (job) => el('button', { class: 'small quiet', type: 'button', 'aria-label': `Run ${job.Name} now`,
             click: () => run(job) }, 'Run now') },
       ], list, 'There are no jobs.'));
@@ -47,10 +47,11 @@ function state(job) {
     const { Done, All, Units } = job.Progress;
     return [el('span', { class: 'pill' }, 'running'),
       el('progress', { max: All || 1, value: Done, 'aria-label': `${job.Name}: progress` }),
-      el('p', { class: 'hint' }, `${count(Done)} of ${count(All)} ${Units}`)];
+      el('p', { class: 'hint' },
+        Units === 'percent' ? `${count(Done)} %` : `${count(Done)} of ${count(All)} ${Units}`)];
   }
   if (job.StepsInARow) {
     return el('span', { class: 'pill' }, `running, ${count(job.StepsInARow)} steps`);
   }
-  return el('span', { class: 'pill' }, job.Running ? 'running' : 'idle');
+  return el('span', { class: job.Running ? 'pill' : 'soft' }, job.Running ? 'running' : 'idle');
 }

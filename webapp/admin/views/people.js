@@ -10,6 +10,7 @@ const FILTER_THRESHOLD = 10; // accounts and groups; a shorter list has no searc
 
 export const people = {
   title: 'People',
+  icon: 'people',
   async show(view, tools) {
     const all = await api.get('accounts');
     const accounts = all.filter((one) => !one.IsGroup);

@@ -16,6 +16,7 @@ import apidrive.access.LoginThrottle;
 import apidrive.access.MasterKey;
 import apidrive.access.Secret;
 import apidrive.admin.AccountAdminResource;
+import apidrive.admin.ShareAdminResource;
 import apidrive.api.account.AccountResource;
 import apidrive.api.account.ShareResource;
 import apidrive.api.account.SignInResource;
@@ -127,6 +128,7 @@ final class AccessModule implements AutoCloseable {
         return List.of(
                 new SignInResource(authenticator, accounts, passwords, sessions, credentials,
                         new AccessTokens(jwts, sessions), config.access().isRegistrationOpen()),
+                new ShareAdminResource(shares),
                 new AccountResource(authenticator, accounts, passwords, sessions, credentials, spaces, clock),
                 new ShareResource(authenticator, shares, accounts, config.url(), clock),
                 new SearchResource(authenticator, new Search(database)),

@@ -32,6 +32,7 @@ import apidrive.admin.ObjectAdminResource;
 import apidrive.admin.ReleaseResource;
 import apidrive.admin.RepairResource;
 import apidrive.admin.SosResource;
+import apidrive.admin.StorageResource;
 import apidrive.admin.auth.AdminAuthFilter;
 import apidrive.admin.auth.AdminLink;
 import apidrive.admin.auth.NoStoreFilter;
@@ -126,6 +127,8 @@ final class AdminModule implements AutoCloseable {
         return List.of(
                 new NodeAdminResource(identity, startedAt, config.settings(), storage.local().service(), table,
                         storage.network().membership()),
+                new StorageResource(new NetworkCapacity(storage.network().membership(), storage.local().service(),
+                        config.network().copies()), table),
                 new HistoryResource(history),
                 new JobResource(jobs, audit),
                 new ClientResource(database, traffic.quota(), traffic.limits(), audit, clock),

@@ -1,4 +1,4 @@
-// The first card of the overview and the network view: missing copies, and the start and progress of their repair.
+// Missing copies, and the start and progress of their repair.
 
 import { el } from '../../dom.js';
 import { count, plural, span } from '../../format.js';
@@ -6,13 +6,22 @@ import { count, plural, span } from '../../format.js';
 const HOUR = 3_600; // seconds
 
 /** Builds the card from the Copies of `network/repair` and the Members of `network`. */
-export function copiesCard(copies, { Suspect, Dead }) {
+export function copiesCard(copies, members) {
+  const problem = missingCopies(copies, members);
+  if (problem) {
+    return state('warn', problem.title, problem.text, problem.progress);
+  }
+  return state('good', 'No copies are missing', copies.Wanted === 1 ? 'Each file is on one server only.'
+    : `A file usually has ${count(copies.Wanted)} copies.`);
+}
+
+/** Describes missing copies as {title, text, progress}; null if none are missing. */
+export function missingCopies(copies, { Suspect, Dead }) {
   const { Wanted, UnderReplicated, IsCounted, RepairInSeconds } = copies;
   const silent = Suspect + Dead;
   const isReadable = Dead < Wanted;
   if (UnderReplicated === 0 && RepairInSeconds === null && Suspect === 0 && isReadable) {
-    return state('good', 'No copies are missing', Wanted === 1 ? 'This is the only server: each chunk has one copy.'
-      : `A chunk usually has ${count(Wanted)}.`);
+    return null;
   }
   const servers = silent ? `${plural(silent, 'server does', 'servers do')} not answer` : '';
   const prefix = IsCounted ? '' : 'At least ';
@@ -20,7 +29,7 @@ export function copiesCard(copies, { Suspect, Dead }) {
     ? `${prefix}${plural(UnderReplicated, 'chunk has', 'chunks have')} fewer than ${count(Wanted)} copies` : servers;
   const cause = UnderReplicated && servers ? `${servers}.` : '';
   const warning = isReadable ? '' : 'Chunks that no other server has cannot be read until one of them comes back.';
-  return state('warn', title, `${cause} ${warning}`.trim(), next(copies));
+  return { title, text: `${cause} ${warning}`.trim(), progress: next(copies) };
 }
 
 /** Replaces the card while this server is unreachable, because its last response may be out of date. */
@@ -44,7 +53,8 @@ function next({ Wanted, Possible, UnderReplicated, Peak, RepairInSeconds: wait }
     return el('p', { class: 'next' },
       `There are too few servers for ${count(Wanted)} copies: start the missing one, or add another.`);
   }
-  return el('div', { class: 'next' }, el('progress', { max: Peak, value: Peak - UnderReplicated, 'aria-label': 'Repaired' }),
+  return el('div', { class: 'next' },
+    el('progress', { max: Peak, value: Peak - UnderReplicated, 'aria-label': 'Repaired' }),
     el('p', {}, `${count(Peak - UnderReplicated)} of ${plural(Peak, 'chunk', 'chunks')} repaired`));
 }
 

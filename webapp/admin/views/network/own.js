@@ -1,7 +1,7 @@
 // This server's state, its drain progress, and the form for joining a network.
 
 import { el, facts } from '../../dom.js';
-import { count, plural } from '../../format.js';
+import { at, count, plural } from '../../format.js';
 import { state } from './servers.js';
 
 const CHOICES = [
@@ -10,8 +10,8 @@ const CHOICES = [
   ['draining', 'Drain', 'It copies all its chunks to other servers, and reports when it may be switched off.'],
 ];
 
-/** Shows this server's state. `here` is the response of `network`; `used` is the number of local chunks. */
-export function ownState(here, drain, used) {
+/** Shows this server's state. `here` and `node` are responses of `network` and `node`; `used` counts its chunks. */
+export function ownState(here, node, drain, used) {
   const name = here.State;
   const refused = Object.entries(here.Refused).filter(([, times]) => times > 0);
   return [
@@ -28,7 +28,9 @@ export function ownState(here, drain, used) {
     facts([['Network', `${here.Name}, ${here.Closed ? 'closed: its servers share a key' : 'open'}`],
       ['Health', here.Health === 0 ? 'other servers answer normally' : `slow or cut off, ${here.Health} of 8`],
       ['Refused', refused.length ? refused.map(([reason, times]) => `${spaced(reason)}: ${count(times)}`).join(', ')
-        : 'nothing']]),
+        : null],
+      ['Id', el('span', { class: 'mono' }, node.Id)], ['Started', at(node.StartedAt)], ['Java', node.Java],
+      ['System', node.System]]),
   ];
 }
 
@@ -60,5 +62,5 @@ export function joinForm(onJoin) {
       urls.value = '';
     }
   } }, el('label', {}, 'Addresses of servers in that network, one per line', urls),
-  el('div', { class: 'row end' }, el('button', { type: 'submit' }, 'Join')));
+  el('div', { class: 'row end' }, el('button', { class: 'quiet', type: 'submit' }, 'Join')));
 }

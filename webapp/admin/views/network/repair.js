@@ -8,9 +8,9 @@ const ID_CHARS = 13; // characters of an id that are shown
 const MAX_SYNC_ROWS = 50;
 
 /** Estimates the remaining time of healing at the current rate, as text. */
-export function timeLeft({ Copies, Failing, SecondsLeft }) {
+function timeLeft({ Copies, Failing, SecondsLeft }) {
   if (Copies === 0) {
-    return 'nothing to heal';
+    return null;
   }
   if (Failing === Copies) {
     return 'all attempts failed and will be retried';
@@ -21,15 +21,17 @@ export function timeLeft({ Copies, Failing, SecondsLeft }) {
 /** Shows the state of healing. `risk` counts the chunks that cannot be healed now. */
 export function healing({ Heal: heal }, risk) {
   return [
+    heal.Copies ? null : el('p', {}, 'This server has no copies to make.'),
     facts([
-      ['Copies queued on this server', count(heal.Copies)],
-      ['Failing', heal.Failing ? el('span', { class: 'pill bad' }, count(heal.Failing)) : 'none'],
+      ['Copies queued on this server', heal.Copies ? count(heal.Copies) : null],
+      ['Failing', heal.Failing ? el('span', { class: 'pill bad' }, count(heal.Failing)) : null],
       ['Only on offline servers',
         risk.Away ? el('span', { class: 'pill bad' }, plural(risk.Away, 'chunk', 'chunks')) : null],
-      ['Longest wait', heal.Copies ? span(heal.OldestSeconds) : '–'],
-      ['Rate', heal.CopiesPerSecond < 0.01 ? 'idle' : `${rate(heal.CopiesPerSecond)} copies per second`],
+      ['Longest wait', heal.Copies ? span(heal.OldestSeconds) : null],
+      ['Rate', heal.CopiesPerSecond < 0.01 ? null : `${rate(heal.CopiesPerSecond)} copies per second`],
       ['Time left', timeLeft(heal)],
-      ['Healed since startup', `${plural(heal.Healed, 'copy', 'copies')}, ${bytes(heal.HealedBytes)}`],
+      ['Healed since startup',
+        heal.Healed ? `${plural(heal.Healed, 'copy', 'copies')}, ${bytes(heal.HealedBytes)}` : null],
       ['Rate limit', `${bytes(heal.BytesPerSecond)} per second`]]),
   ];
 }
@@ -49,7 +51,7 @@ export function queue({ Hints, Next }, servers, own, isFirst) {
         Date.parse(task.DueAt) <= Date.now() ? 'now' : ago(task.DueAt)) },
       { title: 'Last error', kind: 'words', cell: (task) => (task.LastError
         ? el('span', { class: 'bad' }, withHostNames(task.LastError, servers)) : '–') },
-    ], Hints, 'This server has no copies to make.', (task) => `${task.Chunk} ${task.Node}`),
+    ], Hints, 'No queued copy matches.', (task) => `${task.Chunk} ${task.Node}`),
     el('div', { class: 'row end', hidden: isFirst && Next === null },
       el('button', { class: 'quiet', type: 'button', 'data-do': 'queue-first', disabled: isFirst }, 'First rows'),
       el('button', { class: 'quiet', type: 'button', 'data-do': 'queue-next', 'data-after': Next,
@@ -83,10 +85,10 @@ function syncResult(sync, servers) {
 export function scrubbing({ Scrub: scrub }, job) {
   return [
     progress(job, 'Read'),
-    facts([['Verified since startup', plural(scrub.Checked, 'chunk', 'chunks')],
-      ['Found damaged', scrub.Damaged ? el('span', { class: 'pill bad' }, count(scrub.Damaged)) : 'none']]),
+    facts([['Verified since startup', scrub.Checked ? plural(scrub.Checked, 'chunk', 'chunks') : null],
+      ['Found damaged', scrub.Damaged ? el('span', { class: 'pill bad' }, count(scrub.Damaged)) : null]]),
     el('p', { class: 'hint' },
-      'Every chunk is verified within 30 days. A damaged chunk is fetched again from another server.'),
+      'Every chunk is verified every three weeks. A damaged chunk is fetched again from another server.'),
   ];
 }
 

@@ -1,14 +1,14 @@
 // A paged table of servers, with a filter for zone and state.
 
-import { el, svg, table } from '../../dom.js';
+import { el, meter, table } from '../../dom.js';
 import { morphChildren } from '../../morph.js';
-import { count, percent, span } from '../../format.js';
+import { bytes, count, percent, span } from '../../format.js';
 import { STATES, isOffline, page } from './members.js';
 
 const FILTER_THRESHOLD = 8; // servers; a shorter list has no filter
 const ID_CHARS = 8; // characters of an id that are shown
 const DEFAULT_GROUP = 'default';
-const FULL = 90; // percent
+const SLOT_BYTES = 65_536;
 const STATE_CLASSES = { active: '', dead: 'bad', left: 'faint' };
 
 export class Servers {
@@ -76,16 +76,18 @@ export class Servers {
         { title: 'Zone', cell: (server) => [server.Zone,
           server.Group === DEFAULT_GROUP ? null : el('p', { class: 'under' }, `group ${server.Group}`)] },
         { title: 'State', cell: (server) => state(server.State) },
-        { title: 'Slots used', cell: (server) => slots(server.Slots) },
+        { title: 'Space used', cell: (server) => spaceUsed(server.Slots) },
         { title: 'Load', kind: 'number',
           cell: (server) => (isOffline(server) || server.Load === null ? '–' : percent(server.Load, 1)) },
         { title: 'Last seen', kind: 'nowrap', cell: (server) => lastSeen(server, own) },
-        { title: 'Only copy', kind: 'number', cell: (server) => onlyCopies(lost.get(server.Id)) },
+        { title: 'Only copy', kind: 'number', has: (server) => lost.get(server.Id),
+          cell: (server) => onlyCopies(lost.get(server.Id)) },
         { title: 'Version', cell: (server) => server.Version },
-        { title: 'Actions', spoken: true, cell: (server) => (isOffline(server) && server.Id !== own ? el('button', {
-          class: 'small quiet', type: 'button', 'data-do': 'forget', 'data-id': server.Id,
-          'aria-label': `Forget ${server.Url}`,
-        }, 'Forget') : '') },
+        { title: 'Actions', spoken: true, has: (server) => isOffline(server) && server.Id !== own,
+          cell: (server) => el('button', {
+            class: 'small quiet', type: 'button', 'data-do': 'forget', 'data-id': server.Id,
+            'aria-label': `Forget ${server.Url}`,
+          }, 'Forget') },
       ], this.#rows, 'No server matches the filter.', (server) => server.Id),
       el('div', { class: 'row end', hidden: !isPaged },
         el('button', { class: 'quiet', type: 'button', 'data-do': 'page-back', disabled: this.#pages.length === 1 },
@@ -114,15 +116,12 @@ function nameCell(server, own) {
   ];
 }
 
-function slots({ Total, Used }) {
+export function spaceUsed({ Total, Used }) {
+  const room = bytes(Total * SLOT_BYTES);
   if (Used === null) {
-    return el('span', { class: 'soft' }, Total ? `of ${count(Total)}` : '–');
+    return el('span', { class: 'soft' }, Total ? `unknown, of ${room}` : '–');
   }
-  const share = Total === 0 ? 0 : Math.min(100, Used / Total * 100);
-  return [el('span', { class: 'nowrap' }, `${count(Used)} of ${count(Total)}`),
-    svg('svg', { class: share > FULL ? 'filled full' : 'filled', viewBox: '0 0 100 6', preserveAspectRatio: 'none',
-      'aria-hidden': 'true' },
-      svg('rect', { class: 'track', width: 100, height: 6 }), svg('rect', { width: share, height: 6 }))];
+  return meter(Used, Total, `${bytes(Used * SLOT_BYTES)} of ${room}`);
 }
 
 function lastSeen(server, own) {
@@ -136,5 +135,5 @@ function lastSeen(server, own) {
 }
 
 function onlyCopies(chunks) {
-  return chunks ? el('span', { class: 'pill warm', title: 'Chunks with no other known copy' }, count(chunks)) : '–';
+  return el('span', { class: 'pill warm', title: 'Chunks with no other known copy' }, count(chunks));
 }

@@ -23,6 +23,10 @@ public final class ChunkTable {
               FROM apidrive_view.chunks WHERE id > ? AND id <= ? ORDER BY id LIMIT ?""";
     private static final String BLOCKS = """
             SELECT chunk, since, has_bytes FROM apidrive_view.blocks WHERE chunk > ? ORDER BY chunk LIMIT ?""";
+    private static final String DAMAGED = """
+            SELECT count(*) FROM apidrive_view.chunks
+             WHERE damaged_at IS NOT NULL AND (is_pinned OR leased_until > now())
+               AND NOT EXISTS (SELECT FROM apidrive_view.blocks WHERE blocks.chunk = id)""";
     private static final String CALENDAR = "SELECT day, chunks, bytes FROM apidrive_view.expiry_calendar ORDER BY day";
 
     /**
@@ -70,6 +74,11 @@ public final class ChunkTable {
     public List<Day> calendar() {
         return database.autocommit(connection -> Sql.rows(connection, CALENDAR,
                 row -> new Day(row.getObject(1, LocalDate.class), row.getLong(2), row.getLong(3))));
+    }
+
+    /** Counts the damaged chunks that are neither expired nor blocked. Reads every row. */
+    public long countDamaged() {
+        return database.autocommit(connection -> Sql.first(connection, DAMAGED, row -> row.getLong(1))).orElseThrow();
     }
 
     private static Row row(ResultSet row) throws SQLException {

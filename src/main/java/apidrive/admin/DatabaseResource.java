@@ -33,7 +33,7 @@ public final class DatabaseResource {
                 .with("Partitions", statistics.partitions().stream().map(partition -> new Document()
                         .with("Name", partition.name()).with("StartsAt", partition.startsAt().orElse(null))
                         .with("EndsAt", partition.endsAt().orElse(null)).with("Bytes", partition.bytes())
-                        .with("Rows", partition.rows())).toList())
+                        .with("Rows", partition.rows()).with("IsEmpty", partition.isEmpty())).toList())
                 .with("Running", statistics.running().stream().map(statement -> new Document()
                         .with("Sql", statement.sql()).with("Ms", statement.millis())
                         .with("WaitsFor", statement.waitsFor())).toList())

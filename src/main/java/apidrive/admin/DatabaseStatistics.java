@@ -19,7 +19,7 @@ public final class DatabaseStatistics {
                    current_setting('synchronous_commit'), current_setting('fsync')""";
     private static final String PARTITIONS = """
             SELECT expiry.partition, expiry.starts_at, expiry.ends_at, expiry.bytes,
-                   GREATEST(pg_class.reltuples, 0)::bigint
+                   GREATEST(pg_class.reltuples, 0)::bigint, pg_relation_size(pg_class.oid) = 0
             FROM apidrive_view.expiry_partitions AS expiry
             LEFT JOIN pg_class ON pg_class.oid = to_regclass(expiry.partition)
             ORDER BY expiry.starts_at NULLS FIRST LIMIT ?""";
@@ -50,7 +50,8 @@ public final class DatabaseStatistics {
      * An expiry partition, with {@code rows} as of the last ANALYZE. The times are empty for the partition of pinned
      * chunks, which is never dropped.
      */
-    public record Partition(String name, Optional<Instant> startsAt, Optional<Instant> endsAt, long bytes, long rows) {
+    public record Partition(String name, Optional<Instant> startsAt, Optional<Instant> endsAt, long bytes, long rows,
+            boolean isEmpty) {
     }
 
     /** The number of connections of one program in one state. */
@@ -79,7 +80,7 @@ public final class DatabaseStatistics {
     /** Returns at most 1,000 partitions: the one for pinned chunks, then the others in order of expiry. */
     public List<Partition> partitions() {
         return list(PARTITIONS, row -> new Partition(row.getString(1), Instants.nullable(row, 2),
-                Instants.nullable(row, 3), row.getLong(4), row.getLong(5)), MAX_PARTITIONS);
+                Instants.nullable(row, 3), row.getLong(4), row.getLong(5), row.getBoolean(6)), MAX_PARTITIONS);
     }
 
     public List<Connections> connections() {

@@ -1,6 +1,8 @@
 package apidrive.admin;
 
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 import apidrive.access.Audit;
 import apidrive.admin.auth.AdminAuthFilter;
@@ -31,11 +33,15 @@ import jakarta.ws.rs.core.Context;
 public final class FileAdminResource {
     private static final String NAMES = "SELECT name FROM apidrive.space ORDER BY name";
     private static final String USAGE = "SELECT name, files, bytes, in_trash FROM apidrive_view.spaces ORDER BY name";
+    private static final String QUOTAS = "SELECT name, quota FROM apidrive.space WHERE quota IS NOT NULL";
+
+    private record Usage(String name, long files, long bytes, long inTrash) {
+    }
 
     private final Database database;
     private final Directory directory;
     private final Listing listing;
-    private final CachedQuery<List<Document>> usage;
+    private final CachedQuery<List<Usage>> usage;
     private final AuditedActions actions;
 
     /** {@code database} is the directory's database. */
@@ -55,11 +61,17 @@ public final class FileAdminResource {
                 database.autocommit(connection -> Sql.rows(connection, NAMES, row -> row.getString(1))));
     }
 
-    /** Returns the number of files and bytes in each space. In a large directory the counts may be minutes old. */
+    /** Returns the files, bytes and quota of each space. In a large directory the counts may be minutes old. */
     @GET
     @Path("spaces")
     public List<Document> usage() {
-        return usage.result();
+        Map<String, Long> quotas = database
+                .autocommit(connection -> Sql.rows(connection, QUOTAS,
+                        row -> Map.entry(row.getString(1), row.getLong(2))))
+                .stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        return usage.result().stream().map(space -> new Document().with("Name", space.name())
+                .with("Files", space.files()).with("Bytes", space.bytes()).with("InTrash", space.inTrash())
+                .with("Quota", quotas.get(space.name()))).toList();
     }
 
     /** Returns a page of the folder {@code path}. An empty path is the top folder; other paths end in a slash. */
@@ -85,9 +97,8 @@ public final class FileAdminResource {
         });
     }
 
-    private List<Document> countFiles() {
-        return database.autocommit(connection -> Sql.rows(connection, USAGE, row -> new Document()
-                .with("Name", row.getString(1)).with("Files", row.getLong(2)).with("Bytes", row.getLong(3))
-                .with("InTrash", row.getLong(4))));
+    private List<Usage> countFiles() {
+        return database.autocommit(connection -> Sql.rows(connection, USAGE,
+                row -> new Usage(row.getString(1), row.getLong(2), row.getLong(3), row.getLong(4))));
     }
 }

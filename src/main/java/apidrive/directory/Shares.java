@@ -46,6 +46,7 @@ public final class Shares {
                    (space, entry, subject, id, creator, created_at, secret, password, max_downloads)
             SELECT space, entry, subject, ?, ?::uuid, now(), ?, ?, ?::integer FROM granted""";
     private static final String BY_ID = Share.SELECT + "WHERE id = ?";
+    private static final String ALL = Share.SELECT + "WHERE id > ? ORDER BY id LIMIT ?";
     private static final String GIVEN = Share.SELECT + """
             WHERE id > ? AND (creator = ?::uuid OR creator IS NULL AND ? OR share.space = ANY (ARRAY(
                       SELECT space FROM apidrive.membership JOIN apidrive.space ON account = group_id
@@ -109,6 +110,11 @@ public final class Shares {
     public Optional<String> secret(Share share, Caller caller) {
         return share.link().filter(link -> share.creator().equals(caller.account()))
                 .flatMap(link -> key.decrypt(link.encryptedSecret()));
+    }
+
+    /** Returns a page of the shares of all spaces, sorted by id. Checks no rights. */
+    public List<Share> all(UUID after) {
+        return database.inTransactionByIndex(connection -> Sql.rows(connection, ALL, Share::of, after, PAGE));
     }
 
     /** Returns a page of the shares in the caller's spaces and of those that it created, sorted by id. */

@@ -1,10 +1,14 @@
 package apidrive.admin;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 import apidrive.Browser;
 import apidrive.TestNode;
+import org.awaitility.Awaitility;
 import org.openqa.selenium.By;
 
 /** A browser that operates the admin page of a node. */
@@ -46,6 +50,11 @@ final class AdminBrowser extends Browser {
     String text() {
         String rendered = (String) driver.executeScript("return document.querySelector('#view')?.innerText ?? ''");
         return rendered.replaceAll("[ \\t\\u00a0]+", " ").replaceAll(" ?\\n[ \\n]*", "\n").strip();
+    }
+
+    /** Waits long, because a busy server caches its counts for longer. */
+    void awaitText(String words) {
+        Awaitility.await().atMost(Duration.ofSeconds(90)).untilAsserted(() -> assertThat(text()).contains(words));
     }
 
     String notice() {

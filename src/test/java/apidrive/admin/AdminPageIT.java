@@ -27,7 +27,7 @@ import org.openqa.selenium.WebElement;
 /** The admin page in a real browser, on a real node. */
 class AdminPageIT {
     private static final List<String> VIEWS = List.of("overview", "files", "network", "activity", "objects", "chunks",
-            "clients", "jobs", "database", "settings", "access", "audit", "people");
+            "clients", "jobs", "database", "settings", "access", "audit", "people", "shares", "slots", "partitions");
     private static final int CHUNKS = 70;
 
     @TempDir
@@ -91,8 +91,10 @@ class AdminPageIT {
     }
 
     @Test
-    void the_overview_shows_used_slots_and_chunks_expiring_tomorrow() {
-        assertThat(browser.text()).contains(CHUNKS + "\nof 1,000, 7.0 %", "Expiring tomorrow\n12\n");
+    void shows_used_slots_and_only_the_days_on_which_chunks_expire() {
+        browser.show("slots");
+        assertThat(browser.text()).contains(CHUNKS + " of 1,000 used, 7.0 %", "expiring by tomorrow: 12\n")
+                .doesNotContain("Today", "within a week");
         assertThat(browser.driver.findElements(By.cssSelector(".slots .soon"))).hasSize(5);
     }
 
@@ -103,14 +105,14 @@ class AdminPageIT {
         WebElement search = browser.find("input[type=search]");
         search.sendKeys(id.substring(0, 8), Keys.ENTER);
         browser.await("one row", () -> browser.rows() == 1);
-        browser.find("button[aria-label='Block " + id + "']").sendKeys(Keys.ENTER);
+        chooseBlock(id);
         assertThat(browser.find("#confirm-yes").isEnabled()).isFalse();
         browser.find("#confirm-input").sendKeys("wrong");
         assertThat(browser.find("#confirm-yes").isEnabled()).isFalse();
         browser.find("#confirm-input").sendKeys(Keys.ESCAPE);
         assertThat(node.database().number("SELECT count(*) FROM apidrive_view.blocks")).isZero();
 
-        browser.find("button[aria-label='Block " + id + "']").sendKeys(Keys.ENTER);
+        chooseBlock(id);
         browser.find("#confirm-input").sendKeys(id.substring(0, 8), Keys.ENTER);
         browser.await("that it is blocked", () -> browser.find("#notice").getText().contains("is blocked"));
         assertThat(node.database().number("SELECT count(*) FROM apidrive_view.blocks")).isOne();
@@ -120,6 +122,33 @@ class AdminPageIT {
         assertThat(node.database().number("SELECT count(*) FROM apidrive_view.blocks")).isZero();
         browser.show("audit");
         assertThat(browser.text()).contains("unblock-chunk").contains(id);
+    }
+
+    private static void chooseBlock(String id) {
+        browser.find("button[aria-label='Actions for " + id + "']").sendKeys(Keys.ENTER);
+        browser.find("[aria-label='Block " + id + "']").sendKeys(Keys.ENTER);
+    }
+
+    @Test
+    void settings_are_grouped_searched_and_reduced_to_the_changed_ones() {
+        browser.show("settings");
+        assertThat(browser.text()).contains("Storage and limits").doesNotContain("APIDRIVE_");
+
+        browser.find("#view [type=checkbox]").click();
+        assertThat(browser.text()).contains("APIDRIVE_SLOTS\n1000").doesNotContain("APIDRIVE_SMTP_URL");
+
+        browser.find("#view [type=checkbox]").click();
+        browser.find("#view [type=search]").sendKeys("smtp");
+        assertThat(browser.text()).contains("APIDRIVE_SMTP_URL").doesNotContain("APIDRIVE_SLOTS");
+    }
+
+    @Test
+    void empty_expiry_partitions_take_one_line() {
+        browser.show("database");
+
+        assertThat(browser.text()).containsPattern("\\d\\d partitions are empty");
+        assertThat(browser.driver.findElements(By.cssSelector("[aria-label='Expiry partitions'] tbody tr")))
+                .hasSizeBetween(1, 3);  // single chunks, which may span midnight, and those of objects
     }
 
     @Test
@@ -199,10 +228,12 @@ class AdminPageIT {
         browser.awaitNotice("expiry is scheduled to run now");
 
         browser.show("access");
-        browser.find("#view form input").sendKeys("of the page test", Keys.ENTER);
-        browser.await("the token", () -> !browser.driver.findElements(By.id("secret")).isEmpty());
-        String token = browser.find("#secret").getText();
+        browser.click("Create…");
+        browser.find("dialog [name=name]").sendKeys("of the page test", Keys.ENTER);
+        browser.await("the token", () -> browser.find("dialog [readonly]").isDisplayed());
+        String token = browser.find("dialog [readonly]").getDomProperty("value");
         browser.screenshot("admin-token");
+        browser.click("Done");
         assertThat(new AdminCaller(node).with(token).get("node").statusCode()).isEqualTo(200);
         browser.show("access");
         assertThat(browser.text()).contains("of the page test").doesNotContain(token);

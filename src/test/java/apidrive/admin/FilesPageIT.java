@@ -16,6 +16,7 @@ import java.util.Map;
 
 import apidrive.TestNetwork;
 import apidrive.TestNode;
+import apidrive.api.account.Person;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 import org.junit.jupiter.api.AfterAll;
@@ -116,6 +117,19 @@ class FilesPageIT {
         browser.signIn(other);
         browser.show("files/public/Photos/");
         assertThat(browser.text()).contains("Invoice December.pdf");
+    }
+
+    @Test
+    void another_node_lists_and_deletes_shares() {
+        Person.administrator(node).invite("mara").share("mara/");
+        browser.signIn(other);
+        browser.show("shares");
+
+        browser.find("[aria-label='Delete link: mara']").click();
+        browser.click("Delete link");
+
+        browser.awaitText("Nothing is shared");
+        assertThat(count("share")).isZero();
     }
 
     @Test

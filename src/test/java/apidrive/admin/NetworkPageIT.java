@@ -38,16 +38,18 @@ class NetworkPageIT extends NetworkPageFixture {
         browser.await("three",
                 () -> browser.driver.findElements(By.cssSelector("[aria-label=Servers] tr[data-key] .pill")).stream()
                 .filter(pill -> pill.getText().equals("active")).count() == 3);
-        assertThat(row(firstNode)).contains("this server", "berlin", "now", "of 327,680");
+        assertThat(row(firstNode)).contains("this server", "berlin", "now", "of 21 GB");
         assertThat(row(NODES.get(1))).contains("oslo").doesNotContain("this server");
-        assertThat(browser.text()).contains("Servers\n3\nall online");
-        browser.show("overview");
         assertThat(browser.text()).contains("3 servers, all online");
+        browser.show("overview");
+        browser.awaitText("of 21 GB · 0 files · 3 copies · ");
+        browser.awaitText("porto");
+        assertThat(browser.text()).contains("berlin", "oslo", "porto");
     }
 
     @Test
     void is_accessible_and_fits_a_phone_without_external_requests() {
-        assertThat(browser.layoutProblems(List.of("network", "overview"), "network")).isEmpty();
+        assertThat(browser.layoutProblems(List.of("network", "partitions", "overview"), "network")).isEmpty();
         for (String scheme : List.of("light", "dark")) {
             browser.colours(scheme);
             browser.show("network");
@@ -62,13 +64,14 @@ class NetworkPageIT extends NetworkPageFixture {
         // A sync leaves out new chunks, and each server decides at a different moment which ones are new. A round that
         // runs while chunks reach that age finds differences, even if the round before it found none.
         NODES.forEach(node -> node.database().execute("UPDATE apidrive.chunk SET stored_at = 'epoch'"));
+        browser.show("partitions");
         browser.click("Sync now");
         browser.awaitNotice("comparing its chunks");
         AdminCaller admin = new AdminCaller(firstNode).signedIn();
         await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
             admin.send("POST", "network/sync", null);
-            browser.show("network");
-            assertThat(browser.text()).contains("Complete partitions\n1,024\nof 1,024 stored here");
+            browser.show("partitions");
+            assertThat(browser.text()).contains("1,024 of 1,024 stored here");
         });
         assertThat(browser.find(".key").getText()).contains("3 of 3 copies complete: 1,024");
 
@@ -104,7 +107,7 @@ class NetworkPageIT extends NetworkPageFixture {
         browser.awaitNotice("This server is read-only");
         browser.await("that it shows", () -> row(firstNode).contains("read-only"));
         browser.show("overview");
-        assertThat(browser.text()).contains("State\nread-only");
+        assertThat(browser.text()).contains("This server is read-only");
         browser.signIn(NODES.get(1));
         browser.show("network");
         browser.await("that others know", () -> row(firstNode).contains("read-only"));
@@ -127,6 +130,7 @@ class NetworkPageIT extends NetworkPageFixture {
 
     /** Returns this server's used slots as the table shows them. */
     private static int used() {
-        return Integer.parseInt(row(firstNode).replaceAll("(?s).*?(\\d+) of [\\d,]+.*", "$1"));
+        return Integer.parseInt(browser.find("tr:has(a[href='" + firstNode.uri("") + "']) progress")
+                .getDomAttribute("value"));
     }
 }

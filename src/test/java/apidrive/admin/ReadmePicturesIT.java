@@ -52,8 +52,7 @@ class ReadmePicturesIT extends NetworkPageFixture {
 
         browser.signIn(firstNode);
         browser.size(1100, 760);
-        browser.show("network");
-        browser.await("no copies are missing", () -> browser.text().contains("No copies are missing"));
+        browser.awaitText("3 copies · healthy");
         saveScreenshot("admin-page.png");
     }
 

@@ -34,15 +34,17 @@ class ServersComeAndGoIT extends NetworkPageFixture {
         TestNode fourth = startAndJoin("rome");
         String url = fourth.uri("").toString();
         String name = fourth.uri("").getAuthority();
-        browser.await("the fourth", () -> browser.text().contains("Servers\n4\nall online"));
+        browser.await("the fourth", () -> browser.text().contains("4 servers, all online"));
         close(fourth);
         browser.await("that it is dead", () -> row(url).contains("dead") && browser.text().contains("1 is offline"));
         store(1_000, 1_000 + CHUNKS);
         makeDue();
+        browser.show("partitions");
+        browser.awaitText("Heal queue");
         browser.find("label.check input").click();
         browser.await(() -> "its queued copies, found: " + browser.text(),
                 () -> browser.text().contains("server " + name + " does not answer"));
-        browser.show("network");
+        browser.show("partitions");
         browser.await("its queued copies", () -> browser.driver.findElements(By.cssSelector("td.mono")).size() > 5);
         for (String scheme : List.of("light", "dark")) {
             browser.colours(scheme);
@@ -54,15 +56,20 @@ class ServersComeAndGoIT extends NetworkPageFixture {
         }
         browser.size(1280, 900);
 
-        browser.show("network");
+        browser.show("overview");
+        browser.awaitText("1 server away");
+        assertThat(browser.text()).contains("Server " + name + " has been away").doesNotContain("healthy");
+        browser.screenshot("admin-server-away");
+        browser.show("partitions");
         browser.await("that its partitions are reassigned", () -> browser.text().contains("of 1,024 stored here"));
         makeDue();
+        browser.show("network");
         browser.await("that all copies are made again", () -> browser.text().contains("No copies are missing"));
         browser.find("button[aria-label='Forget " + url + "']").sendKeys(Keys.ENTER);
         assertThat(browser.find("#confirm-yes").isEnabled()).isFalse();
         browser.find("#confirm-input").sendKeys(name, Keys.ENTER);
         browser.awaitNotice(name + " is forgotten");
-        browser.await("that it is gone", () -> browser.text().contains("Servers\n3\nall online"));
+        browser.await("that it is gone", () -> browser.text().contains("3 servers, all online"));
     }
 
     @Test
@@ -71,7 +78,7 @@ class ServersComeAndGoIT extends NetworkPageFixture {
         String url = alone.uri("").toString();
         browser.signIn(alone);
         browser.show("network");
-        assertThat(browser.text()).contains("Servers\n1\nno others known");
+        assertThat(browser.text()).contains("1 server, no others known");
         browser.find("textarea").sendKeys("http://127.0.0.1:1");
         browser.click("Join");
         browser.awaitNotice("http://127.0.0.1:1: ");
@@ -81,7 +88,7 @@ class ServersComeAndGoIT extends NetworkPageFixture {
         browser.find("textarea").sendKeys(firstNode.uri("").toString());
         browser.click("Join");
         browser.awaitNotice("1 server has answered");
-        browser.await("the others", () -> browser.text().contains("Servers\n4\nall online"));
+        browser.await("the others", () -> browser.text().contains("4 servers, all online"));
         new AdminCaller(alone).signedIn().send("PUT", "network/state", new Document().with("State", "left"));
         browser.signIn(firstNode);
         browser.show("network");
@@ -96,7 +103,7 @@ class ServersComeAndGoIT extends NetworkPageFixture {
     void many_servers_are_filtered_by_zone_and_state() {
         List<TestNode> more = IntStream.range(0, 5).mapToObj(i -> startAndJoin("quito")).toList();
         List<String> urls = more.stream().map(node -> node.uri("").toString()).toList();
-        browser.await("all", () -> browser.text().contains("Servers\n8\nall online"));
+        browser.await("all", () -> browser.text().contains("8 servers, all online"));
         browser.find("input[list=zones]").sendKeys("quito", Keys.ENTER);
         browser.await("one zone", () -> row(firstNode).isEmpty() && row(urls.get(4)).contains("quito"));
         browser.find("select").sendKeys("dead");

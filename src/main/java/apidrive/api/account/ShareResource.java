@@ -37,7 +37,6 @@ import jakarta.ws.rs.core.Context;
 @Path("/api/drive")
 @Produces(Format.JSON_TYPE)
 public final class ShareResource {
-    private static final String FIRST = "00000000-0000-0000-0000-000000000000";
     private static final String LINK = "link";
 
     private final Authenticator authenticator;
@@ -86,7 +85,7 @@ public final class ShareResource {
 
     @GET
     @Path("shares")
-    public Document given(@QueryParam("after") @DefaultValue(FIRST) String after,
+    public Document given(@QueryParam("after") @DefaultValue(ShareDocuments.FIRST) String after,
             @Context HttpServletRequest request) {
         Caller caller = sharer(request);
         return page(shares.given(caller, Fields.id(after)), caller);
@@ -94,7 +93,7 @@ public final class ShareResource {
 
     @GET
     @Path("shares/received")
-    public Document received(@QueryParam("after") @DefaultValue(FIRST) String after,
+    public Document received(@QueryParam("after") @DefaultValue(ShareDocuments.FIRST) String after,
             @Context HttpServletRequest request) {
         Caller caller = sharer(request);
         return page(shares.received(caller, Fields.id(after)), caller);
@@ -147,20 +146,10 @@ public final class ShareResource {
     }
 
     private Document page(List<Share> page, Caller caller) {
-        return new Document().with("Entries", page.stream().map(share -> describe(share, caller)).toList())
-                .with("Next", page.size() < Shares.PAGE ? null : page.get(page.size() - 1).id().toString());
+        return ShareDocuments.page(page, share -> describe(share, caller));
     }
 
     private Document describe(Share share, Caller caller) {
-        return new Document().with("Id", share.id().toString()).with("Space", share.path().space())
-                .with("Path", share.path().toString()).with("Kind", share.kind())
-                .with("With", share.with().orElse(null)).with("Rights", share.rights().texts())
-                .with("EndsAt", share.endsAt().orElse(null)).with("CreatedBy", share.createdBy())
-                .with("CreatedAt", share.createdAt())
-                .with("HasPassword", share.link().flatMap(Share.Link::passwordHash).isPresent())
-                .with("MaxDownloads", share.link().flatMap(Share.Link::maxDownloads).orElse(null))
-                .with("Downloads", share.link().map(Share.Link::downloads).orElse(0L))
-                .with("IsInTrash", share.isInTrash())
-                .with("Url", shares.secret(share, caller).map(secret -> url + "/s/" + secret).orElse(null));
+        return ShareDocuments.share(share, shares.secret(share, caller).map(secret -> url + "/s/" + secret));
     }
 }

@@ -22,7 +22,8 @@ import jakarta.servlet.http.HttpServletResponse;
 /** Forwards the routes of the native API that need the directory. */
 public record ForwardingFilter(DirectoryProxy proxy, RequestMetrics requestMetrics) implements Filter {
     private static final Set<String> ADMIN = Set.of("/api/admin/accounts", "/api/admin/spaces", "/api/admin/files",
-            "/api/admin/sos", "/api/admin/dtfc", "/api/admin/hifadhi", "/api/admin/network/release");
+            "/api/admin/sos", "/api/admin/dtfc", "/api/admin/hifadhi", "/api/admin/network/release",
+            "/api/admin/shares");
 
     @Override
     public void doFilter(ServletRequest received, ServletResponse response, FilterChain chain)

@@ -1,0 +1,127 @@
+// Finds what needs attention. A problem is {key, state, title, text, progress, actions}: `state` is its short form for
+// the first line, and an action is a label with a function or an address.
+
+import { sentence } from '../../../page/format.js';
+import * as api from '../../api.js';
+import { el } from '../../dom.js';
+import { bytes, date, plural } from '../../format.js';
+import { icon } from '../../icons.js';
+import { freeDeleted } from '../files.js';
+import { missingCopies } from '../network/copies.js';
+import { addServer, forget } from '../network/dialogs.js';
+import { host } from '../network/servers.js';
+import { edit } from '../people/dialogs.js';
+
+const NEARLY_FULL = 0.9;
+const RECENT_SAMPLES = 60; // five minutes
+const FAILED_SAMPLES = 6; // a busy server refuses requests now and then, and clients retry them
+const PUBLIC_SPACES = ['public', 'sos', 'dtfc']; // they have no account
+const list = new Intl.ListFormat('en-GB');
+
+/** Returns the problems, the gravest first. A source that has not answered is missing from the first argument. */
+export function problemsOf({ here, repair, storage, servers = [], jobs = [], spaces = [], owners = [], samples = [] },
+  failures, tools) {
+  const away = servers.filter(({ State }) => State === 'dead' || State === 'suspect');
+  return [
+    failures.length > 0 && unchecked(failures, tools),
+    storage?.DamagedChunks > 0 && damaged(storage.DamagedChunks),
+    ...away.map((server) => serverAway(server, away.length, tools)),
+    here && repair && copies(repair, here),
+    ...servers.filter(({ State, Slots }) => State === 'active' && isNearlyFull(Slots.Used, Slots.Total))
+      .map((server) => serverFull(server, tools)),
+    ...jobs.filter((job) => job.LastError).map((job) => jobFailed(job, tools)),
+    samples.slice(-RECENT_SAMPLES).filter(({ Failures }) => Failures > 0).length >= FAILED_SAMPLES && requestsFailed(),
+    here?.Mismatch && incompatible(here),
+    here && here.State !== 'active' && notActive(here, tools),
+    owners.length > 0 && keptForOthers(owners),
+    ...spaces.filter((space) => isNearlyFull(space.Bytes, space.Quota)).map((space) => spaceFull(space, tools)),
+  ].filter(Boolean);
+}
+
+export function problemItem({ key, title, text, progress, actions }, { attempt }) {
+  return el('li', { class: 'card', 'data-key': key }, icon('warn'),
+    el('div', {}, el('h2', {}, title), text ? el('p', {}, text) : null),
+    el('div', { class: 'remedies' }, progress, actions.map(([label, action]) => (typeof action === 'string'
+      ? el('a', { class: 'button', 'data-key': label, href: action }, label)
+      : el('button', { class: 'button', type: 'button', 'data-key': label, click: () => attempt(action) }, label)))));
+}
+
+const isNearlyFull = (used, limit) => limit > 0 && used >= NEARLY_FULL * limit;
+
+const fullness = (used, limit) => (used >= limit ? 'full' : 'nearly full');
+
+const unchecked = (failures, { reload }) => ({
+  key: 'unchecked', state: 'state unknown', title: 'The state of the drive is not known',
+  text: `${sentence(failures[0].error.message)} Not checked: ${list.format(failures.map(({ subject }) => subject))}.`,
+  actions: [['Try again', reload]],
+});
+
+const damaged = (chunks) => ({
+  key: 'damaged', state: 'damaged data', title: `${plural(chunks, 'chunk is', 'chunks are')} damaged on this server`,
+  text: 'A good copy on another server replaces a damaged one. If there is none, “apidrive fsck” names the files '
+    + 'to upload again.',
+  actions: [['Show repairs', '#partitions']],
+});
+
+const serverAway = (server, all, tools) => ({
+  key: `away ${server.Id}`, state: `${plural(all, 'server', 'servers')} away`,
+  title: `Server ${host(server.Url)} has been away`
+    + (server.LastSeen === null ? ' for a while' : ` since ${date(Date.now() - 1_000 * server.LastSeen)}`),
+  text: server.State === 'dead' ? 'Start it again. If it is lost for good, forget it.' : 'It has stopped answering.',
+  actions: [server.State === 'dead' ? ['Forget it', () => forget(server, tools)] : ['Show servers', '#network']],
+});
+
+function copies({ Copies, Heal }, { Members }) {
+  const problem = missingCopies(Copies, Members)
+    ?? (Heal.Failing > 0 && { title: `${plural(Heal.Failing, 'copy', 'copies')} could not be made yet` });
+  return problem && {
+    ...problem, key: 'copies', state: 'copies missing',
+    actions: [Copies.Possible < Copies.Wanted ? ['Add a server', addServer] : ['Show repairs', '#partitions']],
+  };
+}
+
+const serverFull = ({ Id, Url, Slots: { Used, Total } }, tools) => ({
+  key: `full ${Id}`, state: `server ${fullness(Used, Total)}`, title: `Server ${host(Url)} is ${fullness(Used, Total)}`,
+  text: 'Delete files, add a server, or raise APIDRIVE_SLOTS if its disk has room.',
+  actions: [['Free deleted files', () => freeDeleted(tools)], ['Add a server', addServer]],
+});
+
+const jobFailed = ({ Name, LastError }, { notify }) => ({
+  key: `job ${Name}`, state: 'a job failed', title: `The job “${Name}” failed`, text: sentence(LastError),
+  actions: [['Run it again', async () => {
+    await api.post(`jobs/${encodeURIComponent(Name)}/run`);
+    notify(`${Name} is scheduled to run now.`);
+  }]],
+});
+
+const requestsFailed = () => ({
+  key: 'requests', state: 'requests failed', title: 'Requests kept failing in the last five minutes',
+  text: 'This server was too busy, or had an error that its log describes.', actions: [['Show activity', '#activity']],
+});
+
+const incompatible = ({ Mismatch }) => ({
+  key: 'incompatible', state: 'a server is incompatible', title: 'A server is incompatible', text: sentence(Mismatch),
+  actions: [['Show settings', '#settings']],
+});
+
+const notActive = ({ State }, { reload }) => ({
+  key: 'state', state: State, title: `This server ${State === 'left' ? 'has' : 'is'} ${State}`,
+  text: 'It stores no new files.',
+  actions: [['Make it active', () => api.put('network/state', { State: 'active' }).then(reload)]],
+});
+
+const keptForOthers = (owners) => ({
+  key: 'owners', state: 'space held for a lost server',
+  title: `Space is held for ${plural(owners.length, 'server that does', 'servers that do')} not answer`,
+  actions: [['Show servers', '#network']],
+});
+
+const spaceFull = ({ Name, Bytes, Quota }, tools) => ({
+  key: `space ${Name}`, state: `a space is ${fullness(Bytes, Quota)}`,
+  title: `The space “${Name}” is ${fullness(Bytes, Quota)}`,
+  text: `It uses ${bytes(Bytes)} of ${bytes(Quota)}, with older versions and the trash.`,
+  actions: [PUBLIC_SPACES.includes(Name) ? ['Show files', `#files/${Name}/`] : ['Change the limit', async () => {
+    const all = await api.get('accounts');
+    await edit(all.find((one) => one.Name === Name), all.filter((one) => !one.IsGroup), tools);
+  }]],
+});

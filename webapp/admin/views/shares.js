@@ -1,0 +1,57 @@
+// The shares of all people.
+
+import { actionsOf, nameOf, subjectOf, termsOf, tileOf } from '../../account/shares.js';
+import { encodePath } from '../../page/http.js';
+import * as api from '../api.js';
+import { card, el, head, table } from '../dom.js';
+import { count, date } from '../format.js';
+
+export const shares = {
+  title: 'Shares',
+  icon: 'link',
+  async show(view, { attempt, notify }) {
+    let all = [];
+    let next = null;
+    const label = 'Search by file, folder or person';
+    const search = el('input', { type: 'search', placeholder: label, 'aria-label': label, input: () => draw() });
+    const box = el('div');
+    const load = async () => {
+      const page = await api.get(next ? `shares?after=${next}` : 'shares');
+      all = [...new Map([...all, ...page.Entries].map((share) => [share.Id, share])).values()]
+        .sort((one, other) => new Date(other.CreatedAt) - new Date(one.CreatedAt));
+      next = page.Next;
+      draw();
+    };
+    const onDeleted = (share) => () => {
+      all = all.filter(({ Id }) => Id !== share.Id);
+      draw();
+      notify(`The share of “${nameOf(share)}” is deleted.`);
+    };
+    const draw = () => {
+      const text = search.value.trim().toLowerCase();
+      const matches = (share) =>
+        `${share.Space}/${share.Path} ${subjectOf(share)} ${share.CreatedBy}`.toLowerCase().includes(text);
+      search.hidden = all.length === 0;
+      box.replaceChildren(table('Shares', [
+        { title: 'Name', cell: nameCell },
+        { title: 'Shared with', cell: (share) => [subjectOf(share), el('p', { class: 'hint' }, termsOf(share))] },
+        { title: 'By', cell: (share) => share.CreatedBy },
+        { title: 'Created', kind: 'nowrap', cell: (share) => date(share.CreatedAt) },
+        { title: 'Actions', spoken: true, kind: 'actions', cell: (share) => actionsOf(share, onDeleted(share)) },
+      ], all.filter(matches), all.length > 0 ? 'No share matches.'
+        : 'Nothing is shared. When people share a file or folder, it appears here.'),
+      next === null ? '' : el('div', { class: 'aside' },
+        el('p', {}, `The list and the search cover ${count(all.length)} shares so far.`),
+        el('button', { class: 'quiet', type: 'button', click: () => attempt(load) }, 'Load more')));
+    };
+    await load();
+    view.replaceChildren(head('Shares', 'Links and other shares of all people'), card('', search, box));
+  },
+};
+
+function nameCell(share) {
+  const place = `${share.Space}/${share.Path}`;
+  const href = share.IsInTrash ? null : `#files/${encodePath(place.replace(/[^/]*$/, ''))}`;
+  return el('div', { class: 'named' }, tileOf(share), el('div', {}, el('a', { href }, nameOf(share)),
+    share.Path !== '' && el('p', { class: 'hint' }, `in ${place.replace(/\/[^/]+\/?$/, '')}`)));
+}

@@ -1,0 +1,66 @@
+// The slots of this server, and when their chunks expire.
+
+import * as api from '../api.js';
+import { card, el, head, meter, svg, table } from '../dom.js';
+import { bytes, count, dayOf, percent, plural, span } from '../format.js';
+
+const CELLS = 400;
+const CELLS_PER_ROW = 50;
+const CELL = 10;
+const DAY_MS = 86_400_000;
+
+export const slots = {
+  title: 'Slots',
+  async show(view) {
+    const found = await api.get('slots');
+    const groups = byExpiry(found).filter(({ chunks }) => chunks > 0);
+    view.replaceChildren(head('Slots', 'A slot is room for one chunk of up to 64 KiB'),
+      card(`${count(found.Used)} of ${count(found.Total)} used, ${percent(found.Used, found.Total)}`,
+        picture(found, groups),
+        el('ul', { class: 'key' }, groups.map(({ kind, label, chunks }) =>
+          el('li', { class: kind }, el('i'), `${label}: ${count(chunks)}`)))),
+      found.Calendar.length === 0 ? '' : calendar(found));
+  },
+};
+
+/** The day (UTC) that is `days` after today. */
+const dayIn = (days) => new Date(Date.now() + days * DAY_MS).toISOString().slice(0, 10);
+
+/** Groups the slots by how soon their chunks expire. */
+function byExpiry({ Calendar, Used, Free }) {
+  const sum = (days) => days.reduce((total, day) => total + day.Chunks, 0);
+  const within = (days) => sum(Calendar.filter(({ Day }) => Day <= dayIn(days)));
+  return [
+    { kind: 'soon', label: 'expiring by tomorrow', chunks: within(1) },
+    { kind: 'week', label: 'within a week', chunks: within(7) - within(1) },
+    { kind: 'later', label: 'expiring later', chunks: sum(Calendar) - within(7) },
+    { kind: 'kept', label: 'until deleted', chunks: Used - sum(Calendar) },
+    { kind: null, label: 'free', chunks: Free },
+  ];
+}
+
+/** Draws the slots as 400 cells. Each group gets at least one cell. */
+function picture({ Total, Used }, groups) {
+  const kinds = groups.flatMap(({ kind, chunks }) =>
+    Array(Math.max(1, Math.round(chunks / Math.max(Total, Used, chunks) * CELLS))).fill(kind));
+  return svg('svg', {
+    class: 'slots', viewBox: `0 0 ${CELLS_PER_ROW * CELL} ${CELLS / CELLS_PER_ROW * CELL}`, 'aria-hidden': 'true',
+  }, Array.from({ length: CELLS }, (_, i) => svg('rect', {
+    class: kinds[i], x: i % CELLS_PER_ROW * CELL + 1, y: Math.floor(i / CELLS_PER_ROW) * CELL + 1,
+    width: CELL - 2, height: CELL - 2, rx: 2,
+  })));
+}
+
+/** A bar for each day on which chunks expire. */
+function calendar({ Calendar, LifetimeSeconds }) {
+  const max = Math.max(...Calendar.map((day) => day.Chunks));
+  const names = { [dayIn(0)]: 'Today', [dayIn(1)]: 'Tomorrow' };
+  return card('When chunks expire',
+    el('p', { class: 'hint' }, 'Chunks of files stay until the files are deleted. These were stored one by one; '
+      + `each retrieval keeps a chunk for another ${span(LifetimeSeconds)}.`),
+    table('Chunks by the day on which they expire', [
+      { title: 'Day (UTC)', kind: 'nowrap', cell: ({ Day }) => names[Day] ?? dayOf(Day) },
+      { title: 'Chunks', kind: 'name', cell: ({ Chunks }) => meter(Chunks, max, plural(Chunks, 'chunk', 'chunks')) },
+      { title: 'Size', kind: 'number', cell: (day) => bytes(day.Bytes) },
+    ], Calendar));
+}
