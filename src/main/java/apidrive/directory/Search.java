@@ -26,7 +26,8 @@ import apidrive.sql.Sql;
  * Finds files and folders by a part of their name: in the caller's own and group spaces, in the shares that the caller
  * has received, and in {@code public}. Thread-safe.
  *
- * <p>It scans the names, because a trigram index would slow down every write.
+ * <p>It scans the names, in parallel if there are many. A trigram index would be faster, but every installation and
+ * backup would need the extension pg_trgm.
  */
 public final class Search {
     /** The best plan depends on the size of the space, and compiling it takes longer than running it. */
@@ -35,12 +36,16 @@ public final class Search {
     private static final String SPACES = """
             SELECT name FROM apidrive.space WHERE 'account ' || account = ANY (?) ORDER BY account <> ?::uuid, name""";
     private static final String SHARES = Share.SELECT + "WHERE subject = ANY (?) AND top = '/' ORDER BY id";
-    /** Going up from each match gives its path, and shows whether it is in the trash. */
+    /**
+     * Going up from each match gives its path, and shows whether it is in the trash. With the operator {@code ~}
+     * instead of {@code substring}, PostgreSQL would run the slow regular expression before LIKE.
+     */
     private static final String MATCHES = """
             SELECT path, found.modified_at, current.*
               FROM (SELECT named.*, path
                       FROM (SELECT space, entry, parent, key, version, modified_at FROM %s
-                             WHERE space = ? AND CASE WHEN lower(key) LIKE ? THEN key ~ ? END OFFSET 0) AS named
+                             WHERE space = ? AND lower(key) LIKE ? AND length(substring(key FROM ?)) > 0
+                            OFFSET 0) AS named
                      CROSS JOIN LATERAL (
                            WITH RECURSIVE up (parent, key, path) AS (
                                SELECT named.parent, named.key, '' COLLATE "C"
