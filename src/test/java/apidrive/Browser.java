@@ -32,7 +32,8 @@ import org.openqa.selenium.support.ui.WebDriverWait;
 
 /** A headless Chromium. Tests that use it are skipped if Chromium is not installed. */
 public class Browser implements AutoCloseable {
-    private static final File CHROMIUM = new File("/usr/bin/chromium");
+    /** The browser without its user interface, which would cost much processor time. */
+    private static final File CHROMIUM = new File("/usr/bin/chromium-headless-shell");
     private static final File DRIVER = new File("/usr/bin/chromedriver");
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);  // each poll costs milliseconds of CPU time
@@ -47,7 +48,7 @@ public class Browser implements AutoCloseable {
     /** Downloads go to {@code downloads}. */
     public Browser(Path downloads) {
         assumeTrue(CHROMIUM.canExecute() && DRIVER.canExecute(),
-                "there is no Chromium with its driver: install chromium-driver");
+                "Chromium is missing: install chromium-headless-shell and chromium-driver");
         this.downloads = downloads;
         LoggingPreferences logs = new LoggingPreferences();
         logs.enable(LogType.BROWSER, Level.ALL);
@@ -55,16 +56,14 @@ public class Browser implements AutoCloseable {
         ChromeOptions options = new ChromeOptions();
         options.setBinary(CHROMIUM);
         options.setCapability("goog:loggingPrefs", logs);
-        options.setExperimentalOption("prefs",
-                Map.of("download.default_directory", downloads.toAbsolutePath().toString(),
-                "profile.default_content_setting_values.automatic_downloads", 1));
-        options.addArguments("--headless=new", "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run",
+        options.addArguments("--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run",
                 "--disable-background-networking", "--disable-component-update", "--disable-sync", "--hide-scrollbars",
                 "--disable-dev-shm-usage", "--force-prefers-reduced-motion",
                 "--host-resolver-rules=MAP drive.test 127.0.0.1",
-                "--disable-features=BackForwardCache",  // leaving a page ends its requests
-                "--user-data-dir=" + downloads.resolve("profile").toAbsolutePath());
+                "--disable-features=BackForwardCache");  // leaving a page ends its requests
         driver = new ChromeDriver(new ChromeDriverService.Builder().usingDriverExecutable(DRIVER).build(), options);
+        driver.executeCdpCommand("Browser.setDownloadBehavior",
+                Map.of("behavior", "allow", "downloadPath", downloads.toAbsolutePath().toString()));
         driver.executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", NO_PICKER));
     }
 
@@ -131,7 +130,7 @@ public class Browser implements AutoCloseable {
         }
         return (List<?>) driver.executeAsyncScript(
                 "const end = arguments[0]; axe.run({runOnly: ['wcag2a', 'wcag2aa', 'wcag21a',"
-                + " 'wcag21aa', 'wcag22aa', 'best-practice']})"
+                + " 'wcag21aa', 'wcag22aa', 'best-practice'], resultTypes: ['violations']})"
                 + ".then((all) => end(all.violations.map((one) => one.id + ': '"
                 + " + one.nodes.map((node) => node.html + node.failureSummary).join(' | '))))");
     }
