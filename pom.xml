@@ -461,7 +461,10 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
         <configuration>
+          <fork>true</fork>
           <compilerArgs>
+            <arg>-J-XX:TieredStopAtLevel=1</arg>  <!-- javac ends before optimizing it would pay -->
+            <arg>-J-XX:+UseSerialGC</arg>
             <arg>-Xlint:all,-processing,-serial</arg>
           </compilerArgs>
         </configuration>

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** DT-4: reading the metadata of files, including malicious ones. */
 @Timeout(120)
-class MediaMetadataTest {
+class MediaMetadataIT {
     private static TestNode node;
     private static Web web;
 

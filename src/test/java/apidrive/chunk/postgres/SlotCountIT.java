@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Timeout;
  * Two WARs store, renew and sweep on one database while weeks pass. No leased chunk is lost, and in every snapshot the
  * slot count equals the number of chunks.
  */
-class SlotCountTest {
+class SlotCountIT {
     private static final int SLOTS = 1_300;  // so few that some writes hit the limit
     private static final int CHUNKS = 1_600;
     private static final int DAYS = 50;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A node in a container, while its database is down, cannot be used, or hangs. */
 @Timeout(60)
-class NodeListenerTest {
+class NodeListenerIT {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     @Test

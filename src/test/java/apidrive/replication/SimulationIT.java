@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
  * are the same in every build. {@code -Dapidrive-test.seed=N} sets the first seed. {@code Simulate replay N} prints
  * what happens with seed N.
  */
-class SimulationTest {
+class SimulationIT {
     private static final Logger PRODUCT = Logger.getLogger("apidrive");
     private static final int RUNS = Rounds.of(300, 2_000);
     /** Seeds that once exposed a bug in the product or in the oracle. They run without objects. */

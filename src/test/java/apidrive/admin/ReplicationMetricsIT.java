@@ -38,7 +38,7 @@ import apidrive.TestNode;
 /** The replication status in views and metrics, while a real network loses its servers. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class ReplicationMetricsTest {
+class ReplicationMetricsIT {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final int CHUNKS = 30;
     private static TestNetwork network;

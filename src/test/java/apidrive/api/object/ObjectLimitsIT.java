@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Limits on object size, stores per address and concurrent transfers; and behaviour under load. */
 @Timeout(120)
-class ObjectLimitsTest {
+class ObjectLimitsIT {
     private static final String PATH = "/api/drive/object";
     private static final int CLIENTS = 8;
 

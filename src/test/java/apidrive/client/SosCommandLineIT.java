@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The commands that SOS operators know. The real nodes here form no network, like the blob servers of SOS. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class SosCommandLineTest {
+class SosCommandLineIT {
     private static final int CHUNKS = 5;
     private static final String COUNT = "SELECT count(*) FROM apidrive.chunk";
 
