@@ -45,7 +45,7 @@ final class Demo implements AutoCloseable {
      * user if one does not start, or {@link apidrive.config.ConfigException} for invalid settings. After a failure,
      * nothing is left running.
      */
-    static Demo start(DemoPlan plan) throws InterruptedException {
+    static Demo start(DemoPlan plan, PrintWriter out) throws InterruptedException {
         EmbeddedDatabase database = EmbeddedDatabase.start(plan.data(),
                 plan.nodes() * (DemoPlan.POOL + OWNER_CONNECTIONS) + OWN_CONNECTIONS);
         Demo demo = new Demo(database, PostgresGuard.start(database.pid(), plan.data()));
@@ -55,6 +55,7 @@ final class Demo implements AutoCloseable {
             HttpClient http = HttpClient.newHttpClient();
             for (DemoNode node : demo.nodes) {
                 node.awaitReady(http);
+                DemoMessages.printReady(out, node);
             }
             return demo;
         } catch (RuntimeException | InterruptedException e) {

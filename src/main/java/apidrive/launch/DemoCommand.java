@@ -80,7 +80,7 @@ final class DemoCommand implements Callable<Integer> {
         plan.requireFreePorts();
         out.println("Starting " + nodes + (nodes == 1 ? " node" : " nodes") + ", data and logs in " + folder + " ...");
         out.flush();
-        try (Demo demo = Demo.start(plan)) {
+        try (Demo demo = Demo.start(plan, out)) {
             DemoMessages.greet(out, plan, demo.nodes());
             IdleMemory.release();
             demo.watch(restart, out);

@@ -17,6 +17,11 @@ final class DemoMessages {
     private DemoMessages() {
     }
 
+    static void printReady(PrintWriter out, DemoNode node) {
+        out.printf("%s node %d is ready%n", now(), node.number());
+        out.flush();
+    }
+
     /** Prints the table of nodes and some commands to try. */
     static void greet(PrintWriter out, DemoPlan plan, List<DemoNode> nodes) {
         List<String> links = nodes.stream().map(DemoNode::adminLink).toList();
