@@ -23,20 +23,22 @@ export async function objectDetails(id, { attempt, notify, close, isShown }) {
     }
   };
   const drop = () => act({
-    title: 'Delete this object?', button: 'Delete',
+    title: 'Delete all uploads of these bytes?', button: 'Delete',
     text: `All reachable servers will delete ${name}. Files with the same bytes stay: delete them under “Files”.`,
   }, () => api.remove(`objects/${object.Root}`), `${name} is deleted. Files with the same bytes stay.`);
   const block = () => act({
-    title: 'Block this object?', button: 'Block',
+    title: 'Block these bytes?', button: 'Block',
     text: `${name} and all files with the same bytes can no longer be opened or stored. `
       + 'If you unblock its root under “Chunks” within a day, nothing is lost.',
   }, () => api.put(`blocks/${object.Root}`), `${name} is blocked.`);
   return el('div', {},
-    card(object.FileName ?? 'An object without a name',
+    card(object.FileName ?? 'Contents of a file',
       facts([['Size', `${bytes(object.Size)}${object.Size < 1000 ? '' : ` (${count(object.Size)} bytes)`}`],
         ['Type', object.MediaType],
-        ...[['Root', object.Root], ['SHA-1', object.Sha1], ['SHA-256', object.Sha256], ['SHA-512', object.Sha512]]
+        ...[['Id (root)', object.Root], ['SHA-1', object.Sha1], ['SHA-256', object.Sha256], ['SHA-512', object.Sha512]]
           .map(([term, value]) => [term, el('span', { class: 'mono' }, value)])]),
+      el('p', { class: 'hint' }, 'Kept while a file or an upload has these bytes. '
+        + '“Delete” removes the uploads that are in no folder. “Block” stops all access.'),
       el('div', { class: 'row end' },
         el('a', { class: 'button', href: `../view/#${object.Root}` }, 'Open'),
         el('a', { class: 'button', href: `${address}?download` }, 'Download'),
