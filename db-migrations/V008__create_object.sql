@@ -45,7 +45,7 @@ COMMENT ON TABLE apidrive.object_pin IS 'One row per object that a client stored
 COMMENT ON COLUMN apidrive.object_pin.pin IS 'Pin of the chunks, which are kept as long as this row exists';
 COMMENT ON COLUMN apidrive.object_pin.root IS 'Id of the root chunk';
 COMMENT ON COLUMN apidrive.object_pin.uploader IS
-    'SHA-256 of the root and the uploader''s account or secret; needed to delete the object';
+    'SHA-256 of the root and the uploader''s account or secret; needed to delete the object. Zeros: the node stored it';
 COMMENT ON COLUMN apidrive.object_pin.stored_at IS 'When the object was stored';
 COMMENT ON COLUMN apidrive.object_pin.ends_at IS
     'When the node deletes the object; null: it stays until a client deletes it';

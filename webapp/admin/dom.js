@@ -29,6 +29,12 @@ export function table(caption, allColumns, rows, empty, key = () => null) {
 /** A card with a table; nothing if there are no rows. */
 export const tableCard = (title, columns, rows) => (rows.length === 0 ? '' : card(title, table(title, columns, rows)));
 
+/** An icon and a name, with an optional caption that has the CSS class `kind`. */
+export function nameCell(picture, name, below, kind = '') {
+  return el('div', { class: 'named' }, picture,
+    el('div', {}, name, below ? el('p', { class: `under ${kind}` }, below) : null));
+}
+
 /** A bar that shows `value` of `max`, and the same in words. */
 export const meter = (value, max, text) => el('div', { class: 'meter' },
   el('progress', { max: max || 1, value, 'aria-hidden': 'true' }), el('span', {}, text));

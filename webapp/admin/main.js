@@ -118,7 +118,7 @@ async function show() {
   }
   const render = ++latestRender;
   const [wanted] = location.hash.slice(1).split('/', 1);
-  const name = VIEWS[wanted] ? wanted : 'overview';
+  const name = Object.hasOwn(VIEWS, wanted) ? wanted : 'overview';
   const place = location.hash.slice(wanted.length + 2);
   delete document.documentElement.dataset.ready;
   closeView();

@@ -4,7 +4,7 @@ import { encodePath } from '../../page/http.js';
 import { fileTile, folderTile } from '../../page/icons.js';
 import * as api from '../api.js';
 import { confirmByTyping } from '../confirm.js';
-import { card, el, table } from '../dom.js';
+import { card, el, nameCell, table } from '../dom.js';
 import { bytes, count, date, plural } from '../format.js';
 import { showHifadhi } from './hifadhi.js';
 
@@ -62,10 +62,11 @@ function showSpaces(view, spaces, attempt, notify) {
       el('button', { class: 'quiet', type: 'button', click: () => attempt(() => freeDeleted({ notify })) },
         'Free it now'))));
   attempt(async () => {
-    const usage = await api.get('spaces');
+    const [usage, { Uploads }] = await Promise.all([api.get('spaces'), api.get('storage')]);
     const total = (member) => usage.reduce((all, space) => all + space[member], 0);
     draw(new Map(usage.map((space) => [space.Name, space])));
-    sum.textContent = `${plural(total('Files'), 'file', 'files')}, ${bytes(total('Bytes'))}`;
+    sum.textContent = `${plural(total('Files'), 'file', 'files')}, ${bytes(total('Bytes'))}`
+      + (Uploads ? `, and ${plural(Uploads, 'upload', 'uploads')} without a folder` : '');
   });
 }
 
@@ -146,12 +147,6 @@ function entryName(place, entry) {
   return nameCell(fileTile(entry.Name),
     el('a', { href: `../api/drive/${path}` }, entry.Name),
     `${bytes(entry.Size)}, ${date(entry.ModifiedAt)}`, 'folded');
-}
-
-/** An icon and a name, with an optional caption that has the CSS class `kind`. */
-function nameCell(picture, name, below, kind = '') {
-  return el('div', { class: 'named' }, picture,
-    el('div', {}, name, below ? el('p', { class: `under ${kind}` }, below) : null));
 }
 
 const link = (place) => `#files/${encodePath(place)}`;

@@ -1,8 +1,9 @@
 // The instances, signatures and grants of Hifadhi, shown below the folders of its space.
 
+import { fileTile } from '../../page/icons.js';
 import * as api from '../api.js';
-import { card, el, table } from '../dom.js';
-import { at } from '../format.js';
+import { el, nameCell, tableCard } from '../dom.js';
+import { ago, at } from '../format.js';
 
 export async function showHifadhi(view, attempt, notify) {
   const instances = el('div');
@@ -14,21 +15,21 @@ export async function showHifadhi(view, attempt, notify) {
   });
   const load = async () => {
     const shard = await api.get('hifadhi');
-    instances.replaceChildren(table('Other instances', [
-      { title: 'Name', cell: (one) => one.Name },
-      { title: 'Address', kind: 'mono spread', cell: (one) => one.Address },
+    instances.replaceChildren(tableCard('Other instances', [
+      { title: 'Name', kind: 'name', cell: (one) => nameCell(null, one.Name, one.Address) },
       { title: 'State',
-        cell: (one) => (one.IsHealthy ? 'Healthy' : el('span', { class: 'pill bad' }, 'Unreachable')) },
-    ], shard.Instances, 'No other instance has registered.'));
-    shares.replaceChildren(table('Signatures and grants', [
-      { title: 'File', kind: 'name', cell: (one) => [one.File, el('p', { class: 'under' },
-        `${one.Address ? `Grant for ${one.Address}` : 'Signature'}, until ${at(one.EndsAt)}`)] },
+        cell: ({ IsHealthy }) => el('span', { class: IsHealthy ? 'pill' : 'pill bad' }, IsHealthy ? 'up' : 'away') },
+    ], shard.Instances));
+    shares.replaceChildren(tableCard('Newest signatures and grants', [
+      { title: 'File', kind: 'name', cell: (one) => nameCell(fileTile(one.File), one.File, [
+        one.Address ? `Grant for ${one.Address}, ` : 'Signature, ',
+        el('span', { title: at(one.EndsAt) }, `ends ${ago(one.EndsAt)}`)]) },
       { title: 'Actions', spoken: true, kind: 'actions', cell: (one) => el('button', {
         class: 'small quiet danger', type: 'button', 'aria-label': `Revoke access to ${one.File}`,
         click: () => revoke(one),
       }, 'Revoke') },
-    ], shard.Shares, 'There are no valid signatures or grants.'));
+    ], shard.Shares));
   };
-  view.append(card('Other instances', instances), card('Newest signatures and grants', shares));
+  view.append(instances, shares);
   await load();
 }

@@ -27,17 +27,17 @@ export const jobs = {
             click: () => run(job) }, 'Run now') },
       ], list, 'There are no jobs.'));
     };
-    const run = async (job) => {
-      if (await attempt(() => api.post(`jobs/${encodeURIComponent(job.Name)}/run`))) {
-        notify(`${job.Name} is scheduled to run now.`);
-        await attempt(refresh);
-      }
-    };
+    const run = (job) => attempt(() => runJob(job, { notify }).then(refresh));
     await refresh();
     const timer = setInterval(() => (box.contains(document.activeElement) ? null : attempt(refresh)), REFRESH_MS);
     return () => clearInterval(timer);
   },
 };
+
+export async function runJob({ Name }, { notify }) {
+  await api.post(`jobs/${encodeURIComponent(Name)}/run`);
+  notify(`${Name} is scheduled to run now.`);
+}
 
 function state(job) {
   if (job.LastError) {

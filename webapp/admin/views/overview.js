@@ -12,11 +12,11 @@ import { problemItem, problemsOf } from './overview/problems.js';
 
 const OFTEN = 2_000; // ms
 const SELDOM = 10_000;
-const TIMEOUT = 15_000;
+const TIMEOUT = 30_000;
 const PATIENCE = 3_000; // the first drawing waits this long for all sources, so that the page does not jump
 /** Each source is read on its own, so that a slow or failing one does not hold up the others. */
 const SOURCES = {
-  here: { subject: 'the network', interval: OFTEN, read: () => inTime(api.get('network')) },
+  here: { subject: 'the network', interval: OFTEN, read: () => api.get('network') },
   repair: { subject: 'copies', interval: OFTEN, read: () => api.get('network/repair') },
   servers: { subject: 'servers', interval: OFTEN, read: async () => (await fetchServers()).servers },
   storage: { subject: 'free space', interval: OFTEN, read: () => api.get('storage') },
@@ -35,7 +35,7 @@ export const overview = {
     const names = Object.keys(SOURCES);
     const load = async (name) => {
       try {
-        known[name] = await SOURCES[name].read();
+        known[name] = await inTime(SOURCES[name].read());
         failures.delete(name);
       } catch (error) {
         delete known[name];
@@ -79,9 +79,10 @@ const inTime = (request) => new Promise((resolve, reject) => {
 
 /** Used space, files, copies and state. The state is "healthy" only if all sources answered and show no problem. */
 function stateLine({ storage, spaces, repair }, problems, isComplete) {
+  const files = storage && spaces && spaces.reduce((all, space) => all + space.Files, storage.Uploads);
   const parts = [
     storage && `${bytes(storage.UsedBytes)} of ${bytes(storage.TotalBytes)}`,
-    spaces && plural(spaces.reduce((all, space) => all + space.Files, 0), 'file', 'files'),
+    files > 0 && plural(files, 'file', 'files'),
     repair && (repair.Copies.UnderReplicated ? 'up to ' : '') + plural(repair.Copies.Wanted, 'copy', 'copies'),
   ];
   const calm = isComplete ? ['good', 'healthy'] : ['soft', 'checking…'];

@@ -128,7 +128,7 @@ final class AdminModule implements AutoCloseable {
                 new NodeAdminResource(identity, startedAt, config.settings(), storage.local().service(), table,
                         storage.network().membership()),
                 new StorageResource(new NetworkCapacity(storage.network().membership(), storage.local().service(),
-                        config.network().copies()), table),
+                        config.network().copies()), database, storage.objects().pins(), storage.network().dumps()),
                 new HistoryResource(history),
                 new JobResource(jobs, audit),
                 new ClientResource(database, traffic.quota(), traffic.limits(), audit, clock),

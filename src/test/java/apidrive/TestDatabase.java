@@ -44,18 +44,21 @@ public final class TestDatabase implements AutoCloseable {
     private static final Instant BEGIN = Instant.now();
     private static final Lease LEASE = new Lease(Duration.ofDays(30));  // the default
     private static final Map<Instant, String> OPENED = new HashMap<>();
-    private static final EmbeddedPostgres SERVER = start();
+    private static final EmbeddedPostgres SERVER = start(false);
+    private static EmbeddedPostgres durableServer;
 
+    private final EmbeddedPostgres server;
     private final String name;
     private HikariDataSource runner;
 
-    private TestDatabase(String name) {
+    private TestDatabase(EmbeddedPostgres server, String name) {
+        this.server = server;
         this.name = name;
     }
 
     /** A fresh database with the tables of this build. */
     public static TestDatabase migrated() {
-        return copyOf(MIGRATED);
+        return copyOf(SERVER, MIGRATED);
     }
 
     /**
@@ -67,17 +70,25 @@ public final class TestDatabase implements AutoCloseable {
 
     /** A migrated database with the expiry partitions that a node creates when it starts at {@code now}. */
     public static synchronized TestDatabase withPartitions(Instant now) {
-        return copyOf(OPENED.computeIfAbsent(now, TestDatabase::open));
+        return copyOf(SERVER, OPENED.computeIfAbsent(now, TestDatabase::open));
+    }
+
+    /** A migrated database on a second PostgreSQL, which has fsync and synchronous_commit on. */
+    public static synchronized TestDatabase durable() {
+        if (durableServer == null) {
+            durableServer = start(true);
+        }
+        return copyOf(durableServer, MIGRATED);
     }
 
     /** A fresh database without any table, owned by {@link #OWNER}. */
     public static TestDatabase empty() {
-        return copyOf("template0");
+        return copyOf(SERVER, "template0");
     }
 
     /** Copies this database, like a restored backup. It must have no open connections. */
     public TestDatabase copy() {
-        return copyOf(name);
+        return copyOf(server, name);
     }
 
     public String name() {
@@ -85,7 +96,7 @@ public final class TestDatabase implements AutoCloseable {
     }
 
     public String jdbcUrl() {
-        return "jdbc:postgresql://127.0.0.1:" + SERVER.getPort() + "/" + name;
+        return "jdbc:postgresql://127.0.0.1:" + server.getPort() + "/" + name;
     }
 
     /** Pooled connections of the least-privileged role, as a node has them. */
@@ -124,7 +135,7 @@ public final class TestDatabase implements AutoCloseable {
 
     /** Runs one statement as superuser of the server, outside of this database. */
     public void executeOutside(String sql) {
-        execute(SERVER.getPostgresDatabase(), sql);
+        execute(server.getPostgresDatabase(), sql);
     }
 
     /** The first column of the first row, as superuser. */
@@ -157,7 +168,7 @@ public final class TestDatabase implements AutoCloseable {
         if (runner != null) {
             runner.close();
         }
-        execute(SERVER.getPostgresDatabase(), "DROP DATABASE " + name + " WITH (FORCE)");
+        execute(server.getPostgresDatabase(), "DROP DATABASE " + name + " WITH (FORCE)");
     }
 
     private static String open(Instant now) {
@@ -167,9 +178,9 @@ public final class TestDatabase implements AutoCloseable {
         return template.name;
     }
 
-    private static synchronized TestDatabase copyOf(String template) {
-        TestDatabase database = new TestDatabase("test_" + COUNT.incrementAndGet());
-        execute(SERVER.getPostgresDatabase(),
+    private static synchronized TestDatabase copyOf(EmbeddedPostgres server, String template) {
+        TestDatabase database = new TestDatabase(server, "test_" + COUNT.incrementAndGet());
+        execute(server.getPostgresDatabase(),
                 "CREATE DATABASE " + database.name + " TEMPLATE " + template + " STRATEGY file_copy"
                 + " OWNER " + OWNER);  // file_copy bypasses the write-ahead log
         return database;
@@ -182,10 +193,10 @@ public final class TestDatabase implements AutoCloseable {
         return source;
     }
 
-    private static EmbeddedPostgres start() {
+    private static EmbeddedPostgres start(boolean isDurable) {
         QUIET.setLevel(Level.WARNING);
         try {
-            EmbeddedPostgres server = server();
+            EmbeddedPostgres server = server(isDurable);
             DataSource postgres = server.getPostgresDatabase();
             execute(postgres, "CREATE ROLE " + OWNER + " LOGIN");
             execute(postgres, "CREATE ROLE " + RUNNER + " LOGIN");
@@ -203,11 +214,14 @@ public final class TestDatabase implements AutoCloseable {
         }
     }
 
-    /** Starts PostgreSQL without fsync and full page writes, because tests need no crash safety. */
-    private static EmbeddedPostgres server() throws IOException {
+    /** Starts PostgreSQL without full page writes, and without fsync unless it is to be durable. */
+    private static EmbeddedPostgres server(boolean isDurable) throws IOException {
         EmbeddedPostgres.Builder builder = EmbeddedPostgres.builder().setPort(Ports.next())
                 .setServerConfig("timezone", "America/St_Johns").setServerConfig("full_page_writes", "off")
                 .setServerConfig("max_wal_size", "128MB");
+        if (isDurable) {
+            builder.setServerConfig("fsync", "on").setServerConfig("synchronous_commit", "on");
+        }
         if (Files.isDirectory(MEMORY) && MEMORY.toFile().getUsableSpace() >= MIN_FREE_BYTES) {
             builder.setDataDirectory(Files.createTempDirectory(MEMORY, "apidrive-test-"));
         }

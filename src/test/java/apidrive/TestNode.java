@@ -43,6 +43,11 @@ public final class TestNode implements AutoCloseable {
                 settings, true);
     }
 
+    /** Starts a node with its own {@link TestDatabase#durable} database, so that the admin page can be "healthy". */
+    public static TestNode startDurable(Map<String, String> settings) {
+        return new TestNode(TestDatabase.durable(), true, settings, true);
+    }
+
     /** Starts a node on a database that other nodes may share. Closing the node does not drop it. */
     public static TestNode start(TestDatabase database, Map<String, String> settings) {
         return new TestNode(database, false, settings, true);

@@ -4,9 +4,10 @@
 import { sentence } from '../../../page/format.js';
 import * as api from '../../api.js';
 import { el } from '../../dom.js';
-import { bytes, date, plural } from '../../format.js';
+import { ago, bytes, date, plural } from '../../format.js';
 import { icon } from '../../icons.js';
 import { freeDeleted } from '../files.js';
+import { runJob } from '../jobs.js';
 import { missingCopies } from '../network/copies.js';
 import { addServer, forget } from '../network/dialogs.js';
 import { host } from '../network/servers.js';
@@ -15,13 +16,17 @@ import { edit } from '../people/dialogs.js';
 const NEARLY_FULL = 0.9;
 const RECENT_SAMPLES = 60; // five minutes
 const FAILED_SAMPLES = 6; // a busy server refuses requests now and then, and clients retry them
-const PUBLIC_SPACES = ['public', 'sos', 'dtfc']; // they have no account
+const DUMP_JOB = 'directory-dump';
+const MAX_DUMP_AGE = 6 * 3_600_000; // ms; the job runs hourly, and less often for a huge directory
+const PUBLIC_SPACES = ['public', 'sos', 'dtfc', 'hifadhi']; // they have no account
 const list = new Intl.ListFormat('en-GB');
 
 /** Returns the problems, the gravest first. A source that has not answered is missing from the first argument. */
 export function problemsOf({ here, repair, storage, servers = [], jobs = [], spaces = [], owners = [], samples = [] },
   failures, tools) {
   const away = servers.filter(({ State }) => State === 'dead' || State === 'suspect');
+  const dumpJob = jobs.find(({ Name }) => Name === DUMP_JOB);
+  const needsDump = servers.filter(({ State }) => State === 'active').length > 1 && spaces.some(({ Files }) => Files);
   return [
     failures.length > 0 && unchecked(failures, tools),
     storage?.DamagedChunks > 0 && damaged(storage.DamagedChunks),
@@ -29,10 +34,13 @@ export function problemsOf({ here, repair, storage, servers = [], jobs = [], spa
     here && repair && copies(repair, here),
     ...servers.filter(({ State, Slots }) => State === 'active' && isNearlyFull(Slots.Used, Slots.Total))
       .map((server) => serverFull(server, tools)),
-    ...jobs.filter((job) => job.LastError).map((job) => jobFailed(job, tools)),
+    dumpJob && (dumpJob.LastError || (needsDump && isStale(storage?.DumpedAt)))
+      && dumpOverdue(dumpJob, storage?.DumpedAt, tools),
+    ...jobs.filter((job) => job.LastError && job !== dumpJob).map((job) => jobFailed(job, tools)),
     samples.slice(-RECENT_SAMPLES).filter(({ Failures }) => Failures > 0).length >= FAILED_SAMPLES && requestsFailed(),
     here?.Mismatch && incompatible(here),
     here && here.State !== 'active' && notActive(here, tools),
+    storage?.UnsafeSettings.length > 0 && unsafeDatabase(storage.UnsafeSettings),
     owners.length > 0 && keptForOthers(owners),
     ...spaces.filter((space) => isNearlyFull(space.Bytes, space.Quota)).map((space) => spaceFull(space, tools)),
   ].filter(Boolean);
@@ -47,6 +55,8 @@ export function problemItem({ key, title, text, progress, actions }, { attempt }
 }
 
 const isNearlyFull = (used, limit) => limit > 0 && used >= NEARLY_FULL * limit;
+
+const isStale = (dumpedAt) => dumpedAt && Date.now() - new Date(dumpedAt) > MAX_DUMP_AGE;
 
 const fullness = (used, limit) => (used >= limit ? 'full' : 'nearly full');
 
@@ -86,12 +96,23 @@ const serverFull = ({ Id, Url, Slots: { Used, Total } }, tools) => ({
   actions: [['Free deleted files', () => freeDeleted(tools)], ['Add a server', addServer]],
 });
 
-const jobFailed = ({ Name, LastError }, { notify }) => ({
-  key: `job ${Name}`, state: 'a job failed', title: `The job “${Name}” failed`, text: sentence(LastError),
-  actions: [['Run it again', async () => {
-    await api.post(`jobs/${encodeURIComponent(Name)}/run`);
-    notify(`${Name} is scheduled to run now.`);
-  }]],
+const jobFailed = (job, tools) => ({
+  key: `job ${job.Name}`, state: 'a job failed', title: `The job “${job.Name}” failed`, text: sentence(job.LastError),
+  actions: [['Run it again', () => runJob(job, tools)]],
+});
+
+const dumpOverdue = (job, dumpedAt, tools) => ({
+  key: 'dump', state: 'names not backed up',
+  title: `Names and folders ${dumpedAt ? `were last backed up ${ago(dumpedAt)}` : 'are not backed up'}`,
+  text: 'If this server is lost, the others cannot restore recent changes to files and accounts.'
+    + (job.LastError ? ` ${sentence(job.LastError)}` : ''),
+  actions: [['Back up now', () => runJob(job, tools)]],
+});
+
+const unsafeDatabase = (settings) => ({
+  key: 'database', state: 'unsafe database', title: 'A power cut can lose files on this server',
+  text: `Turn on ${list.format(settings)} in the settings of its PostgreSQL.`,
+  actions: [['Show database', '#database']],
 });
 
 const requestsFailed = () => ({

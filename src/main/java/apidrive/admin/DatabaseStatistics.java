@@ -17,6 +17,9 @@ public final class DatabaseStatistics {
             SELECT current_setting('server_version'), pg_database_size(current_database()),
                    current_setting('max_connections')::integer, pg_postmaster_start_time(), pg_is_in_recovery(),
                    current_setting('synchronous_commit'), current_setting('fsync')""";
+    private static final String UNSAFE = """
+            SELECT name FROM unnest(ARRAY['fsync', 'synchronous_commit']) AS name
+             WHERE current_setting(name) = 'off'""";
     private static final String PARTITIONS = """
             SELECT expiry.partition, expiry.starts_at, expiry.ends_at, expiry.bytes,
                    GREATEST(pg_class.reltuples, 0)::bigint, pg_relation_size(pg_class.oid) = 0
@@ -75,6 +78,11 @@ public final class DatabaseStatistics {
     public Server server() {
         return list(SERVER, row -> new Server(row.getString(1), row.getLong(2), row.getInt(3),
                 Instants.instant(row, 4), row.getBoolean(5), row.getString(6), row.getString(7))).get(0);
+    }
+
+    /** Returns the names of the settings that are off, so that a crash can lose committed transactions. */
+    public List<String> unsafeSettings() {
+        return list(UNSAFE, row -> row.getString(1));
     }
 
     /** Returns at most 1,000 partitions: the one for pinned chunks, then the others in order of expiry. */

@@ -4,29 +4,40 @@ import java.util.function.Supplier;
 
 import apidrive.admin.auth.AdminOnly;
 import apidrive.api.hifadhi.Capacity;
+import apidrive.directory.dump.DumpList;
+import apidrive.object.ObjectPins;
+import apidrive.sql.Database;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 
-/** Reports the room for files in the whole network, and the damaged chunks of this node. */
+/** Reports the room for files in the whole network, and the state of the data on this node. */
 @Path("/api/admin/storage")
 @Produces(Format.JSON_TYPE)
 @AdminOnly
 public final class StorageResource {
     private final Supplier<Capacity> capacity;
     private final CachedQuery<Long> damaged;
+    private final CachedQuery<Long> uploads;
+    private final DumpList dumps;
+    private final DatabaseStatistics statistics;
 
-    public StorageResource(Supplier<Capacity> capacity, ChunkTable table) {
+    public StorageResource(Supplier<Capacity> capacity, Database database, ObjectPins pins, DumpList dumps) {
         this.capacity = capacity;
-        this.damaged = new CachedQuery<>(table::countDamaged);
+        this.damaged = new CachedQuery<>(new ChunkTable(database)::countDamaged);
+        this.uploads = new CachedQuery<>(pins::countUploads);
+        this.dumps = dumps;
+        this.statistics = new DatabaseStatistics(database);
     }
 
     @GET
     public Document storage() {
         Capacity room = capacity.get();
         return new Document().with("TotalBytes", room.total()).with("UsedBytes", room.total() - room.free())
-                .with("DamagedChunks", damaged.result());
+                .with("DamagedChunks", damaged.result()).with("Uploads", uploads.result())
+                .with("DumpedAt", dumps.lastStoredAt().orElse(null))
+                .with("UnsafeSettings", statistics.unsafeSettings());
     }
 }

@@ -22,6 +22,9 @@ import apidrive.wire.NodeId;
 
 /** The objects that clients stored through this node without a path: rows of {@code object_pin}. Thread-safe. */
 public final class ObjectPins implements PinnedObjects {
+    /** The uploader of a node's own objects: a valid digest that matches no client's {@link Uploader#proof}. */
+    private static final String NODE = "0".repeat(64);
+    private static final String UPLOADS = "SELECT count(DISTINCT root) FROM apidrive.object_pin WHERE uploader <> ?";
     private static final String INSERT = """
             INSERT INTO apidrive.object_pin (pin, root, uploader, stored_at, ends_at) VALUES (?, ?, ?, ?, ?)""";
     private static final String AFTER = """
@@ -66,6 +69,11 @@ public final class ObjectPins implements PinnedObjects {
     /** Returns a committer whose objects stay for {@code lifetime}; if that is empty, until a client deletes them. */
     public ObjectCommitter<Stored> committer(Optional<Duration> lifetime, Uploader uploader) {
         return committer(lifetime, uploader::proof);
+    }
+
+    /** Returns a committer for this node's own objects, which only administrators can delete. */
+    public ObjectCommitter<Stored> internalCommitter(Duration lifetime) {
+        return committer(Optional.of(lifetime), root -> NODE);
     }
 
     /** {@code proof} returns the {@link Uploader#proof} for a root. */
@@ -120,6 +128,12 @@ public final class ObjectPins implements PinnedObjects {
                 row -> new Owned(row.getObject(1, UUID.class), new ChunkId(row.getObject(2, UUID.class)),
                         Instants.nullable(row, 3), row.getString(4)),
                 after, limit));
+    }
+
+    /** Counts the distinct objects that clients stored. Reads every row. */
+    public long countUploads() {
+        return database.autocommit(connection -> Sql.first(connection, UPLOADS, row -> row.getLong(1), NODE))
+                .orElseThrow();
     }
 
     /** Counts the objects and pin releases that this node has not yet passed on to its peers. */

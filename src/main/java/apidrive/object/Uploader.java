@@ -2,8 +2,6 @@ package apidrive.object;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.UUID;
-
 import apidrive.wire.ChunkId;
 import apidrive.wire.Digest;
 
@@ -13,11 +11,6 @@ import apidrive.wire.Digest;
  * @param subject identifies the client's account or secret; other clients cannot guess it
  */
 public record Uploader(String subject) {
-    /** An uploader that matches no client, so only administrators can delete its objects. */
-    public static Uploader unknown() {
-        return new Uploader(UUID.randomUUID().toString());
-    }
-
     /** A hash of root and subject, which nodes store and send. It allows deleting only this object. */
     public String proof(ChunkId root) {
         return Digest.of((root + " " + subject).getBytes(UTF_8)).toString();

@@ -160,7 +160,7 @@ class FilesPageIT {
             browser.awaitNotice(action.equals("Block") ? "a.txt is blocked" : "a.txt is deleted");
             new AdminCaller(node).signedIn().delete("blocks/" + root);
         }
-        assertThat(count("object_pin")).isZero();
+        assertThat(count("object_pin WHERE root = '" + root + "'")).isZero();
     }
 
     @Test
@@ -174,6 +174,31 @@ class FilesPageIT {
         browser.await("the server", () -> browser.text().contains("Chunks are kept for a server that does not answer")
                 && browser.text().contains(id.substring(0, 18)) && browser.text().contains("7 chunks"));
         browser.screenshot("admin-silent");
+    }
+
+    @Test
+    void warns_of_a_database_without_fsync() {
+        browser.show("overview");
+
+        browser.awaitText("Turn on fsync and synchronous_commit");
+    }
+
+    @Test
+    void warns_of_an_old_dump_until_a_new_one_is_stored() {
+        node.database().execute("""
+                DELETE FROM apidrive.directory_dump;
+                INSERT INTO apidrive.directory_dump (root, node, epoch, url, stored_at)
+                SELECT gen_random_uuid(), id, epoch, '', now() - interval '2 days' FROM apidrive.node""");
+        browser.show("overview");
+        browser.awaitText("Names and folders were last backed up 2 days ago");
+        browser.screenshot("admin-old-dump");
+
+        browser.click("Back up now");
+
+        browser.await("a new dump", () -> !browser.text().contains("backed up"));
+        AdminCaller admin = new AdminCaller(node).signedIn();
+        browser.await("that the dump is not counted as an upload",
+                () -> AdminCaller.document(admin.get("storage")).number("Uploads").orElseThrow() == 0);
     }
 
     @Test

@@ -28,7 +28,7 @@ class OverviewPageIT {
     @BeforeAll
     static void start() {
         browser = new AdminBrowser(folder);
-        node = TestNode.start(Map.of("slots", "1000"));
+        node = TestNode.startDurable(Map.of("slots", "1000"));
         admin = new AdminCaller(node).signedIn();
         mara = Person.administrator(node).invite("mara");
         assertThat(mara.write(Person.FILES + "mara/Holiday/plan.txt", "x".repeat(950))).isEqualTo(201);
@@ -63,6 +63,17 @@ class OverviewPageIT {
         browser.find("[name=quota]").clear();
         browser.click("Save");
         browser.awaitText(HEALTHY);
+    }
+
+    @Test
+    void counts_an_upload_without_a_path_as_a_file() {
+        assertThat(mara.write("/api/drive/object", "an upload")).isBetween(200, 201);
+        try {
+            browser.show("overview");
+            browser.awaitText("· 2 files ·");
+        } finally {
+            node.database().execute("DELETE FROM apidrive.object_pin");
+        }
     }
 
     @Test

@@ -20,7 +20,6 @@ import apidrive.directory.account.Accounts;
 import apidrive.job.Job;
 import apidrive.manifest.Label;
 import apidrive.object.ObjectPins;
-import apidrive.object.Uploader;
 import apidrive.object.write.ObjectWriter;
 import apidrive.object.write.StorePreconditions;
 import apidrive.replication.write.WriteConcern;
@@ -88,7 +87,7 @@ public final class DumpJob implements Job {
                 Label label = new Label("application/octet-stream", Optional.empty());
                 try (InputStream in = Files.newInputStream(file)) {
                     ObjectPins.Stored dump = writer.write(in, StorePreconditions.NONE, label, writeConcern, () -> { },
-                            pins.committer(Optional.of(LIFETIME), Uploader.unknown()));
+                            pins.internalCommitter(LIFETIME));
                     list.add(dump.object().id(), url, now);
                     stored.add(dump.pin());
                 }

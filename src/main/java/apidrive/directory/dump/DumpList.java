@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.peer.transport.PeerClient;
@@ -38,6 +39,7 @@ public final class DumpList implements PeerRoute {
                  ORDER BY epoch DESC, stored_at DESC OFFSET 3)""";
     private static final String ALL = """
             SELECT root, node, epoch, url, stored_at FROM apidrive.directory_dump ORDER BY stored_at DESC LIMIT 100""";
+    private static final String NEWEST = "SELECT max(stored_at) FROM apidrive.directory_dump WHERE node = ?";
     private static final String EPOCH = "SELECT epoch FROM apidrive.node";
 
     /**
@@ -81,6 +83,12 @@ public final class DumpList implements PeerRoute {
         long own = epoch();
         return fetch(client, network.url(peer).orElseThrow()).stream()
                 .anyMatch(dump -> dump.node().equals(network.self().uuid()) && dump.epoch() > own);
+    }
+
+    /** Returns the time of the newest dump that this node stored; empty if it stored none. */
+    public Optional<Instant> lastStoredAt() {
+        return database.autocommit(connection ->
+                Sql.first(connection, NEWEST, row -> Instants.nullable(row, 1), network.self().uuid())).orElseThrow();
     }
 
     /** Whether no peer is reachable. */

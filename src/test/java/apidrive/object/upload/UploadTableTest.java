@@ -117,13 +117,13 @@ class UploadTableTest {
     private static UploadTable.Row upload(long received, Instant expiresAt) {
         return new UploadTable.Row(new Upload(received, OptionalLong.of(10), "", expiresAt, Optional.empty()), LABEL,
                 new WriteConcern(4, 2),
-                ObjectChunker.State.EMPTY, NOON, Optional.empty(), Uploader.unknown());
+                ObjectChunker.State.EMPTY, NOON, Optional.empty(), new Uploader("ada"));
     }
 
     private static UploadTable.Row pinned(UUID pin, Instant expiresAt) {
         UploadTable.Row row = upload(0, expiresAt);
         return new UploadTable.Row(row.upload(), row.label(), row.writeConcern(), row.state(), row.createdAt(),
-                Optional.of(pin), Uploader.unknown());
+                Optional.of(pin), new Uploader("ada"));
     }
 
     private static StoredObject object(int number, Label label) {
