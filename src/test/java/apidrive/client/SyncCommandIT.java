@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -11,9 +12,11 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -22,6 +25,7 @@ import java.util.stream.Stream;
 
 import apidrive.TestNode;
 import apidrive.client.cli.Report;
+import apidrive.client.cli.UserFolders;
 import apidrive.client.drive.SecretFile;
 import apidrive.wire.Digest;
 import apidrive.wire.Document;
@@ -71,7 +75,7 @@ class SyncCommandIT {
     @Test
     void deletes_on_the_drive_only_on_request_and_into_the_trash() throws Exception {
         write("a", "a");
-        put("old/deep/b", "b");
+        putSynced("old/deep/b", "b");
 
         sync(0, local, drive);
         assertThat(onDrive()).containsExactly("a", "old/", "old/deep/", "old/deep/b");
@@ -85,7 +89,7 @@ class SyncCommandIT {
     @Test
     void deletes_local_files_only_on_request_and_follows_no_link() throws Exception {
         put("a", "a");
-        write("old/b", "b");
+        writeSynced("old/b", "b");
         Path precious = Files.writeString(outside.resolve("precious"), "p");
         Files.createSymbolicLink(local.resolve("link"), outside);
 
@@ -102,7 +106,7 @@ class SyncCommandIT {
     @Test
     void deletes_nothing_through_a_link_that_appears_meanwhile() throws Exception {
         put("a", "a");
-        Path old = write("old/b", "b").getParent();
+        Path old = writeSynced("old/b", "b").getParent();
         before("GET", "a", () -> Files.createSymbolicLink(old, Files.move(old, outside.resolve("moved"))));
 
         sync(3, drive, local, "--delete");
@@ -112,8 +116,9 @@ class SyncCommandIT {
 
     @Test
     void refuses_a_missing_empty_or_ambiguous_source() throws Exception {
-        write("mine", "m");
+        writeSynced("mine", "m");
         put("theirs", "t");
+        markSynced(outside, "theirs", "t");
 
         assertThat(sync(1, local.resolve("none"), drive, "--delete").err()).contains("there is no folder");
         assertThat(sync(1, drive + "/none", local, "--delete").err()).contains("there is no folder");
@@ -129,7 +134,7 @@ class SyncCommandIT {
     @Test
     void deletes_nothing_after_an_incomplete_local_listing() throws Exception {
         write("a", "a");
-        put("loop/b", "b");
+        putSynced("loop/b", "b");
         Files.createSymbolicLink(local.resolve("loop"), local);
 
         assertThat(sync(3, local, drive, "--delete").err()).contains("nothing was deleted");
@@ -140,7 +145,7 @@ class SyncCommandIT {
     @ParameterizedTest
     @ValueSource(ints = {200, 404, 500})
     void deletes_nothing_if_a_page_of_the_listing_is_missing(int status) throws Exception {
-        write("b", "b");
+        writeSynced("b", "b");
         proxy.with((route, exchange) -> {
             if (exchange.getRequestURI().getQuery().contains("after=a")) {
                 FakeServer.refuse(exchange, status, "no listing");
@@ -158,8 +163,8 @@ class SyncCommandIT {
 
     @Test
     void deletes_nothing_after_a_failed_copy() throws Exception {
-        put("a", "a");
-        write("back\\slash", "refused by the web server");
+        putSynced("a", "a");
+        writeSynced("back\\slash", "refused by the web server");
         before("GET", "a", () -> put("a", "changed"));
 
         assertThat(sync(1, local, drive, "--delete").err()).contains("nothing was deleted");
@@ -172,9 +177,9 @@ class SyncCommandIT {
     @Test
     void keeps_files_on_the_drive_that_change_or_appear_meanwhile() throws Exception {
         write("a", "a");
-        put("changed", "1");
-        put("old/b", "b");
-        put("returned", "r");
+        putSynced("changed", "1");
+        putSynced("old/b", "b");
+        putSynced("returned", "r");
         before("PUT", "a", () -> {
             put("changed", "2");
             put("old/new", "n");
@@ -189,14 +194,17 @@ class SyncCommandIT {
     @Test
     void keeps_local_files_that_change_or_appear_meanwhile() throws Exception {
         put("a", "a");
-        Files.setLastModifiedTime(write("changed", "1"), FileTime.fromMillis(0));
-        write("old/b", "b");
+        Files.setLastModifiedTime(writeSynced("changed", "1"), FileTime.fromMillis(0));
+        Files.setLastModifiedTime(writeSynced("touched", "t"), FileTime.fromMillis(0));
+        writeSynced("old/b", "b");
         before("GET", "a", () -> {
             write("changed", "2");
+            write("touched", "t");
             write("old/new", "n");
         });
 
-        assertThat(sync(3, drive, local, "--delete").err()).contains("changed was changed meanwhile");
+        assertThat(sync(3, drive, local, "--delete").err())
+                .contains("changed: it is new or changed in the target", "touched was changed meanwhile");
 
         assertThat(local.resolve("changed")).hasContent("2");
         assertThat(local.resolve("old").toFile().list()).containsExactly("new");
@@ -205,7 +213,7 @@ class SyncCommandIT {
     @Test
     void keeps_a_file_that_the_file_system_spells_differently() throws Exception {
         put("Plan", "p");
-        Path plan = write("plan", "p");
+        Path plan = writeSynced("plan", "p");
         if (Files.notExists(local.resolve("Plan"))) {
             Files.createLink(local.resolve("Plan"), plan);  // one file with both names, as if case were ignored
         }
@@ -219,7 +227,7 @@ class SyncCommandIT {
     @ValueSource(booleans = {true, false})
     void a_conflict_on_the_drive_keeps_both_versions(boolean isListed) throws Exception {
         write("a.txt", "mine");
-        put(isListed ? "a.txt" : "other", "old");
+        putSynced(isListed ? "a.txt" : "other", "old");
         before("PUT", "a.txt", () -> put("a.txt", "theirs"));
 
         assertThat(sync(3, local, drive).err()).contains("is kept as " + drive + "/a (conflict ");
@@ -233,13 +241,82 @@ class SyncCommandIT {
     @ValueSource(booleans = {true, false})
     void a_local_conflict_keeps_both_versions(boolean isListed) throws Exception {
         put("a.txt", "theirs");
-        write(isListed ? "a.txt" : "other", "old");
+        writeSynced(isListed ? "a.txt" : "other", "old");
         before("GET", "a.txt", () -> write("a.txt", "mine"));
 
         assertThat(sync(3, drive, local).err()).contains("is kept as " + local + "/a (conflict ");
         sync(0, drive, local, "--delete");
 
         assertThat(inLocal()).map(file -> Files.readString(local.resolve(file))).containsExactly("mine", "theirs");
+    }
+
+    @Test
+    void the_second_of_two_writers_is_told_and_keeps_both_versions() throws Exception {
+        write("a.txt", "old");
+        sync(0, local, drive);
+        put("a.txt", "theirs");
+        write("a.txt", "mine");
+
+        assertThat(sync(0, local, drive, "-n").out()).startsWith("would conflict");
+        assertThat(sync(3, local, drive).err()).contains("changed on both sides");
+
+        assertThat(onDrive()).map(this::read).containsExactly("theirs", "mine");
+    }
+
+    @Test
+    void a_first_sync_overwrites_and_deletes_nothing() throws Exception {
+        put("a.txt", "theirs");
+        write("a.txt", "mine");
+        write("b", "b");
+
+        sync(3, drive, local, "--delete");
+        sync(3, drive, local, "--delete");
+
+        assertThat(inLocal()).map(file -> Files.readString(local.resolve(file)))
+                .containsExactly("mine", "theirs", "b");
+    }
+
+    @Test
+    void a_change_only_in_the_target_stays_and_syncs_back() throws Exception {
+        put("a", "old");
+        sync(0, drive, local);
+        write("a", "new");
+
+        assertThat(sync(3, drive, local).err()).contains("changed in the target");
+        sync(0, local, drive);
+
+        assertThat(onDrive()).map(this::read).containsExactly("new");
+    }
+
+    @Test
+    void deletes_only_what_is_unchanged_since_the_last_sync() throws Exception {
+        write("a", "a");
+        List<Path> deleted = List.of(write("edited", "1"), write("old/b", "b"), local.resolve("old"));
+        sync(0, local, drive);
+        for (Path path : deleted) {
+            Files.delete(path);
+        }
+        put("edited", "2");
+        put("empty/", "");
+        put("new", "n");
+
+        sync(3, local, drive, "--delete");
+
+        assertThat(onDrive()).containsExactly("a", "edited", "empty/", "new");
+    }
+
+    @Test
+    void a_hostile_listing_writes_nothing_outside_the_target() {
+        proxy.with((route, exchange) -> {
+            FakeServer.answer(exchange, new Document().with("Entries", Stream.of("../out", outside + "/out")
+                    .map(path -> new Document().with("Name", path).with("Kind", "folder")).toList()));
+            return true;
+        });
+
+        sync(3, drive, local.resolve("target"));
+
+        assertThat(inLocal()).containsExactly("target");
+        assertThat(outside).isEmptyDirectory();
     }
 
     @Test
@@ -316,11 +393,14 @@ class SyncCommandIT {
         write("same", "s");
         put("differs", "2");
         put("same", "s");
-        put("there/t", "t");
+        putSynced("there/t", "t");
+        markSynced(local, "differs", "2");
 
         assertThat(sync(0, local, drive, "--delete", "--dry-run").out().replace(drive + "/", "").lines())
                 .containsExactly("would replace differs", "would add here", "would delete there/t",
                         "would delete there/");
+        markSynced(local, "differs", "1");
+        markSynced(local, "here", "h");
         assertThat(sync(0, drive, local, "--delete", "-n", "--json").file().text("Planned")).contains("replace");
         sync(0, drive, local.resolve("new"), "-n");
 
@@ -378,6 +458,32 @@ class SyncCommandIT {
         }
         exchange.close();
         return true;
+    }
+
+    /** Creates a file on the drive that counts as synced earlier. */
+    private void putSynced(String path, String text) throws IOException, InterruptedException {
+        put(path, text);
+        markSynced(local, path, text);
+    }
+
+    /** Creates a local file that counts as synced earlier. */
+    private Path writeSynced(String path, String text) throws IOException {
+        markSynced(local, path, text);
+        return write(path, text);
+    }
+
+    /** Adds a file and its parents to the state that a sync of this folder reads. */
+    private void markSynced(Path folder, String path, String text) throws IOException {
+        Properties state = new Properties();
+        state.setProperty(path, Digest.of(text.getBytes(UTF_8)).toString());
+        for (Path parent = Path.of(path).getParent(); parent != null; parent = parent.getParent()) {
+            state.setProperty(parent + "/", "folder");
+        }
+        Path file = UserFolders.syncFile(folder.toRealPath().toString(), proxy.url(), "public", name + "/");
+        Files.createDirectories(file.getParent());
+        try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+            state.store(out, null);
+        }
     }
 
     private Path write(String path, String text) throws IOException {

@@ -28,8 +28,12 @@ public final class UserFolders {
      * @param command the arguments that identify the command
      */
     public static Path resumeFile(String... command) {
-        Digest name = Digest.of(String.join("\n", command).getBytes(StandardCharsets.UTF_8));
-        return folder("XDG_STATE_HOME", ".local/state").resolve("unfinished").resolve(name.toString());
+        return stateFile("unfinished", command);
+    }
+
+    /** A file that records what was synced between two folders. Its folder may not exist yet. */
+    public static Path syncFile(String... folders) {
+        return stateFile("sync", folders);
     }
 
     /** Reads the system property with this name, or else the environment variable; empty if it is unset or "". */
@@ -44,6 +48,11 @@ public final class UserFolders {
         }
         return new FileAttribute<?>[] {
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))};
+    }
+
+    private static Path stateFile(String kind, String... key) {
+        Digest name = Digest.of(String.join("\n", key).getBytes(StandardCharsets.UTF_8));
+        return folder("XDG_STATE_HOME", ".local/state").resolve(kind).resolve(name.toString());
     }
 
     private static Path folder(String variable, String belowHome) {

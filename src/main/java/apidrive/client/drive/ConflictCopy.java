@@ -8,7 +8,7 @@ import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Report;
 import apidrive.client.cli.Table;
 
-/** Names the copy that preserves a change which was made in the target during a sync. */
+/** Names the copy that preserves a change which was made in the target of a sync. */
 final class ConflictCopy {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HHmmss");
     private static final Pattern MARK = Pattern.compile(" \\(conflict \\d{4}-\\d\\d-\\d\\d \\d{6}\\)[^/]*$");
@@ -30,6 +30,7 @@ final class ConflictCopy {
     /** Tells the user where the changed version is. This counts as a failure, so the sync deletes nothing. */
     static void report(Report report, Object target, Object copy) {
         report.addFailure(target.toString(), ExitCode.INCOMPLETE,
-                "it was changed during the sync; that version is kept as " + Table.printable(copy.toString()));
+                "it was changed on both sides; the target's version is kept as "
+                + Table.printable(copy.toString()));
     }
 }

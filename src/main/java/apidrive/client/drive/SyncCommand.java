@@ -17,8 +17,8 @@ import picocli.CommandLine.Spec;
 /** {@code sync}: makes a folder on the drive equal to a local one, or the other way round. */
 @Command(name = "sync", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
     "Copies what is new or different from one folder to another.",
-    "One folder is local, the other is on the drive. Files are compared by their SHA-256. The source never changes, "
-    + "and its files replace those of the target, even newer ones.",
+    "One folder is local, the other is on the drive. Files are compared by their SHA-256. The source never changes. "
+    + "Changes in the target are reported and kept; if a file has changed on both sides, both versions are kept.",
     "After an interruption, run the same command again."},
     footer = {
     "  apidrive sync photos drive:/photos",
@@ -33,8 +33,8 @@ public final class SyncCommand implements Callable<Integer> {
     @Parameters(index = "1", paramLabel = "TARGET", description = "The folder that gets them; created if missing.")
     private String target;
 
-    @Option(names = "--delete", description = "If all copies succeed, delete what only the target has. Files on the "
-            + "drive go to the trash; local files cannot be restored.")
+    @Option(names = "--delete", description = "If all copies succeed, delete synced files that the source no longer "
+            + "has. Files on the drive go to the trash; local files cannot be restored.")
     private boolean isDelete;
 
     @Option(names = {"-n", "--dry-run"}, description = "Print what would change, and change nothing.")

@@ -21,13 +21,19 @@ interface SyncDirection<S, T> {
 
     long size(S file);
 
-    boolean hasSameBytes(S file, T existing) throws IOException;
+    SyncState loadState() throws IOException;
+
+    /** Returns the SHA-256 of a file of the source. */
+    String sourceDigest(S file) throws IOException;
+
+    /** Returns the SHA-256 of a file of the target; empty if it is gone or no regular file. */
+    Optional<String> targetDigest(T existing) throws IOException;
 
     /**
-     * Copies a file; returns false if the target has its bytes already. If the target is no longer as it was listed,
-     * saves it as a {@link ConflictCopy} first. Thread-safe.
+     * Copies a file; returns false if the target has its bytes already. If the target has a file other than
+     * {@code replaceable}, saves it as a {@link ConflictCopy} first. Thread-safe.
      */
-    boolean copy(String path, S file, Optional<T> existing, Progress progress)
+    boolean copy(String path, S file, Optional<T> replaceable, Progress progress)
             throws IOException, InterruptedException;
 
     /** Creates a folder of the source in the target, with its parents. Thread-safe. */

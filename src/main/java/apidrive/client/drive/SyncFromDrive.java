@@ -20,6 +20,7 @@ import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Progress;
 import apidrive.client.cli.Report;
+import apidrive.client.transfer.FileDigest;
 
 /** Syncs a folder of the drive to this computer. Follows no symbolic link below the target. */
 final class SyncFromDrive implements SyncDirection<DriveFile, LocalFile> {
@@ -64,12 +65,23 @@ final class SyncFromDrive implements SyncDirection<DriveFile, LocalFile> {
     }
 
     @Override
-    public boolean hasSameBytes(DriveFile file, LocalFile existing) throws IOException {
-        return existing.attributes().isRegularFile() && file.hasBytesOf(existing.path());
+    public SyncState loadState() throws IOException {
+        return SyncState.load(target, source, files);
     }
 
     @Override
-    public boolean copy(String path, DriveFile file, Optional<LocalFile> existing, Progress progress)
+    public String sourceDigest(DriveFile file) {
+        return file.sha256();
+    }
+
+    @Override
+    public Optional<String> targetDigest(LocalFile existing) throws IOException {
+        return Files.isRegularFile(existing.path(), LinkOption.NOFOLLOW_LINKS)
+                ? Optional.of(FileDigest.of(existing.path())) : Optional.empty();
+    }
+
+    @Override
+    public boolean copy(String path, DriveFile file, Optional<LocalFile> replaceable, Progress progress)
             throws IOException, InterruptedException {
         createTarget();
         Path to = CopyFromDrive.createFolders(target, file);
@@ -77,7 +89,8 @@ final class SyncFromDrive implements SyncDirection<DriveFile, LocalFile> {
         if (part.isEmpty()) {
             return false;
         }
-        if (Files.exists(to, LinkOption.NOFOLLOW_LINKS) && (existing.isEmpty() || !existing.get().isUnchanged())) {
+        if (Files.exists(to, LinkOption.NOFOLLOW_LINKS)
+                && (replaceable.isEmpty() || !replaceable.get().isUnchanged())) {
             Path copy = Files.move(to, target.resolve(ConflictCopy.pathFor(path)));
             ConflictCopy.report(report, to, copy);
         }

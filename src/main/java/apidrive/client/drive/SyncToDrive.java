@@ -13,6 +13,7 @@ import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Progress;
 import apidrive.client.cli.Report;
+import apidrive.client.transfer.FileDigest;
 
 /** Syncs a local folder to the drive. Each request that changes a file is conditional on its listed bytes. */
 final class SyncToDrive implements SyncDirection<LocalFile, DriveFile> {
@@ -52,20 +53,30 @@ final class SyncToDrive implements SyncDirection<LocalFile, DriveFile> {
     }
 
     @Override
-    public boolean hasSameBytes(LocalFile file, DriveFile existing) throws IOException {
-        return existing.hasBytesOf(file.regularFile());
+    public SyncState loadState() throws IOException {
+        return SyncState.load(source, target, files);
     }
 
     @Override
-    public boolean copy(String path, LocalFile file, Optional<DriveFile> existing, Progress progress)
+    public String sourceDigest(LocalFile file) throws IOException {
+        return FileDigest.of(file.regularFile());
+    }
+
+    @Override
+    public Optional<String> targetDigest(DriveFile existing) {
+        return Optional.of(existing.sha256());
+    }
+
+    @Override
+    public boolean copy(String path, LocalFile file, Optional<DriveFile> replaceable, Progress progress)
             throws IOException, InterruptedException {
         DrivePath to = target.child(path);
         try {
-            return replace(file, to, existing, progress);
+            return replace(file, to, replaceable, progress);
         } catch (FileChanged e) {
             Optional<DriveFile> current = files.find(to).filter(found -> !found.isFolder());
             // Equal bytes are no conflict: they may be this upload, whose answer was lost.
-            if (current.isPresent() && !hasSameBytes(file, current.get())) {
+            if (current.isPresent() && !current.get().hasBytesOf(file.regularFile())) {
                 DrivePath copy = target.child(ConflictCopy.pathFor(path));
                 files.copyIfUnchanged(to, current.get(), copy);
                 ConflictCopy.report(report, to, copy);

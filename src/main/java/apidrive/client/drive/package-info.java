@@ -5,7 +5,7 @@
  * ({@code CopyToDrive}, {@code CopyFromDrive}), so that it can show one progress bar. Then {@code CopyTasks} copies
  * several files at a time.
  *
- * <p>{@code FolderSync} compares two listings and uses the same transfers. It stores nothing about earlier runs, so it
- * works in one direction: without such a record, a file deleted on one side looks like a new file on the other.
+ * <p>{@code FolderSync} compares two listings and uses the same transfers. {@code SyncState} shows which side
+ * has changed a file since the last run. Times cannot show that, because clocks differ and programs set old times.
  */
 package apidrive.client.drive;
