@@ -15,7 +15,8 @@ import apidrive.directory.FilePath;
 final class ZipNames {
     /** Characters that Windows forbids or drops, an empty name, and the position before the name of a device. */
     private static final Pattern UNSAFE = Pattern.compile(
-            "[\\\\:*?\"<>|\\p{Cntrl}]|[. ]\\z|^\\z|^(?=(con|prn|aux|nul|com\\d|lpt\\d) *(\\.|\\z))",
+            "[\\\\:*?\"<>|\\p{Cntrl}]|[. ]\\z|^\\z"
+            + "|^(?=(con|con(in|out)\\$|prn|aux|nul|(com|lpt)[\\d¹²³]) *(\\.|\\z))",
             Pattern.CASE_INSENSITIVE);
     private static final int MAX_BYTES = 65_535;  // the zip format has two bytes for the length
 
@@ -37,7 +38,8 @@ final class ZipNames {
     }
 
     private String unused(String folder, String name) {
-        String key = Normalizer.normalize(folder + name, Normalizer.Form.NFC).toLowerCase(Locale.ROOT);
+        String key = Normalizer.normalize(folder + name, Normalizer.Form.NFC)
+                .toLowerCase(Locale.ROOT).toUpperCase(Locale.ROOT);  // some letters have two lower-case forms
         int number = uses.merge(key, 1, Integer::sum);
         return number == 1 ? folder + name : unused(folder, FilePath.numbered(name, number));
     }

@@ -17,6 +17,12 @@ class ZipNamesTest {
     }
 
     @Test
+    void knows_rare_devices_and_letters_with_two_lower_cases() {
+        assertThat(Stream.of("COM¹", "conout$", "ας", "ασ").map(names::assign))
+                .containsExactly("_COM¹", "_conout$", "ας", "ασ (2)");
+    }
+
+    @Test
     void names_that_would_collide_get_a_number() {
         assertThat(Stream.of("A.txt", "a (2).txt", "a.txt", "b", "b/", "b/c?", "b/c*").map(names::assign))
                 .containsExactly("A.txt", "a (2).txt", "a (2) (2).txt", "b", "b (2)/", "b (2)/c_", "b (2)/c_ (2)");
