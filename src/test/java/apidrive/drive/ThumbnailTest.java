@@ -57,6 +57,17 @@ class ThumbnailTest {
         assertThat(Thumbnail.of(insert(blackPng(2, 2), PNG_HEADER_BYTES, block.repeat(300_000)), 96)).isEmpty();
     }
 
+    @Test
+    void neither_inflates_metadata_nor_trusts_its_length() {
+        // With a palette, the JDK reads metadata blocks even if it is told to ignore them.
+        byte[] png = Pictures.encode("png", new BufferedImage(2, 2, BufferedImage.TYPE_BYTE_INDEXED));
+        String textThatCannotBeInflated = "00000005" + "7a545874" + "610000ffff" + "00000000";
+        String blockOfTwoGigabytes = "7ffffff0" + "61624364";
+
+        assertThat(Thumbnail.of(insert(png, PNG_HEADER_BYTES, textThatCannotBeInflated), 96)).isPresent();
+        assertThat(Thumbnail.of(insert(png, PNG_HEADER_BYTES, blockOfTwoGigabytes), 96)).isEmpty();
+    }
+
     private static BufferedImage thumbnail(byte[] file) throws IOException {
         return Pictures.read(Thumbnail.of(file, 96).orElseThrow().bytes());
     }
