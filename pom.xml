@@ -543,6 +543,23 @@
               <outputDirectory>${project.build.directory}/jetty</outputDirectory>
             </configuration>
           </execution>
+          <!-- The WAR gets only the files that PageFilter serves, and their licences. With the whole WebJars, it would
+               exceed the 50 MiB that Tomcat Manager accepts -->
+          <execution>
+            <id>served-files-of-webjars</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>unpack-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeArtifactIds>pdfjs-dist,chart.js</includeArtifactIds>
+              <includes>
+                **/pom.properties,**/LICENSE*,**/dist/chart.umd.min.js,**/legacy/build/pdf.min.mjs,**/legacy/build/pdf.worker.min.mjs,**/standard_fonts/*,**/cmaps/*,**/wasm/*.js
+              </includes>
+              <outputDirectory>${project.build.outputDirectory}</outputDirectory>
+              <overWriteReleases>true</overWriteReleases>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -551,6 +568,7 @@
         <configuration>
           <warSourceDirectory>webapp</warSourceDirectory>
           <archiveClasses>true</archiveClasses>
+          <packagingExcludes>WEB-INF/lib/pdfjs-dist-*.jar,WEB-INF/lib/chart.js-*.jar</packagingExcludes>
           <archive>
             <manifest>
               <mainClass>apidrive.launch.Main</mainClass>

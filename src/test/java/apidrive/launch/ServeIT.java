@@ -87,6 +87,20 @@ class ServeIT {
     }
 
     @Test
+    void the_war_fits_tomcat_manager_and_serves_its_libraries() throws Exception {
+        assertThat(Files.size(Path.of(System.getProperty("apidrive-test.war")))).isLessThan(50 << 20);
+        try (WarProcess node = WarProcess.start(folder.resolve("log"), "--port", "0", "--data",
+                folder.resolve("data").toString())) {
+            URI url = node.awaitUrl();
+            for (String file : List.of("chart.js", "js-sha256.js", "pdfjs/pdf.mjs", "pdfjs/pdf.worker.mjs",
+                    "pdfjs/standard_fonts/FoxitSerif.pfb", "pdfjs/cmaps/H.bcmap",
+                    "pdfjs/wasm/openjpeg_nowasm_fallback.js")) {
+                assertThat(get(url + "/lib/" + file)).as(file).startsWith("200 ");
+            }
+        }
+    }
+
+    @Test
     void an_unreachable_database_gives_exit_code_1() throws Exception {
         try (WarProcess node = WarProcess.start(folder.resolve("log"), "--port", "0", "--data", folder.toString(),
                 "--jdbc-url", "jdbc:postgresql://127.0.0.1:1/none", "--database-wait", "PT0S")) {
