@@ -40,6 +40,7 @@ CREATE TABLE apidrive.entry (
     modified_at timestamptz      NOT NULL,
     created_at  timestamptz      NOT NULL DEFAULT now(),
     attributes  json,
+    lower_key   text COLLATE "C" NOT NULL GENERATED ALWAYS AS (lower(key)) STORED,
     PRIMARY KEY (space, entry),
     UNIQUE (space, parent, key),
     FOREIGN KEY (space, parent) REFERENCES apidrive.entry,
@@ -60,6 +61,7 @@ COMMENT ON COLUMN apidrive.entry.version IS 'Number of the current version of th
 COMMENT ON COLUMN apidrive.entry.modified_at IS 'When the file was last written, or the folder was created';
 COMMENT ON COLUMN apidrive.entry.created_at IS 'When the file or folder was created';
 COMMENT ON COLUMN apidrive.entry.attributes IS 'JSON object that a client saved, valid for all versions; null: none';
+COMMENT ON COLUMN apidrive.entry.lower_key IS 'The key with its ASCII letters in lower case; a search scans it';
 
 CREATE TABLE apidrive.tag (
     space integer          NOT NULL REFERENCES apidrive.space ON DELETE CASCADE,

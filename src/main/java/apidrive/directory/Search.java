@@ -27,7 +27,7 @@ import apidrive.sql.Sql;
  * has received, and in {@code public}. Thread-safe.
  *
  * <p>It scans the names, in parallel if there are many. A trigram index would be faster, but every installation and
- * backup would need the extension pg_trgm.
+ * backup would need the extension pg_trgm, and inserting an entry would take over four times as long.
  */
 public final class Search {
     /** The best plan depends on the size of the space, and compiling it takes longer than running it. */
@@ -44,7 +44,7 @@ public final class Search {
             SELECT path, found.modified_at, current.*
               FROM (SELECT named.*, path
                       FROM (SELECT space, entry, parent, key, version, modified_at FROM %s
-                             WHERE space = ? AND lower(key) LIKE ? AND length(substring(key FROM ?)) > 0
+                             WHERE space = ? AND lower_key LIKE ANY (?) AND length(substring(key FROM ?)) > 0
                             OFFSET 0) AS named
                      CROSS JOIN LATERAL (
                            WITH RECURSIVE up (parent, key, path) AS (
@@ -124,11 +124,11 @@ public final class Search {
             return List.of();
         }
         String space = place.path().space();
+        Array patterns = connection.createArrayOf("text", likePatterns(text).toArray());
         return place.path().isTop()
-                ? Sql.rows(connection, IN_SPACE, row -> match(space, row), place.space(), like(text), regex(text),
-                        limit)
+                ? Sql.rows(connection, IN_SPACE, row -> match(space, row), place.space(), patterns, regex(text), limit)
                 : Sql.rows(connection, IN_SHARE, row -> match(space, row), place.space(), place.last(), place.space(),
-                        like(text), regex(text), limit);
+                        patterns, regex(text), limit);
     }
 
     private static Match match(String space, ResultSet row) throws SQLException {
@@ -137,11 +137,23 @@ public final class Search {
                 path.isFolder() ? Optional.empty() : Optional.of(FileRows.version(row, 3, path.name()).version())));
     }
 
-    /** Returns a quick first filter. In the collation "C", {@code lower} changes only ASCII letters. */
-    private static String like(String text) {
-        return text.codePoints().mapToObj(point -> point > LAST_ASCII && cases(point).count() > 1 ? "_"
-                : Character.toString(Character.toLowerCase(point)).replaceAll("[%_\\\\]", "\\\\$0"))
-                .collect(Collectors.joining("", "%", "%"));
+    /**
+     * Returns a quick first filter for {@code lower_key}, where letters outside ASCII keep their case. Each case of
+     * the first such letter gets a pattern; later ones match any character.
+     */
+    private static List<String> likePatterns(String text) {
+        List<String> patterns = List.of("%");
+        for (int point : text.codePoints().toArray()) {
+            List<String> forms = cases(point).mapToObj(Search::likeLiteral).distinct().toList();
+            List<String> endings = patterns.size() > 1 && forms.size() > 1 ? List.of("_") : forms;
+            patterns = patterns.stream().flatMap(pattern -> endings.stream().map(pattern::concat)).toList();
+        }
+        return patterns.stream().map(pattern -> pattern + "%").toList();
+    }
+
+    private static String likeLiteral(int point) {
+        return Character.toString(point > LAST_ASCII ? point : Character.toLowerCase(point))
+                .replaceAll("[%_\\\\]", "\\\\$0");
     }
 
     /** Returns the exact filter. It lists the cases of each letter, so the database's locale does not matter. */

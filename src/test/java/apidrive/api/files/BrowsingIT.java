@@ -90,9 +90,11 @@ class BrowsingIT {
 
     @Test
     void search_ignores_case_and_has_no_wildcards() {
-        write("ada/%C3%84rger_1", "ada/%C3%96rger-1");
+        write("ada/%C3%84rger_1", "ada/%C3%96rger-1", "ada/%C3%89t%C3%A9");
 
         assertThat(search(ada, "äRG")).containsExactly("ada/Ärger_1");
+        assertThat(search(ada, "éTÉ")).containsExactly("ada/Été");
+        assertThat(search(ada, "éTÖ")).isEmpty();
         assertThat(search(ada, "r_1")).containsExactly("ada/Ärger_1");
         assertThat(List.of("%", "r.1", "\\", "[", "/", "trash")).allMatch(text -> search(ada, text).isEmpty());
         assertThat(List.of("", "%00", "a&limit=x"))
