@@ -1,5 +1,7 @@
 package apidrive.api.files;
 
+import static apidrive.problem.Problem.MALFORMED;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -16,18 +18,23 @@ import apidrive.api.http.StoreRateLimit;
 import apidrive.api.object.MetadataHeaders;
 import apidrive.api.object.ObjectResponder;
 import apidrive.api.object.StoreRequest;
+import apidrive.api.object.UploadResource;
 import apidrive.directory.Directory;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Listing;
+import apidrive.directory.Spaces;
 import apidrive.directory.Trash;
+import apidrive.directory.WrittenVersion;
 import apidrive.directory.right.Caller;
 import apidrive.drive.Files;
 import apidrive.drive.Thumbnail;
 import apidrive.drive.Thumbnails;
 import apidrive.manifest.Label;
+import apidrive.object.ContentKey;
 import apidrive.object.write.StorePreconditions;
 import apidrive.replication.ReplicatedChunks;
 import apidrive.replication.write.WriteConcern;
+import apidrive.wire.ChunkId;
 import apidrive.wire.Disposition;
 import apidrive.wire.Document;
 import apidrive.wire.DriveRequest;
@@ -91,8 +98,29 @@ public abstract class FileRoutes extends ApiServlet {
                 request.http());
     }
 
+    /** Answers 204 if rights, conditions and the quota allow a file of the given size. Writes nothing. */
+    final Answer check(FileRequest request, Caller caller) {
+        if (parts.directory().requirePut(request.path(), caller, request.condition()) < request.number("size")) {
+            throw Spaces.quotaExceeded();
+        }
+        return Answer.of(204);
+    }
+
+    /** Writes a file from the body, or from the object that {@code root} names, such as a resumable upload. */
+    final WrittenVersion write(FileRequest request, Caller caller) throws IOException {
+        if (!request.has("root")) {
+            return parts.files().put(request.path(), caller, request.condition(), upload(request));
+        }
+        parts.authenticator().requireSignInUnlessPublic(request.http());  // a share gives no right to read objects
+        Files.Source source = new Files.Source(
+                ChunkId.parse(request.text("root")).orElseThrow(() -> MALFORMED.because("root is not a GUID")),
+                Optional.ofNullable(request.http().getHeader(UploadResource.KEY)).map(ContentKey::parse));
+        admit(request.http());
+        return parts.files().putFromObject(request.path(), caller, request.condition(), source, upload(request));
+    }
+
     /** Builds an upload from the body and headers of a PUT. */
-    final Files.Upload upload(FileRequest request) {
+    private Files.Upload upload(FileRequest request) {
         HttpServletRequest http = request.http();
         StoreRequest sent = StoreRequest.of(http, null);
         return new Files.Upload(new LazyBody(http), sent.length(),

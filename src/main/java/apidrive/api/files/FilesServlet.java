@@ -16,19 +16,15 @@ import apidrive.api.http.Answer;
 import apidrive.api.http.Conditions;
 import apidrive.api.http.RequestMetrics;
 import apidrive.api.http.StoreRateLimit;
-import apidrive.api.object.UploadResource;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Precondition;
-import apidrive.directory.Spaces;
 import apidrive.directory.Trash;
 import apidrive.directory.WrittenVersion;
 import apidrive.directory.right.Caller;
 import apidrive.drive.Files;
 import apidrive.drive.SpaceTransfer;
-import apidrive.object.ContentKey;
 import apidrive.problem.ProblemException;
-import apidrive.wire.ChunkId;
 import apidrive.wire.Document;
 import jakarta.servlet.http.HttpServletRequest;
 
@@ -57,7 +53,7 @@ public final class FilesServlet extends FileRoutes {
     protected Answer answer(HttpServletRequest http) throws IOException {
         FileRequest request = new FileRequest(http, FileUrl.path(http, FileUrl.PATH));
         boolean isPublic = request.path().isPublic();
-        if (isPublic || request.has("root")) {
+        if (isPublic) {
             parts.authenticator().requireSignInUnlessPublic(http);
         }
         String secret = AuthHeaders.secret(http).orElseGet(Secret::random);
@@ -120,25 +116,12 @@ public final class FilesServlet extends FileRoutes {
                     new Document().with("Path", path.toString()).with("Secret", isNew ? secret : null));
         }
         if (request.isSet("check")) {
-            if (parts.directory().requirePut(path, caller, request.condition()) < request.number("size")) {
-                throw Spaces.quotaExceeded();
-            }
-            return Answer.of(204);
+            return check(request, caller);
         }
-        WrittenVersion written = request.has("root") ? putFromObject(request, caller)
-                : parts.files().put(path, caller, request.condition(), upload(request));
+        WrittenVersion written = write(request, caller);
         return request.answer(written.isNew() ? 201 : 200, FileDocuments.file(path.name(), written.version())
                 .with("Path", path.toString()).with("Secret", written.isNew() ? secret : null))
                 .with("ETag", FileDocuments.tag(written.version())).with("Location", FileUrl.of(request.http(), path));
-    }
-
-    /** Writes a file whose bytes are an object in the network already, for example from a resumable upload. */
-    private WrittenVersion putFromObject(FileRequest request, Caller caller) throws IOException {
-        Files.Source source = new Files.Source(
-                ChunkId.parse(request.text("root")).orElseThrow(() -> MALFORMED.because("root is not a GUID")),
-                Optional.ofNullable(request.http().getHeader(UploadResource.KEY)).map(ContentKey::parse));
-        admit(request.http());
-        return parts.files().putFromObject(request.path(), caller, request.condition(), source, upload(request));
     }
 
     /** Moves or copies a file or folder, moves it to the trash, or restores it. */

@@ -173,7 +173,10 @@ public final class LinkServlet extends FileRoutes {
             return request.answer(parts.directory().createFolder(path, caller) ? 201 : 200,
                     new Document().with("Name", path.name()).with("Kind", "folder"));
         }
-        WrittenVersion written = parts.files().put(path, caller, request.condition(), upload(request));
+        if (request.isSet("check")) {
+            return check(request, caller);
+        }
+        WrittenVersion written = write(request, caller);
         return request.answer(written.isNew() ? 201 : 200, FileDocuments.file(path.name(), written.version()));
     }
 
