@@ -15,6 +15,8 @@ const ADD = ['see read add', 'See, download and add files'];
 const EDIT = ['see read add change delete', 'See, download, add, change and delete'];
 const CHANGE = ['see read change', 'See, download and change'];
 const COLLECT = ['add', 'Only add files', 'They do not see what is in the folder'];
+const CUSTOM = ['custom', 'Do only what you choose'];
+const RIGHTS = { see: 'See names', read: 'Download', add: 'Add files', change: 'Change', delete: 'Delete' };
 const ON_DATE = 'date';
 const DEBOUNCE_MS = 150; // ms after the last keystroke until names are suggested
 
@@ -25,9 +27,10 @@ const DEBOUNCE_MS = 150; // ms after the last keystroke until names are suggeste
 export function openShareDialog(target) {
   const dialog = openDialog(`Share “${nameOf(target)}”`);
   const existing = el('div', { class: 'stack', 'aria-live': 'polite', hidden: true });
-  const create = async ({ rights = READ[0], days, date }, more) => {
+  const create = async (values, more) => {
+    const { days, date } = values;
     const share = await send('POST', drive('shares'),
-      { ...target, Rights: rights.split(' '), ...more,
+      { ...target, Rights: chosenRights(values), ...more,
         EndsAt: days === ON_DATE ? new Date(`${date}T23:59:59`).toISOString() : endsAt(days) });
     await showExisting(existing, target);
     return share;
@@ -64,7 +67,7 @@ function linkPanel(target, create) {
     panel.querySelector('button').focus();
   };
   settings.addEventListener('change', () => {
-    limit.hidden = settings.elements.rights?.value === COLLECT[0];
+    limit.hidden = !chosenRights(Object.fromEntries(new FormData(settings))).includes('read');
   });
   return panel;
 }
@@ -122,12 +125,24 @@ function qrCode(url) {
   return el('figure', { class: 'qr' }, code, caption);
 }
 
+/** The field `rights`, and a checkbox named after each right, which its last option shows. */
 function rightsField(legend, target) {
-  const choices = isFolder(target) ? [READ, ADD, EDIT, COLLECT] : [READ, CHANGE];
-  return el('fieldset', {}, el('legend', {}, legend),
+  const choices = isFolder(target) ? [READ, ADD, EDIT, COLLECT, CUSTOM] : [READ, CHANGE, CUSTOM];
+  const boxes = el('div', { class: 'single-rights', hidden: true },
+    Object.entries(RIGHTS).filter(([name]) => name !== 'add' || isFolder(target))
+      .map(([name, label]) => option(label, { type: 'checkbox', name, checked: name === 'see' })));
+  const change = ({ target: { form: { elements } } }) => {
+    boxes.hidden = elements.rights.value !== CUSTOM[0];
+    elements.see.disabled = ['read', 'change', 'delete'].some((name) => elements[name].checked); // they include it
+    elements.see.checked ||= elements.see.disabled;
+  };
+  return el('fieldset', { change }, el('legend', {}, legend),
     choices.map(([value, label, hint], index) =>
-      option(label, { type: 'radio', name: 'rights', value, checked: index === 0 }, hint)));
+      option(label, { type: 'radio', name: 'rights', value, checked: index === 0 }, hint)), boxes);
 }
+
+const chosenRights = (values) => (values.rights === CUSTOM[0] ? Object.keys(RIGHTS).filter((name) => values[name])
+  : values.rights.split(' '));
 
 /** Lists the shares of the target in `box`. */
 async function showExisting(box, target) {

@@ -2,12 +2,12 @@
 
 import { el } from '../page/dom.js';
 import { sentence } from '../page/format.js';
+import { toast } from '../page/toast.js';
 import { foldersAbove, isOwn, isSame, may } from './account.js';
 import { hashInParent, parentOf } from './address.js';
 import { downloadUrl } from './api.js';
 import { copy, deleteForever, move, rename, restore, share, trash } from './changes.js';
 import { openDetails } from './details.js';
-import { toast } from './toast.js';
 
 /** Returns groups of {label, icon, run, shortcut, isMenuOnly} for one or more items of a view. */
 export function actionsFor(items, view) {

@@ -1,5 +1,6 @@
 // The URL fragment names a view, and may name a file in it that is open or has the focus:
-// #files/mara/Photos/?open=dawn.jpg   #files/mara/?show=notes.txt   #search/plan   #received   #shared   #trash
+// #files/mara/Photos/?open=dawn.jpg   #files/mara/?show=notes.txt   #search/plan   #received   #shared
+// #trash   #trash/family
 
 import { encodePath } from '../page/http.js';
 
@@ -12,6 +13,8 @@ export function currentAddress() {
 }
 
 export const folderHash = ({ Space, Path }) => `#files/${encodePath(`${Space}/${Path}`)}`;
+
+export const trashHash = ({ Space }) => `#trash/${encodePath(Space)}`;
 
 export const previewHash = (file) => `${currentAddress().hash}?open=${encodePath(file.key)}`;
 

@@ -4,12 +4,13 @@ import { openShareDialog } from '../account/share-dialog.js';
 import { isFolder } from '../account/shares.js';
 import { count, plural, sentence } from '../page/format.js';
 import { confirmAction } from '../page/forms.js';
+import { numbered } from '../page/names.js';
+import { toast } from '../page/toast.js';
 import { account, isReceived, isSame, titleOf } from './account.js';
 import { keyInParent, parentOf } from './address.js';
 import * as api from './api.js';
-import { askName, askNewFolder, stemOf } from './name-dialog.js';
+import { askName, askNewFolder } from './name-dialog.js';
 import { pickFolder } from './picker.js';
-import { toast } from './toast.js';
 
 const MOST_COPIES = 100; // numbered names that a copy tries
 const PROGRESS_INTERVAL = 700; // ms
@@ -42,7 +43,9 @@ export async function rename(item) {
 }
 
 export async function move(items) {
-  const folder = await pickFolder({ title: `Move ${describe(items)}`, label: 'Move here', items,
+  const warningFor = (target) => items.some((item) => item.Space !== target.Space)
+    && 'Links, shares and earlier versions do not move here. They go to the trash with the original.';
+  const folder = await pickFolder({ title: `Move ${describe(items)}`, label: 'Move here', items, warningFor,
     isAllowed: (target) => !items.some((item) => isSame(parentOf(item), target)) });
   const moveBack = (moved) => changeEach(moved, (item) => api.move(into(folder, item), item), 'moved back');
   if (folder) {
@@ -75,9 +78,9 @@ export const restoreVersion = (file, version) => changeEach([file], () => api.re
   'restored to the earlier version');
 
 export function deleteForever(items) {
-  const others = new Set(items.filter(({ Space }) => Space !== account.name)
-    .map(({ Space }) => describe([{ Space, Path: '' }])));
-  const warning = others.size > 0 ? `This affects ${[...others].join(' and ')}, which other people use too. ` : '';
+  const [{ Space }] = items;
+  const warning = Space === account.name ? ''
+    : `This is the trash of ${describe([{ Space, Path: '' }])}, which other people use too. `;
   confirmChange(`Delete ${describe(items)} forever?`, `${warning}You cannot undo this.`, 'Delete forever',
     () => changeEach(items, api.deleteForever, 'deleted forever'));
 }
@@ -106,8 +109,8 @@ function undoTrash(items) {
 
 /** Tries "plan.pdf", "plan (2).pdf" and so on. */
 async function copyToFreeName(item, folder, number) {
-  const stem = isFolder(item) ? item.Name : stemOf(item.Name);
-  const name = number === 1 ? item.Name : `${stem} (${number})${item.Name.slice(stem.length)}`;
+  const numberedName = isFolder(item) ? `${item.Name} (${number})` : numbered(item.Name, number);
+  const name = number === 1 ? item.Name : numberedName;
   try {
     await api.copy(item, into(folder, item, name));
   } catch (failure) {

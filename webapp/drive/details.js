@@ -50,8 +50,9 @@ export function closeDetails() {
 
 async function draw(item) {
   shown = item;
-  const sections = isFolder(item) ? about(item) : await Promise.all([info(item), versions(item)]).then(
-    ([digests, all]) => [...versionList(item, all), ...about(item), ...checksums(digests)],
+  const load = () => Promise.all([may('read', item) ? info(item).then(checksums) : [], versions(item)]);
+  const sections = isFolder(item) ? about(item) : await load().then(
+    ([digests, all]) => [...versionList(item, all), ...about(item), ...digests],
     (failure) => [el('p', { class: 'notice' }, sentence(failure.message)), button('Try again', () => draw(item))]);
   if (shown !== item) {
     return;

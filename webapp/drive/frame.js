@@ -7,11 +7,11 @@ import { button } from '../page/forms.js';
 import { faceTile, icon } from '../page/icons.js';
 import { empty } from '../page/parts.js';
 import { signOut } from '../page/session.js';
+import { toast } from '../page/toast.js';
 import { PUBLIC, account, foldersAbove, isOwn, isReceived, may, titleOf, topFolders } from './account.js';
-import { folderHash } from './address.js';
+import { folderHash, trashHash } from './address.js';
 import { createFolder, deleteForever, share } from './changes.js';
 import { openMenu } from './menu.js';
-import { toast } from './toast.js';
 
 const byId = (id) => document.getElementById(id);
 
@@ -37,8 +37,9 @@ export function showFrame(currentView, uploads) {
   document.title = `${view.title} · API Drive`;
   fill('places', places(view));
   fill('used', used(view));
-  fill('head', el('div', {}, crumbs(view), view.about && el('p', { class: 'soft' }, view.about)),
-    el('div', { class: 'actions' }, view.folder && folderButtons(currentView, uploads),
+  fill('head', el('div', {}, crumbs(view), view.about && el('p', { class: 'soft' }, view.about),
+    view.isTrash && trashTabs(view)),
+    el('div', { class: 'actions' }, view.retry, view.folder && folderButtons(currentView, uploads),
       view.isTrash && view.items.length > 0
         && button('Empty trash', () => deleteForever(currentView().items), 'danger')));
   fill('placeholder', view.items.length === 0 && placeholder(view, uploads));
@@ -53,15 +54,22 @@ function fill(id, ...children) {
   }
 }
 
-function places({ folder, hash }) {
-  const current = folder && (isReceived(folder) ? '#received' : folderHash({ ...folder, Path: '' }));
-  const link = (href, picture, text) => el('a', { href, 'aria-current': href === (current ?? hash) && 'page' },
+function places({ folder, hash, isTrash }) {
+  const top = folder && (isReceived(folder) ? '#received' : folderHash({ ...folder, Path: '' }));
+  const current = isTrash ? '#trash' : top ?? hash;
+  const link = (href, picture, text) => el('a', { href, 'aria-current': href === current && 'page' },
     icon(picture), text);
   const [own, ...others] = topFolders();
   return [link(folderHash(own), 'folder', titleOf(own)), link('#received', 'people', 'Shared with me'),
     link('#shared', 'link', 'Shared by me'), link('#trash', 'delete', 'Trash'),
     el('p', {}, others.length > 1 && 'Groups'),
-    ...others.map((top) => link(folderHash(top), top.Space === PUBLIC ? 'globe' : 'people', titleOf(top)))];
+    ...others.map((other) => link(folderHash(other), other.Space === PUBLIC ? 'globe' : 'people', titleOf(other)))];
+}
+
+function trashTabs({ space }) {
+  return el('nav', { class: 'trash-tabs', 'aria-label': 'Trash of' }, topFolders().map((top) => el('a',
+    { href: trashHash(top), 'aria-current': top.Space === space && 'page', 'aria-label': `Trash of ${titleOf(top)}` },
+    titleOf(top))));
 }
 
 function used({ folder }) {

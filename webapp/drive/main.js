@@ -6,6 +6,7 @@ import { sentence } from '../page/format.js';
 import { button } from '../page/forms.js';
 import { errorCard } from '../page/parts.js';
 import { loadSession } from '../page/session.js';
+import { undoLast } from '../page/toast.js';
 import { account, isSame, loadAccount, may } from './account.js';
 import { currentAddress, goToSignIn, keyInParent, parentOf } from './address.js';
 import { closeDetails, updateDetails } from './details.js';
@@ -13,7 +14,6 @@ import { setUpFrame, showFrame } from './frame.js';
 import { focusList, reveal, runShortcut, selectAll, selectKey, showList, showUploads } from './list.js';
 import { closeFile, openFile } from './open-file.js';
 import { focusSearch, showSearchText } from './search.js';
-import { undoLast } from './toast.js';
 import { createUploads } from './uploads.js';
 import { loadView } from './views.js';
 
@@ -120,7 +120,8 @@ async function viewAfter(failure, hash) {
       empty: ['folder', 'This folder is not here', 'It was moved or deleted, or it is not shared with you.'] };
   }
   if (hash === view?.hash && !view.nextStep) {
-    return { ...view, about: `This list may be out of date. ${sentence(failure.message)}` };
+    return { ...view, retry: button('Try again', load),
+      about: `This list may be out of date. ${sentence(failure.message)}` };
   }
   return { ...blank, title: 'Files', nextStep: button('Try again', load, 'primary'),
     empty: ['server', 'This cannot be loaded now', sentence(failure.message)] };
@@ -152,6 +153,7 @@ function start(session) {
   setUpFrame(session);
   addEventListener('hashchange', navigate);
   addEventListener('keydown', handleKey);
+  addEventListener('online', load);
   addEventListener('fileschange', ({ detail: key }) => load().then(() => reveal(key)));
   document.querySelector('.skip').addEventListener('click', (event) => {
     event.preventDefault(); // the URL fragment names the view

@@ -10,7 +10,7 @@ import { childOf } from './api.js';
 const TAKEN = 'This name is already used in this folder. Choose another one.';
 
 /** The part of a file name before its extension. */
-export const stemOf = (name) => name.replace(/(?<=.)\.\w+$/, '');
+const stemOf = (name) => name.replace(/(?<=.)\.\w+$/, '');
 
 /** Asks until `act` succeeds with a name. Resolves with the result of `act`, or with null if the user cancels. */
 export function askName({ title, label, name = '' }, act) {

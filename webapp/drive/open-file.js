@@ -2,10 +2,10 @@
 
 import { urlOf } from '../account/shares.js';
 import { openViewer } from '../page/preview.js';
+import { toast } from '../page/toast.js';
 import { may } from './account.js';
 import { currentAddress, previewHash } from './address.js';
 import { listedItems, reveal } from './list.js';
-import { toast } from './toast.js';
 
 let viewer = null;
 

@@ -13,8 +13,11 @@ import { byName } from './sorting.js';
 
 const takesFiles = (folder) => may('see', folder) && may('add', folder);
 
-/** Resolves with a folder outside of `items` that passes `isAllowed`, or with null if the user cancels. */
-export function pickFolder({ title, label, items, isAllowed = () => true }) {
+/**
+ * Resolves with a folder outside of `items` that passes `isAllowed`, or with null if the user cancels. `warningFor`
+ * may return a text to show for a folder.
+ */
+export function pickFolder({ title, label, items, isAllowed = () => true, warningFor = () => null }) {
   const dialog = openDialog(title);
   let chosen = null;
   let wanted = null;
@@ -48,6 +51,7 @@ export function pickFolder({ title, label, items, isAllowed = () => true }) {
       dialog.show(el('p', { class: 'place' }, iconButton('left', 'Back', 'the folder above', up),
         [...above, folder].map(titleOf).join(' › ')), el('div', { class: 'choices' }, content),
       folder.Space === PUBLIC && el('p', { class: 'name-warning' }, 'Everyone can open the files in this folder.'),
+      warningFor(folder) && el('p', { class: 'name-warning' }, warningFor(folder)),
       buttons(folder));
     }
   }

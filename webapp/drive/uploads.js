@@ -1,12 +1,14 @@
 // The queue of uploads. An item is {file, space, path, tag, size, sent, state, waiting, note}; its state is queued,
 // busy, done or failed.
 
+import { urlOf } from '../account/shares.js';
 import { el } from '../page/dom.js';
-import { droppedTree, onDrop } from '../page/drop.js';
+import { UNREADABLE, droppedTree, fileInput, onDrop } from '../page/drop.js';
+import { FileUpload } from '../page/file-upload.js';
 import { portion, sentence } from '../page/format.js';
-import { windowsWarning } from '../page/names.js';
+import { pathWarning } from '../page/names.js';
 import { cleanUp } from '../page/unfinished.js';
-import { FileUpload } from './file-upload.js';
+import { PUBLIC, account } from './account.js';
 import { createTray, isUnfinished, total } from './tray.js';
 
 const MAX_CONCURRENT = 5; // a browser opens six connections to a server; one is for the page
@@ -32,7 +34,7 @@ export function createUploads({ tray, currentFolder, knownTag, onChange, onStore
   function add(folder, files) {
     const added = files.map(({ path, file }) => ({
       file, space: folder.Space, path: folder.Path + path, tag: knownTag(folder.Space, folder.Path + path),
-      size: file?.size ?? 0, warning: path.split('/').map(windowsWarning).find(Boolean),
+      size: file?.size ?? 0, warning: pathWarning(path),
     }));
     items = (items.some(isUnfinished) ? items : items.filter(({ note }) => note)).concat(added);
     enqueue(added);
@@ -53,10 +55,12 @@ export function createUploads({ tray, currentFolder, knownTag, onChange, onStore
 
   async function run(item) {
     if (!item.file) {
-      update(item, { state: 'failed', note: 'The browser cannot read this. Choose it again.' });
+      update(item, { state: 'failed', note: UNREADABLE });
       return;
     }
-    const upload = new FileUpload(item, ({ done, waiting }) => update(item, { sent: done, waiting }));
+    const target = { url: urlOf({ Space: item.space, Path: '' }), isPublic: item.space === PUBLIC, mayResume: true,
+      keepsBoth: true };
+    const upload = new FileUpload(item, target, ({ done, waiting }) => update(item, { sent: done, waiting }));
     running.set(item, upload);
     update(item, { state: 'busy' });
     update(item, await upload.run().then(() => ({ state: 'done', sent: item.size, note: noteOf(item, upload) }),
@@ -132,10 +136,7 @@ function acceptDrops(currentFolder, add) {
 
 /** Returns a function that opens the browser's dialog for choosing files. */
 function picker(attributes, receive) {
-  const input = el('input', { type: 'file', hidden: true, ...attributes, change: () => {
-    receive(Array.from(input.files, (file) => ({ path: file.webkitRelativePath || file.name, file })));
-    input.value = ''; // so that the same file can be chosen again
-  } });
+  const input = fileInput(attributes, receive);
   document.body.append(input);
   return () => input.click();
 }
@@ -153,7 +154,7 @@ function noteOf(item, { other, path }) {
   if (path === item.path) {
     return item.warning;
   }
-  const person = other?.ModifiedBy ?? 'another person';
+  const person = other?.ModifiedBy === account.name ? 'you' : other?.ModifiedBy ?? 'another person';
   let reason = `There is a different file from ${person}`;
   if (item.tag) {
     reason = other?.ETag === item.tag ? 'You may not replace it' : `${person} changed it too`;

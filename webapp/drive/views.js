@@ -84,11 +84,17 @@ function sharedItems(shares) {
     key, Space: share.Space, Path: share.Path, Name: titleOf(share) })));
 }
 
-async function trash(accountLoaded) {
+/** Shows the trash of one space, so that emptying it affects no other. */
+async function trash(accountLoaded, [name]) {
   await accountLoaded;
-  const entries = (await Promise.all(topFolders().map(({ Space }) => listTrash(Space)))).flat();
+  const space = name || account.name;
+  if (!topFolders().some(({ Space }) => Space === space)) {
+    throw new HttpError(404, 'There is no such trash.');
+  }
+  const entries = await listTrash(space);
   const about = 'Deleted files and folders can be restored for 30 days.';
-  return { title: 'Trash', isTrash: true, column: { ...LOCATION, title: 'Was in' }, about: entries.length > 0 && about,
+  return { title: 'Trash', isTrash: true, space, column: { ...LOCATION, title: 'Was in' },
+    about: entries.length > 0 && about,
     items: entries.map((entry) => ({ ...entry, key: `${entry.Space}/${entry.Number}`, Name: titleOf(entry),
       ModifiedAt: entry.DeletedAt })),
     empty: ['delete', 'The trash is empty', about] };

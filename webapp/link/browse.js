@@ -49,7 +49,7 @@ function dropZone(source) {
   return [el('section', { class: 'drop' }, icon('upload'),
     el('h1', {}, source.from ? `Add files for ${source.from}` : 'Add files'),
     el('p', {}, el('span', { class: 'wide' }, 'Drop them here. '),
-      `They go to the folder “${source.name}”.`), chooser),
+      `They go to the folder “${source.name}”.`), el('div', { class: 'actions' }, chooser)),
   el('p', { class: 'note' }, dotted('You can add files, but not see what is in the folder', source.about)), uploads];
 }
 
@@ -113,10 +113,16 @@ function thumbnail(url, entry) {
 function deleteButton(source, path) {
   const remove = async () => {
     await send('DELETE', source.url + encodePath(path));
-    location.hash = hashOf(path.replace(/[^/]*\/?$/, ''));
+    if (path === '') {
+      location.reload(); // the link ends with its file
+    } else {
+      location.hash = hashOf(path.replace(/[^/]*\/?$/, ''));
+    }
   };
-  return path !== '' && source.rights.includes('delete') && button('Delete', () => confirmAction(
-    `Delete “${path.split('/').findLast(Boolean)}”?`, 'Only its owner can restore it.', 'Delete', remove));
+  const isSharedFolder = path === '' && source.url.endsWith('/');
+  const name = path.split('/').findLast(Boolean) ?? source.name;
+  return !isSharedFolder && source.rights.includes('delete') && button('Delete', () => confirmAction(
+    `Delete “${name}”?`, 'Only its owner can restore it.', 'Delete', remove));
 }
 
 function entryRow(source, place, entry) {

@@ -1,4 +1,16 @@
-// Files and folders that are dropped anywhere on the page.
+// Files and folders that are chosen, or dropped anywhere on the page.
+
+import { el } from './dom.js';
+
+export const UNREADABLE = 'The browser cannot read this. Choose it again.';
+
+/** A hidden input whose click opens the browser's dialog. Calls `receive` with {path, file} for each chosen file. */
+export function fileInput(attributes, receive) {
+  return el('input', { type: 'file', hidden: true, ...attributes, change: ({ target }) => {
+    receive(Array.from(target.files, (file) => ({ path: file.webkitRelativePath || file.name, file })));
+    target.value = ''; // so that the same file can be chosen again
+  } });
+}
 
 /**
  * Calls `receive` with the DataTransfer and the target of each drop of files from outside the page. The body has the

@@ -1,12 +1,12 @@
 // Uploads one file to a path. Every write has a condition, so a retry never stores the file twice, and a change that
 // the user has not seen is never replaced.
 
-import { fileDigest } from '../page/digest.js';
-import { Gate } from '../page/gate.js';
-import { drive, encodePath, httpError } from '../page/http.js';
-import { numbered } from '../page/names.js';
-import { TransientError, retryAfter, terminate, transmit } from '../page/tus.js';
-import { Upload, requireReadable, retryDelay } from '../page/upload.js';
+import { fileDigest } from './digest.js';
+import { Gate } from './gate.js';
+import { encodePath, httpError } from './http.js';
+import { numbered } from './names.js';
+import { TransientError, retryAfter, terminate, transmit } from './tus.js';
+import { Upload, requireReadable, retryDelay } from './upload.js';
 
 const MAX_SINGLE_REQUEST_BYTES = 4 * 1024 ** 2; // larger files are resumable
 const MAX_NUMBER = 1_000; // of a name like "cv (2).pdf"
@@ -14,10 +14,11 @@ const HASHED_BYTES_PER_MS = 1_000; // by a very slow server, when it turns a res
 const TRANSIENT = [408, 429, 502, 503, 504];
 
 export class FileUpload {
-  /** The ?info of the other file, if this one is stored under another name because of it. */
+  /** The ?info of a different file that has the wanted name, if there is one. */
   other = null;
   #gate = new Gate();
   #item;
+  #target;
   #onProgress;
   #tag;
   #number = 1;
@@ -27,14 +28,20 @@ export class FileUpload {
   #uploaded; // the last status of the resumable upload
 
   /**
-   * `item` is {file, space, path, tag}; `tag` is the ETag of the file that it may replace, if any. Calls `onProgress`
-   * like Upload.
+   * `item` is {file, path, tag}; `tag` is the ETag of the file that it may replace, if any. Calls `onProgress` like
+   * Upload. `target` has:
+   *
+   *   url        the address to which the path is appended
+   *   isPublic   whether files are stored there without encryption
+   *   mayResume  whether the server takes resumable uploads from this browser
+   *   keepsBoth  whether to choose a numbered name if another file has the name, instead of failing with 412
    */
-  constructor(item, onProgress) {
+  constructor(item, target, onProgress) {
+    this.#target = target;
     this.#item = item;
     this.#onProgress = onProgress;
     this.#tag = item.tag;
-    this.#isResumable = item.file.size > MAX_SINGLE_REQUEST_BYTES;
+    this.#isResumable = target.mayResume && item.file.size > MAX_SINGLE_REQUEST_BYTES;
   }
 
   /** The path at which the file is stored. */
@@ -66,7 +73,7 @@ export class FileUpload {
     const headers = { 'Content-Type': file.type || 'application/octet-stream',
       ...(this.#tag ? { 'If-Match': this.#tag } : { 'If-None-Match': '*' }) };
     // a refusal that comes before the body is sent can look like a broken connection
-    if (this.#isResumable || this.#failures > 0) {
+    if (file.size > MAX_SINGLE_REQUEST_BYTES || this.#failures > 0) {
       await this.#send('PUT', `?check&size=${file.size}`, headers);
     }
     if (!this.#isResumable) {
@@ -79,15 +86,15 @@ export class FileUpload {
   }
 
   #sendResumably() {
-    const { file, space, path } = this.#item;
-    const options = space === 'public' ? { lifetime: 'P1D' } : { private: '' };
-    this.#resumable = new Upload(file, this.#onProgress, options, `${space}/${path}`);
+    const { file, path } = this.#item;
+    const options = this.#target.isPublic ? { lifetime: 'P1D' } : { private: '' };
+    this.#resumable = new Upload(file, this.#onProgress, options, this.#target.url + path);
     return this.#resumable.run();
   }
 
   /** Changes the next write so that it can succeed, or throws. Returns true if the file is stored already. */
   async #adapt(refusal) {
-    if (refusal.status === 413 && !this.#isResumable) {
+    if (refusal.status === 413 && this.#target.mayResume && !this.#isResumable) {
       this.#isResumable = true; // a proxy wants smaller requests
       return false;
     }
@@ -98,13 +105,16 @@ export class FileUpload {
     const other = await this.#send('GET', '?info').then(JSON.parse,
       (failure) => ([403, 404].includes(failure.status) ? null : Promise.reject(failure)));
     const { file } = this.#item;
-    if (other?.Size === file.size && other.Sha256 === await fileDigest(file, this.#gate.signal)) {
+    if (other?.Size === file.size && other.ETag === `"${await fileDigest(file, this.#gate.signal)}"`) {
       return true;
+    }
+    this.other ??= other;
+    if (!this.#target.keepsBoth) {
+      throw refusal;
     }
     const wasDeleted = this.#tag && !other;
     this.#number += wasDeleted ? 0 : 1;
     this.#tag = undefined;
-    this.other ??= other;
     return false;
   }
 
@@ -122,11 +132,12 @@ export class FileUpload {
   }
 
   async #send(method, query, headers = {}, body = null, options = {}) {
-    const url = drive(`files/${encodePath(`${this.#item.space}/${this.path}`)}${query}`);
+    const url = this.#target.url + encodePath(this.path) + query;
     const request = await transmit(method, url, { Accept: 'application/json', ...headers }, body,
       { signal: this.#gate.signal, ...options });
     if (TRANSIENT.includes(request.status)) {
-      throw new TransientError('the server is busy', retryAfter(request));
+      throw new TransientError(request.status === 429 ? 'the server is busy' : 'the server is not available',
+        retryAfter(request));
     }
     if (request.status >= 300) {
       throw httpError(request.status, request.responseText);

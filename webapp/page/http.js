@@ -3,6 +3,7 @@
 
 // A placeholder token: any token suppresses the Basic challenge, and with it the browser's password dialog.
 const SIGNED_OUT = 'none';
+const GATEWAY_ERRORS = [502, 504];
 let csrf = SIGNED_OUT;
 
 /** An error response, with a message for the user. Status 0 means that there was no response. */
@@ -53,7 +54,7 @@ export const unreachable = () => new HttpError(0, 'The server cannot be reached.
 
 /** The HttpError for an answer with this status and body. */
 export function httpError(status, body) {
-  const plain = `The server answered ${status}.`;
+  const plain = GATEWAY_ERRORS.includes(status) ? unreachable().message : `The server answered ${status}.`;
   try {
     return new HttpError(status, JSON.parse(body).detail ?? plain);
   } catch {

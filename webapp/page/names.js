@@ -17,5 +17,8 @@ export function windowsWarning(name) {
   return reason ? `Windows cannot store ${reason}.` : null;
 }
 
+/** The first warning about a name in the path, if any. */
+export const pathWarning = (path) => path.split('/').map(windowsWarning).find(Boolean);
+
 /** Turns "plans/cv.pdf" and 2 into "plans/cv (2).pdf". */
 export const numbered = (path, number) => path.replace(/(?<=[^/])(\.[^./]+)?$/, ` (${number})$1`);

@@ -6,6 +6,7 @@ import { secretHeader } from './secret.js';
 import { TransientError } from './tus.js';
 import { toHex } from './chunk-id.js';
 
+export const MAX_FILES_IN_LINK = 100; // the page of the link makes requests for each
 const ROOT = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 const HASH = /^([0-9a-f]{40}|[0-9a-f]{64}|[0-9a-f]{128})$/i;
 const API = new URL('../api/drive/', import.meta.url);

@@ -5,7 +5,7 @@ import { onDrop } from './drop.js';
 import { GetList } from './get-list.js';
 import { drive, send } from './http.js';
 import { PutQueue } from './put-queue.js';
-import { showSession } from './session.js';
+import { mayUpload, showSession } from './session.js';
 import { cleanUp as cleanUpSinks } from './sinks.js';
 import { cleanUp as cleanUpUploads } from './unfinished.js';
 import { isUploading, showEarlier, upload } from './uploads.js';
@@ -19,13 +19,13 @@ const mayRead = showAccess();
 
 /** Offers to upload, or to sign in if the server demands it. Returns whether this browser may read from the server. */
 async function showAccess() {
-  const { Name: name, Account: account, PublicAccess: access } = await showSession();
-  const mayUpload = name !== null || access === 'write';
+  const session = await showSession();
+  const { Name: name, Account: account, PublicAccess: access } = session;
   const show = (selector, isShown) =>
     document.querySelectorAll(selector).forEach((part) => part.toggleAttribute('hidden', !isShown));
-  show('#offer, #choices', mayUpload);
+  show('#offer, #choices', mayUpload(session));
   show('#private', Boolean(account));
-  show('[data-signed-out]', !mayUpload);
+  show('[data-signed-out]', !mayUpload(session));
   show('#no-account', name === null);
   show('#closed', access === 'none');
   return name !== null || access !== 'none';

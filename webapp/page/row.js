@@ -81,6 +81,13 @@ export class Row {
     this.announce(note);
   }
 
+  /** Adds a warning below the note, if there is one. */
+  warn(text) {
+    if (text) {
+      this.#find('small').after(el('p', { class: 'name-warning' }, text));
+    }
+  }
+
   /** Makes the name a link; null removes the link. */
   link(href) {
     if (href) {

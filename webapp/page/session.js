@@ -8,6 +8,9 @@ const TIMEOUT = 10_000; // ms after which a page works without knowing the sessi
 
 export const LOCKED_OUT = 'Too many attempts. Wait a few minutes, then try again.';
 
+/** Whether the server takes objects and resumable uploads from this browser. */
+export const mayUpload = (session) => session.Name !== null || session.PublicAccess === 'write';
+
 export async function loadSession() {
   return use(await send('GET', drive('session')));
 }

@@ -1,18 +1,18 @@
-// Says what has just happened, at the bottom of the page.
+// Says what has just happened, in the element #toast.
 
-import { el } from '../page/dom.js';
-import { button, iconButton } from '../page/forms.js';
+import { el } from './dom.js';
+import { button, iconButton } from './forms.js';
 
 const SHOWN = 15_000; // ms
 const element = document.getElementById('toast');
 let timer;
 let undoAction = null;
 
-/** Shows the text, and a button for `undo`. A message that `stays` does not go away by itself. */
-export function toast(text, { undo = null, stays = false } = {}) {
+/** Shows the text, a button for `undo`, and the element `extra`. A message that `stays` does not go away by itself. */
+export function toast(text, { undo = null, extra = null, stays = false } = {}) {
   clearTimeout(timer);
   undoAction = undo;
-  element.replaceChildren(el('div', {}, el('p', {}, text), undo && button('Undo', undoLast, 'quiet'),
+  element.replaceChildren(el('div', {}, el('p', {}, text), undo && button('Undo', undoLast, 'quiet'), extra,
     iconButton('remove', 'Close', 'message', hide)));
   timer = stays ? null : setTimeout(hideUnlessInUse, SHOWN);
 }

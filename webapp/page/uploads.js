@@ -3,11 +3,14 @@
 import { copyWithFeedback } from './copy.js';
 import { Failure } from './batch.js';
 import { add, finished, forget, isSame } from './finished.js';
+import { button } from './forms.js';
 import { Cancelled } from './gate.js';
-import { exists, link, remove } from './object.js';
+import { windowsWarning } from './names.js';
+import { MAX_FILES_IN_LINK, exists, link, remove } from './object.js';
 import { Row } from './row.js';
+import { toast } from './toast.js';
 import { Upload } from './upload.js';
-import { bytes, date, until } from './format.js';
+import { bytes, date, plural, until } from './format.js';
 
 const MAX_CONCURRENT = 3; // a browser opens six connections to a server; the rest is for the page
 const DAY = 86_400_000; // ms
@@ -18,6 +21,7 @@ const dialog = document.getElementById('delete');
 const entries = new Map(); // the entries of finished.js, by row
 let queue = [];
 let running = 0;
+let uploaded = []; // the entries that finished since the page was last idle
 
 /** Whether closing the page now would interrupt an upload. */
 export function isUploading() {
@@ -80,6 +84,7 @@ async function run(item) {
     add(entry);
     showLink(row, entry);
     row.announce('uploaded');
+    uploaded.push(entry);
   } catch (failure) {
     if (!(failure instanceof Cancelled)) {
       row.end('failed', failure instanceof Failure ? failure.message : `Unexpected error: ${failure}`);
@@ -88,6 +93,17 @@ async function run(item) {
   }
   running--;
   advance();
+  if (!isUploading() && uploaded.length > 0) {
+    showResult(uploaded.sort((one, other) => other.at - one.at).map(({ id }) => id));
+    uploaded = [];
+  }
+}
+
+function showResult(ids) {
+  const isAlbum = ids.length > 1 && ids.length <= MAX_FILES_IN_LINK;
+  const copy = ({ currentTarget }) => copyWithFeedback(currentTarget, link(ids.join(',')));
+  toast(`${plural(ids.length, 'file')} uploaded.`,
+    { extra: isAlbum && button('Copy as one link', copy, 'quiet'), stays: isAlbum });
 }
 
 /** The end of a new upload, or null. If the same bytes were uploaded before, the latest end counts. */
@@ -100,6 +116,7 @@ function showLink(row, entry) {
   const address = link(entry.id);
   entries.set(row, entry);
   row.link(address);
+  row.warn(windowsWarning(entry.name));
   row.show('done', `${until(entry.endsAt) ?? 'until deleted'} · ${bytes(entry.size)}`,
     ` · uploaded ${date(entry.at)} · ${address.replace(/^https?:\/\//, '')}`);
   row.actions({ label: 'Copy link', act: ({ currentTarget }) => copyWithFeedback(currentTarget, address) },

@@ -1,5 +1,6 @@
 // The details of a file: type, size, id and checksums.
 
+import { el } from '../page/dom.js';
 import { count } from '../page/format.js';
 
 /** The children of a dl. */
@@ -7,11 +8,5 @@ export function details({ type, size, id, sha256, sha512 }) {
   return [['Type', type], ['Size', size === null ? null : `${count(size)} bytes`], ['ID', id],
     ['SHA-256', sha256], ['SHA-512', sha512]]
     .filter(([, value]) => value)
-    .flatMap(([term, value]) => [element('dt', term), element('dd', value)]);
-}
-
-function element(tag, text) {
-  const made = document.createElement(tag);
-  made.textContent = text;
-  return made;
+    .flatMap(([term, value]) => [el('dt', {}, term), el('dd', {}, value)]);
 }

@@ -1,12 +1,13 @@
-// Shows the file whose id is in the URL fragment.
+// Shows the files whose ids are in the URL fragment, separated by commas.
 
 import { copyWithFeedback } from '../page/copy.js';
 import { SignedOut } from '../page/batch.js';
-import { NotFound, address, describe, isId, link } from '../page/object.js';
+import { MAX_FILES_IN_LINK, NotFound, address, isId, link } from '../page/object.js';
 import { preview } from '../page/preview.js';
 import { showSession } from '../page/session.js';
 import { TransientError } from '../page/tus.js';
-import { bytes } from '../page/format.js';
+import { bytes, plural } from '../page/format.js';
+import { album, describeAll, fileOf } from './album.js';
 import { details } from './details.js';
 
 const byId = (id) => document.getElementById(id);
@@ -14,24 +15,25 @@ let latestRender = 0; // files shown so far
 
 async function show() {
   const render = ++latestRender;
-  const id = location.hash.slice(1);
+  const ids = [...new Set(location.hash.slice(1).split(','))];
   delete document.documentElement.dataset.ready;
   for (const part of ['actions', 'next-steps', 'sign-in', 'again', 'stage', 'more']) {
     byId(part).hidden = true;
   }
   byId('home').hidden = false;
   byId('stage').replaceChildren();
-  if (id === '') {
+  document.querySelector('.viewer')?.close();
+  if (location.hash === '') {
     showError('No file in this link',
       'The part that names the file is missing. Copy the whole link and open it again.');
-  } else if (!isId(id)) {
+  } else if (!ids.every(isId) || ids.length > MAX_FILES_IN_LINK) {
     showError('This link is not valid', 'Part of it was changed or cut off. Copy it again, or ask the sender for it.');
   } else {
     title('A shared file', 'Loading …');
     try {
-      const object = await describe(id);
+      const objects = await describeAll(ids);
       if (render === latestRender) {
-        await present(object, render);
+        await (ids.length === 1 ? present(objects[0], render) : presentAlbum(objects, ids.length - objects.length));
       }
     } catch (failure) {
       if (render === latestRender) {
@@ -45,17 +47,23 @@ async function show() {
 }
 
 async function present(object, render) {
-  title(object.name ?? 'A file without a name', object.size === null ? '' : bytes(object.size));
+  title(fileOf(object).Name, object.size === null ? '' : bytes(object.size));
   byId('download').href = `${address(object.id)}?download`;
   byId('details').replaceChildren(...details(object));
   byId('actions').hidden = false;
   byId('more').hidden = false;
-  const element = await preview({ Name: byId('name').textContent, Size: object.size, MediaType: object.type,
-    url: object.url });
+  const element = await preview(fileOf(object));
   if (render === latestRender) {
     byId('stage').replaceChildren(element);
     byId('stage').hidden = false;
   }
+}
+
+function presentAlbum(objects, missing) {
+  const size = bytes(objects.reduce((sum, object) => sum + object.size, 0));
+  title(plural(objects.length, 'shared file'), missing > 0 ? `${size} · ${missing} more deleted or expired` : size);
+  byId('stage').replaceChildren(album(objects));
+  byId('stage').hidden = false;
 }
 
 function explain(failure) {

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 
 import apidrive.Ports;
 import apidrive.TestNode;
@@ -198,6 +199,20 @@ class AccountPagesIT {
         browser.press("Replace");
         browser.awaitState("done");
         assertThat(Web.text(call(mara, "GET", "files/mara/Team/list.txt", null))).isEqualTo("by Jonas");
+    }
+
+    @Test
+    void a_link_on_a_closed_node_takes_large_files_but_no_objects() throws IOException {
+        call(mara, "PUT", "files/mara/Films/film.bin", "by Mara");
+        URI link = link("'Path': 'Films/', 'Rights': ['see', 'add']");
+        browser.clearLogsAndOpen(link);
+        browser.choose("#share-input", Files.write(folder.resolve("film.bin"), new byte[4_500_000]));
+        browser.press("Keep both");
+
+        browser.awaitText("Added as “film (2).bin”");
+        assertThat(Web.text(call(mara, "GET", "files/mara/Films/film.bin", null))).isEqualTo("by Mara");
+        assertThat(Person.stranger(node).status("PUT", link.getPath() + "/a?root=" + UUID.randomUUID()))
+                .isEqualTo(401);
     }
 
     @Test

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
 import org.openqa.selenium.interactions.Actions;
 
 /** The Files page, used as a person uses it. Each test has a folder of its own. */
@@ -34,6 +35,8 @@ class DrivePageIT extends PageFixture {
         Person administrator = Person.administrator(node);
         mara = administrator.invite("mara");
         jonas = administrator.invite("jonas");
+        administrator.json("POST", "/api/admin/accounts", "Name", "family", "IsGroup", true);
+        administrator.status("PUT", "/api/admin/accounts/family/members/mara");
         browser.size(1280, 900);
         browser.open(node.uri("/account/"));
         signIn();
@@ -63,9 +66,12 @@ class DrivePageIT extends PageFixture {
         act("draft.txt", "Rename");
         press("roof", Keys.ENTER);
         browser.awaitText("This name is already used");
+        browser.screenshot("drive-rename");
         press("s", Keys.ENTER);
         awaitNames("Offers", "roof.txt", "roofs.txt");
         act("roof.txt", "Copy");
+        browser.awaitText("Copy here");
+        browser.screenshot("drive-copy");
         browser.click("Copy here");
         browser.click("Select: roof (2).txt");
         browser.click("Select: roofs.txt");
@@ -87,6 +93,7 @@ class DrivePageIT extends PageFixture {
         awaitNames("old", "9.txt", "10.txt");
         browser.click("Size");
         awaitNames("old", "10.txt", "9.txt");
+        browser.screenshot("drive-sorted");
         browser.click("Name");
         act("9.txt", "Download");
         assertThat(browser.download("9.txt")).hasContent("text of 9.txt");
@@ -107,6 +114,7 @@ class DrivePageIT extends PageFixture {
         open("Notes", "a.txt", "b.txt", "c.txt");
         act("a.txt", "Delete");
         awaitNames("b.txt", "c.txt");
+        browser.screenshot("drive-deleted");
         browser.click("Undo");
         awaitNames("a.txt", "b.txt", "c.txt");
         browser.find("a.file-name").sendKeys(Keys.SPACE);
@@ -123,6 +131,70 @@ class DrivePageIT extends PageFixture {
         browser.awaitText("The trash is empty");
         browser.driver.navigate().back();
         awaitNames("b.txt", "c.txt");
+    }
+
+    @Test
+    void moves_files_between_spaces_and_empties_only_one_trash() {
+        open("Taxes", "due.txt");
+        act("due.txt", "Copy");
+        pickTopFolder(2, "family");
+        browser.click("Copy here");
+        browser.awaitText("copied to “family”");
+        act("due.txt", "Delete");
+        awaitNames();
+        browser.click("family");
+        act("due.txt", "Move");
+        pickTopFolder(1, "Public files");
+        browser.awaitText("earlier versions do not move here");
+        browser.screenshot("drive-move-to-another-space");
+        browser.click("Move here");
+        awaitNames();
+        assertThat(jonas.read(Person.FILES + "public/due.txt")).isEqualTo("text of due.txt");
+
+        browser.click("Trash");
+        browser.click("Empty trash");
+        browser.click("Delete forever");
+        browser.awaitText("The trash is empty");
+
+        assertThat(mara.read(Person.FILES + "family/?trash")).contains("due.txt");
+        browser.click("Trash of family");
+        browser.click("Restore: due.txt");
+        awaitNames();
+        assertThat(mara.read(Person.FILES + "family/due.txt")).isEqualTo("text of due.txt");
+    }
+
+    @Test
+    void keys_rename_select_delete_and_undo() {
+        open("Keys", "a.txt", "b.txt", "c.txt");
+        browser.find("a.file-name").sendKeys(Keys.F2);
+        press("d", Keys.ENTER);
+        awaitNames("b.txt", "c.txt", "d.txt");
+        pressWith(Keys.SHIFT, Keys.UP);
+        browser.awaitText("2 selected");
+        pressWith(Keys.CONTROL, "a");
+        press(Keys.DELETE);
+        awaitNames();
+
+        pressWith(Keys.CONTROL, "z");
+
+        awaitNames("b.txt", "c.txt", "d.txt");
+    }
+
+    @Test
+    void a_link_gets_single_rights_an_end_and_a_download_limit() {
+        open("Drafts", "one.txt");
+        browser.click("Share folder");
+        browser.find("[name=rights][value=custom]").click();
+        browser.type("read", Keys.SPACE);
+        browser.type("delete", Keys.SPACE);
+        browser.find("[name=days] [value='7']").click();
+        browser.type("limit", "3");
+        browser.screenshot("drive-share-rights");
+        browser.click("Create link");
+
+        browser.awaitText("0 of 3 downloads used");
+        assertThat(browser.text()).contains("can see, download and delete · until");
+        browser.click("Close: Share “Drafts”");
     }
 
     @Test
@@ -158,6 +230,7 @@ class DrivePageIT extends PageFixture {
         signIn();
 
         browser.awaitText("text of 2026");
+        browser.screenshot("drive-bookmark");
         browser.click("Close");
         awaitScript("!location.hash.includes('open')");
         browser.click("Archive");
@@ -256,6 +329,20 @@ class DrivePageIT extends PageFixture {
     private static void act(String name, String action) {
         browser.click("Actions: " + name);
         browser.click(action);
+    }
+
+    /** Goes up in the dialog for moving and copying, and opens the top folder of another space. */
+    private static void pickTopFolder(int stepsUp, String title) {
+        for (int step = 0; step < stepsUp; step++) {
+            WebElement place = browser.awaitElement(By.className("place"));
+            browser.click("Back: the folder above");
+            browser.await("the folder above", () -> !browser.find(".place").equals(place));
+        }
+        browser.click(title);
+    }
+
+    private static void pressWith(Keys modifier, CharSequence key) {
+        new Actions(browser.driver).keyDown(modifier).sendKeys(key).keyUp(modifier).perform();
     }
 
     private static void press(CharSequence... keys) {

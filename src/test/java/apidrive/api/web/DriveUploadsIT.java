@@ -8,14 +8,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 import apidrive.api.account.Person;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Cookie;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
-/** Uploads on the page /drive/, and what happens when they go wrong. */
+/** Uploads on the page /drive/ and through links, and what happens when they go wrong. */
 class DriveUploadsIT extends PageFixture {
     private static final String FILES = Person.FILES + "mara/";
     private static Person administrator;
@@ -73,6 +75,85 @@ class DriveUploadsIT extends PageFixture {
     }
 
     @Test
+    void a_folder_that_is_uploaded_again_adds_only_what_differs() throws IOException {
+        Path album = Files.createDirectory(folder.resolve("Album"));
+        Files.writeString(album.resolve("same.txt"), "old");
+        Files.writeString(album.resolve("edited.txt"), "new");
+        mara.write(FILES + "Again/Album/same.txt", "old");
+        mara.write(FILES + "Again/Album/edited.txt", "old");
+        open(node.uri("/"), "Again");
+
+        browser.choose("#upload-folder", album);
+
+        assertThat(awaitTray("2 files uploaded")).contains("a different file from you");
+        assertThat(mara.read(FILES + "Again/Album/")).contains("edited (2).txt").doesNotContain("same (2)");
+    }
+
+    @Test
+    void an_add_only_share_takes_files_and_replaces_none() throws IOException {
+        jonas.write(Person.FILES + "jonas/Inbox/cv.txt", "by Jonas");
+        jonas.share("jonas/Inbox/", "With", "mara", "Rights", List.of("add"));
+        browser.clearLogsAndOpen(node.uri("/drive/#received"));
+        browser.click("Inbox");
+        browser.awaitText("you cannot see what is in the folder");
+
+        browser.choose("#upload-files", Files.writeString(folder.resolve("cv.txt"), "by Mara"));
+
+        awaitTray("1 file uploaded");
+        browser.screenshot("drive-add-only");
+        assertThat(jonas.read(Person.FILES + "jonas/Inbox/cv.txt")).isEqualTo("by Jonas");
+        assertThat(jonas.read(Person.FILES + "jonas/Inbox/cv%20(2).txt")).isEqualTo("by Mara");
+    }
+
+    @Test
+    void the_list_stays_and_uploads_wait_while_the_server_is_away() throws IOException {
+        mara.write(FILES + "Away/kept.txt", "kept");
+        try (FaultProxy proxy = new FaultProxy(node.uri(""))) {
+            open(proxy.uri("/"), "Away");
+            proxy.inject((exchange, body) -> {
+                FaultProxy.answer(exchange, 502, new byte[0]);
+                return true;
+            });
+            browser.click("Actions: kept.txt");
+            browser.click("Delete");
+            browser.awaitText("This list may be out of date");
+            browser.choose("#upload-files", file("late.bin", 1_000, 4));
+            awaitTray("The upload continues by itself");
+            assertThat(browser.find("#files").getText()).contains("kept.txt", "late.bin", "Trying again");
+            browser.screenshot("drive-server-away");
+
+            proxy.inject((exchange, body) -> false);
+
+            browser.awaitText("2 files");
+            assertThat(browser.text()).doesNotContain("out of date");
+        }
+    }
+
+    @Test
+    void a_folder_sent_through_a_link_continues_where_the_connection_broke() throws IOException {
+        Path clips = Files.createDirectory(folder.resolve("Clips"));
+        Path clip = file("Clips/clip.bin", 8_000_000, 5);
+        mara.status("PUT", FILES + "Guests/");
+        String link = mara.link("mara/Guests/", "Rights", List.of("add"));
+        Set<Cookie> session = browser.driver.manage().getCookies();
+        try (TcpProxy proxy = new TcpProxy(node.uri(""))) {
+            browser.driver.manage().deleteAllCookies();
+            browser.clearLogsAndOpen(proxy.uri(link));
+            proxy.throttle(4_000_000);
+            browser.find("#folder-input").sendKeys(clips.toString());
+            browser.await("half of the file", () -> proxy.sent() > 4_000_000);
+
+            proxy.disconnect();
+
+            browser.awaitText("Added · 8 MB");
+            assertThat(proxy.sent()).isLessThan(12_000_000);
+        } finally {
+            session.forEach(browser.driver.manage()::addCookie);
+        }
+        assertThat(mara.call("GET", FILES + "Guests/Clips/clip.bin", null).body()).isEqualTo(Files.readAllBytes(clip));
+    }
+
+    @Test
     void a_lost_answer_stores_no_file_twice() throws IOException {
         try (FaultProxy proxy = new FaultProxy(node.uri(""))) {
             open(proxy.uri("/"), "Lost");
@@ -104,6 +185,7 @@ class DriveUploadsIT extends PageFixture {
             browser.await("half of the file", () -> proxy.sent() > 4_000_000);
 
             proxy.disconnect();
+            browser.screenshot("drive-progress");
 
             awaitTray("1 file uploaded");
             assertThat(proxy.sent()).isLessThan(12_000_000);

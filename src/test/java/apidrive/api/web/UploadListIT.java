@@ -9,6 +9,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
@@ -69,6 +70,26 @@ class UploadListIT extends PageFixture {
     }
 
     @Test
+    void several_uploads_get_one_link_and_odd_names_a_warning() throws IOException {
+        browser.choose("#share-input", Files.writeString(folder.resolve("when?.txt"), "at noon"),
+                Files.writeString(folder.resolve("where.txt"), "at the lake"));
+        browser.awaitText("2 files uploaded");
+        assertThat(browser.row()).contains("Windows cannot store");
+        browser.screenshot("uploads-several");
+        browser.driver.setPermission("clipboard-read", "granted");
+        browser.click("Copy as one link");
+        browser.awaitText("Copied");
+
+        browser.open(URI.create((String) browser.driver.executeScript("return navigator.clipboard.readText()")));
+
+        browser.assertFitsAndIsAccessible("view-several");
+        browser.click("View: when?.txt");
+        browser.awaitText("at noon");
+        browser.click("Next file");
+        browser.awaitText("at the lake");
+    }
+
+    @Test
     void the_chosen_end_date_is_sent_and_shown_after_a_reload() throws IOException {
         browser.find("#days [value='7']").click();
         browser.choose("#share-input", file("week.bin", 1_000, 6));
@@ -77,6 +98,7 @@ class UploadListIT extends PageFixture {
         browser.open(node.uri("/"));
 
         assertThat(browser.row()).containsPattern("until \\d+ [A-Z]");
+        browser.screenshot("uploads-end-date");
         String lifetime = "lifetime " + Base64.getEncoder().encodeToString("P7D".getBytes(UTF_8));
         assertThat(browser.driver.manage().logs().get(LogType.PERFORMANCE))
                 .anyMatch(entry -> entry.getMessage().contains(lifetime));
@@ -104,6 +126,7 @@ class UploadListIT extends PageFixture {
         String link = browser.link("deleted.bin");
 
         browser.press("Delete");
+        browser.screenshot("uploads-delete");
         browser.find("#delete [value='']").click();
         assertThat(status("HEAD", link)).as("after Cancel").isEqualTo(200);
         browser.press("Delete");

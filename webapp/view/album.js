@@ -1,0 +1,33 @@
+// The list of a link that names several files.
+
+import { el } from '../page/dom.js';
+import { bytes } from '../page/format.js';
+import { NotFound, address, describe } from '../page/object.js';
+import { openViewer } from '../page/preview.js';
+import { Row } from '../page/row.js';
+
+/** Describes the objects that still exist. Throws NotFound if there is none. */
+export async function describeAll(ids) {
+  const objects = await Promise.all(ids.map((id) => describe(id)
+    .catch((failure) => (failure instanceof NotFound ? null : Promise.reject(failure)))));
+  if (!objects.some(Boolean)) {
+    throw new NotFound();
+  }
+  return objects.filter(Boolean);
+}
+
+/** An object in the form that preview.js takes. */
+export const fileOf = ({ name, size, type, url }) => ({ Name: name ?? 'A file without a name', Size: size,
+  MediaType: type, url });
+
+export function album(objects) {
+  const files = objects.map(fileOf);
+  return el('ul', { class: 'rows' }, files.map(({ Name, Size }, index) => {
+    const row = new Row(Name, Size);
+    row.link(`#${objects[index].id}`);
+    row.show('done', Size === null ? '' : bytes(Size));
+    row.actions({ label: 'View', act: () => openViewer(files, index) },
+      { label: 'Download', icon: 'download', href: `${address(objects[index].id)}?download`, download: Name });
+    return row.root;
+  }));
+}
