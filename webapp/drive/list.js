@@ -115,8 +115,11 @@ function createRow(entry) {
 }
 
 function updateRow(row, entry, index) {
+  const tabIndex = index === active ? 0 : -1;
   for (const control of row.querySelectorAll('a, button, input')) {
-    control.tabIndex = index === active ? 0 : -1;
+    if (control.tabIndex !== tabIndex) { // setting it on the focused control makes the browser compute all styles
+      control.tabIndex = tabIndex;
+    }
   }
   if (entry.upload) {
     showProgress(row, entry.upload);

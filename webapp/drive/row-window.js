@@ -1,7 +1,7 @@
 // Draws only the rows near the screen, so that the length of a list does not matter. All rows have the same height;
 // list.css places them by --index.
 
-const SPARE_ROWS = 15; // above and below the screen
+const SPARE_ROWS = 8; // above and below the screen
 
 export class RowWindow {
   #body;
@@ -38,9 +38,11 @@ export class RowWindow {
     for (const [id, index] of wanted) {
       const element = this.#drawn.get(id) ?? this.#rows.create(this.#entries[index]);
       this.#drawn.set(id, element);
-      element.style.setProperty('--index', index);
-      element.dataset.index = index;
-      element.ariaRowIndex = index + 2; // the column titles are row 1
+      if (element.dataset.index !== String(index)) {
+        element.style.setProperty('--index', index);
+        element.dataset.index = index;
+        element.ariaRowIndex = index + 2; // the column titles are row 1
+      }
       this.#rows.update(element, this.#entries[index], index);
       if (element === next) {
         next = next.nextElementSibling;
