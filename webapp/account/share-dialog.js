@@ -16,7 +16,7 @@ const EDIT = ['see read add change delete', 'See, download, add, change and dele
 const CHANGE = ['see read change', 'See, download and change'];
 const COLLECT = ['add', 'Only add files', 'They do not see what is in the folder'];
 const CUSTOM = ['custom', 'Do only what you choose'];
-const RIGHTS = { see: 'See names', read: 'Download', add: 'Add files', change: 'Change', delete: 'Delete' };
+const RIGHTS = { see: 'See', read: 'Download', add: 'Add', change: 'Change', delete: 'Delete' };
 const ON_DATE = 'date';
 const DEBOUNCE_MS = 150; // ms after the last keystroke until names are suggested
 

@@ -37,11 +37,11 @@ export function showFrame(currentView, uploads) {
   document.title = `${view.title} · API Drive`;
   fill('places', places(view));
   fill('used', used(view));
-  fill('head', el('div', {}, crumbs(view), view.about && el('p', { class: 'soft' }, view.about),
-    view.isTrash && trashTabs(view)),
+  fill('head', el('div', {}, crumbs(view), view.about && el('p', { class: 'soft' }, view.about)),
     el('div', { class: 'actions' }, view.retry, view.folder && folderButtons(currentView, uploads),
       view.isTrash && view.items.length > 0
         && button('Empty trash', () => deleteForever(currentView().items), 'danger')));
+  fill('tabs', view.isTrash && trashTabs(view));
   fill('placeholder', view.items.length === 0 && placeholder(view, uploads));
   byId('total').textContent = total(view.items);
 }

@@ -1,7 +1,7 @@
 // Loads what an address shows. A view has a `title`, its `items`, a `column` that says more about each item, and the
 // icon, heading and text for the case that it is `empty`. It may have a `folder`, and a line `about` itself.
 
-import { isFolder } from '../account/shares.js';
+import { isFolder, subjectOf } from '../account/shares.js';
 import { HttpError, drive, send } from '../page/http.js';
 import { PUBLIC, account, contains, isReceived, isSame, locationOf, may, titleOf, topFolders } from './account.js';
 import { info, listFolder, listTrash } from './api.js';
@@ -40,8 +40,16 @@ async function files(accountLoaded, [space, ...names]) {
   }
   folder.Rights = listing.value?.Rights;
   return { title: titleOf(folder), folder, items: listing.value?.items ?? [], empty: emptyFolder(folder),
-    column: isReceived(folder) ? SHARED_BY : SHARED_WITH,
-    about: folder.Space === PUBLIC && 'Everyone who can use this server can open these files.' };
+    column: isReceived(folder) ? SHARED_BY : SHARED_WITH, about: audienceOf(folder) };
+}
+
+/** Says who else can see what is in the folder, because a row shows only its own shares. */
+function audienceOf(folder) {
+  if (folder.Space === PUBLIC) {
+    return 'Everyone who can use this server can open these files.';
+  }
+  const shares = account.shares.filter((share) => contains(share, folder) && share.Rights.includes('see'));
+  return shares.length > 0 && `Shared with ${distinct(shares.map(subjectOf)).toLowerCase()}`;
 }
 
 function emptyFolder(folder) {
@@ -93,9 +101,8 @@ async function trash(accountLoaded, [name]) {
   }
   const entries = await listTrash(space);
   const about = 'Deleted files and folders can be restored for 30 days.';
-  return { title: 'Trash', isTrash: true, space, column: { ...LOCATION, title: 'Was in' },
-    about: entries.length > 0 && about,
+  return { title: 'Trash', isTrash: true, space, column: { ...LOCATION, title: 'Was in' }, about,
     items: entries.map((entry) => ({ ...entry, key: `${entry.Space}/${entry.Number}`, Name: titleOf(entry),
       ModifiedAt: entry.DeletedAt })),
-    empty: ['delete', 'The trash is empty', about] };
+    empty: ['delete', 'The trash is empty', 'What you delete appears here.'] };
 }

@@ -123,7 +123,7 @@ class DrivePageIT extends PageFixture {
 
         browser.click("Trash");
         awaitNames("a.txt", "b.txt");
-        browser.screenshot("drive-trash");
+        browser.assertFitsAndIsAccessible("drive-trash");
         browser.click("Restore: b.txt");
         awaitNames("a.txt");
         browser.click("Empty trash");
@@ -269,6 +269,7 @@ class DrivePageIT extends PageFixture {
         browser.type("name", "jonas", Keys.ENTER);
         browser.awaitElement(By.cssSelector("[aria-label='Stop sharing: Plans']"));
         browser.click("Close: Share “Plans”");
+        browser.awaitText("Shared with jonas, anyone with the link");
         browser.click("Shared by me");
 
         browser.awaitText("jonas, Link");
