@@ -42,6 +42,7 @@ class PackagesTest {
             .layer("job").definedBy("apidrive.job..")
             .layer("sql").definedBy("apidrive.sql..")
             .layer("config").definedBy("apidrive.config..")
+            .layer("net").definedBy("apidrive.net..")
             .whereLayer("launch").mayNotBeAccessedByAnyLayer()
             .whereLayer("node").mayOnlyBeAccessedByLayers("launch")
             .whereLayer("admin").mayOnlyBeAccessedByLayers("node")
@@ -65,18 +66,19 @@ class PackagesTest {
 
     @ArchTest
     static final ArchRule THE_LOWEST_IMPORT_NONE_OF_OURS = noClasses()
-            .that().resideInAnyPackage("apidrive.problem..", "apidrive.job..", "apidrive.sql..", "apidrive.config..")
+            .that().resideInAnyPackage("apidrive.problem..", "apidrive.job..", "apidrive.sql..", "apidrive.config..",
+                    "apidrive.net..")
             .should().dependOnClassesThat(
                     com.tngtech.archunit.base.DescribedPredicate.describe("are ours but elsewhere",
                     other -> other.getPackageName().startsWith("apidrive")
-                            && !other.getPackageName().matches("apidrive\\.(problem|job|sql|config)")));
+                            && !other.getPackageName().matches("apidrive\\.(problem|job|sql|config|net)")));
 
     @ArchTest
-    static final ArchRule THE_CLIENT_IMPORTS_MANIFEST_PLACEMENT_WIRE_AND_PROBLEM_ONLY = classes()
+    static final ArchRule THE_CLIENT_IMPORTS_MANIFEST_PLACEMENT_WIRE_NET_AND_PROBLEM_ONLY = classes()
             .that().resideInAPackage("apidrive.client..")
             .should().onlyDependOnClassesThat().resideInAnyPackage("apidrive.client..", "apidrive.manifest..",
-                    "apidrive.placement..", "apidrive.wire..", "apidrive.problem..", "java..", "picocli..",
-                    "com.fasterxml.jackson..");
+                    "apidrive.placement..", "apidrive.wire..", "apidrive.net..", "apidrive.problem..", "java..",
+                    "picocli..", "com.fasterxml.jackson..");
 
     @ArchTest
     static final ArchRule THE_LAUNCHER_IMPORTS_LITTLE_OF_A_NODE = noClasses()

@@ -5,6 +5,8 @@ import java.net.UnknownHostException;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
+import apidrive.net.Hosts;
+
 /** IP addresses that share their first {@code prefix} bits (CIDR, RFC 4632 §3.1 and RFC 4291 §2.3). */
 public record AddressRange(InetAddress network, int prefix) {
     /** Matches only IP literals, so that parsing never causes a DNS lookup. */
@@ -30,7 +32,7 @@ public record AddressRange(InetAddress network, int prefix) {
 
     /** Parses a literal such as {@code 192.0.2.1} or {@code 2001:db8::1}, without a DNS lookup. */
     public static Optional<InetAddress> address(String literal) {
-        if (!LITERAL.matcher(literal).matches()) {
+        if (!LITERAL.matcher(literal).matches() || !Hosts.isCanonical(literal)) {
             return Optional.empty();
         }
         try {

@@ -23,9 +23,15 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import apidrive.net.Hosts;
 
 /** Parses and validates the settings into a {@link NodeConfig}. Collects all errors before it throws. */
 final class ConfigReader {
+    private static final String HTTP_URL_RULE =
+            "must be an http or https URL with a valid host and no user, query or fragment";
+    private static final Pattern JDBC_HOSTS = Pattern.compile("jdbc:postgresql://([^/?]*)");
     private static final int MIN_READERS = 2;  // even on one core: one reads while the other waits
     private static final Pattern SIZE = Pattern.compile("(\\d{1,15}) *(KiB|MiB|GiB)?");
     private static final Pattern PORT_PROTOCOL = Pattern.compile("(\\d{1,5}) *= *([a-z-]+)");
@@ -121,7 +127,7 @@ final class ConfigReader {
         }
         try {
             URI url = new URI(settings.text(SMTP_URL));
-            if (url.getHost() != null && url.toString().matches("smtps?://([^:@]+@)?[^@/]+:\\d{1,5}")) {
+            if (Hosts.isCanonical(url) && url.toString().matches("smtps?://([^:@]+@)?[^@/]+:\\d{1,5}")) {
                 return Optional.of(new NodeConfig.Smtp(url, password(SMTP_PASSWORD_FILE), settings.text(SMTP_FROM)));
             }
         } catch (URISyntaxException e) {
@@ -194,8 +200,7 @@ final class ConfigReader {
     private Optional<URI> couchdb() {
         Optional<URI> url = httpUrl(settings.text(DTFC_COUCHDB));
         return url.isPresent() || settings.text(DTFC_COUCHDB).isEmpty() ? url
-                : reject(DTFC_COUCHDB, "must be an http or https URL with a host and no user, query or fragment",
-                        Optional.empty());
+                : reject(DTFC_COUCHDB, HTTP_URL_RULE, Optional.empty());
     }
 
     private List<NodeConfig.CopyRule> copyRules() {
@@ -229,8 +234,8 @@ final class ConfigReader {
         List<URI> join = new ArrayList<>();
         for (String text : list(JOIN)) {
             Optional<URI> url = JoinToken.parse(text).map(JoinToken::node).or(() -> httpUrl(text));
-            url.ifPresentOrElse(join::add, () -> errors.add(name(JOIN) + ": " + text
-                    + " is neither a token nor an http or https URL with a host and without user, query or fragment"));
+            url.ifPresentOrElse(join::add, () -> errors.add(name(JOIN) + ": " + JoinToken.redact(text)
+                    + " is not a valid token, so it " + HTTP_URL_RULE));
         }
         long weight = settings.text(WEIGHT).isEmpty() ? slots : number(WEIGHT, 0, MAX_SLOTS);
         Optional<NodeConfig.Key> key = key();
@@ -334,8 +339,7 @@ final class ConfigReader {
 
     private URI url(int port) {
         return httpUrl(settings.text(URL).isEmpty() ? "http://localhost:" + port : settings.text(URL))
-                .orElseGet(() ->
-                        reject(URL, "must be an http or https URL with a host and no user, query or fragment", null));
+                .orElseGet(() -> reject(URL, HTTP_URL_RULE, null));
     }
 
     private static Optional<URI> httpUrl(String text) {
@@ -343,7 +347,7 @@ final class ConfigReader {
             URI url = new URI(text.endsWith("/") ? text.substring(0, text.length() - 1) : text);
             boolean isHttp = "http".equals(url.getScheme()) || "https".equals(url.getScheme());
             boolean hasExtras = url.getQuery() != null || url.getFragment() != null || url.getUserInfo() != null;
-            boolean isValid = isHttp && url.getHost() != null && !hasExtras;
+            boolean isValid = isHttp && Hosts.isCanonical(url) && !hasExtras;
             return isValid ? Optional.of(url) : Optional.empty();
         } catch (URISyntaxException e) {
             return Optional.empty();
@@ -407,7 +411,15 @@ final class ConfigReader {
             reject(url, "must start with jdbc:postgresql:", null);
         } else if (settings.text(url).contains("password=")) {
             errors.add(name(url) + " must not contain a password: put it in the file named by " + name(passwordFile));
+        } else if (!hasCanonicalHosts(settings.text(url))) {
+            errors.add(name(url) + ": " + Hosts.RULE);
         }
+    }
+
+    private static boolean hasCanonicalHosts(String jdbcUrl) {
+        Matcher hosts = JDBC_HOSTS.matcher(jdbcUrl);
+        return !hosts.lookingAt() || Stream.of(hosts.group(1).split(","))
+                .allMatch(hostAndPort -> Hosts.isCanonical(hostAndPort.replaceFirst(":\\d+$", "")));
     }
 
     private String roleName(Setting setting) {

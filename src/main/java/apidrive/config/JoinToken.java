@@ -5,6 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
 
+import apidrive.net.Hosts;
+
 /**
  * What another node needs to join a closed network. The token is a secret, because it contains the network's key.
  *
@@ -15,7 +17,7 @@ public record JoinToken(URI node, URI directory, NodeConfig.Key key) {
     private static final String PREFIX = "apidrive-join-";
     private static final int PARTS = 3;
 
-    /** Reads a token; empty if {@code text} is not a token. */
+    /** Reads a token; empty if {@code text} is not a valid token. */
     public static Optional<JoinToken> parse(String text) {
         if (!text.startsWith(PREFIX)) {
             return Optional.empty();
@@ -23,8 +25,12 @@ public record JoinToken(URI node, URI directory, NodeConfig.Key key) {
         try {
             String[] parts = new String(Base64.getUrlDecoder().decode(text.substring(PREFIX.length())),
                     StandardCharsets.UTF_8).split("\n", PARTS);
-            return parts.length < PARTS ? Optional.empty() : Optional.of(new JoinToken(URI.create(parts[0]),
-                    URI.create(parts[1]), new NodeConfig.Key(parts[2].getBytes(StandardCharsets.UTF_8))));
+            if (parts.length < PARTS) {
+                return Optional.empty();
+            }
+            NodeConfig.Key key = new NodeConfig.Key(parts[2].getBytes(StandardCharsets.UTF_8));
+            return Optional.of(new JoinToken(URI.create(parts[0]), URI.create(parts[1]), key))
+                    .filter(token -> Hosts.isCanonical(token.node()) && Hosts.isCanonical(token.directory()));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

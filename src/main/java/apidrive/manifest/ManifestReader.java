@@ -17,15 +17,15 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 
+import apidrive.net.Hosts;
+import apidrive.problem.ProblemException;
+import apidrive.wire.ChunkId;
+import apidrive.wire.Digest;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-
-import apidrive.problem.ProblemException;
-import apidrive.wire.ChunkId;
-import apidrive.wire.Digest;
 
 /**
  * Reads {@code .apidrive} files, including handwritten ones. Accepts members in any case and order, entries in any
@@ -133,13 +133,13 @@ public final class ManifestReader {
         try {
             URI url = new URI(text.strip());
             boolean isHttp = "http".equalsIgnoreCase(url.getScheme()) || "https".equalsIgnoreCase(url.getScheme());
-            if (isHttp && url.getHost() != null && url.getRawUserInfo() == null && url.getRawFragment() == null) {
+            if (isHttp && Hosts.isCanonical(url) && url.getRawUserInfo() == null && url.getRawFragment() == null) {
                 return url;
             }
         } catch (URISyntaxException e) {
             throw malformed("'" + text + "' is not a URL: " + e.getReason());
         }
-        throw malformed("'" + text + "' is not an absolute http or https URL");
+        throw malformed("'" + text + "' is not an absolute http or https URL with a valid host");
     }
 
     private String text(String member) throws IOException {

@@ -15,6 +15,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
 
+import apidrive.net.Hosts;
+
 /** Sends requests with the shard's key. Methods return the text of an answer with status 200. Thread-safe. */
 final class ShardHttp {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
@@ -59,6 +61,9 @@ final class ShardHttp {
     }
 
     private String send(HttpRequest.Builder request) throws IOException {
+        if (!Hosts.isCanonical(request.build().uri())) {
+            throw new IOException("invalid address: " + Hosts.RULE);
+        }
         try {
             HttpResponse<String> answer = http.send(request.build(), HttpResponse.BodyHandlers.ofString(UTF_8));
             if (answer.statusCode() != 200) {

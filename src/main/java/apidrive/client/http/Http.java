@@ -19,6 +19,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
+import apidrive.net.Hosts;
 import apidrive.wire.Format;
 
 /** Sends asynchronous HTTP/1.1 requests, each with a timeout and a response size limit. Follows no redirects. */
@@ -143,6 +144,9 @@ public final class Http implements Closeable {
     /** Sends a request. Cancelling the future closes the connection. */
     private CompletableFuture<ServerResponse> send(HttpRequest.Builder request, BodyHandler<byte[]> handler,
             Duration limit) {
+        if (!Hosts.isCanonical(request.build().uri())) {  // the URL may come from a server's Location or Link header
+            return CompletableFuture.failedFuture(new IOException("invalid address: " + Hosts.RULE));
+        }
         tokens.of(request.build()).ifPresent(text -> request.header("Authorization", "Bearer " + text));
         CompletableFuture<HttpResponse<byte[]>> exchange;
         try {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 import apidrive.client.drive.DrivePath;
+import apidrive.net.Hosts;
 import apidrive.wire.ChunkId;
 
 /**
@@ -35,6 +36,9 @@ public record ServerUrl(URI base) {
             }
             if (url.getRawQuery() != null || url.getRawFragment() != null || url.getRawUserInfo() != null) {
                 throw new IllegalArgumentException("'" + text + "' must not have a query, a fragment or a user name");
+            }
+            if (!Hosts.isCanonical(url)) {
+                throw new IllegalArgumentException("'" + text + "' is ambiguous: " + Hosts.RULE);
             }
             String path = url.getRawPath();
             for (String suffix : new String[] {"/", STORE, RETRIEVE, API, "/"}) {

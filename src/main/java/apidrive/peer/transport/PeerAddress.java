@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 import apidrive.config.AddressRange;
+import apidrive.net.Hosts;
 
 /**
  * Decides which peer URLs and addresses may be called. Announced URLs are untrusted: without this check, an attacker
@@ -55,6 +56,7 @@ public final class PeerAddress {
     public URI parse(String text) {
         URI url = normalise(text);
         String host = stripBrackets(url.getHost());
+        requireCanonical(host);
         Optional<InetAddress> literal = AddressRange.address(host);
         if (literal.isPresent()) {
             check(host, literal.get());
@@ -69,6 +71,7 @@ public final class PeerAddress {
      * UNREACHABLE if the name is unknown.
      */
     public InetAddress[] resolve(String host) {
+        requireCanonical(host);
         try {
             InetAddress[] addresses = resolver.resolve(stripBrackets(host));
             for (InetAddress address : addresses) {
@@ -77,6 +80,12 @@ public final class PeerAddress {
             return addresses;
         } catch (UnknownHostException e) {
             throw new PeerFailure(PeerFailure.Kind.UNREACHABLE, "the name " + host + " is not known", e);
+        }
+    }
+
+    private static void requireCanonical(String host) {
+        if (!Hosts.isCanonical(host)) {
+            throw refused("'" + host + "' is ambiguous: " + Hosts.RULE);
         }
     }
 
