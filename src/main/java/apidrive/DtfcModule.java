@@ -14,7 +14,6 @@ import apidrive.api.dtfc.Tombstones;
 import apidrive.api.dtfc.UploadHandler;
 import apidrive.api.route.Protocol;
 import apidrive.config.NodeConfig;
-import apidrive.object.read.LocalObjects;
 import apidrive.peer.transport.PeerAddress;
 
 /** The part of a node that serves clients of dtfc. */
@@ -38,9 +37,7 @@ final class DtfcModule implements AutoCloseable {
                 settings.permanentDeletes());
         UploadHandler uploads = new UploadHandler(objects.writer(), storage.replication().chunks(), contents,
                 traffic.rateLimit(), new CopyRules(settings.copies()), traffic.addresses());
-        LocalObjects localObjects = new LocalObjects(objects.reader(storage.local().service()::retrieve),
-                storage.local().inventory(), context.leaseClock());
-        DownloadHandler downloads = new DownloadHandler(objects.reader(), localObjects, objects.responder());
+        DownloadHandler downloads = new DownloadHandler(objects.reader(), objects.responder());
         this.peers = new PeerReader(peerAddresses, PeerReader.Timeouts.DEFAULT, config.objects().maxBytes());
         PeerFetch peerFetch = new PeerFetch(new PeerList(settings.peerFile(), config.url(), peerAddresses), peers,
                 uploads, contents);

@@ -34,8 +34,11 @@ record DtfcPath(String first, Optional<String> option) {
         return option.filter(wanted::equals).isPresent();
     }
 
-    /** Whether the client wants only local data. As in dtfc, {@code nopeerload} may appear anywhere in the option. */
-    boolean isLocalOnly() {
+    /**
+     * Whether original dtfc servers must not be asked; the nodes of this network still are. As in dtfc,
+     * {@code nopeerload} may appear anywhere in the option.
+     */
+    boolean isNoPeerLoad() {
         return option.filter(text -> text.contains("nopeerload")).isPresent();
     }
 }

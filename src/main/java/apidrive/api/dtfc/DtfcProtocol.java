@@ -93,7 +93,7 @@ public final class DtfcProtocol implements Protocol {
             return Answer.of(200).with("Content-Length", 0);
         }
         Optional<DtfcPath> target = DtfcPath.of(path);
-        boolean mayRedirect = method == DtfcMethod.GET && target.filter(DtfcPath::isLocalOnly).isEmpty();
+        boolean mayRedirect = method == DtfcMethod.GET && target.filter(DtfcPath::isNoPeerLoad).isEmpty();
         Optional<Answer> toHttps = mayRedirect ? redirect.of(request) : Optional.empty();
         if (toHttps.isPresent() || target.isEmpty()) {
             return toHttps.orElseGet(DtfcErrors::notFound);
@@ -121,7 +121,7 @@ public final class DtfcProtocol implements Protocol {
         return switch (method) {
             case PUT -> target.option().isEmpty() ? AttachmentStub.of(uploads.store(target.first(), request))
                     : DtfcErrors.notFound();
-            case GET -> read(target, request, hash -> target.isLocalOnly() ? Optional.empty()
+            case GET -> read(target, request, hash -> target.isNoPeerLoad() ? Optional.empty()
                     : peerFetch.load(hash, request));
             case HEAD -> read(target, request, hash -> Optional.empty());
             case DELETE -> delete(target, request);
@@ -145,7 +145,7 @@ public final class DtfcProtocol implements Protocol {
             return downloads.metadata(found.get()).map(values -> AttachmentStub.withMetadata(found.get(), values))
                     .orElseGet(() -> DtfcErrors.of(422));
         }
-        return downloads.download(found.get(), target.isLocalOnly(), request).orElseGet(DtfcErrors::notFound);
+        return downloads.download(found.get(), request);
     }
 
     private Answer delete(DtfcPath target, HttpServletRequest request) {

@@ -58,20 +58,14 @@ class DtfcNetworkIT {
     }
 
     @Test
-    void dt_3_nopeerload_serves_only_local_files() {
-        byte[] data = bytes("small enough to be whole where it is");
-        String hash = put(1, "/here.txt", data);
-        Awaitility.await().atMost(TIMEOUT).until(() -> copies(data) == 3);
-        int whole = 0;
+    void dt_3_an_original_peer_loads_a_file_that_no_node_has_whole() throws Exception {
+        byte[] data = random(2_000_000);
+        String hash = put(1, "/spread.mp4", data);
+
         for (int i = 0; i < SIZE; i++) {
-            boolean hasLeaf = copies(i, data) == 1;
-            HttpResponse<byte[]> got = web(i).call("GET", "/" + hash + "/nopeerload", null);
-            assertThat(got.statusCode()).isIn(200, 404);
-            assertThat(got.statusCode() == 200 && !hasLeaf).as("node %d serves a leaf that it lacks", i).isFalse();
-            whole += got.statusCode() == 200 ? 1 : 0;
-            assertThat(web(i).call("GET", "/" + hash, null).body()).isEqualTo(data);
+            OriginalPeer original = new OriginalPeer(100_000, network.node(i).uri("/").toString());
+            assertThat(original.load(hash).map(OriginalPeer.Loaded::data)).as("from node %d", i).contains(data);
         }
-        assertThat(whole).as("leaf and root are each on three of four, so both on two at least").isBetween(2, 3);
     }
 
     @Test
